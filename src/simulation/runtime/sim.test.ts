@@ -6,7 +6,7 @@ import { fromNanoseconds, parseTimestamp, Random, Simulation, second, timestamp 
 const start = Date.UTC(2026, 0, 1) * 1_000;
 
 describe('the virtual clock', () => {
-  it('runs events by time, and those of one moment in the order of their scheduling', () => {
+  it('the simulation runs events in time order, and simultaneous events in the order they were scheduled', () => {
     const sim = new Simulation({ seed: 1, start });
     const log: string[] = [];
     sim.after(20, () => log.push('c'));
@@ -23,7 +23,7 @@ describe('the virtual clock', () => {
     expect(sim.now).toBe(start + 20);
   });
 
-  it('does not run what was cancelled, and is quiet when nothing is left', () => {
+  it('a cancelled timer never runs, and leaves no event pending', () => {
     const sim = new Simulation({ seed: 1, start });
     const timer = sim.after(10, () => expect.unreachable());
     timer.cancel();
@@ -32,7 +32,7 @@ describe('the virtual clock', () => {
     expect(sim.step()).toBe(false);
   });
 
-  it('never goes back: an event in the past is due now', () => {
+  it('an event scheduled in the past runs at the current time', () => {
     const sim = new Simulation({ seed: 1, start });
     sim.runFor(second);
     let ran = 0;
@@ -43,7 +43,7 @@ describe('the virtual clock', () => {
     expect(ran).toBe(start + second);
   });
 
-  it('stops a slice when it may not go on, and continues where it stopped', () => {
+  it('runSlice stops when its callback returns false, and the next call continues from there', () => {
     const sim = new Simulation({ seed: 1, start });
     let count = 0;
     for (let index = 0; index < 100; index++) sim.after(index, () => count++);
@@ -56,7 +56,7 @@ describe('the virtual clock', () => {
 });
 
 describe('the event queue', () => {
-  it('gives events in order whatever is pushed and cancelled', () => {
+  it('the event queue pops events in order after any sequence of pushes and cancellations', () => {
     fc.assert(
       fc.property(fc.array(fc.record({ at: fc.nat(50), cancel: fc.boolean() }), { maxLength: 300 }), (plan) => {
         const queue = new EventQueue();
@@ -78,7 +78,7 @@ describe('the event queue', () => {
 });
 
 describe('random streams', () => {
-  it('repeat for the same seed and differ by name, whatever was drawn before', () => {
+  it('a random stream depends only on the seed and its name, not on earlier draws', () => {
     const a = new Random(7);
     const b = new Random(7);
     a.integer(0, 100);
@@ -87,13 +87,13 @@ describe('random streams', () => {
     expect(new Random(8).stream('x').objectId()).not.toBe(b.stream('x').objectId());
   });
 
-  it('ORCH-1: object IDs are 25 characters of base 36 for 128 bits', () => {
+  it('ORCH-1: an object ID is 128 bits written as 25 base-36 characters', () => {
     const random = new Random(1);
     for (let index = 0; index < 200; index++) expect(random.objectId()).toMatch(/^[0-9a-f][0-9a-z]{24}$/);
     expect(random.hexId()).toMatch(/^[0-9a-f]{64}$/);
   });
 
-  it('shuffles fairly: every order of three comes up', () => {
+  it('shuffle produces every order of three items about equally often', () => {
     const random = new Random(3);
     const counts = new Map<string, number>();
     for (let index = 0; index < 6_000; index++) {
@@ -105,8 +105,8 @@ describe('random streams', () => {
   });
 });
 
-describe('times', () => {
-  it('print and parse as RFC 3339, and sort as texts', () => {
+describe('timestamps', () => {
+  it('timestamps are printed and parsed as RFC 3339, and sort correctly as strings', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 4_000_000_000 }), fc.nat(999_999), fc.nat(999_999), (seconds, a, b) => {
         const [first, other] = [seconds * second + a, seconds * second + b];
@@ -121,7 +121,7 @@ describe('times', () => {
   });
 });
 
-it('a replay that makes more or fewer tasks than its journal gives no ID twice', () => {
+it('a replay that creates more or fewer tasks than its journal recorded never assigns an ID twice', () => {
   const replay = (recorded: Record<string, string[]>, purposes: string[]) => {
     const { given } = new Random(1);
     const drawn = ['0ab', '1cd', '2ef'];

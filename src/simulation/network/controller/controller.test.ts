@@ -27,8 +27,8 @@ function refusal(run: () => unknown): { reason: string; message: string } {
   throw new Error('it was not refused');
 }
 
-describe('networks of a node', () => {
-  it('API-35: bridge, host and none are there from the start, docker_gwbridge soon after ingress', () => {
+describe("a node's network controller", () => {
+  it('API-35: a node starts with bridge, host and none, and adds docker_gwbridge soon after ingress', () => {
     const bed = new Testbed({ nodes: 1 });
     const node = bed.nodes[0]!;
     expect(node.list().map((network) => [network.name, network.driver])).toEqual([
@@ -51,7 +51,7 @@ describe('networks of a node', () => {
     expect(node.find('docker_gwbridge')!.id).toMatch(/^[0-9a-f]{64}$/);
   });
 
-  it('API-35: networks are found by ID, name, or a prefix that only one has', () => {
+  it('API-35: a node finds a network by ID, name or unique ID prefix', () => {
     const node = new Testbed({ nodes: 1 }).nodes[0]!;
     const network = node.create({ ...base, name: 'br' });
     expect(node.find(network.id)).toBe(network);
@@ -61,7 +61,7 @@ describe('networks of a node', () => {
     expect(node.find('b')?.name ?? 'none').not.toBe('br');
   });
 
-  it('API-37: refusals to create and remove leave everything as it was', () => {
+  it('API-37: a refused request to create or remove a network changes nothing', () => {
     const node = new Testbed({ nodes: 1 }).nodes[0]!;
     const br = node.create({ ...base, name: 'br' });
     expect(refusal(() => node.create({ ...base, name: 'br' }))).toEqual({
@@ -94,7 +94,7 @@ describe('networks of a node', () => {
     bed.nodes[0]!.remove(br.id);
   });
 
-  it('ALLOC-46: an overlay stays while endpoints use it, and goes with the last', () => {
+  it("ALLOC-46: a node can't leave an overlay network until its last endpoint there is closed", () => {
     const bed = new Testbed({ nodes: 1 });
     const net = overlay('net');
     const sandbox = bed.task(bed.nodes[0]!, { name: 'web', vip: '10.0.1.2' }, net);
@@ -106,7 +106,7 @@ describe('networks of a node', () => {
     expect(bed.nodes[0]!.endpoints(net.id)).toEqual({});
   });
 
-  it('an overlay comes where a subnet is only written down for others, not where it is taken', () => {
+  it("an overlay's subnet may overlap a config-only network, but not a bridge network", () => {
     const node = new Testbed({ nodes: 1 }).nodes[0]!;
     const net: LocalNetwork = { ...overlay('net'), subnets: [{ subnet: '10.7.0.0/24', gateway: '10.7.0.1' }] };
     const subnets = [{ subnet: '10.7.0.0/16' }];
@@ -119,7 +119,7 @@ describe('networks of a node', () => {
     expect(node.find('net')).toBeUndefined();
   });
 
-  it('ALLOC-42, API-36: the load balancer is listed among this node’s endpoints; a new address replaces it', () => {
+  it('ALLOC-42, API-36: a node lists its load balancer as an endpoint, and updates its address', () => {
     const bed = new Testbed({ nodes: 2 });
     const net = overlay('collabnet');
     const node = bed.nodes[0]!;
@@ -139,7 +139,7 @@ describe('networks of a node', () => {
     expect(node.endpoints(net.id)['lb-collabnet']!.IPv4Address).toBe('10.0.1.99/24');
   });
 
-  it('API-36: ingress is balanced by its own sandbox, which has a way out by docker_gwbridge', () => {
+  it('API-36: the ingress sandbox has endpoints on ingress and docker_gwbridge until the node leaves', () => {
     const bed = new Testbed({ nodes: 1 });
     const ingress = overlay('ingress', { ingress: true });
     bed.nodes[0]!.joinOverlay(ingress, '10.0.0.2/24');
@@ -160,11 +160,11 @@ describe('networks of a node', () => {
   });
 });
 
-describe('sandboxes', () => {
+describe("a container's network sandbox", () => {
   it.each([
     ['20.10', 'by network name, docker_gwbridge last', ['collabnet eth0', 'ingress eth1', 'other eth2'], 'eth3'],
-    ['28', 'as they are joined, docker_gwbridge second', ['collabnet eth3', 'ingress eth0', 'other eth2'], 'eth1'],
-  ] as const)('ALLOC-47: interfaces of %s are named %s', (profile, _, named, gateway) => {
+    ['28', 'in joining order, docker_gwbridge second', ['collabnet eth3', 'ingress eth0', 'other eth2'], 'eth1'],
+  ] as const)("ALLOC-47: Docker %s numbers a container's interfaces %s", (profile, _, named, gateway) => {
     const bed = new Testbed({ nodes: 1, profile });
     const [ingress, other, collab] = [overlay('ingress', { ingress: true }), overlay('other'), overlay('collabnet')];
     const task = bed.task(bed.nodes[0]!, { name: 'pub', vip: '10.0.1.2' }, ingress, other, collab);
@@ -184,7 +184,7 @@ describe('sandboxes', () => {
     ['20.10', 'eth2'],
     ['28', 'eth0'],
   ] as const)(
-    'networks connected later get the next interface; a name that is free again comes back in 28 (%s)',
+    'a network connected later gets the next interface name; only Docker 28 reuses a freed name (%s)',
     (profile, again) => {
       const bed = new Testbed({ nodes: 1, profile });
       const node = bed.nodes[0]!;
@@ -207,7 +207,7 @@ describe('sandboxes', () => {
     },
   );
 
-  it('DISC-6: who leaves a network loses lines of /etc/hosts by name in 20.10, by address in 28 (recorded)', () => {
+  it('DISC-6: disconnecting removes /etc/hosts lines by name in Docker 20.10, by address in 28 (recorded)', () => {
     const left = (profile: '20.10' | '28', hostname: string) => {
       const bed = new Testbed({ nodes: 1, profile });
       const node = bed.nodes[0]!;
@@ -237,22 +237,25 @@ describe('sandboxes', () => {
     expect(left('28', 'h')).toEqual([[...given, `${own}\th`], [`${again}\th`]]);
   });
 
-  it.each(['20.10', '28'] as const)('of %s, no interface gets the name of a docker_gwbridge that went', (profile) => {
-    const bed = new Testbed({ nodes: 1, profile });
-    const node = bed.nodes[0]!;
-    const [one, inside] = [overlay('one'), overlay('inside', { internal: true })];
-    for (const [index, network] of [one, inside].entries()) node.joinOverlay(network, `10.0.${index + 1}.9/24`);
-    const bridge = node.create({ ...base, name: 'bridged' });
-    const box = bed.container(node);
-    box.connect({ networkID: one.id, address: '10.0.1.3/24' });
-    box.activate();
-    expect(box.gatewayEndpoint?.interfaceName).toBe('eth1');
-    expect(box.connect({ networkID: inside.id, address: '10.0.2.3/24' }).interfaceName).toBe('eth2');
-    expect(box.connect({ networkID: bridge.id }).interfaceName).toBe('eth3');
-    expect(box.gatewayEndpoint).toBeUndefined();
-  });
+  it.each(['20.10', '28'] as const)(
+    "in Docker %s, a new interface doesn't take the name of the docker_gwbridge interface it replaces",
+    (profile) => {
+      const bed = new Testbed({ nodes: 1, profile });
+      const node = bed.nodes[0]!;
+      const [one, inside] = [overlay('one'), overlay('inside', { internal: true })];
+      for (const [index, network] of [one, inside].entries()) node.joinOverlay(network, `10.0.${index + 1}.9/24`);
+      const bridge = node.create({ ...base, name: 'bridged' });
+      const box = bed.container(node);
+      box.connect({ networkID: one.id, address: '10.0.1.3/24' });
+      box.activate();
+      expect(box.gatewayEndpoint?.interfaceName).toBe('eth1');
+      expect(box.connect({ networkID: inside.id, address: '10.0.2.3/24' }).interfaceName).toBe('eth2');
+      expect(box.connect({ networkID: bridge.id }).interfaceName).toBe('eth3');
+      expect(box.gatewayEndpoint).toBeUndefined();
+    },
+  );
 
-  it('interfaces have the name and the size that their network’s options say, each name counted by itself', () => {
+  it("network options set an interface's name prefix and MTU, and each prefix is numbered separately", () => {
     const bed = new Testbed({ nodes: 1 });
     const node = bed.nodes[0]!;
     const prefix = 'com.docker.network.container_iface_prefix';
@@ -267,7 +270,7 @@ describe('sandboxes', () => {
     expect(shown).toEqual(['eth0 1500', 'foo0 1500', 'eth1 1300']);
   });
 
-  it('DISC-1: the resolver stays when the last network is left, and reaches nobody (recorded)', () => {
+  it('DISC-1: a container that leaves its last network keeps 127.0.0.11, but gets no replies (recorded)', () => {
     const bed = new Testbed({ nodes: 1, profile: '20.10' });
     const node = bed.nodes[0]!;
     const br = node.create({ ...base, name: 'br' });
@@ -279,7 +282,7 @@ describe('sandboxes', () => {
     expect(box.resolve('nosuch', 'A').reply.silent).toBe(true);
   });
 
-  it('addresses of bridge networks: lowest first, given back at closing, MACs from the address', () => {
+  it('a bridge network assigns the lowest free address, reuses freed ones, and derives the MAC from it', () => {
     const bed = new Testbed({ nodes: 1 });
     const node = bed.nodes[0]!;
     const br = node.create({ ...base, name: 'br' });
@@ -299,7 +302,7 @@ describe('sandboxes', () => {
     );
   });
 
-  it('DISC-6: /etc/hosts has local lines, extra hosts, then the own name on each network but ingress', () => {
+  it('DISC-6: /etc/hosts lists localhost, extra hosts, then the hostname on each network except ingress', () => {
     const bed = new Testbed({ nodes: 1 });
     const node = bed.nodes[0]!;
     const br = node.create({ ...base, name: 'br' });
@@ -323,7 +326,7 @@ describe('sandboxes', () => {
     expect(names).toEqual(['zz', 'aa']);
   });
 
-  it('a power cut takes sandboxes and overlays, and leaves local networks with all addresses free', () => {
+  it('a power cut removes sandboxes and overlays, and keeps local networks with all addresses free', () => {
     const bed = new Testbed({ nodes: 2 });
     const node = bed.nodes[0]!;
     const br = node.create({ ...base, name: 'br' });
@@ -345,7 +348,7 @@ describe('sandboxes', () => {
     expect(node.endpoints(node.find('docker_gwbridge')!.id)['ingress-sbox']!.IPv4Address).toMatch(/\.2\/16$/);
   });
 
-  it('gives the same IDs and addresses for the same seed', () => {
+  it('the same seed produces the same sandbox IDs, network IDs and addresses', () => {
     const build = () => {
       const bed = new Testbed({ seed: 3 });
       const task = bed.task(bed.nodes[1]!, { name: 'web', vip: '10.0.1.2' }, overlay('net'));

@@ -42,8 +42,8 @@ function liveKeys(rows: readonly NetworkDbRow[]): string[] {
     .sort();
 }
 
-describe('H: NetworkDB', () => {
-  it('DISC-80: a node holds entries only of networks it joined, and drops them at leaving', () => {
+describe('H: NetworkDB, the gossiped table of endpoints', () => {
+  it('DISC-80: a node holds NetworkDB entries only for joined networks, and drops them when it leaves', () => {
     const bed = new Testbed();
     const net = overlay('net');
     const task = bed.task(bed.nodes[0]!, { name: 'web', vip }, net);
@@ -59,7 +59,7 @@ describe('H: NetworkDB', () => {
     expect(bed.nodes[0]!.find('net')).toBeUndefined();
   });
 
-  it('DISC-81: peers learn of a join by gossip, and the newcomer knows them by its sync', () => {
+  it('DISC-81: peers learn of a joining node by gossip, and the new node learns of them by bulk sync', () => {
     const { bed, net } = cluster({ nodes: 3, tasks: 1 });
     const later = bed.fabric.addNode('swarm-4', '192.168.99.104');
     later.joinOverlay(net, '10.9.9.9/16');
@@ -70,7 +70,7 @@ describe('H: NetworkDB', () => {
     expect(later.overlayDetails(net.id, false).Peers).toHaveLength(4);
   });
 
-  it('DISC-82: a write is known elsewhere within the next rounds of 200 ms, never at once', () => {
+  it('DISC-82: a NetworkDB write reaches other nodes in the next 200 ms gossip round, not immediately', () => {
     const { bed, net, clients } = cluster();
     bed.task(bed.nodes[0]!, { name: 'new', vip: '10.0.1.20' }, net);
     expect(addressesOf(clients[0]!, 'new')).toEqual(['10.0.1.20']);
@@ -79,7 +79,7 @@ describe('H: NetworkDB', () => {
     expect(waited).toBeLessThanOrEqual(250);
   });
 
-  it('DISC-82: rounds grow with the logarithm of the size; retransmissions follow the formula', () => {
+  it("DISC-82: gossip rounds and retransmissions grow with the logarithm of the cluster's size", () => {
     expect([3, 9, 10, 99, 1_000].map(retransmissions)).toEqual([4, 4, 8, 8, 16]);
     expect(roundsToAll(4)).toBe(1);
     expect(roundsToAll(100)).toBeGreaterThan(roundsToAll(10));
@@ -92,14 +92,14 @@ describe('H: NetworkDB', () => {
     expect(new Set(arrivals.map((arrival) => arrival % gossipInterval)).size).toBe(1);
   });
 
-  it('DISC-82: nothing is scheduled when nothing changes', () => {
+  it('DISC-82: gossip schedules no events while nothing changes', () => {
     const { bed } = cluster();
     expect(bed.sim.next).toBeUndefined();
     expect(bed.sim.executed).toBe(0);
   });
 
-  it('DISC-83: what a part of the cluster knows by one member reaches the others of that part', () => {
-    // Partition during a write: the nodes that it has already reached pass it on to the rest.
+  it('DISC-83: an entry that reached one node before a partition spreads to all nodes on that side', () => {
+    // Partitions the cluster while a write spreads. Nodes that have the write pass it on to the rest.
     for (let delay = 0; delay < 20; delay++) {
       const { bed, net, clients } = cluster({ nodes: 12, seed: delay + 1 });
       bed.task(bed.nodes[0]!, { name: 'new', vip: '10.0.1.20' }, net);
@@ -111,7 +111,7 @@ describe('H: NetworkDB', () => {
     }
   });
 
-  it('DISC-84, DISC-65: a node that joins late knows existing entries right away', () => {
+  it('DISC-84, DISC-65: a node that joins a network late resolves existing services immediately', () => {
     const { bed, net } = cluster({ tasks: 2 });
     const later = bed.fabric.addNode('swarm-9', '192.168.99.109');
     later.joinOverlay(net, '10.9.9.9/16');
@@ -120,7 +120,7 @@ describe('H: NetworkDB', () => {
     expect(addressesOf(client, 'tasks.web')).toHaveLength(2);
   });
 
-  it('DISC-85: Lamport times of an owner rise, and the newest write wins everywhere', () => {
+  it("DISC-85: each write raises its node's Lamport time, and the newest write wins on all nodes", () => {
     const { bed, web } = cluster();
     const times = () =>
       bed.fabric
@@ -139,7 +139,7 @@ describe('H: NetworkDB', () => {
     }
   });
 
-  it('DISC-86: a deleted entry is a tombstone for 30 minutes', () => {
+  it('DISC-86: a deleted NetworkDB entry remains as a tombstone for 30 minutes', () => {
     const { bed, web } = cluster();
     const key = web[0]!.endpoints[0]!.id;
     web[0]!.close();
@@ -152,7 +152,7 @@ describe('H: NetworkDB', () => {
     expect(row()).toBeUndefined();
   });
 
-  it('DISC-88: a machine that comes back is a new one; what it had written is void', () => {
+  it('DISC-88: when a node restarts, other nodes drop the NetworkDB entries it wrote before', () => {
     const { bed, net, clients, web } = cluster();
     const old = addressOf(web[1]!);
     bed.fabric.kill('swarm-2');
@@ -167,7 +167,7 @@ describe('H: NetworkDB', () => {
     expect(addressesOf(again, 'tasks.web')).toHaveLength(3);
   });
 
-  it('DISC-90, DISC-63: names of a dead node stay until it is declared failed, on every node that sees it', () => {
+  it("DISC-90, DISC-63: a dead node's tasks stay in DNS until the node is declared failed", () => {
     const { bed, clients, web } = cluster();
     const gone = addressOf(web[2]!);
     bed.fabric.kill('swarm-3');
@@ -182,14 +182,14 @@ describe('H: NetworkDB', () => {
     expect(addressesOf(clients[0]!, 'web')).toEqual([vip]);
   });
 
-  it('DISC-90: the last backend’s node failed: the VIP name goes too', () => {
+  it("DISC-90: a service's name stops resolving when the node of its last backend fails", () => {
     const { bed, clients } = cluster({ tasks: 1 });
     bed.fabric.kill('swarm-1');
     bed.sim.runFor(30 * second);
     expect(clients[1]!.resolve('web', 'A').reply.rcode).toBe('NXDOMAIN');
   });
 
-  it('DISC-90: a node that leaves for good takes its entries along', () => {
+  it("DISC-90: removing a node removes its tasks from DNS, and doesn't list the node as failed", () => {
     const { bed, clients, web } = cluster();
     bed.fabric.removeNode('swarm-3');
     bed.settle();
@@ -197,7 +197,7 @@ describe('H: NetworkDB', () => {
     expect(bed.fabric.failed('swarm-1')).toEqual([]);
   });
 
-  it('DISC-87: a lost node is tried each second for a day, and then found only when managers are joined again', () => {
+  it('DISC-87: gossip retries a lost node every second for a day, and later finds it only by rejoining managers', () => {
     const parted = (hours: number) => {
       const { bed, clients, web } = cluster();
       bed.fabric.cut('swarm-3', 'gossip');
@@ -216,7 +216,7 @@ describe('H: NetworkDB', () => {
     expect(longer.found).toBeLessThan(61_500);
   });
 
-  it('DISC-91: after a partition heals both sides have everything again, newer than before', () => {
+  it("DISC-91: after a partition heals, both sides get each other's entries again, with new timestamps", () => {
     const { bed, clients, web } = cluster();
     const all = addressesOf(clients[0]!, 'tasks.web');
     bed.fabric.partition([['swarm-3']]);
@@ -231,7 +231,7 @@ describe('H: NetworkDB', () => {
     expect(bed.sim.now - since).toBeLessThan(6 * second);
   });
 
-  it('DISC-91: what was written meanwhile on either side is known on both', () => {
+  it('DISC-91: entries written on either side of a partition reach both sides after it heals', () => {
     const { bed, net, clients, web } = cluster();
     bed.fabric.partition([['swarm-3']]);
     bed.sim.runFor(20 * second);
@@ -250,7 +250,7 @@ describe('H: NetworkDB', () => {
     }
   });
 
-  it('gossip goes round a broken link by third nodes', () => {
+  it('gossip gets around a broken link through a third node', () => {
     const { bed, net, clients } = cluster();
     bed.fabric.setReachable('swarm-1', 'swarm-2', false);
     bed.task(bed.nodes[0]!, { name: 'new', vip: '10.0.1.20' }, net);
@@ -260,7 +260,7 @@ describe('H: NetworkDB', () => {
     expect(bed.fabric.reaches('swarm-1', 'swarm-2')).toBe(false);
   });
 
-  it('the planes fail apart: without the data plane names stay', () => {
+  it('cutting the data plane leaves DNS names intact, and cutting gossip leaves traffic intact', () => {
     const { bed, clients } = cluster();
     bed.fabric.cut('swarm-3', 'data');
     bed.sim.runFor(60 * second);
@@ -272,7 +272,7 @@ describe('H: NetworkDB', () => {
     expect(addressesOf(clients[0]!, 'tasks.web')).toHaveLength(2);
   });
 
-  it('DISC-90: a machine that comes back inside a part learns nothing of the other part', () => {
+  it('DISC-90: a node that restarts during a partition learns no entries from the other side', () => {
     const { bed, net, web } = cluster({ nodes: 4 });
     bed.fabric.kill('swarm-2');
     bed.fabric.partition([['swarm-1', 'swarm-2']]);
@@ -283,7 +283,7 @@ describe('H: NetworkDB', () => {
     expect(addressesOf(again, 'tasks.web')).toEqual([addressOf(web[0]!), addressOf(again)].sort());
   });
 
-  it('healing and cutting again at one moment changes nothing', () => {
+  it("healing a link and cutting it again at the same instant doesn't delay failure detection", () => {
     const noticed = (again: boolean) => {
       const { bed, clients, web } = cluster();
       bed.fabric.cut('swarm-3');
@@ -297,7 +297,7 @@ describe('H: NetworkDB', () => {
     expect(noticed(true)).toBe(noticed(false));
   });
 
-  it('a node that joins a network while it is alone syncs when it finds the others', () => {
+  it('a node that joins a network while isolated syncs when it reaches the other nodes', () => {
     const { bed, net } = cluster({ tasks: 2 });
     const later = bed.fabric.addNode('swarm-8', '192.168.99.108');
     bed.fabric.cut('swarm-8');
@@ -311,8 +311,8 @@ describe('H: NetworkDB', () => {
   });
 });
 
-describe('I: memberlist', () => {
-  it('DISC-100: rounds of 200 ms to three members, a probe a second, and a sync each 30 s for whom packets missed', () => {
+describe("I: memberlist's gossip timing and failure detection", () => {
+  it('DISC-100: a node gossips to 3 members every 200 ms, probes every second and syncs every 30 s', () => {
     const late = (members: number, loss = 0) =>
       Math.max(
         ...Array.from({ length: 500 }, (_, at) => spreadArrival(1, 2, 0, 1, members, at * second, loss) - at * second),
@@ -329,7 +329,7 @@ describe('I: memberlist', () => {
     expect(Math.max(...noticed)).toBeLessThanOrEqual(6 * second);
   });
 
-  it('DISC-102: suspicion timeouts by size and confirmations', () => {
+  it("DISC-102: the suspicion timeout grows with the cluster's size and shrinks with confirmations", () => {
     expect(suspicionTimeout(3, 0)).toBe(4 * second);
     expect(suspicionTimeout(4, 0)).toBe(24 * second);
     expect(suspicionTimeout(4, 2)).toBe(4 * second);
@@ -338,7 +338,7 @@ describe('I: memberlist', () => {
     expect(suspicionTimeout(1_000, 0)).toBe(72 * second);
   });
 
-  it('DISC-101, DISC-103: a crash is noticed in 4 to 6 seconds or a little more by three nodes, later by many', () => {
+  it('DISC-101, DISC-103: gossip detects a crash in 5 to 8 s with three nodes, and in 5 to 30 s with ten', () => {
     for (let seed = 0; seed < 50; seed++) {
       const three = detectionTime(seed, 0, [0, 1], 2, 3);
       expect(three).toBeGreaterThanOrEqual(5 * second);
@@ -349,7 +349,7 @@ describe('I: memberlist', () => {
     }
   });
 
-  it('DISC-104: a suspected node that can answer in time is not declared dead', () => {
+  it('DISC-104: a suspected node that answers in time is not declared dead', () => {
     const { bed, clients, web } = cluster();
     bed.fabric.cut('swarm-3');
     bed.sim.runFor(3 * second);
@@ -360,7 +360,7 @@ describe('I: memberlist', () => {
     }
   });
 
-  it('DISC-104: a lone node needs longer for each further one it misses', () => {
+  it('DISC-104: an isolated node declares 49 lost peers failed one by one, over more than 100 s', () => {
     const at = (target: number) => detectionTime(3, 0, [0], target, 50);
     const times = Array.from({ length: 49 }, (_, index) => at(index + 1)).sort((a, b) => a - b);
     expect(times[0]).toBeGreaterThan(5 * second);
@@ -368,7 +368,7 @@ describe('I: memberlist', () => {
   });
 });
 
-describe('agreement', () => {
+describe('NetworkDB convergence after random failures', () => {
   type Ended = { readonly bed: Testbed; readonly net: LocalNetwork; readonly dead: ReadonlySet<number> };
   type Step = { readonly kind: number; readonly node: number; readonly pause: number };
   const step: fc.Arbitrary<Step> = fc.record({
@@ -408,7 +408,7 @@ describe('agreement', () => {
     return { bed, net, dead };
   }
 
-  it('DISC-80 … DISC-91: after quiet all members of a network have the same entries', () => {
+  it('DISC-80 … DISC-91: once gossip settles, all members of a network have the same entries', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 25 }), fc.integer({ min: 1, max: 99 }), (steps, seed) => {
         const { bed, net } = run(steps, seed);
@@ -420,7 +420,7 @@ describe('agreement', () => {
     );
   });
 
-  it('DISC-83, DISC-90: even while parted, those who can talk to each other agree, and know nothing of the others', () => {
+  it('DISC-83, DISC-90: the nodes on one side of a partition agree, and hold no entries of the other side', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 25 }), fc.integer({ min: 1, max: 99 }), (steps, seed) => {
         const { bed, net, dead } = run(steps, seed, false);
@@ -438,7 +438,7 @@ describe('agreement', () => {
     );
   });
 
-  it('the same seed and history give the same knowledge', () => {
+  it('the same seed and history produce the same NetworkDB entries', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
         const dump = () => run(steps, 5).bed.nodes.map((node, index) => [node.nodeName, runDump(steps, index)]);

@@ -9,8 +9,8 @@ function ipam(profile: '20.10' | '28' = '28', defaults = swarmDefaults, reserved
   return new Ipam({ defaults, profile: profiles[profile], reserved });
 }
 
-describe('subnets', () => {
-  it('ALLOC-13: engines from 27 fill the lowest gap', () => {
+describe("IPAM's allocation of subnets", () => {
+  it('ALLOC-13: Docker 27 and later allocate the lowest free subnet', () => {
     const pools = ipam('28');
     const got = [1, 2, 3].map(() => pools.requestPool());
     expect(got.map((pool) => pool.subnet)).toEqual(['10.0.0.0/24', '10.0.1.0/24', '10.0.2.0/24']);
@@ -19,7 +19,7 @@ describe('subnets', () => {
     expect(pools.requestPool().subnet).toBe('10.0.3.0/24');
   });
 
-  it('ALLOC-13: engine 20.10 goes on after the last one, and wraps', () => {
+  it('ALLOC-13: Docker 20.10 allocates the subnet after the last allocated one, and wraps around', () => {
     const pools = ipam('20.10', [{ base: '10.20.0.0/24', size: 26 }]);
     const got = [1, 2, 3].map(() => pools.requestPool());
     pools.releasePool(got[0]!.id);
@@ -28,23 +28,26 @@ describe('subnets', () => {
     expect(pools.requestPool().subnet).toBe('10.20.0.0/26');
   });
 
-  it('ALLOC-13: subnets asked for by name are skipped and do not move the next-fit pointer', () => {
+  it("ALLOC-13: an explicitly requested subnet is skipped later, and doesn't move the next-fit pointer", () => {
     const pools = ipam('20.10');
     pools.requestPool();
     pools.requestPool({ subnet: '10.0.3.0/24' });
     expect([1, 2, 3].map(() => pools.requestPool().subnet)).toEqual(['10.0.1.0/24', '10.0.2.0/24', '10.0.4.0/24']);
   });
 
-  it.each(['20.10', '28'] as const)('ALLOC-14: all subnets used up (%s)', (profile) => {
-    const pools = ipam(profile, [{ base: '10.9.0.0/24', size: 25 }]);
-    pools.requestPool();
-    const last = pools.requestPool();
-    expect(() => pools.requestPool()).toThrow(profiles[profile].poolsExhausted);
-    pools.releasePool(last.id);
-    expect(pools.requestPool().subnet).toBe('10.9.0.128/25');
-  });
+  it.each(['20.10', '28'] as const)(
+    'ALLOC-14: a subnet request fails when all subnets are used, until one is released (%s)',
+    (profile) => {
+      const pools = ipam(profile, [{ base: '10.9.0.0/24', size: 25 }]);
+      pools.requestPool();
+      const last = pools.requestPool();
+      expect(() => pools.requestPool()).toThrow(profiles[profile].poolsExhausted);
+      pools.releasePool(last.id);
+      expect(pools.requestPool().subnet).toBe('10.9.0.128/25');
+    },
+  );
 
-  it('ALLOC-14: a wide foreign allocation is stepped over, a reserved one too, and a contained pool is dropped', () => {
+  it('ALLOC-14: IPAM skips allocated and reserved subnets, and ignores a default pool inside another', () => {
     const defaults = [
       { base: '10.0.0.0/16', size: 24 },
       { base: '10.0.4.0/24', size: 25 },
@@ -56,7 +59,7 @@ describe('subnets', () => {
     expect(() => pools.requestPool()).toThrow('fully subnetted');
   });
 
-  it('ALLOC-15: overlaps are refused in both directions', () => {
+  it('ALLOC-15: IPAM refuses a subnet that contains an allocated subnet or lies inside one', () => {
     const pools = ipam();
     pools.requestPool({ subnet: '10.50.0.0/16' });
     for (const subnet of ['10.50.0.0/16', '10.50.3.0/24', '10.0.0.0/8', '10.50.255.255/32']) {
@@ -65,7 +68,7 @@ describe('subnets', () => {
     expect(pools.requestPool({ subnet: '10.51.0.0/16' }).subnet).toBe('10.51.0.0/16');
   });
 
-  it('ALLOC-15: networks share a subnet only with different ranges, and the last one frees it', () => {
+  it('ALLOC-15: networks share a subnet only with different IP ranges, and the last release frees it', () => {
     const pools = ipam();
     const one = pools.requestPool({ subnet: '10.50.0.0/16', range: '10.50.1.0/24' });
     const two = pools.requestPool({ subnet: '10.50.0.0/16', range: '10.50.2.0/24' });
@@ -77,7 +80,7 @@ describe('subnets', () => {
     expect(pools.requestPool({ subnet: '10.50.0.0/24' }).subnet).toBe('10.50.0.0/24');
   });
 
-  it('ALLOC-10: a node has local pools of its own', () => {
+  it('ALLOC-10: a node allocates local subnets from 172.17.0.0/16 on, then from 192.168.0.0/20 on', () => {
     const pools = new Ipam({ defaults: localDefaultPools, profile: profiles['28'], reserved: ['192.168.99.0/24'] });
     const got = Array.from({ length: 31 - 17 + 1 }, () => pools.requestPool().subnet);
     expect([got[0], got[3], got[14]]).toEqual(['172.17.0.0/16', '172.20.0.0/16', '172.31.0.0/16']);
@@ -87,7 +90,7 @@ describe('subnets', () => {
     expect(() => pools.requestPool()).toThrow('fully subnetted');
   });
 
-  it('property: subnets never overlap, whatever is claimed and released', () => {
+  it('property: allocated subnets never overlap, after any sequence of requests and releases', () => {
     const step = fc.oneof(
       fc.constant({ kind: 'next' as const }),
       fc.record({ kind: fc.constant('named' as const), third: fc.nat(255), length: fc.integer({ min: 18, max: 28 }) }),
@@ -126,7 +129,7 @@ function bounds(subnet: string): [number, number] {
   return [first, first + 2 ** (32 - Number(length)) - 1];
 }
 
-describe('addresses', () => {
+describe("IPAM's allocation of addresses", () => {
   let pools: Ipam;
   beforeEach(() => {
     pools = ipam();
@@ -134,7 +137,7 @@ describe('addresses', () => {
   const take = (id: string, count: number, serial = true): string[] =>
     Array.from({ length: count }, () => pools.requestAddress(id, undefined, { serial }));
 
-  it('ALLOC-21: network and broadcast addresses are never given', () => {
+  it("ALLOC-21: IPAM never allocates a subnet's network address or broadcast address", () => {
     const { id } = pools.requestPool({ subnet: '10.1.0.0/29' });
     expect(take(id, 6)).toEqual([1, 2, 3, 4, 5, 6].map((host) => `10.1.0.${host}/29`));
     expect(() => take(id, 1)).toThrow('no available addresses on this pool');
@@ -142,7 +145,7 @@ describe('addresses', () => {
     expect(() => pools.requestAddress(id, '10.1.0.7')).toThrow('Address already in use');
   });
 
-  it('ALLOC-22: serial requests go on after the last one; releases and named requests do not move the pointer', () => {
+  it('ALLOC-22: serial allocation continues after the last address, despite releases and explicit requests', () => {
     const { id } = pools.requestPool({ subnet: '10.1.0.0/24' });
     expect(take(id, 4).map(host)).toEqual([1, 2, 3, 4]);
     pools.releaseAddress(id, '10.1.0.3/24');
@@ -152,14 +155,14 @@ describe('addresses', () => {
     expect(take(id, 1).map(host)).toEqual([3]);
   });
 
-  it('ALLOC-22: local requests take the lowest free address', () => {
+  it('ALLOC-22: a local (non-serial) request gets the lowest free address', () => {
     const { id } = pools.requestPool({ subnet: '172.18.0.0/16' });
     take(id, 4, false);
     pools.releaseAddress(id, '172.18.0.2');
     expect(take(id, 2, false)).toEqual(['172.18.0.2/16', '172.18.0.5/16']);
   });
 
-  it('ALLOC-25: the errors of requests by name', () => {
+  it('ALLOC-25: a request for a specific address fails if it is in use, out of range or invalid', () => {
     const { id } = pools.requestPool({ subnet: '10.1.0.0/24' });
     pools.requestAddress(id, '10.1.0.9/24');
     expect(() => pools.requestAddress(id, '10.1.0.9')).toThrow('Address already in use');
@@ -167,14 +170,14 @@ describe('addresses', () => {
     expect(() => pools.requestAddress(id, 'nonsense')).toThrow('invalid address nonsense');
   });
 
-  it('ALLOC-16: a range begins with its own first address, as recorded', () => {
+  it("ALLOC-16: allocation from an IP range starts at the range's first address, even .0 (recorded)", () => {
     const { id } = pools.requestPool({ subnet: '10.51.0.0/16', range: '10.51.5.0/24' });
     expect(take(id, 2)).toEqual(['10.51.5.0/16', '10.51.5.1/16']);
     take(id, 254);
     expect(() => take(id, 1)).toThrow('no available addresses on this pool');
   });
 
-  it('ALLOC-16: a subnet of one address has it to give from 27 on, and none in 20.10', () => {
+  it('ALLOC-16: a /32 subnet has one usable address since Docker 27, and none in 20.10', () => {
     const { id } = pools.requestPool({ subnet: '10.60.0.0/32' });
     expect(take(id, 1)).toEqual(['10.60.0.0/32']);
     const old = ipam('20.10');
@@ -192,14 +195,14 @@ describe('addresses', () => {
     expect(pools.requestAddress(id, 'fd00:1::ffff:0:0:1')).toBe('fd00:1::ffff:0:0:1/64');
   });
 
-  it('bad CIDRs are refused', () => {
+  it('IPAM refuses invalid CIDRs, and clears the host bits of a valid one', () => {
     for (const subnet of ['10.0.3.0', '999.0.0.0/24', '10.57.0.0/33', '10.01.0.0/24', '10.0.0/24', 'x/8']) {
       expect(() => pools.requestPool({ subnet })).toThrow(`invalid CIDR address: ${subnet}`);
     }
     expect(pools.requestPool({ subnet: '10.58.0.5/24' }).subnet).toBe('10.58.0.0/24');
   });
 
-  it('property: serial next-fit against a plain model; no address twice, freed ones come back', () => {
+  it('property: serial address allocation matches a simple next-fit model', () => {
     const step = fc.oneof({ weight: 3, arbitrary: fc.constant(-1) }, { weight: 2, arbitrary: fc.nat(70) });
     fc.assert(
       fc.property(fc.integer({ min: 26, max: 30 }), fc.array(step, { maxLength: 200 }), (length, steps) => {
@@ -230,7 +233,7 @@ describe('addresses', () => {
     );
   });
 
-  it('ALLOC-22: a wide subnet that is nearly full still finds what is free', () => {
+  it('ALLOC-22: IPAM finds the last free addresses in a nearly full /15 subnet', () => {
     const { id } = pools.requestPool({ subnet: '10.64.0.0/15' });
     expect(new Set(take(id, 2 ** 17 - 2)).size).toBe(2 ** 17 - 2);
     for (const address of ['10.64.0.1', '10.64.255.255', '10.65.77.7']) pools.releaseAddress(id, address);

@@ -25,7 +25,7 @@ function cluster() {
 }
 
 describe('G: load balancing', () => {
-  it('DISC-70, DISC-72: round robin from the newest backend to the oldest, per node', () => {
+  it('DISC-70, DISC-72: each node balances round robin, from the newest backend to the oldest', () => {
     const { bed, net, clients, on } = cluster();
     const [a, b, c] = [2, 1, 0].map((index) => on(index, net));
     const route = (index: number) => bed.nodes[index]!.routeAddress(clients[index]!.id, '10.0.1.2');
@@ -34,7 +34,7 @@ describe('G: load balancing', () => {
     expect(addressesBy(() => route(0), 2)).toEqual([b, c]);
   });
 
-  it('DISC-61, DISC-70: disabled backends have weight 0; with none left it refuses', () => {
+  it('DISC-61, DISC-70: the load balancer skips disabled backends, and refuses connections if all are', () => {
     const { bed, net, clients, web, on } = cluster();
     const route = () => bed.nodes[0]!.routeAddress(clients[0]!.id, '10.0.1.2');
     expect(route()?.containerAddress).toBe(on(2, net));
@@ -48,7 +48,7 @@ describe('G: load balancing', () => {
     expect(clients[0]!.resolve('web', 'A').reply.answers).toHaveLength(1);
   });
 
-  it('DISC-71, ALLOC-58: every node, also without a task, takes a published port to all healthy backends', () => {
+  it('DISC-71, ALLOC-58: every node, even without a task, routes a published port to all healthy backends', () => {
     const { bed, ingress, on } = cluster();
     const bare = bed.fabric.addNode('swarm-4', '192.168.99.104');
     bare.joinOverlay(ingress, '10.7.7.7/16');
@@ -65,7 +65,7 @@ describe('G: load balancing', () => {
     expect(hops.join('\n')).toMatch(/ingress-sbox[\s\S]*IPVS on swarm-4[\s\S]*VXLAN[\s\S]*on swarm-/);
   });
 
-  it('DISC-73: a dnsrr service has no virtual server; its addresses are reached straight', () => {
+  it('DISC-73: connections to a dnsrr service go directly to its tasks, without IPVS', () => {
     const { bed, net, clients } = cluster();
     const rr = bed.task(bed.nodes[1]!, { name: 'rr' }, net);
     bed.settle();
@@ -76,7 +76,7 @@ describe('G: load balancing', () => {
     expect(bed.nodes[0]!.routeAddress(clients[0]!.id, '10.0.77.77')).toBeUndefined();
   });
 
-  it('a backend behind a cut data plane is still chosen, and not reached', () => {
+  it('the load balancer still picks a backend whose data plane is cut, and the connection gets no answer', () => {
     const { bed, net, clients, on } = cluster();
     bed.fabric.cut('swarm-2', 'data');
     const routes = [0, 1, 2].map(() => bed.nodes[0]!.routeAddress(clients[0]!.id, '10.0.1.2')!);
@@ -85,7 +85,7 @@ describe('G: load balancing', () => {
     expect(routes[1]!.hops.at(-1)).toBe('no answer: swarm-2 is not reachable from swarm-1');
   });
 
-  it('API-36: verbose inspection lists services with their marks from 256, tasks and hosts', () => {
+  it('API-36: a verbose network inspect lists services with their tasks, hosts and firewall marks from 256', () => {
     const { bed, net, ingress, web, on } = cluster();
     const services = bed.nodes[0]!.overlayDetails(net.id, true).Services!;
     expect(Object.keys(services)).toEqual(['cli', 'web']);
@@ -103,7 +103,7 @@ describe('G: load balancing', () => {
     expect(bed.nodes[0]!.overlayDetails(net.id, false)).not.toHaveProperty('Services');
   });
 
-  it('API-36: a service that was gone and comes back gets a new mark, whenever it was looked at', () => {
+  it('API-36: a service that disappears and returns gets a new firewall mark, whether or not it was inspected', () => {
     const marks = (looks: boolean) => {
       const bed = new Testbed({ nodes: 1 });
       const net = overlay('net');

@@ -19,8 +19,8 @@ const spread = { lamport: 1, members: 1, era: 0 };
 
 const named = (id: string) => ({ id, name: id });
 
-describe('the table of a network', () => {
-  it('DISC-86: entries that came and went are not kept for an index that nobody asks for', () => {
+describe("a network's endpoint table", () => {
+  it("DISC-86: the endpoint table doesn't pile up dropped entries while its name index is unused", () => {
     const table = new EndpointTable();
     const lasting = table.write('lasting', 0, record, 0, spread);
     for (let index = 1; index <= 1_000; index++) {
@@ -33,7 +33,7 @@ describe('the table of a network', () => {
     expect([...table.index.services('web')].flatMap(({ entries }) => [...entries])).toEqual([lasting]);
   });
 
-  it('numbers what a container brings at once by the names of its networks (DISC-70)', () => {
+  it('DISC-70: firewall marks created at the same instant are numbered in order of network name', () => {
     const marks = new FirewallMarks();
     for (const id of ['b', 'a']) {
       const table = new EndpointTable();
@@ -43,7 +43,7 @@ describe('the table of a network', () => {
     expect(['a', 'b'].map((id) => marks.markOf(id, 'web'))).toEqual([256, 257]);
   });
 
-  it('forgets services that are gone, and their marks go on as if it had not (DISC-70)', () => {
+  it("DISC-70: the endpoint table forgets removed services, but their firewall marks aren't reused", () => {
     const table = new EndpointTable();
     const [early, looking] = [new FirewallMarks(), new FirewallMarks()];
     early.join(named('net'), table, 0);
@@ -66,7 +66,7 @@ describe('the table of a network', () => {
     expect(table.detach(late).length).toBeLessThan(300);
   });
 
-  it('DISC-70: the marks of a node that comes to networks and leaves them are the same, whenever somebody looks', () => {
+  it("DISC-70: a node's firewall marks don't depend on when they are read, as it joins and leaves networks", () => {
     const tables = Array.from({ length: 10 }, () => new EndpointTable());
     const [looking, other] = [new FirewallMarks(), new FirewallMarks()];
     for (let at = 1; at <= 2_000; at++) {

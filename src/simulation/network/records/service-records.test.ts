@@ -22,8 +22,8 @@ function cluster(profile?: ProfileName) {
   return { bed, net, one, two, near: clients[0]!, far: clients[1]! };
 }
 
-describe('E: which names exist', () => {
-  it('DISC-50: container name, aliases, short ID and hostname; not the full ID, not `web.1`', () => {
+describe('E: the DNS names of containers and services', () => {
+  it('DISC-50: a container resolves by name, alias, short ID and hostname, but not by full ID or `web.1`', () => {
     const { bed, net, one, near, far } = cluster();
     const solo = bed.container(one, { containerName: 'solo', hostname: 'solohost' });
     solo.connect({ networkID: net.id, address: bed.address(net), aliases: ['SoloAlias'] });
@@ -40,7 +40,7 @@ describe('E: which names exist', () => {
     expect(addressesOf(near, 'web.1')).toEqual([]);
   });
 
-  it('DISC-51, DISC-52: tasks.<service> and tasks.<alias>, in both modes', () => {
+  it('DISC-51, DISC-52: tasks.<service> and tasks.<alias> resolve to the tasks in vip and dnsrr mode', () => {
     const { bed, net, one, two, far } = cluster();
     const tasks = [one, two].map((node) =>
       bed.task(node, { name: 'al1', vip: '10.0.1.9', aliases: ['shared', 'only1'] }, net),
@@ -55,7 +55,7 @@ describe('E: which names exist', () => {
     expect(addressesOf(far, 'only1')).toEqual(['10.0.1.9']);
   });
 
-  it('DISC-53: vip mode answers the VIP alone, dnsrr mode the tasks', () => {
+  it("DISC-53: a service's name resolves to its VIP in vip mode, and to its tasks in dnsrr mode", () => {
     const { bed, net, one, two, near } = cluster();
     for (const node of [one, two]) bed.task(node, { name: 'web', vip: '10.0.1.2' }, net);
     const rr = [one, two].map((node) => bed.task(node, { name: 'rr' }, net));
@@ -64,7 +64,7 @@ describe('E: which names exist', () => {
     expect(addressesOf(near, 'rr')).toEqual(rr.map(addressOf).sort());
   });
 
-  it('DISC-53: the VIP name comes with the first backend that the node knows, and goes with the last', () => {
+  it("DISC-53: a node resolves a service's name to its VIP only while it knows at least one backend", () => {
     const { bed, net, one, two, near, far } = cluster();
     const first = bed.task(one, { name: 'web', vip: '10.0.1.2' }, net);
     expect(addressesOf(near, 'web')).toEqual(['10.0.1.2']);
@@ -79,7 +79,7 @@ describe('E: which names exist', () => {
     expect(addressesOf(near, 'web')).toEqual([]);
   });
 
-  it('DISC-54: aliases of later backends do not lead to the VIP while an older one is left', () => {
+  it('DISC-54: an alias that only later backends have resolves to the VIP only on nodes that join later', () => {
     const { bed, net, one, near } = cluster();
     const old = bed.task(one, { name: 'web', vip: '10.0.1.2' }, net);
     bed.task(one, { name: 'web', vip: '10.0.1.2', aliases: ['added'] }, net);
@@ -93,7 +93,7 @@ describe('E: which names exist', () => {
     expect(addressesOf(fresh, 'added')).toEqual(['10.0.1.2']);
   });
 
-  it('DISC-54: an alias that an update took away goes on leading to the VIP; tasks.<alias> follows at once (recorded)', () => {
+  it("DISC-54: an alias removed by an update still resolves to the VIP, but tasks.<alias> doesn't (recorded)", () => {
     const { bed, net, one, two, near, far } = cluster();
     const old = bed.task(one, { name: 'blue', vip: '10.0.1.2', aliases: ['live'] }, net);
     bed.task(two, { name: 'blue', vip: '10.0.1.2', aliases: ['old'] }, net);
@@ -108,7 +108,7 @@ describe('E: which names exist', () => {
     }
   });
 
-  it('DISC-54: on Docker 29 an alias leads to the VIP while a backend bears it', () => {
+  it('DISC-54: in Docker 29, an alias resolves to the VIP exactly while a backend has that alias', () => {
     const { bed, net, one, two, near, far } = cluster('29');
     const old = bed.task(one, { name: 'blue', vip: '10.0.1.2', aliases: ['live'] }, net);
     const last = bed.task(two, { name: 'blue', vip: '10.0.1.2', aliases: ['next'] }, net);
@@ -123,7 +123,7 @@ describe('E: which names exist', () => {
     for (const client of [near, far]) expect(answers(client)).toEqual([[], [], []]);
   });
 
-  it('DISC-54: once all old backends were gone the new aliases count', () => {
+  it('DISC-54: a new alias resolves to the VIP if all old backends were gone before it was added', () => {
     const { bed, net, one, near } = cluster();
     bed.task(one, { name: 'web', vip: '10.0.1.2' }, net).close();
     bed.settle();
@@ -131,7 +131,7 @@ describe('E: which names exist', () => {
     expect(addressesOf(near, 'added')).toEqual(['10.0.1.2']);
   });
 
-  it('DISC-53: a VIP outlives a change to dnsrr, the tasks, and the service itself, where somebody saw it begin (recorded)', () => {
+  it("DISC-53: a node that knew a VIP still resolves it after a change to dnsrr and the service's removal (recorded)", () => {
     const { bed, net, one, two, near, far } = cluster();
     const old = bed.task(one, { name: 'web', vip: '10.0.1.2', aliases: ['live'] }, net);
     const rr = bed.task(two, { name: 'web', aliases: ['live'] }, net);
@@ -157,7 +157,7 @@ describe('E: which names exist', () => {
     expect(addressesOf(far, 'web')).toEqual(['10.0.1.2']);
   });
 
-  it('DISC-53: a node that joined while a service had its VIP keeps that one as well', () => {
+  it('DISC-53: a node that joined while a service had a VIP still resolves it after a change to dnsrr', () => {
     const { bed, net, one, two } = cluster();
     const old = bed.task(one, { name: 'web', vip: '10.0.1.2' }, net);
     bed.settle();
@@ -169,7 +169,7 @@ describe('E: which names exist', () => {
     expect(addressesOf(late, 'web')).toEqual(['10.0.1.2', addressOf(rr)].sort());
   });
 
-  it('DISC-54: an alias of the first backends leads to the VIP for good, until a last backend bears it (recorded)', () => {
+  it("DISC-54: the first backend's alias resolves to the VIP until a last backend with that alias leaves (recorded)", () => {
     const { bed, net, one, near } = cluster();
     const task = (...aliases: string[]) => bed.task(one, { name: 'blue', vip: '10.0.1.2', aliases }, net);
     const first = task('one');
@@ -186,7 +186,7 @@ describe('E: which names exist', () => {
     expect(addressesOf(near, 'one')).toEqual([]);
   });
 
-  it('DISC-55: without backends the name is unknown; with disabled ones the VIP is still answered, tasks.x is not', () => {
+  it("DISC-55: a service without backends is NXDOMAIN; with only disabled ones, its VIP resolves but tasks.x doesn't", () => {
     const { bed, net, one, far } = cluster();
     expect(far.resolve('web', 'A').reply.rcode).toBe('NXDOMAIN');
     const web = bed.task(one, { name: 'web', vip: '10.0.1.2' }, net);
@@ -200,7 +200,7 @@ describe('E: which names exist', () => {
     expect(far.resolve('web', 'A').reply.rcode).toBe('NXDOMAIN');
   });
 
-  it('DISC-56: a task’s address points to its container name, a VIP to nothing', () => {
+  it("DISC-56: a reverse lookup returns the container's name for a task's address, and NXDOMAIN for a VIP", () => {
     const { bed, net, one, far } = cluster();
     const web = bed.task(one, { name: 'web', vip: '10.0.1.2' }, net);
     bed.settle();
@@ -212,7 +212,7 @@ describe('E: which names exist', () => {
     expect(addressesOf(far, reverseOf(addressOf(web)), 'PTR')).toEqual([]);
   });
 
-  it('DISC-57: one name of two services gives both VIPs; of a service and a container, both addresses', () => {
+  it('DISC-57: a name shared by two services, or by a service and a container, resolves to both addresses', () => {
     const { bed, net, one, near } = cluster();
     bed.task(one, { name: 'al1', vip: '10.0.1.9', aliases: ['Shared'] }, net);
     bed.task(one, { name: 'al2', vip: '10.0.1.12', aliases: ['shared'] }, net);
@@ -225,7 +225,7 @@ describe('E: which names exist', () => {
     expect(kinds).toEqual(['service VIP', 'container']);
   });
 
-  it('DISC-58: plain containers have names from start to stop, also ones connected while they run', () => {
+  it("DISC-58: a standalone container's names resolve while it runs and is connected to the network", () => {
     const { bed, net, one, near } = cluster();
     const solo = bed.container(one, { containerName: 'solo' });
     solo.connect({ networkID: net.id, address: bed.address(net) });
@@ -241,7 +241,7 @@ describe('E: which names exist', () => {
     solo.close();
   });
 
-  it('DISC-58: a container that is renamed on an overlay keeps its name there, and other nodes find it no more', () => {
+  it('DISC-58: renaming a container on an overlay fails, and then neither of its names resolves', () => {
     const { bed, net, one, near } = cluster();
     const solo = bed.container(one, { containerName: 'c2' });
     solo.connect({ networkID: net.id, address: bed.address(net) });
@@ -253,7 +253,7 @@ describe('E: which names exist', () => {
     expect(Object.values(one.endpoints(net.id)).map((endpoint) => endpoint.Name)).toContain('c2');
   });
 
-  it('DISC-59: two services of one name and VIP: the name belongs to each by its ID', () => {
+  it("DISC-59: if two services share a name and a VIP, removing one keeps the other's DNS record", () => {
     const { bed, net, one, near } = cluster();
     const older = bed.task(one, { name: 'web', id: 'older', vip: '10.0.1.2' }, net);
     bed.task(one, { name: 'web', id: 'newer', vip: '10.0.1.2' }, net);
@@ -267,8 +267,8 @@ describe('E: which names exist', () => {
   });
 });
 
-describe('F: life of a backend', () => {
-  it('DISC-60: at activation its own node knows it at once, with an entry of all its fields', () => {
+describe("F: a backend's life cycle in DNS", () => {
+  it('DISC-60: an activated backend resolves on its own node immediately, and has a full NetworkDB entry', () => {
     const { bed, net, one, near } = cluster();
     const web = bed.task(one, { name: 'web', vip: '10.0.1.2', aliases: ['w'], active: false }, net);
     expect(addressesOf(near, 'web')).toEqual([]);
@@ -291,7 +291,7 @@ describe('F: life of a backend', () => {
     });
   });
 
-  it('DISC-61: a graceful stop takes its names and dnsrr addresses on all nodes, and leaves the VIP', () => {
+  it("DISC-61: a graceful stop removes the task's name and dnsrr address from other nodes' DNS", () => {
     const { bed, net, one, far } = cluster();
     const rr = [bed.task(one, { name: 'rr' }, net), bed.task(one, { name: 'rr' }, net)];
     bed.settle();
@@ -302,7 +302,7 @@ describe('F: life of a backend', () => {
     expect(addressesOf(far, rr[0]!.endpoints[0]!.dnsNames[0]!)).toEqual([]);
   });
 
-  it('DISC-62, DISC-63: leaving deletes the entry everywhere', () => {
+  it('DISC-62, DISC-63: a container that leaves a network has its entry deleted on all nodes', () => {
     const { bed, net, one, far } = cluster();
     const web = bed.task(one, { name: 'web', vip: '10.0.1.2' }, net);
     bed.settle();
@@ -314,7 +314,7 @@ describe('F: life of a backend', () => {
     expect(Object.keys(one.endpoints(net.id))).not.toContain(web.containerID);
   });
 
-  it('DISC-64: a disabled entry that comes by bulk sync is enabled there, until it is deleted', () => {
+  it('DISC-64: a node that gets a disabled entry by bulk sync treats it as enabled until it is deleted', () => {
     const { bed, net, one, far } = cluster();
     const web = bed.task(one, { name: 'web', vip: '10.0.1.2' }, net);
     bed.settle();

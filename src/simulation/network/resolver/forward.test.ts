@@ -33,8 +33,8 @@ function forwardHop(trace: readonly DnsHop[]) {
   return hop;
 }
 
-describe('time that forwarding takes', () => {
-  it('DISC-25: four seconds for each server that does not answer, and none for one that is not there', () => {
+describe('timeouts of forwarded DNS queries', () => {
+  it('DISC-25: a forwarded query waits four seconds for each silent server, and not at all for one that is off', () => {
     const { ask, upstream } = place('28', ['1.1.1.1', '192.168.99.1']);
     const { trace } = ask('www.example.test');
     expect(forwardHop(trace)).toMatchObject({ outcome: 'NOERROR', tookMilliseconds: 4_000 });
@@ -45,7 +45,7 @@ describe('time that forwarding takes', () => {
     expect(forwardHop(ask('www.example.test').trace)).toMatchObject({ outcome: 'silence', tookMilliseconds: 8_000 });
   });
 
-  it('DISC-25: an answer that comes later than that counts for nothing', () => {
+  it('DISC-25: a forwarded query gets SERVFAIL if the upstream takes more than four seconds', () => {
     const { ask, upstream } = place('28');
     upstream.latency = 3 * second;
     expect(ask('www.example.test').reply.rcode).toBe('NOERROR');
@@ -54,8 +54,8 @@ describe('time that forwarding takes', () => {
   });
 });
 
-describe('several servers', () => {
-  it('DISC-27: the last one that was asked counts in 20.10, also when it says nothing; 28 believes the first NXDOMAIN', () => {
+describe('DNS forwarding to several upstream servers', () => {
+  it("DISC-27: Docker 20.10 returns the last upstream's result, even silence; 28 returns the first NXDOMAIN", () => {
     const servers = ['192.168.99.1', '1.1.1.1'];
     expect(place('20.10', servers).ask('nosuch.corp.test').reply.silent).toBe(true);
     expect(place('20.10', servers).ask('www.example.test').reply.rcode).toBe('NOERROR');
@@ -64,7 +64,7 @@ describe('several servers', () => {
   });
 });
 
-describe('questions under way', () => {
+describe('the limit on pending forwarded DNS queries', () => {
   /** Fills all forwarding slots with queries that take four seconds. */
   const crowded = (profile: ProfileName, dns?: readonly string[]) => {
     const all = place(profile, dns);
@@ -72,7 +72,7 @@ describe('questions under way', () => {
     return all;
   };
 
-  it('DISC-26: with 1024 under way 28 waits for a place, up to four seconds', () => {
+  it('DISC-26: with 1024 DNS queries pending, Docker 28 waits up to four seconds for a free slot', () => {
     const { ask, bed } = crowded('28');
     bed.settle(second);
     const { reply, trace } = ask('www.example.test');
@@ -81,7 +81,7 @@ describe('questions under way', () => {
     expect(forwardHop(ask('www.example.test').trace).tookMilliseconds).toBe(0);
   });
 
-  it('DISC-26: and says REFUSED when none gets through in that time', () => {
+  it('DISC-26: Docker 28 answers REFUSED if no forwarding slot becomes free within four seconds', () => {
     const { ask, bed } = crowded('28', ['1.1.1.1', '192.168.99.1']);
     // Each pending query waits for two servers.
     expect(ask('slow.example.test').reply.rcode).toBe('REFUSED');
@@ -90,7 +90,7 @@ describe('questions under way', () => {
     expect(ask('www.example.test').reply.rcode).toBe('NOERROR');
   });
 
-  it('DISC-26: 20.10 passes over to the next server, and in the end says nothing', () => {
+  it('DISC-26: with all forwarding slots taken, Docker 20.10 skips each server and sends no reply', () => {
     const { ask, bed } = crowded('20.10', ['192.168.99.1', '10.9.9.9']);
     const { reply, trace } = ask('www.example.test');
     expect(reply.silent).toBe(true);
@@ -99,7 +99,7 @@ describe('questions under way', () => {
     expect(ask('www.example.test').reply.rcode).toBe('NOERROR');
   });
 
-  it('DISC-26: local names are answered all the same, and other containers have places of their own', () => {
+  it("DISC-26: a container's full forwarding slots don't affect local names or other containers", () => {
     const { sandbox, ask } = crowded('28', ['1.1.1.1', '2.2.2.2', '192.168.99.1']);
     expect(ask(sandbox.containerID.slice(0, 12)).reply.rcode).toBe('NOERROR');
     expect(ask('nosuch').reply.rcode).toBe('REFUSED');
@@ -108,7 +108,7 @@ describe('questions under way', () => {
     expect(sandbox.lookup('www.example.test.', 'A').rcode).toBe('NOERROR');
   });
 
-  it('DISC-26: places free up in the order of their ends, not of their beginnings', () => {
+  it('DISC-26: forwarding slots become free in the order that queries end, not the order that they start', () => {
     const places = new PendingQueries();
     for (let count = 0; count < maxOutstanding; count++) places.add(2_000 - count);
     expect(places.roomAt(0)).toBe(2_000 - maxOutstanding + 1);
@@ -117,7 +117,7 @@ describe('questions under way', () => {
   });
 });
 
-describe('the upstream’s zone', () => {
+describe("the upstream DNS server's zone", () => {
   const zone = () => {
     const all = place('20.10', ['192.168.99.1', '10.9.9.9']);
     all.upstream.setNames(
@@ -130,7 +130,7 @@ describe('the upstream’s zone', () => {
     return all;
   };
 
-  it('DISC-21: names that are in it, names that only lead to others, and NXDOMAIN for the rest', () => {
+  it('DISC-21: the upstream returns records for its names, an empty answer for their parents, else NXDOMAIN', () => {
     const { ask } = zone();
     expect(ask('REAL.deep.test').reply.answers).toEqual([
       { name: 'REAL.deep.test.', type: 'A', ttl: 30, data: '203.0.113.7' },
@@ -140,14 +140,14 @@ describe('the upstream’s zone', () => {
     expect(ask('real.deep.test', 'ANY').reply.answers).toHaveLength(1);
   });
 
-  it('follows aliases, but not for ever', () => {
+  it('the upstream DNS server follows CNAME records, and stops at a loop', () => {
     const { ask } = zone();
     expect(ask('alias.test').reply.answers.map((one) => one.type)).toEqual(['CNAME', 'A']);
     expect(ask('alias.test', 'CNAME').reply.answers).toHaveLength(1);
     expect(ask('loop.test').reply.rcode).toBe('NOERROR');
   });
 
-  it('DISC-27: 20.10 believes NXDOMAIN at once from a server that has authority', () => {
+  it('DISC-27: Docker 20.10 tries no further upstream after an authoritative NXDOMAIN', () => {
     const { ask, upstream } = zone();
     expect(forwardHop(ask('nosuch').trace).attempts).toHaveLength(2);
     upstream.authoritative = true;
@@ -155,8 +155,8 @@ describe('the upstream’s zone', () => {
   });
 });
 
-describe('the trace', () => {
-  it('DISC-38, DISC-25: tells why networks have their places and who would have been asked', () => {
+describe('the trace of a DNS query', () => {
+  it('DISC-38, DISC-25: a DNS trace explains the order of networks and lists the first three forwarders', () => {
     const { ask, sandbox } = place('28', ['1.1.1.1', '2.2.2.2', '3.3.3.3', '4.4.4.4']);
     const resolver = ask(sandbox.containerID.slice(0, 12)).trace.find((hop) => hop.hop === 'resolver');
     expect(resolver).toMatchObject({

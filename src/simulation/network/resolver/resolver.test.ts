@@ -30,7 +30,7 @@ function bridged(profile: ProfileName, options: Parameters<Testbed['container']>
 }
 
 describe('A: resolv.conf', () => {
-  it('DISC-1: default bridge, host and none have no embedded resolver, user-defined networks do', () => {
+  it("DISC-1: only user-defined networks have the embedded resolver; bridge, host and none don't", () => {
     const bed = new Testbed({ profile: '20.10', nodes: 1 });
     const node = bed.nodes[0]!;
     for (const name of ['bridge', 'host', 'none']) {
@@ -46,7 +46,7 @@ describe('A: resolv.conf', () => {
     expect(bridged('20.10').sandbox.resolvConf()).toBe('nameserver 127.0.0.11\noptions ndots:0\n');
   });
 
-  it('DISC-2: with an ndots that is no number 20.10 leaves the container without its resolver; 28 drops the option', () => {
+  it('DISC-2: an invalid ndots disables the embedded resolver in Docker 20.10, and is dropped in 28', () => {
     for (const option of ['ndots:foobar', 'ndots:-1', 'ndots']) {
       const { sandbox } = bridged('20.10', { dnsOptions: [option] });
       expect(sandbox.resolvConf()).toBe(`nameserver 192.168.99.1\noptions ${option}\n`);
@@ -55,12 +55,12 @@ describe('A: resolv.conf', () => {
     expect(bridged('28', { dnsOptions: ['ndots:foobar'] }).sandbox.resolvConf()).toContain('options ndots:0\n');
   });
 
-  it('DISC-3: 20.10 leaves IPv6 servers in the file, given ones too (recorded)', () => {
+  it('DISC-3: Docker 20.10 keeps an IPv6 server from --dns in resolv.conf (recorded)', () => {
     const { sandbox } = bridged('20.10', { dns: ['1.1.1.1', '::1'] });
     expect(sandbox.resolvConf()).toBe('nameserver 127.0.0.11\nnameserver ::1\noptions ndots:0\n');
   });
 
-  it('DISC-1: connecting a default-bridge container to a user network turns the resolver on', () => {
+  it('DISC-1: connecting a default-bridge container to a user-defined network turns the resolver on', () => {
     const bed = new Testbed({ profile: '20.10', nodes: 1 });
     const node = bed.nodes[0]!;
     const sandbox = bed.container(node);
@@ -80,9 +80,9 @@ describe('A: resolv.conf', () => {
   });
 });
 
-describe('B: query handling', () => {
+describe("B: the embedded resolver's query handling", () => {
   it.each(both)(
-    'DISC-10, DISC-21: types without local data are forwarded, though the name is known (%s)',
+    'DISC-10, DISC-21: the resolver forwards TXT, SRV, NS and similar queries even for a known name (%s)',
     (profile) => {
       const { client } = cluster(profile);
       for (const type of ['TXT', 'SRV', 'ANY', 'NS', 'SOA', 'CNAME', 'HTTPS']) {
@@ -91,7 +91,7 @@ describe('B: query handling', () => {
     },
   );
 
-  it('TALK-8: a trace tells what was when it was asked, whenever it is read', () => {
+  it('TALK-8: a DNS trace shows the records at the time of the query, even if it is read later', () => {
     const { bed, client, web } = cluster('28');
     const { reply } = client.resolve('tasks.web', 'A');
     const unread = client.resolve('tasks.web', 'A');
@@ -104,25 +104,28 @@ describe('B: query handling', () => {
     expect(unread.trace).toBe(unread.trace);
   });
 
-  it.each(both)('DISC-11: flags, TTL, case and size of a local answer (%s)', (profile) => {
-    const { client } = cluster(profile);
-    const { reply } = client.resolve('WeB', 'A', { id: 4604, recursionDesired: false, ednsSize: 1232 });
-    expect(reply).toEqual({
-      id: 4604,
-      silent: false,
-      rcode: 'NOERROR',
-      flags: { qr: true, aa: false, tc: false, rd: false, ra: true },
-      question: { name: 'WeB.', type: 'A' },
-      answers: [{ name: 'WeB.', type: 'A', ttl: 600, data: '10.0.1.2' }],
-      authority: [],
-      size: 40,
-      server: '127.0.0.11',
-    });
-    expect(client.resolve('tasks.web', 'A').reply.size).toBe(77);
-    expect(client.resolve('web', 'AAAA').reply.size).toBe(21);
-  });
+  it.each(both)(
+    "DISC-11: a local DNS answer has the engine's flags, TTL and size, and keeps the name's case (%s)",
+    (profile) => {
+      const { client } = cluster(profile);
+      const { reply } = client.resolve('WeB', 'A', { id: 4604, recursionDesired: false, ednsSize: 1232 });
+      expect(reply).toEqual({
+        id: 4604,
+        silent: false,
+        rcode: 'NOERROR',
+        flags: { qr: true, aa: false, tc: false, rd: false, ra: true },
+        question: { name: 'WeB.', type: 'A' },
+        answers: [{ name: 'WeB.', type: 'A', ttl: 600, data: '10.0.1.2' }],
+        authority: [],
+        size: 40,
+        server: '127.0.0.11',
+      });
+      expect(client.resolve('tasks.web', 'A').reply.size).toBe(77);
+      expect(client.resolve('web', 'AAAA').reply.size).toBe(21);
+    },
+  );
 
-  it('DISC-12: several addresses come in an order drawn anew, each equally often first', () => {
+  it('DISC-12: the resolver shuffles the addresses in each answer, so each is first about equally often', () => {
     const { client, webAddresses } = cluster();
     let first = 0;
     for (let question = 0; question < 400; question++) {
@@ -134,7 +137,7 @@ describe('B: query handling', () => {
     expect(first).toBeLessThan(250);
   });
 
-  it('DISC-13: AAAA of an IPv4 name: empty, on IPv6 networks by 20.10 forwarded', () => {
+  it('DISC-13: an AAAA query for an IPv4 name gets an empty answer, but 20.10 forwards it on IPv6 networks', () => {
     const answer = (profile: ProfileName, ipv6: boolean) => {
       const bed = new Testbed({ profile, nodes: 1 });
       const sandbox = bed.task(bed.nodes[0]!, { name: 'web', vip: '10.0.1.2' }, overlay('net', { ipv6 }));
@@ -147,7 +150,7 @@ describe('B: query handling', () => {
     expect(answer('28', true)).toBe('NOERROR 0');
   });
 
-  it('DISC-13: A of a name that has IPv6 only', () => {
+  it('DISC-13: an A query for an IPv6-only name gets NOERROR in Docker 28 and NXDOMAIN in 20.10', () => {
     const answer = (profile: ProfileName) => {
       const bed = new Testbed({ profile, nodes: 1 });
       const net = overlay('six', { ipv6: true });
@@ -162,14 +165,17 @@ describe('B: query handling', () => {
     expect(answer('20.10')).toBe('NXDOMAIN');
   });
 
-  it.each(both)('DISC-14: MX of a known name is empty, of others forwarded (%s)', (profile) => {
-    const { client } = cluster(profile);
-    expect(client.resolve('web', 'MX').reply).toMatchObject({ rcode: 'NOERROR', answers: [], authority: [] });
-    expect(client.resolve('nosuch', 'MX').reply.rcode).toBe('NXDOMAIN');
-    expect(client.resolve('example.test', 'MX').reply.answers[0]!.data).toBe('10 mail.example.test.');
-  });
+  it.each(both)(
+    'DISC-14: an MX query gets an empty answer for a known name, and is forwarded for other names (%s)',
+    (profile) => {
+      const { client } = cluster(profile);
+      expect(client.resolve('web', 'MX').reply).toMatchObject({ rcode: 'NOERROR', answers: [], authority: [] });
+      expect(client.resolve('nosuch', 'MX').reply.rcode).toBe('NXDOMAIN');
+      expect(client.resolve('example.test', 'MX').reply.answers[0]!.data).toBe('10 mail.example.test.');
+    },
+  );
 
-  it('DISC-15: PTR of a container, of what has none, and of foreign suffixes', () => {
+  it("DISC-15: PTR resolves a container's address but not a VIP, and 20.10 ignores names outside in-addr.arpa", () => {
     const { client, webAddresses, web } = cluster('20.10');
     const reverse = (address: string) => `${address.split('.').reverse().join('.')}.in-addr.arpa`;
     expect(web).toHaveLength(2);
@@ -181,7 +187,7 @@ describe('B: query handling', () => {
     expect(cluster('28').client.resolve('web', 'PTR').reply.rcode).toBe('NXDOMAIN');
   });
 
-  it('DISC-15, DISC-17: a pointer whose label is too long cannot be sent', () => {
+  it('DISC-15, DISC-17: a PTR answer with a 64-character label becomes SERVFAIL in 28, and no reply in 20.10', () => {
     const answer = (profile: ProfileName) => {
       const { sandbox } = bridged(profile, { containerName: 'x'.repeat(64) });
       const address = sandbox.endpoints[0]!.address.split('/')[0]!;
@@ -191,12 +197,12 @@ describe('B: query handling', () => {
     expect(answer('20.10').silent).toBe(true);
   });
 
-  it('DISC-16: SRV is forwarded', () => {
+  it('DISC-16: the resolver forwards SRV queries', () => {
     const { trace } = cluster().client.resolve('_http._tcp.web', 'SRV');
     expect(trace.at(-2)).toMatchObject({ hop: 'forward', outcome: 'NXDOMAIN' });
   });
 
-  it('DISC-18: newer engines compress what is too long, before they cut it', () => {
+  it('DISC-18: Docker 28 compresses an oversized DNS answer before truncating it', () => {
     const bed = new Testbed({ nodes: 1 });
     const net = overlay('net');
     const tasks = Array.from({ length: 31 }, () => bed.task(bed.nodes[0]!, { name: 'big' }, net));
@@ -207,7 +213,7 @@ describe('B: query handling', () => {
     expect([fits.answers.length, fits.size, fits.flags.tc]).toEqual([30, 501, false]);
   });
 
-  it('DISC-18: 20.10 sends as many whole records as fit, with TC; EDNS and TCP carry more', () => {
+  it('DISC-18: Docker 20.10 truncates a UDP answer to whole records and sets TC; EDNS and TCP carry more', () => {
     const bed = new Testbed({ nodes: 1, profile: '20.10' });
     const net = overlay('net');
     const tasks = Array.from({ length: 30 }, () => bed.task(bed.nodes[0]!, { name: 'big' }, net));
@@ -222,22 +228,25 @@ describe('B: query handling', () => {
     expect([few.answers.length, few.size]).toEqual([5, 476]);
   });
 
-  it.each(both)('DISC-19: with ndots set an unknown single label is empty and not forwarded (%s)', (profile) => {
-    const { sandbox } = bridged(profile, { dnsOptions: ['ndots:2'] });
-    expect(sandbox.resolve('nosuch', 'A').reply).toMatchObject({ rcode: 'NOERROR', answers: [], size: 24 });
-    expect(sandbox.resolve('nosuch', 'MX').reply.rcode).toBe('NXDOMAIN');
-    expect(sandbox.resolve('no.such', 'A').reply.rcode).toBe('NXDOMAIN');
-    expect(bridged(profile).sandbox.resolve('nosuch', 'A').reply.rcode).toBe('NXDOMAIN');
-  });
+  it.each(both)(
+    "DISC-19: with ndots set, an unknown single-label name gets an empty answer and isn't forwarded (%s)",
+    (profile) => {
+      const { sandbox } = bridged(profile, { dnsOptions: ['ndots:2'] });
+      expect(sandbox.resolve('nosuch', 'A').reply).toMatchObject({ rcode: 'NOERROR', answers: [], size: 24 });
+      expect(sandbox.resolve('nosuch', 'MX').reply.rcode).toBe('NXDOMAIN');
+      expect(sandbox.resolve('no.such', 'A').reply.rcode).toBe('NXDOMAIN');
+      expect(bridged(profile).sandbox.resolve('nosuch', 'A').reply.rcode).toBe('NXDOMAIN');
+    },
+  );
 
-  it('DISC-19, DISC-29: 20.10 looks for a way out before it looks at ndots', () => {
+  it('DISC-19, DISC-29: on an internal network with ndots set, 20.10 ignores an unknown name and 28 replies', () => {
     const answer = (profile: ProfileName) =>
       bridged(profile, { dnsOptions: ['ndots:2'] }, true).sandbox.resolve('x', 'A').reply;
     expect(answer('20.10').silent).toBe(true);
     expect(answer('28')).toMatchObject({ silent: false, rcode: 'NOERROR' });
   });
 
-  it('DISC-20: no upstream answer: SERVFAIL, by 20.10 silence', () => {
+  it('DISC-20: if no upstream answers, Docker 28 returns SERVFAIL and 20.10 sends no reply', () => {
     const answer = (profile: ProfileName) => {
       const { bed, sandbox } = bridged(profile);
       bed.fabric.upstream.on = false;
@@ -248,7 +257,7 @@ describe('B: query handling', () => {
     expect(answer('20.10').trace.at(-1)).toMatchObject({ hop: 'answer', rcode: 'silence' });
   });
 
-  it('DISC-20, DISC-30: a node can be cut off from the upstream', () => {
+  it("DISC-20, DISC-30: external names get SERVFAIL while the node can't reach the upstream DNS server", () => {
     const { bed, client } = cluster();
     bed.fabric.upstream.setReachable('swarm-1', false);
     expect(client.resolve('www.example.test', 'A').reply.rcode).toBe('SERVFAIL');
@@ -256,7 +265,7 @@ describe('B: query handling', () => {
     expect(client.resolve('www.example.test', 'A').reply.answers[0]!.data).toBe('203.0.113.10');
   });
 
-  it('DISC-21: only the upstream says NXDOMAIN, and its authority section is passed on', () => {
+  it("DISC-21: the resolver passes on the upstream's NXDOMAIN with its authority section", () => {
     const { reply } = cluster('20.10').client.resolve('nosuch', 'A', { ednsSize: 1232 });
     expect(reply.authority[0]!.data).toBe('a.root. h.root. 1 1800 900 604800 86400');
     expect([reply.size, reply.edns?.udpSize]).toEqual([82, 8192]);
@@ -264,7 +273,7 @@ describe('B: query handling', () => {
   });
 });
 
-describe('C: forwarding', () => {
+describe('C: forwarding of DNS queries', () => {
   const ask = (
     profile: ProfileName,
     dns: string[],
@@ -289,14 +298,14 @@ describe('C: forwarding', () => {
     return { reply, servers: trace.flatMap((hop) => (hop.hop === 'forward' ? hop.servers : [])) };
   };
 
-  it('DISC-25: up to three servers, in order', () => {
+  it('DISC-25: the resolver tries at most three upstream servers, in order', () => {
     expect(ask('28', ['1.1.1.1', '2.2.2.2', '192.168.99.1'], 'www.example.test').reply.rcode).toBe('NOERROR');
     const fourth = ask('28', ['1.1.1.1', '2.2.2.2', '3.3.3.3', '192.168.99.1'], 'www.example.test');
     expect(fourth.reply.rcode).toBe('SERVFAIL');
     expect(fourth.servers).toEqual(['1.1.1.1', '2.2.2.2', '3.3.3.3']);
   });
 
-  it('DISC-27: which codes make it ask the next server, and what is passed on in the end', () => {
+  it('DISC-27: the resolver tries the next upstream after REFUSED, and in 20.10 also after NXDOMAIN', () => {
     const two = ['192.168.99.1', '10.9.9.9'];
     expect(ask('28', two, 'nosuch').servers).toHaveLength(1);
     expect(ask('20.10', two, 'nosuch').servers).toHaveLength(2);
@@ -307,7 +316,7 @@ describe('C: forwarding', () => {
     expect(ask('20.10', two, 'servfail.example.test').reply.rcode).toBe('SERVFAIL');
   });
 
-  it('DISC-28: an upstream answer that does not fit comes truncated, and whole by TCP', () => {
+  it('DISC-28: an oversized upstream answer is truncated over UDP and complete over TCP', () => {
     const { client } = cluster();
     const udp = client.resolve('big.example.test', 'A').reply;
     expect([udp.flags.tc, udp.answers.length]).toEqual([true, 0]);
@@ -316,7 +325,7 @@ describe('C: forwarding', () => {
     expect(client.resolve('example.test', 'MX', { ednsSize: 1232 }).reply.size).toBe(62);
   });
 
-  it('DISC-29: internal networks only: known names are answered, others get nowhere', () => {
+  it('DISC-29: a container with only internal networks resolves local names, but not external ones', () => {
     for (const profile of both) {
       const bed = new Testbed({ profile });
       const inside = bed.task(bed.nodes[0]!, { name: 'db', vip: '10.0.1.2' }, overlay('back', { internal: true }));
@@ -336,8 +345,8 @@ describe('C: forwarding', () => {
   });
 });
 
-describe('D: lookup order', () => {
-  it('DISC-35: a final dot, service.network, dots in names, case of network names', () => {
+describe("D: the resolver's lookup order", () => {
+  it('DISC-35: a name resolves with a trailing dot or a network suffix, and only the suffix is case-sensitive', () => {
     const { client, bed } = cluster();
     for (const name of ['web', 'web.', 'web.collabnet', 'web.collabnet.', 'WEB', 'Web.collabnet']) {
       expect(addressesOf(client, name)).toEqual(['10.0.1.2']);
@@ -350,7 +359,7 @@ describe('D: lookup order', () => {
     expect(addressesOf(sandbox, 'a.b.net.with.dots')).toEqual(['10.0.9.2']);
   });
 
-  it('DISC-36: links are seen inside their container only, before real names, with exact case', () => {
+  it('DISC-36: a link alias resolves only in its own container, before real names, and is case-sensitive', () => {
     const { bed, node, network, sandbox } = bridged('28', { containerName: 'c2' });
     const base = {
       driver: 'bridge',
@@ -377,7 +386,7 @@ describe('D: lookup order', () => {
     expect(node.create({ ...base, name: 'br2' }).name).toBe('br2');
   });
 
-  it('DISC-36: a link of any network comes before real names, and hides the real name on its own', () => {
+  it('DISC-36: a link on any network wins over real names, and a dangling link hides the name on its network', () => {
     const bed = new Testbed({ nodes: 1 });
     const node = bed.nodes[0]!;
     const [aaa, bbb] = [overlay('aaa'), overlay('bbb')];
@@ -404,7 +413,7 @@ describe('D: lookup order', () => {
     expect(addressesOf(client({ db: 'gone' }), 'db.bbb')).toEqual([]);
   });
 
-  it('DISC-37, DISC-38: the network whose name sorts first answers alone', () => {
+  it('DISC-37, DISC-38: if a name exists on two networks, only the alphabetically first network answers', () => {
     const bed = new Testbed({ nodes: 1 });
     const [aaa, bbb] = [overlay('aaa'), overlay('bbb')];
     const node = bed.nodes[0]!;
@@ -415,7 +424,7 @@ describe('D: lookup order', () => {
     expect(addressesOf(client, 'both.bbb')).toEqual(['10.1.0.2']);
   });
 
-  it('DISC-38: overlays of the swarm, then local networks; internal ones last; priority first', () => {
+  it('DISC-38: the resolver searches networks by priority, then overlays, internal overlays, ingress and local ones', () => {
     const bed = new Testbed({ nodes: 1 });
     const node = bed.nodes[0]!;
     const base = {
@@ -445,7 +454,7 @@ describe('D: lookup order', () => {
     expect(order(other)).toEqual(['zz', 'yy']);
   });
 
-  it('DISC-39: ingress answers no names', () => {
+  it("DISC-39: names on the ingress network don't resolve", () => {
     const bed = new Testbed({ nodes: 1 });
     const ingress = overlay('ingress', { ingress: true });
     const client = bed.task(bed.nodes[0]!, { name: 'pub', vip: '10.0.0.5' }, ingress, overlay('net'));
@@ -459,7 +468,7 @@ describe('D: lookup order', () => {
     ['20.10', ['fd00::30']],
     ['28', []],
   ] as const)(
-    'DISC-40: a miss of the family goes on in later networks, by 28 no more, and never to later candidates (%s)',
+    'DISC-40: if a name has only IPv4 on one network, an AAAA query searches later networks only in 20.10 (%s)',
     (profile, later) => {
       const bed = new Testbed({ nodes: 1, profile });
       const node = bed.nodes[0]!;
@@ -482,8 +491,8 @@ describe('D: lookup order', () => {
   );
 });
 
-describe('the trace', () => {
-  it('TALK-8: from the container’s file to the answer, with where the record came from', () => {
+describe('the trace of a DNS query', () => {
+  it("TALK-8: a DNS trace lists each hop from resolv.conf to the answer, and each record's source node", () => {
     const { client, bed, webAddresses } = cluster();
     const { trace } = client.resolve('tasks.web', 'A');
     expect(trace.map((hop) => hop.hop)).toEqual([
@@ -509,7 +518,7 @@ describe('the trace', () => {
     expect(bed.sim.next).toBeUndefined();
   });
 
-  it('asking changes nothing but the order of later answers', () => {
+  it("DNS queries don't change the NetworkDB entries of tasks created later", () => {
     const times = (asked: number) => {
       const { bed, client, net } = cluster();
       for (let count = 0; count < asked; count++) client.resolve('tasks.web', 'A');

@@ -19,8 +19,8 @@ const ips = (task: { NetworksAttachments?: readonly { Addresses?: readonly strin
 const publish = (...Ports: PortConfig[]) => ({ EndpointSpec: { Mode: 'vip' as const, Ports } });
 const subnets = (...list: string[]) => ({ IPAMOptions: { Configs: list.map((Subnet) => ({ Subnet })) } });
 
-describe('networks', () => {
-  it('ALLOC-10, ALLOC-11: ingress comes first, the next network gets the next subnet', () => {
+describe('allocation of networks', () => {
+  it('ALLOC-10, ALLOC-11: ingress gets the first subnet, and the next network gets the second', () => {
     expect(testbed.ingress.IPAMOptions?.Configs).toEqual([{ Subnet: '10.0.0.0/24', Gateway: '10.0.0.1' }]);
     expect(testbed.network('a').IPAMOptions).toEqual({
       Driver: { Name: 'default' },
@@ -28,7 +28,7 @@ describe('networks', () => {
     });
   });
 
-  it('ALLOC-10: the pool and subnet size of the cluster count', () => {
+  it("ALLOC-10: the allocator uses the cluster's address pool and subnet size", () => {
     const other = new Testbed({ pool: '10.20.0.0/16', size: 26 });
     expect(other.network('n1').IPAMOptions?.Configs).toEqual([{ Subnet: '10.20.0.64/26', Gateway: '10.20.0.65' }]);
   });
@@ -38,7 +38,7 @@ describe('networks', () => {
     expect(host).toMatchObject({ Allocated: true, DriverState: { Name: 'host' }, IPAMOptions: { Driver: {} } });
   });
 
-  it('ALLOC-15: an overlapping network stays unallocated, silently, until the other is gone', () => {
+  it('ALLOC-15: an overlapping network is accepted, but stays unallocated until the other one is removed', () => {
     const one = testbed.network('one', subnets('10.3.0.0/24'));
     const two = testbed.network('two', subnets('10.3.0.128/25'));
     expect(two).toMatchObject({ AllocationError: 'Pool overlaps with other one on this address space' });
@@ -56,7 +56,7 @@ describe('networks', () => {
     expect(ips(testbed.task(task!))).toEqual(['10.3.0.131/25']);
   });
 
-  it('ALLOC-15, ALLOC-17: several subnets, each with a VXLAN id; addresses come from the first with room', () => {
+  it("ALLOC-15, ALLOC-17: each subnet of a network gets a VXLAN ID, and addresses come from the first that isn't full", () => {
     const network = testbed.network('two', subnets('10.53.0.0/30', '10.54.0.0/24'));
     expect(network.IPAMOptions?.Configs?.map((config) => config.Gateway)).toEqual(['10.53.0.1', '10.54.0.1']);
     expect(network.DriverState?.Options?.[vxlanIDList]).toBe('4097,4098');
@@ -65,7 +65,7 @@ describe('networks', () => {
     expect(testbed.tasks(service, 1).flatMap(ips)).toEqual(['10.54.0.2/24']);
   });
 
-  it('ALLOC-16: a given gateway is taken, the subnet stays as written', () => {
+  it('ALLOC-16: the allocator reserves an explicit gateway, and keeps the subnet as written', () => {
     const network = testbed.network('g', {
       IPAMOptions: { Configs: [{ Subnet: '10.50.0.0/16', Gateway: '10.50.0.2' }] },
     });
@@ -73,13 +73,13 @@ describe('networks', () => {
     expect(testbed.service('s', [network.ID]).Endpoint.VirtualIPs?.[0]?.Addr).toBe('10.50.0.1/16');
   });
 
-  it('ALLOC-16: a gateway outside of its subnet is an error of allocation', () => {
+  it('ALLOC-16: a gateway outside its subnet causes an allocation error', () => {
     const configs = { IPAMOptions: { Configs: [{ Subnet: '10.50.0.0/16', Gateway: '10.51.0.2' }] } };
     expect(testbed.network('g', configs).AllocationError).toBe('requested address is out of range');
     expect(testbed.network('h', subnets('10.50.0.0/16')).Allocated).toBe(true);
   });
 
-  it('ALLOC-17: VXLAN ids go up from ingress on, are not used again, and may be asked for', () => {
+  it('ALLOC-17: VXLAN IDs count up from 4096 without reuse, and a network can request a specific one', () => {
     const id = (name: string, Options = {}) =>
       testbed.network(name, { DriverConfiguration: { Name: 'overlay', Options } }).DriverState?.Options?.[vxlanIDList];
     expect(testbed.ingress.DriverState?.Options?.[vxlanIDList]).toBe('4096');
@@ -104,7 +104,7 @@ describe('networks', () => {
 });
 
 describe('addresses of services, tasks and nodes', () => {
-  it('ALLOC-4: without networks and ports a task is PENDING at once, and its service is left alone', () => {
+  it("ALLOC-4: a task without networks or ports becomes PENDING immediately, and its service isn't updated", () => {
     const service = testbed.service('plain', []);
     expect(service.UpdatedAt).toBe(service.CreatedAt);
     expect(service.Endpoint).toEqual({});
@@ -114,7 +114,7 @@ describe('addresses of services, tasks and nodes', () => {
     });
   });
 
-  it('ALLOC-22, ALLOC-30, ALLOC-42, ALLOC-43: gateway, VIP, tasks, then load balancers; nothing is used again', () => {
+  it('ALLOC-22, ALLOC-30, ALLOC-42, ALLOC-43: addresses go to the gateway, VIP, tasks, then load balancers, without reuse', () => {
     const network = testbed.network('n');
     const service = testbed.service('s', [network.ID]);
     expect(service).toMatchObject({ Allocated: true, Endpoint: { VirtualIPs: [{ Addr: '10.0.1.2/24' }] } });
@@ -134,7 +134,7 @@ describe('addresses of services, tasks and nodes', () => {
     expect(testbed.tasks(service, 1).flatMap(ips)).toEqual(['10.0.1.6/24']);
   });
 
-  it('ALLOC-42: a new ingress gives nodes nothing before their next event', () => {
+  it('ALLOC-42: a node gets an address on a new ingress network only when the node is next updated', () => {
     testbed.remove('network', testbed.ingress);
     expect(testbed.store.get('node', testbed.node.ID)?.Attachments).toEqual([]);
     const ingress = testbed.network('other', { Ingress: true, ...subnets('10.11.0.0/24') });
@@ -148,7 +148,7 @@ describe('addresses of services, tasks and nodes', () => {
     ]);
   });
 
-  it('ALLOC-42: a removed node gives its address back', () => {
+  it('ALLOC-42: the allocator frees the address of a removed node', () => {
     const network = testbed.network('n', subnets('10.9.0.0/29'));
     const service = testbed.service('s', [network.ID]);
     const [task] = testbed.tasks(service, 1);
@@ -158,7 +158,7 @@ describe('addresses of services, tasks and nodes', () => {
     expect(testbed.tasks(service, 3).flatMap(ips).sort()).toEqual(['10.9.0.4/29', '10.9.0.5/29', '10.9.0.6/29']);
   });
 
-  it('ALLOC-24: a full subnet leaves tasks NEW, a freed address lets the next one go on', () => {
+  it('ALLOC-24: tasks stay NEW while their subnet is full, and one proceeds when an address is freed', () => {
     const network = testbed.network('n', subnets('10.9.0.0/29'));
     const service = testbed.service('s', [network.ID]);
     const tasks = testbed.tasks(service, 6);
@@ -171,7 +171,7 @@ describe('addresses of services, tasks and nodes', () => {
     expect(fresh.map((task) => testbed.task(task)).flatMap(ips)).toEqual(ips(running[0]!));
   });
 
-  it('ALLOC-24: no address for a VIP leaves the service and its tasks waiting', () => {
+  it('ALLOC-24: a service and its tasks wait while no address is free for its VIP', () => {
     const network = testbed.network('n', subnets('10.9.0.0/30'));
     const first = testbed.service('a', [network.ID]);
     const second = testbed.service('b', [network.ID]);
@@ -182,7 +182,7 @@ describe('addresses of services, tasks and nodes', () => {
     expect(testbed.store.get('service', second.ID)?.Endpoint.VirtualIPs?.[0]?.Addr).toBe('10.9.0.2/30');
   });
 
-  it('ALLOC-24: who finds no address on one of its networks keeps none on the others', () => {
+  it('ALLOC-24: a service or task that gets no address on one network holds none on its other networks', () => {
     const [wide, tiny] = [
       testbed.network('wide', subnets('10.8.0.0/29')),
       testbed.network('tiny', subnets('10.9.0.0/30')),
@@ -198,7 +198,7 @@ describe('addresses of services, tasks and nodes', () => {
     expect(holder.Allocated).toBe(true);
   });
 
-  it('ALLOC-26: desired SHUTDOWN frees nothing, an observed end does', () => {
+  it("ALLOC-26: a task's address is freed when the task ends, not when its desired state becomes SHUTDOWN", () => {
     const network = testbed.network('n', subnets('10.9.0.0/29'));
     const service = testbed.service('s', [network.ID]);
     const [task] = testbed.tasks(service, 1);
@@ -208,7 +208,7 @@ describe('addresses of services, tasks and nodes', () => {
     expect([...testbed.store.all('task')].filter((one) => one.Status.State === 'pending')).toHaveLength(4);
   });
 
-  it('ALLOC-26: tasks that outlive their network do not free addresses of the next one', () => {
+  it('ALLOC-26: removing the tasks of a deleted network frees no addresses in a new one with the same subnet', () => {
     const first = testbed.network('n', subnets('10.9.0.0/24'));
     const old = testbed.tasks(testbed.service('a', [first.ID]), 2);
     testbed.remove('network', first);
@@ -221,7 +221,7 @@ describe('addresses of services, tasks and nodes', () => {
     expect(new Set(all).size).toBe(all.length);
   });
 
-  it('ALLOC-30: networks in the deprecated place count where the task template has none', () => {
+  it('ALLOC-30: the deprecated Spec.Networks applies only if the task template has no networks', () => {
     const [old, now] = [testbed.network('old'), testbed.network('now')];
     const Networks = [{ Target: old!.ID }];
     const legacy = testbed.service('legacy', [], { Networks });
@@ -232,7 +232,7 @@ describe('addresses of services, tasks and nodes', () => {
     expect(testbed.tasks(both, 1).flatMap(ips)).toEqual(['10.0.2.3/24']);
   });
 
-  it('ALLOC-31: the ingress VIP is first; node-local networks give an entry without address', () => {
+  it('ALLOC-31: a service lists its ingress VIP first, and a node-local network without an address', () => {
     const network = testbed.network('n');
     const host = testbed.store.named('network', 'host')!;
     const service = testbed.service('s', [network.ID, host.ID], publish({ TargetPort: 80 }));
@@ -243,7 +243,7 @@ describe('addresses of services, tasks and nodes', () => {
     ]);
   });
 
-  it('ALLOC-32: dnsrr has no VIPs; changing to it gives them back', () => {
+  it('ALLOC-32: a dnsrr service has no VIPs, and changing a service to dnsrr frees its VIPs', () => {
     const network = testbed.network('n');
     const dnsrr = testbed.service('d', [network.ID], { EndpointSpec: { Mode: 'dnsrr' } });
     expect(dnsrr.Endpoint).toEqual({});
@@ -254,7 +254,7 @@ describe('addresses of services, tasks and nodes', () => {
     expect(testbed.addresses().filter((text) => text.startsWith(network.ID))).toEqual([]);
   });
 
-  it('ALLOC-33: on update other VIPs stay; publishing again gives the next one', () => {
+  it("ALLOC-33: an update keeps a service's other VIPs, and publishing a port again gets a new ingress VIP", () => {
     const [one, two] = [testbed.network('one'), testbed.network('two')];
     const service = testbed.service('s', [one!.ID], publish({ TargetPort: 80, PublishedPort: 80 }));
     const more = testbed.change(service, { TaskTemplate: { Networks: [{ Target: one!.ID }, { Target: two!.ID }] } });
@@ -266,7 +266,7 @@ describe('addresses of services, tasks and nodes', () => {
     expect(open.Endpoint.VirtualIPs?.map((vip) => vip.Addr)).toContain('10.0.0.4/24');
   });
 
-  it('ALLOC-33: without an EndpointSpec a change of networks or ports replaces all VIPs; other changes replace none (recorded)', () => {
+  it('ALLOC-33: without an EndpointSpec, adding a network replaces all VIPs, and a label change none (recorded)', () => {
     const [one, two] = [testbed.network('one'), testbed.network('two')];
     const vips = (service: StoredService) => service.Endpoint.VirtualIPs?.map((vip) => vip.Addr);
     const service = testbed.service('s', [one!.ID]);
@@ -278,20 +278,20 @@ describe('addresses of services, tasks and nodes', () => {
     expect(vips(testbed.service('t', [one!.ID]))).toEqual(['10.0.1.4/24']);
   });
 
-  it('ALLOC-34: a service without tasks has VIPs, which go when it is deleted', () => {
+  it('ALLOC-34: a service without tasks holds its VIPs until it is deleted', () => {
     const network = testbed.network('n', subnets('10.9.0.0/30'));
     testbed.remove('service', testbed.service('a', [network.ID], { Mode: { Replicated: { Replicas: 0 } } }));
     expect(testbed.service('b', [network.ID]).Endpoint.VirtualIPs?.[0]?.Addr).toBe('10.9.0.2/30');
   });
 
-  it('ALLOC-35: a network that does not exist is left out', () => {
+  it("ALLOC-35: a task gets no attachment for a network that doesn't exist", () => {
     const network = testbed.network('n');
     const service = testbed.service('s', [], {});
     const [task] = testbed.tasks(service, 1, { Spec: { Networks: [{ Target: 'gone' }, { Target: network.ID }] } });
     expect(task!.NetworksAttachments?.map((one) => one.Network.Spec.Name)).toEqual(['n']);
   });
 
-  it('ALLOC-40, ALLOC-41: attachments in order with aliases, and a copy of the endpoint that stays', () => {
+  it("ALLOC-40, ALLOC-41: a task gets ordered attachments with aliases, and a fixed copy of its service's endpoint", () => {
     const network = testbed.network('n');
     const service = testbed.service('s', [], {
       ...publish({ TargetPort: 80, PublishedPort: 80 }),
@@ -308,7 +308,7 @@ describe('addresses of services, tasks and nodes', () => {
     expect(testbed.task(task!).Endpoint?.Ports?.[0]?.PublishedPort).toBe(80);
   });
 
-  it('ALLOC-45: a container brings its own attachment and address', () => {
+  it('ALLOC-45: a standalone container gets the address that it requests, or waits if that is in use', () => {
     const network = testbed.network('n', { Attachable: true });
     const attach = (address: string) =>
       testbed.store.update((tx) =>
@@ -332,11 +332,11 @@ describe('addresses of services, tasks and nodes', () => {
   });
 });
 
-describe('ports', () => {
+describe('allocation of published ports', () => {
   const ports = (service: { Endpoint: { Ports?: readonly PortConfig[] } }) =>
     (service.Endpoint.Ports ?? []).map((port) => port.PublishedPort);
 
-  it('ALLOC-50: dynamic ports go up from 30000, skipping what is claimed by name', () => {
+  it('ALLOC-50: dynamic ports count up from 30000, and skip explicitly published ports', () => {
     testbed.service('x', [], publish({ TargetPort: 1, PublishedPort: 30_001 }));
     const one = testbed.service('a', [], publish({ TargetPort: 80 }, { TargetPort: 81 }));
     expect(ports(one)).toEqual([30_000, 30_002]);
@@ -344,7 +344,7 @@ describe('ports', () => {
     expect(ports(testbed.service('b', [], publish({ TargetPort: 80 })))).toEqual([30_003]);
   });
 
-  it('ALLOC-51: host ports are copied as given', () => {
+  it('ALLOC-51: host-mode ports are copied to the endpoint unchanged, without a dynamic port or a VIP', () => {
     const service = testbed.service('h', [], publish({ TargetPort: 80, PublishMode: 'host' }));
     expect(service.Endpoint).toMatchObject({ Ports: [{ TargetPort: 80, PublishMode: 'host' }] });
     expect(service.Endpoint.VirtualIPs).toBeUndefined();
@@ -352,12 +352,12 @@ describe('ports', () => {
     expect(testbed.tasks(service, 1)[0]!.Endpoint?.Ports).toHaveLength(1);
   });
 
-  it('ALLOC-52: one number on two protocols is no conflict', () => {
+  it('ALLOC-52: a service can publish the same port number for TCP and UDP', () => {
     const both = publish({ TargetPort: 53, PublishedPort: 53 }, { TargetPort: 53, PublishedPort: 53, Protocol: 'udp' });
     expect(testbed.service('dns', [], both).Allocated).toBe(true);
   });
 
-  it('ALLOC-54, ALLOC-55: dynamic ports stick while the count is the same, explicit ones come first', () => {
+  it('ALLOC-54, ALLOC-55: an update keeps dynamic ports if the port count is unchanged, and lists explicit ones first', () => {
     const service = testbed.service('s', [], publish({ TargetPort: 80 }, { TargetPort: 81, PublishedPort: 8081 }));
     expect(ports(service)).toEqual([30_000, 8081]);
     const same = testbed.change(service, publish({ TargetPort: 80 }, { TargetPort: 81, PublishedPort: 8082 }));
@@ -366,7 +366,7 @@ describe('ports', () => {
     expect(ports(more)).toEqual([30_001, 30_002, 30_003]);
   });
 
-  it('ALLOC-55: where host ports alone change they come last, and one that gives its number up keeps it (recorded)', () => {
+  it('ALLOC-55: a changed host-mode port is listed last, and keeps its number if the spec drops it (recorded)', () => {
     const host = (change: PortConfig): PortConfig => ({ TargetPort: 80, PublishMode: 'host', ...change });
     const ingress = { TargetPort: 81 };
     const service = testbed.service('s', [], publish(host({ PublishedPort: 8080 }), ingress));
@@ -381,7 +381,7 @@ describe('ports', () => {
     expect(ports(other)).toEqual([undefined, 30_000]);
   });
 
-  it('ALLOC-56: a conflicting service waits until the port is free; its tasks stay NEW', () => {
+  it('ALLOC-56: a service whose port is taken waits until the port is free, and its tasks stay NEW', () => {
     const one = testbed.service('a', [], publish({ TargetPort: 80, PublishedPort: 80 }));
     const two = testbed.service('b', [], publish({ TargetPort: 80, PublishedPort: 80 }));
     const [task] = testbed.tasks(two, 1);
@@ -393,7 +393,7 @@ describe('ports', () => {
     expect(testbed.task(task!).Status.State).toBe('pending');
   });
 
-  it('ALLOC-56: a service whose update conflicts keeps what it had', () => {
+  it('ALLOC-56: a service keeps its old ports if an update asks for a port that is taken', () => {
     testbed.service('a', [], publish({ TargetPort: 80, PublishedPort: 80 }));
     const two = testbed.service('b', [], publish({ TargetPort: 80, PublishedPort: 81 }));
     expect(testbed.change(two, publish({ TargetPort: 80, PublishedPort: 80 })).Endpoint).toEqual(two.Endpoint);
@@ -401,14 +401,14 @@ describe('ports', () => {
     expect(three.Allocated).toBeUndefined();
   });
 
-  it('ALLOC-2: a port that another service gives up by an update is taken by the one that waits', () => {
+  it('ALLOC-2: a waiting service gets its port when an update of another service releases it', () => {
     const one = testbed.service('a', [], publish({ TargetPort: 80, PublishedPort: 80 }));
     const two = testbed.service('b', [], publish({ TargetPort: 80, PublishedPort: 80 }));
     testbed.change(one, publish({ TargetPort: 80, PublishedPort: 81 }));
     expect(ports(testbed.store.get('service', two.ID)!)).toEqual([80]);
   });
 
-  it('ALLOC-57: ports are free as soon as the service is deleted', () => {
+  it("ALLOC-57: a service's ports are free as soon as the service is deleted", () => {
     const one = testbed.service('a', [], publish({ TargetPort: 80, PublishedPort: 80 }));
     testbed.tasks(one, 1);
     testbed.remove('service', one);
@@ -416,8 +416,8 @@ describe('ports', () => {
   });
 });
 
-describe('a new leader', () => {
-  it('ALLOC-5, ALLOC-23: everything is claimed again, then the lowest free address is next', () => {
+describe("the allocator's restarts, retries and commits", () => {
+  it('ALLOC-5, ALLOC-23: a new leader restores all allocations, then continues at the lowest free address', () => {
     const network = testbed.network('n');
     const service = testbed.service('s', [network.ID], publish({ TargetPort: 80 }));
     const tasks = testbed.tasks(service, 3);
@@ -440,7 +440,7 @@ describe('a new leader', () => {
     expect(other.Allocated).toBeUndefined();
   });
 
-  it('ALLOC-3: new tasks come last and in random order, all in the commit that answers', () => {
+  it('ALLOC-3: the allocator handles new tasks last and in random order, all in one commit', () => {
     const network = testbed.network('n');
     const service = testbed.service('s', [network.ID]);
     const made = testbed.tasks(service, 30);
@@ -478,7 +478,7 @@ describe('a new leader', () => {
     expect(address(testbed.store.get('task', 'x1')?.NetworksAttachments?.[0]?.Addresses?.[0])).toBe('3/24');
   });
 
-  it('ALLOC-2: what failed is tried again at the first commit after five minutes', () => {
+  it('ALLOC-2: the allocator retries a failed allocation at the first commit after five minutes', () => {
     let refuses = false;
     const makePools: AddressPoolsFactory = (defaults, size) => {
       const pools = plainPools(defaults, size);
@@ -505,7 +505,7 @@ describe('a new leader', () => {
     expect(commit()).toBe(true);
   });
 
-  it('ALLOC-2: without quorum nothing is lost: it goes on when writing works', () => {
+  it("ALLOC-2: an allocation that can't be committed without a quorum completes when the quorum returns", () => {
     const network = testbed.network('n');
     testbed.store.update((tx) => {
       tx.create('service', {
@@ -526,7 +526,7 @@ describe('a new leader', () => {
     expect(testbed.store.get('service', 'svc')?.Endpoint.VirtualIPs?.[0]?.Addr).toBe('10.0.1.2/24');
   });
 
-  it('property: no address and no port twice, freed ones come back, and a new leader changes nothing', () => {
+  it('property: no address or port is allocated twice, freed ones are reusable, and a new leader keeps all', () => {
     const step = fc.oneof(
       fc.record({ kind: fc.constant('service' as const), network: fc.nat(1), dynamic: fc.boolean() }),
       fc.record({ kind: fc.constant('tasks' as const), which: fc.nat(5), count: fc.integer({ min: 1, max: 4 }) }),

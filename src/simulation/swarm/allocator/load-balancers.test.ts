@@ -48,7 +48,7 @@ function task(ID: string, NodeID: string, used: readonly string[], State: string
   return { ID, NodeID, NetworksAttachments, Status: { State } } as unknown as StoredTask;
 }
 
-it('ALLOC-42: a task that has no address itself yet brings none for its node (recorded)', () => {
+it('ALLOC-42: a node gets no load balancer address for a task that is still NEW (recorded)', () => {
   const balancers = new LoadBalancerAllocations(new Addresses(9) as unknown as NetworkAllocations);
   const node = { ID: 'a' } as StoredNode;
   const had = (State: string, before?: string) => {
@@ -73,7 +73,7 @@ const step = fc.oneof(
   fc.record({ kind: fc.constant('network' as const), network: fc.constantFrom('n1', 'n2') }),
 );
 
-it('ALLOC-42: after every change a node has an address on ingress and on what its tasks use, where there are any', () => {
+it("ALLOC-42: a node always has an address on ingress and on its tasks' networks, unless they are full", () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), fc.integer({ min: 2, max: 4 }), (steps, most) => {
       const addresses = new Addresses(most);

@@ -17,8 +17,8 @@ function refusal(certificate: string, key: string, at = now): string {
 
 const pem = (label: string, body: string): string => `-----BEGIN ${label}-----\n${body}\n-----END ${label}-----\n`;
 
-describe('a root of trust that is given', () => {
-  it('is read as the engine shows it', () => {
+describe('a user-supplied root CA', () => {
+  it('a supplied root CA is parsed into the TLSInfo that the engine shows', () => {
     expect(readAuthority(given.certificateOne, given.keyOne, now)).toMatchObject({
       TrustRoot: given.certificateOne,
       CertIssuerSubject: 'MAwxCjAIBgNVBAMMAWE=',
@@ -26,7 +26,7 @@ describe('a root of trust that is given', () => {
     });
   });
 
-  it('takes keys of all kinds that openssl writes, and refuses those of others', () => {
+  it('a root CA is accepted with its own key in each openssl format, and refused with another key', () => {
     const { certificateOne, certificateTwo, certificateRSA, keyOne, keyTwo, keyRSA, wrappedKeyTwo } = given;
     expect([
       refusal(certificateTwo, keyTwo),
@@ -43,7 +43,7 @@ describe('a root of trust that is given', () => {
       expect(refusal(certificate, key)).toContain('certificate key mismatch');
   });
 
-  it('is refused with the texts of the engine', () => {
+  it("an invalid root CA is refused with the engine's error messages", () => {
     const { certificateOne, certificateTwo, keyOne } = given;
     const texts = [
       refusal(pem('CERTIFICATE', 'Zm9v'), keyOne),
@@ -66,7 +66,7 @@ describe('a root of trust that is given', () => {
     ]);
   });
 
-  it('is kept without what stands around it', () => {
+  it('normalizedPEM strips carriage returns and any text around the certificate', () => {
     const untidy = `subject=/CN=a\n${given.certificateOne.replace(/\n/g, '\r\n')}\nthe end`;
     expect(normalizedPEM(untidy)).toBe(given.certificateOne);
     expect(normalizedPEM('garbage')).toBe('');

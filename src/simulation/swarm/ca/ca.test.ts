@@ -14,8 +14,8 @@ beforeEach(() => {
 
 const create = (request = {}) => createCluster(context, request, { addr: '192.168.99.101' });
 
-describe('the digest', () => {
-  it('property: is SHA-256', () => {
+describe('sha256', () => {
+  it("property: sha256 returns the same SHA-256 digest as Node's crypto module", () => {
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme', maxLength: 200 }), (text) => {
         expect(sha256(text)).toBe(createHash('sha256').update(text).digest('hex'));
@@ -25,7 +25,7 @@ describe('the digest', () => {
 });
 
 describe('swarm init', () => {
-  it('ORCH-9: makes the one cluster object with its defaults', () => {
+  it('ORCH-9: swarm init creates one cluster object with the default settings, and refuses a second', () => {
     const { cluster } = create();
     expect(cluster.Spec).toEqual({
       Name: 'default',
@@ -49,7 +49,7 @@ describe('swarm init', () => {
     expect(() => create()).toThrow('a cluster exists already');
   });
 
-  it('ALLOC-11, ALLOC-12: and the ingress and predefined networks', () => {
+  it('ALLOC-11, ALLOC-12: swarm init creates the ingress network and the predefined networks', () => {
     create();
     const networks = [...store.all('network')].map(({ Spec, Predefined }) => [Spec.Name, Spec.Ingress, Predefined]);
     expect(networks).toEqual([
@@ -60,14 +60,14 @@ describe('swarm init', () => {
     expect(store.named('network', 'host')?.Spec.Labels).toEqual({ 'com.docker.swarm.predefined': 'true' });
   });
 
-  it('ALLOC-10, CTRL-50: takes pools, and autolock makes a key', () => {
+  it('ALLOC-10, CTRL-50: swarm init stores custom address pools, and creates an unlock key for autolock', () => {
     const { cluster } = create({ DefaultAddrPool: ['10.20.0.0/16'], SubnetSize: 26, AutoLockManagers: true });
     expect(cluster).toMatchObject({ DefaultAddrPool: ['10.20.0.0/16'], SubnetSize: 26 });
     expect(cluster.Spec.EncryptionConfig).toEqual({ AutoLockManagers: true });
     expect(cluster.UnlockKey).toMatch(/^SWMKEY-1-[A-Za-z0-9+/]{43}$/);
   });
 
-  it('is the same for the same seed', () => {
+  it('swarm init creates the same cluster for the same seed', () => {
     const { cluster } = create();
     store = new Store(new Simulation({ seed: 1, start: 0 }));
     context = { store, random: new Random(5) };
@@ -76,7 +76,7 @@ describe('swarm init', () => {
 });
 
 describe('join tokens', () => {
-  it('CTRL-40: name the root by its digest, the role by their secret', () => {
+  it("CTRL-40: a join token contains the root CA's digest, and its secret determines the role", () => {
     const { cluster } = create();
     const { Worker, Manager } = cluster.JoinTokens;
     for (const token of [Worker, Manager]) expect(token).toMatch(/^SWMTKN-1-[0-9a-z]{50}-[0-9a-z]{25}$/);
@@ -84,7 +84,7 @@ describe('join tokens', () => {
     expect([roleOfToken(cluster, Worker), roleOfToken(cluster, Manager)]).toEqual(['worker', 'manager']);
   });
 
-  it('CTRL-27, CTRL-41: a joined node is unknown at first, with the token’s role', () => {
+  it('CTRL-27, CTRL-41: a node that joins starts in state unknown, with the role of its token', () => {
     const { cluster } = create();
     const worker = joinNode(context, cluster.JoinTokens.Worker, { addr: '192.168.99.102', availability: 'drain' });
     expect(worker).toMatchObject({
@@ -95,7 +95,7 @@ describe('join tokens', () => {
     expect(joinNode(context, cluster.JoinTokens.Manager, { addr: '192.168.99.103' }).Role).toBe('manager');
   });
 
-  it('CTRL-41: the texts of bad tokens', () => {
+  it('CTRL-41: a malformed token, a wrong secret and a wrong CA digest each get their own error', () => {
     const { cluster } = create();
     const [, , digest, secret] = cluster.JoinTokens.Worker.split('-') as [string, string, string, string];
     for (const bad of [

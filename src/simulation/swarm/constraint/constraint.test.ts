@@ -18,22 +18,22 @@ function matches(...expressions: string[]): boolean {
   return nodeMatches(parseConstraints(expressions), node);
 }
 
-describe('reading constraints', () => {
-  it('SCHED-30: splits at the first ==, else at the first !=, and trims', () => {
+describe('parsing constraints', () => {
+  it('SCHED-30: a constraint is split at the first ==, or else at the first !=, and trimmed', () => {
     expect(parseConstraints([' node.id  ==  a '])).toEqual([{ key: 'node.id', operator: '==', value: 'a' }]);
     expect(parseConstraints(['node.id!=a'])).toEqual([{ key: 'node.id', operator: '!=', value: 'a' }]);
     expect(() => parseConstraints(['node.id!=a==b'])).toThrow("key 'node.id!=a' is invalid");
     expect(() => parseConstraints(['node.id==a==b'])).toThrow("value 'a==b' is invalid");
   });
 
-  it('SCHED-30: a key needs two characters and starts with a letter or underscore', () => {
+  it("SCHED-30: a constraint's key has at least two characters and starts with a letter or underscore", () => {
     for (const key of ['ab', '_1', 'Node.Labels.a-b_c']) expect(parseConstraints([`${key}==x`])[0]!.key).toBe(key);
     for (const key of ['a', '', '1a', '-a', 'a b', 'a$']) {
       expect(() => parseConstraints([`${key}==x`])).toThrow(`key '${key}' is invalid`);
     }
   });
 
-  it('SCHED-30: values take the listed characters only', () => {
+  it("SCHED-30: a constraint's value can't be empty or contain characters such as @, & or quotes", () => {
     const value = 'aZ0:-_ .*()?+[]\\^$|/';
     expect(parseConstraints([`node.id==${value}`])[0]!.value).toBe(value);
     for (const bad of ['a@b', 'a,b', "a'b", 'a"b', 'a&b', '']) {
@@ -42,7 +42,7 @@ describe('reading constraints', () => {
     expect(() => parseConstraints(['node.id== =x'])).toThrow("value '=x' is invalid");
   });
 
-  it('SCHED-31: without an operator', () => {
+  it('SCHED-31: a constraint without == or != is refused', () => {
     for (const bad of ['node.id', 'node.id=x', 'node.id<x', '']) {
       expect(() => parseConstraints([bad])).toThrow(/^constraint expected one operator from ==, !=$/);
     }
@@ -50,14 +50,14 @@ describe('reading constraints', () => {
 });
 
 describe('matching constraints', () => {
-  it('SCHED-32: whole string, ignoring case, no patterns', () => {
+  it('SCHED-32: a constraint compares the whole value, ignores case, and has no wildcards', () => {
     expect(matches('node.hostname==SWARM-2')).toBe(true);
     expect(matches('node.hostname==swarm*')).toBe(false);
     expect(matches('node.hostname==swarm')).toBe(false);
     expect(matches('node.hostname!=swarm*')).toBe(true);
   });
 
-  it('SCHED-32: all must hold; repeated != means none of', () => {
+  it('SCHED-32: a node must satisfy all constraints, so repeated != excludes each of the values', () => {
     expect(matches('node.id==n1', 'node.labels.zone==east')).toBe(true);
     expect(matches('node.id==n1', 'node.labels.zone==west')).toBe(false);
     expect(matches('node.id!=n2', 'node.id!=n3')).toBe(true);
@@ -65,7 +65,7 @@ describe('matching constraints', () => {
     expect(matches()).toBe(true);
   });
 
-  it('SCHED-33: the actual role counts, the architecture is raw, label names mind case, keys do not', () => {
+  it("SCHED-33: constraints use the node's actual role and raw architecture; only label names are case-sensitive", () => {
     expect(matches('node.role==worker')).toBe(true);
     expect(matches('node.role==manager')).toBe(false);
     expect(matches('NODE.Platform.ARCH==x86_64')).toBe(true);
@@ -76,7 +76,7 @@ describe('matching constraints', () => {
     expect(matches('node.labels.Disk==SSD')).toBe(true);
   });
 
-  it('SCHED-33: what is missing is the empty string', () => {
+  it('SCHED-33: a constraint treats a missing label or attribute as the empty string', () => {
     expect(matches('node.labels.none!=x')).toBe(true);
     expect(matches('node.labels.none==x')).toBe(false);
     expect(matches('node.labels.constructor!=x')).toBe(true);
@@ -84,14 +84,14 @@ describe('matching constraints', () => {
     expect(nodeMatches(parseConstraints(['node.hostname!=x', 'node.platform.os!=x']), bare)).toBe(true);
   });
 
-  it('SCHED-34: an unknown key matches with neither operator', () => {
+  it('SCHED-34: a constraint with an unknown key matches no node, with either == or !=', () => {
     for (const key of ['node.name', 'node.labels.', 'engine.version', 'labels.zone']) {
       expect(matches(`${key}==x`)).toBe(false);
       expect(matches(`${key}!=x`)).toBe(false);
     }
   });
 
-  it('SCHED-35: node.ip takes an address or a subnet', () => {
+  it('SCHED-35: a node.ip constraint accepts an address or a subnet', () => {
     expect(matches('node.ip==10.1.2.3')).toBe(true);
     expect(matches('node.ip==::ffff:10.1.2.3')).toBe(true);
     expect(matches('node.ip!=10.1.2.3')).toBe(false);
@@ -121,7 +121,7 @@ describe('matching constraints', () => {
     expect(one('node.ip==fd00::2/128')).toBe(false);
   });
 
-  it('SCHED-35: a node without an address differs from every address', () => {
+  it('SCHED-35: a node without an address fails node.ip== and satisfies node.ip!=', () => {
     const nowhere = { ...node, Status: { State: 'ready' } } as const;
     expect(constraintHolds({ key: 'node.ip', operator: '==', value: '10.1.2.3' }, nowhere)).toBe(false);
     expect(constraintHolds({ key: 'node.ip', operator: '!=', value: '10.1.2.3' }, nowhere)).toBe(true);
@@ -134,7 +134,7 @@ describe('matching constraints', () => {
     expect(matches('engine.labels.Disk==ssd')).toBe(false);
   });
 
-  it('tells which constraint failed, and with which value', () => {
+  it("failedConstraint returns the constraint that failed and the node's actual value", () => {
     const failed = failedConstraint(parseConstraints(['node.id==n1', 'node.labels.zone == west']), node)!;
     expect(constraintText(failed.constraint)).toBe('node.labels.zone==west');
     expect(failed.value).toBe('East');

@@ -17,11 +17,11 @@ import {
 
 beforeEach(newControlAPI);
 
-describe('networks', () => {
+describe('the control API for networks', () => {
   const bad = (config: object | null) =>
     refusal(() => api.createNetwork({ Name: 'n', IPAMOptions: { Configs: [config as object] } }));
 
-  it('ALLOC-18: the checks of a spec', () => {
+  it('ALLOC-18: createNetwork refuses an invalid subnet, range, gateway, name, label or IPAM driver', () => {
     expect(bad(null)).toBe('InvalidArgument: ipam configuration: cannot be empty');
     expect(bad({ Subnet: '10.0.3.0' })).toBe('InvalidArgument: ipam configuration: invalid subnet 10.0.3.0');
     const Subnet = '10.55.0.0/24';
@@ -42,7 +42,7 @@ describe('networks', () => {
     );
   });
 
-  it('ALLOC-18, ALLOC-20: one ingress network, not attachable, of the overlay driver', () => {
+  it('ALLOC-18, ALLOC-20: a swarm allows one ingress network, which must be an overlay and not attachable', () => {
     const { ID } = store.named('network', 'ingress')!;
     expect(refusal(() => api.createNetwork({ Name: 'i', Ingress: true, Attachable: true }))).toBe(
       'InvalidArgument: ingress network cannot be attachable',
@@ -59,7 +59,7 @@ describe('networks', () => {
     expect(api.createNetwork({ Name: 'i', Ingress: true }).Spec.Ingress).toBe(true);
   });
 
-  it('ALLOC-19: refusals of removal', () => {
+  it('ALLOC-19: removeNetwork refuses a predefined network, and one that a service or task uses', () => {
     const { ID } = api.createNetwork({ Name: 'n' });
     const service = api.createService(
       spec({ task: { Networks: [{ Target: ID }] }, Mode: { Replicated: { Replicas: 0 } } }),
@@ -85,7 +85,7 @@ describe('networks', () => {
     );
   });
 
-  it('ALLOC-45: plain containers come onto attachable networks only', () => {
+  it('ALLOC-45: a standalone container can join only an attachable swarm network', () => {
     const closed = api.createNetwork({ Name: 'n1' });
     const request = { nodeID: manager, containerID: 'c1', addresses: ['10.0.1.9'] };
     expect(refusal(() => api.attachNetwork({ ...request, networkID: closed.ID }))).toBe(
@@ -99,11 +99,11 @@ describe('networks', () => {
   });
 });
 
-describe('nodes', () => {
+describe('the control API for nodes', () => {
   const role = (id: string, Role: 'worker' | 'manager') =>
     api.updateNode(id, store.get('node', id)!.Version.Index, { Role, Availability: 'active' });
 
-  it('CTRL-20: an update changes the wish, not the role', () => {
+  it("CTRL-20: updateNode changes a node's desired role, not its actual role", () => {
     const worker = addNode('worker', 'ready');
     expect(role(worker, 'manager')).toMatchObject({ Spec: { Role: 'manager' }, Role: 'worker' });
     expect(refusal(() => api.updateNode('x', 1, { Role: 'worker', Availability: 'active' }))).toBe(
@@ -115,11 +115,11 @@ describe('nodes', () => {
     );
   });
 
-  it('CTRL-21: demotions that would end the swarm or its quorum', () => {
+  it('CTRL-21: a demotion is refused for the last manager, a non-member of Raft, or if quorum would be lost', () => {
     expect(refusal(() => role(manager, 'worker'))).toBe(
       'FailedPrecondition: attempting to demote the last manager of the swarm',
     );
-    // A promoted node that isn't managing yet doesn't count as the last manager.
+    // A promoted node that hasn't become a manager yet doesn't count as the last manager.
     const pending = addNode('worker', 'ready');
     role(pending, 'manager');
     expect(refusal(() => role(pending, 'worker'))).toBe("NotFound: can't find manager in raft memberlist");
@@ -135,7 +135,7 @@ describe('nodes', () => {
     expect(role(second, 'worker').Spec.Role).toBe('worker');
   });
 
-  it('CTRL-23: refusals of removal', () => {
+  it("CTRL-23: removeNode always refuses a manager, and refuses a worker that isn't down unless forced", () => {
     const text = `FailedPrecondition: node ${manager} is a cluster manager and is a member of the raft cluster. It must be demoted to worker before removal`;
     expect(refusal(() => api.removeNode(manager))).toBe(text);
     expect(refusal(() => api.removeNode(manager, { force: true }))).toBe(text);
@@ -154,7 +154,7 @@ describe('nodes', () => {
     expect(store.get('node', demoted)).toBeUndefined();
   });
 
-  it('ORCH-107: tasks of a removed node are orphaned, finished ones stay', () => {
+  it('ORCH-107: removing a node orphans its running tasks, and leaves its finished tasks unchanged', () => {
     const worker = addNode('worker', 'down');
     const service = api.createService(spec());
     const running = addTask(service, 'running', { NodeID: worker });
@@ -169,10 +169,10 @@ describe('nodes', () => {
   });
 });
 
-describe('secrets and configs', () => {
+describe('the control API for secrets and configs', () => {
   const data = (size: number) => Buffer.alloc(size, 'x').toString('base64');
 
-  it('API-26: names', () => {
+  it("API-26: a secret's name must be at most 64 valid characters, and start and end with a letter or digit", () => {
     const text =
       'InvalidArgument: invalid name, only 64 [a-zA-Z0-9-_.] characters allowed, and the start and end character must be [a-zA-Z0-9]';
     for (const Name of ['-a', 'a b', 'a.', 'x'.repeat(65)]) {
@@ -181,7 +181,7 @@ describe('secrets and configs', () => {
     expect(api.createConfig({ Name: 'a_b-c.d', Data: data(1) }).Spec.Name).toBe('a_b-c.d');
   });
 
-  it('API-29: sizes', () => {
+  it('API-29: a secret must be non-empty and below 512000 bytes, and a config below 1024000 bytes', () => {
     for (const size of [0, 512_000]) {
       expect(refusal(() => api.createSecret({ Name: 's', Data: data(size) }))).toBe(
         'InvalidArgument: secret data must be larger than 0 and less than 512000 bytes',
@@ -194,7 +194,7 @@ describe('secrets and configs', () => {
     api.createConfig({ Name: 'c', Data: data(1_023_999) });
   });
 
-  it('CTRL-17, CTRL-18: unique names; only labels change', () => {
+  it('CTRL-17, CTRL-18: secret names are unique ignoring case, and an update can change only labels', () => {
     const secret = api.createSecret({ Name: 'a', Data: data(3) });
     expect(refusal(() => api.createSecret({ Name: 'A', Data: data(3) }))).toBe(
       'AlreadyExists: secret A already exists',
@@ -210,7 +210,7 @@ describe('secrets and configs', () => {
     );
   });
 
-  it('API-29: in use by a spec, even with no tasks', () => {
+  it("API-29: a secret or config can't be removed while a service refers to it, even one without tasks", () => {
     const secret = api.createSecret({ Name: 'a', Data: data(3) });
     const config = api.createConfig({ Name: 'c', Data: data(3) });
     const File = { Name: 'f', UID: '0', GID: '0', Mode: 292 };
@@ -233,10 +233,10 @@ describe('secrets and configs', () => {
   });
 });
 
-describe('the cluster', () => {
+describe('the control API for the cluster', () => {
   const update = (given = {}, rotation = {}) => api.updateCluster(store.cluster!.Version.Index, given, rotation);
 
-  it('CTRL-40: rotation replaces the secret of one token', () => {
+  it("CTRL-40: rotating the worker join token changes only that token's secret", () => {
     const before = store.cluster!.JoinTokens;
     const after = update({}, { workerToken: true }).JoinTokens;
     expect(after.Manager).toBe(before.Manager);
@@ -244,7 +244,7 @@ describe('the cluster', () => {
     expect(parseJoinToken(after.Worker).digest).toBe(parseJoinToken(before.Worker).digest);
   });
 
-  it('CTRL-40: a forced rotation begins with another root, which is not trusted yet; the tokens stay', () => {
+  it('CTRL-40: a forced CA rotation starts with a new issuer, and keeps the old trust root and join tokens', () => {
     const before = store.cluster!;
     const CAConfig = { NodeCertExpiry: 7776000000000000, ForceRotate: 1 };
     const after = update({ CAConfig });
@@ -255,7 +255,7 @@ describe('the cluster', () => {
     expect(update({ CAConfig }).TLSInfo).toEqual(after.TLSInfo);
   });
 
-  it('CTRL-42, ORCH-9: checks', () => {
+  it('CTRL-42, ORCH-9: updateCluster refuses a short certificate expiry, a rename, a lone CA key or a stale version', () => {
     expect(refusal(() => update({ CAConfig: { NodeCertExpiry: 60_000_000_000 } }))).toBe(
       'InvalidArgument: minimum certificate expiry time is: 1h0m0s',
     );
@@ -270,7 +270,7 @@ describe('the cluster', () => {
     expect(update(limit).Spec).toMatchObject({ ...limit, Name: 'default', Dispatcher: { HeartbeatPeriod: 5e9 } });
   });
 
-  it('CTRL-50, CTRL-52: autolock makes a key, rotation another, turning it off none', () => {
+  it('CTRL-50, CTRL-52: autolock creates an unlock key, rotation replaces it, and turning autolock off clears it', () => {
     expect(api.unlockKey()).toBe('');
     const locked = { EncryptionConfig: { AutoLockManagers: true } };
     update(locked);

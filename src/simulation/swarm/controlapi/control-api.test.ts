@@ -26,15 +26,15 @@ describe('creating services', () => {
       'n123456789012345678901234567890123456789012345678901234567890123',
       'InvalidArgument: name must be 63 characters or fewer',
     ],
-  ])('API-26: the name %j is refused', (Name, text) => {
+  ])('API-26: the service name %j is refused', (Name, text) => {
     expect(refused({ Name })).toBe(text);
   });
 
-  it.each(['a_b', 'A', '1', 'a--b'])('API-26: the name %j is good', (Name) => {
+  it.each(['a_b', 'A', '1', 'a--b'])('API-26: the service name %j is accepted', (Name) => {
     expect(api.createService(spec({ Name })).Spec.Name).toBe(Name);
   });
 
-  it('refuses more tasks than the simulation can hold, also when other services have part of them', () => {
+  it("refuses a service that would bring the swarm's total above 200,000 tasks", () => {
     const mode = (Replicas: number) => ({ Mode: { Replicated: { Replicas } } });
     expect(refused(mode(10_000_000))).toContain(
       'holds at most 200000 tasks in a swarm: service web asks for 10000000;',
@@ -113,11 +113,11 @@ describe('creating services', () => {
       { Mode: { GlobalJob: {} }, UpdateConfig: { Parallelism: 1 } },
       'InvalidArgument: Jobs may not have an update config',
     ],
-  ])('API-25, SCHED-60, ORCH-45: %j is refused', (given, text) => {
+  ])('API-25, SCHED-60, ORCH-45: a service spec with %j is refused', (given, text) => {
     expect(refused(given)).toBe(text);
   });
 
-  it('API-25: checks go in SwarmKit’s order', () => {
+  it('API-25: a service spec is validated in the same order as in SwarmKit', () => {
     const wrong: SpecOverrides = {
       Name: '-',
       task: { Resources: { Limits: { MemoryBytes: 1 } }, RestartPolicy: { Delay: -1 } },
@@ -140,7 +140,7 @@ describe('creating services', () => {
     expect(refused({ ...job, Mode: {}, UpdateConfig: { Parallelism: 1 } })).toMatch(/dnsrr/);
   });
 
-  it('API-25: the config of a credential spec must be among the task’s, without a file', () => {
+  it("API-25: a credential spec's config must be one of the task's configs with a runtime target", () => {
     const { ID: ConfigID } = api.createConfig({ Name: 'gmsa', Data: 'e30=' });
     const reference = { ConfigID, ConfigName: 'gmsa' };
     const Privileges = { CredentialSpec: { Config: ConfigID } };
@@ -154,13 +154,13 @@ describe('creating services', () => {
   });
 
   it.each(['sha256:abc', 'nosuch/image', 'localhost:5000/a/b:1.2', `reg.io/x@sha256:${'a'.repeat(64)}`, 'a__b'])(
-    'API-25: the image %j is good',
+    'API-25: the image reference %j is accepted',
     (Image) => {
       expect(api.createService(spec({ container: { Image } })).Spec.TaskTemplate.ContainerSpec?.Image).toBe(Image);
     },
   );
 
-  it('API-25: templates that can be expanded are good', () => {
+  it("API-25: valid templates in a service's environment and hostname are accepted", () => {
     const Env = ['T={{.Task.Name}} {{.Service.Labels}} {{index .Service.Labels "a.b"}} {{.Node.Platform.OS}}', 'X'];
     expect(
       api.createService(spec({ container: { Env, Hostname: '{{.Node.Hostname}}-{{.Task.Slot}}' } })).ID,
@@ -183,7 +183,7 @@ describe('creating services', () => {
       '{{.Node.IP}}',
       '1:7: executing "expansion" at <.Node.IP>: can\'t evaluate field IP in type struct { ID string; Hostname string; Platform template.Platform }',
     ],
-  ])('API-25: the template %s is refused as a 20.10 does', (text, why) => {
+  ])("API-25: the template %s is refused with Docker 20.10's error message", (text, why) => {
     const start = 'InvalidArgument: expanding';
     const error = `template: expansion:${why}`;
     const Mounts = [{ Type: 'volume' as const, Source: text, Target: '/data' }];
@@ -196,7 +196,7 @@ describe('creating services', () => {
     expect(refused({ container: { Hostname: text } })).toBe(`${start} hostname failed: ${error}`);
   });
 
-  it('ALLOC-32, ALLOC-53: ports within one spec', () => {
+  it("ALLOC-32, ALLOC-53: a service can't publish a port twice, or publish an ingress port in dnsrr mode", () => {
     const dnsrr = { Mode: 'dnsrr' as const, Ports: [{ TargetPort: 80, PublishedPort: 80 }] };
     expect(refused({ EndpointSpec: dnsrr })).toBe(
       "InvalidArgument: EndpointSpec: port published with ingress mode can't be used with dnsrr mode",
@@ -215,7 +215,7 @@ describe('creating services', () => {
     expect(api.createService(spec({ EndpointSpec: host })).Spec.EndpointSpec).toEqual(host);
   });
 
-  it('ALLOC-53: ports of other services, by spec and by what they were given', () => {
+  it("ALLOC-53: a new service can't publish a port that another service requested or was assigned", () => {
     const ports = (
       PublishedPort: number,
       PublishMode: 'ingress' | 'host' = 'ingress',
@@ -242,7 +242,7 @@ describe('creating services', () => {
     ).toBe(one.ID);
   });
 
-  it('ALLOC-53: an update is held against the ports of others, not against its own', () => {
+  it("ALLOC-53: a service update is checked for conflicts with other services' ports, not with its own", () => {
     const Ports = (...numbers: number[]) => numbers.map((number) => ({ TargetPort: number, PublishedPort: number }));
     const update = (service: StoredService, ...numbers: number[]) => {
       const { Version, Spec } = store.get('service', service.ID)!;
@@ -256,7 +256,7 @@ describe('creating services', () => {
     );
   });
 
-  it('ALLOC-20: ingress ports need an ingress network', () => {
+  it("ALLOC-20: a service can't publish an ingress port if the swarm has no ingress network", () => {
     const closed = api.createService(spec({ Name: 'closed' }));
     api.removeNetwork(store.named('network', 'ingress')!.ID);
     const open = { ...closed.Spec, EndpointSpec: { Ports: [{ TargetPort: 80 }] } };
@@ -268,7 +268,7 @@ describe('creating services', () => {
     );
   });
 
-  it('ALLOC-35: services do not name ingress; their networks stay in their order', () => {
+  it("ALLOC-35: a service can't attach to ingress explicitly, and its networks keep their order", () => {
     const Target = store.named('network', 'ingress')!.ID;
     expect(refused({ task: { Networks: [{ Target }] } })).toBe(
       'InvalidArgument: Service cannot be explicitly attached to the ingress network "ingress"',
@@ -281,7 +281,7 @@ describe('creating services', () => {
     expect(service.Allocated).toBeUndefined();
   });
 
-  it('API-25: references to secrets and configs', () => {
+  it('API-25: a service with a malformed, conflicting or unknown secret or config reference is refused', () => {
     const File = { Name: 'f', UID: '0', GID: '0', Mode: 292 };
     const secrets = (...Secrets: object[]) => ({ container: { Secrets } as ContainerSpec });
     const reference = (SecretID: string, SecretName: string, file: object | undefined = File) => ({
@@ -308,14 +308,14 @@ describe('creating services', () => {
     );
   });
 
-  it('CTRL-17: names are unique whatever their case', () => {
+  it('CTRL-17: service names must be unique, ignoring case', () => {
     api.createService(spec({ Name: 'dup' }));
     expect(refused({ Name: 'DUP' })).toBe(
       'AlreadyExists: name conflicts with an existing object: service DUP already exists',
     );
   });
 
-  it('CTRL-5: without a leader the store’s own error comes through', () => {
+  it("CTRL-5: without a leader, createService throws the store's error unchanged", () => {
     store.guard = () => {
       throw new StoreError('no leader', 'gone');
     };
@@ -327,7 +327,7 @@ describe('updating services', () => {
   const update = (service: StoredService, given: SpecOverrides, rollback = false) =>
     api.updateService(service.ID, store.get('service', service.ID)!.Version.Index, spec(given), { rollback });
 
-  it('ORCH-94: keeps the previous spec, takes the version, clears the status', () => {
+  it('ORCH-94: a service update saves the previous spec, sets SpecVersion and clears UpdateStatus', () => {
     const service = api.createService(spec());
     store.update((tx) => tx.update('service', { ...service, UpdateStatus: { State: 'paused', Message: 'm' } }));
     const { Version } = store.get('service', service.ID)!;
@@ -341,7 +341,7 @@ describe('updating services', () => {
     expect(changed.Allocated).toBe(true);
   });
 
-  it('CTRL-16: a stale version is out of sequence', () => {
+  it('CTRL-16: a service update with a stale version fails with "update out of sequence"', () => {
     const service = api.createService(spec());
     update(service, { Labels: { a: 'b' } });
     expect(refusal(() => api.updateService(service.ID, service.Version.Index, spec()))).toBe(
@@ -350,7 +350,7 @@ describe('updating services', () => {
     expect(refusal(() => api.updateService('nosuch', 1, spec()))).toBe('NotFound: service nosuch not found');
   });
 
-  it('API-28, CTRL-18: mode, name and the old place of networks do not change', () => {
+  it("API-28, CTRL-18: an update can't change a service's mode, name or deprecated Spec.Networks", () => {
     const service = api.createService(spec());
     expect(refusal(() => update(service, { Mode: { Global: {} } }))).toBe(
       'Unimplemented: service mode change is not allowed',
@@ -367,7 +367,7 @@ describe('updating services', () => {
     });
   });
 
-  it('ORCH-95: a rollback swaps specs, and a second one swaps them back', () => {
+  it('ORCH-95: a rollback swaps the current and previous specs, and a second rollback swaps them back', () => {
     const service = api.createService(spec());
     expect(refusal(() => update(service, {}, true))).toBe(
       `FailedPrecondition: service ${service.ID} does not have a previous spec`,
@@ -385,7 +385,7 @@ describe('updating services', () => {
     expect(refusal(() => update(service, { container: { Image: '' } }, true))).toMatch(/image reference/);
   });
 
-  it('ORCH-44: every update of a job begins an iteration', () => {
+  it('ORCH-44: every update of a job starts a new iteration', () => {
     const job = api.createService(spec({ Mode: { ReplicatedJob: { MaxConcurrent: 1 } } }));
     expect(job.JobStatus?.JobIteration.Index).toBe(0);
     sim.runFor(1_000_000);
@@ -393,12 +393,12 @@ describe('updating services', () => {
     expect(again.JobStatus).toEqual({ JobIteration: { Index: 1 }, LastExecution: sim.timestamp });
   });
 
-  it('ALLOC-33: changed networks or ports are not allocated yet', () => {
+  it("ALLOC-33: an update that changes a service's ports marks the service as unallocated", () => {
     const service = api.createService(spec());
     expect(update(service, { EndpointSpec: { Ports: [{ TargetPort: 80 }] } }).Allocated).toBe(false);
   });
 
-  it('ORCH-27: removal is immediate', () => {
+  it('ORCH-27: removing a service deletes it and frees its name immediately', () => {
     const service = api.createService(spec());
     api.removeService(service.ID);
     expect(api.createService(spec()).ID).not.toBe(service.ID);
@@ -409,7 +409,7 @@ describe('updating services', () => {
 describe('reading services', () => {
   const status = (service: StoredService) => api.listServiceStatuses([service.ID, 'gone']).get(service.ID);
 
-  it('API-30: replicated and global services', () => {
+  it('API-30: the status of a replicated or global service counts its running and desired tasks', () => {
     const one = api.createService(spec({ Name: 'r', Mode: { Replicated: { Replicas: 3 } } }));
     addTask(one, 'running', { DesiredState: 'shutdown' });
     addTask(one, 'running');
@@ -421,7 +421,7 @@ describe('reading services', () => {
     expect(status(two)).toEqual({ RunningTasks: 1, DesiredTasks: 1, CompletedTasks: 0 });
   });
 
-  it('API-30: the numbers follow each change of a task', () => {
+  it("API-30: a service's task counts are updated after each change of a task", () => {
     const service = api.createService(spec({ Name: 'g', Mode: { Global: {} } }));
     const [one, other] = [addTask(service, 'running'), addTask(service, 'running')];
     const numbers = () => Object.values(status(service)!);
@@ -441,7 +441,7 @@ describe('reading services', () => {
     expect(numbers()).toEqual([1, 1, 0]);
   });
 
-  it('API-30: jobs count the present iteration only', () => {
+  it("API-30: a job's status counts only the tasks of its current iteration", () => {
     const job = api.createService(
       spec({ Name: 'j', Mode: { ReplicatedJob: { MaxConcurrent: 2, TotalCompletions: 9 } } }),
     );
@@ -454,7 +454,7 @@ describe('reading services', () => {
     expect(status(global)).toEqual({ RunningTasks: 1, DesiredTasks: 1, CompletedTasks: 1 });
   });
 
-  it('API-31: insertDefaults writes the defaults out', () => {
+  it("API-31: getService with insertDefaults fills in the spec's default values", () => {
     const { ID } = api.createService(spec({ UpdateConfig: { Parallelism: 2 } }));
     expect(api.getService(ID).Spec.RollbackConfig).toBeUndefined();
     expect(api.getService(ID, { insertDefaults: true }).Spec).toEqual({

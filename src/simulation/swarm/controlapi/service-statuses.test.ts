@@ -14,7 +14,7 @@ const step = fc.record({
   gone: fc.boolean(),
 });
 
-it('API-30: tasks that are counted as they change are as many as those that are there', () => {
+it('API-30: incrementally updated task counts equal a full recount after every change', () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
       const store = new Store(new Simulation({ seed: 1, start: 0 }));

@@ -98,14 +98,14 @@ function startWithNode(): { agent: TestAgent; session: Session } {
   return { agent, session: join('n1', agent) };
 }
 
-describe('sessions', () => {
-  it('ORCH-105: registration sets READY and refreshes description and address', () => {
+describe("the dispatcher's agent sessions", () => {
+  it('ORCH-105: registering sets a node READY and updates its description and address', () => {
     startWithNode();
     expect(node('n1')).toMatchObject({ Description: description, Status: { State: 'ready', Addr: '10.0.0.9' } });
     expect(node('n1').Status.Message).toBeUndefined();
   });
 
-  it('ORCH-105: an orderly end of the dispatcher turns nodes DISCONNECTED', () => {
+  it('ORCH-105: stopping the dispatcher marks its nodes DISCONNECTED and ends their sessions', () => {
     const { agent } = startWithNode();
     dispatcher.stop();
     expect(node('n1').Status).toEqual({
@@ -116,7 +116,7 @@ describe('sessions', () => {
     expect(agent.ended).toHaveLength(1);
   });
 
-  it('ORCH-105: when the end cannot be written, sessions end all the same', () => {
+  it("ORCH-105: stopping the dispatcher ends its sessions even if the store can't be written", () => {
     const { agent } = startWithNode();
     store.guard = () => {
       throw new StatusError('Unknown', 'no quorum');
@@ -126,7 +126,7 @@ describe('sessions', () => {
     expect(agent.ended).toHaveLength(1);
   });
 
-  it('CTRL-33: errors of nodes and sessions that are not known', () => {
+  it('CTRL-33: the dispatcher refuses unknown nodes, and refuses all requests once it is stopped', () => {
     const { session } = startWithNode();
     expect(() => dispatcher.register('n2', description, '', new TestAgent())).toThrow(/node not registered$/);
     expect(() => dispatcher.describe('n2', description)).toThrow(/node not registered$/);
@@ -135,7 +135,7 @@ describe('sessions', () => {
     expect(() => dispatcher.register('n1', description, '', new TestAgent())).toThrow(/dispatcher is stopped$/);
   });
 
-  it('ORCH-108: more than three registrations in 8 s are refused', () => {
+  it('ORCH-108: the dispatcher refuses more than three registrations of a node in 8 s', () => {
     addNode('n1');
     dispatcher.start();
     const agent = new TestAgent();
@@ -149,7 +149,7 @@ describe('sessions', () => {
     expect(agent.ended).toEqual([]);
   });
 
-  it('a description that changed is stored, an equal one is not written', () => {
+  it("the dispatcher stores a node's description only if it has changed", () => {
     startWithNode();
     const before = node('n1');
     dispatcher.describe('n1', { ...description });
@@ -161,7 +161,7 @@ describe('sessions', () => {
     expect(node('n1').Status).toEqual(before.Status);
   });
 
-  it('agents hear of changes of role, spec and load balancers, and of the removal of their node', () => {
+  it("the dispatcher notifies an agent when its node's role or attachments change, or the node is removed", () => {
     const { agent } = startWithNode();
     expect(agent.nodes).toEqual([]);
     store.update((tx) =>
@@ -180,14 +180,14 @@ describe('sessions', () => {
 });
 
 describe('heartbeats', () => {
-  it('ORCH-101: nothing runs while all is well', () => {
+  it('ORCH-101: heartbeats schedule no simulation events while the node is reachable', () => {
     startWithNode();
     settle(second);
     sim.runFor(minute); // the registration timeout has passed
     expect(sim.next).toBeUndefined();
   });
 
-  it('ORCH-101: DOWN with `heartbeat failure` between 2 and 3 periods of 4.5 to 5.5 s after the cut', () => {
+  it('ORCH-101: an unreachable node goes DOWN with `heartbeat failure` after 2 to 3 periods of 4.5 to 5.5 s', () => {
     const { agent } = startWithNode();
     sim.runFor(100 * second);
     dispatcher.setReachable('n1', false);
@@ -199,7 +199,7 @@ describe('heartbeats', () => {
     expect(agent.ended).toEqual(['heartbeat failure']);
   });
 
-  it('ORCH-101: periods differ from node to node, and follow the setting of the cluster', () => {
+  it("ORCH-101: heartbeat periods follow the cluster's setting, with jitter between nodes", () => {
     store.update((tx) =>
       tx.create('cluster', {
         ID: 'c',
@@ -225,7 +225,7 @@ describe('heartbeats', () => {
     expect(new Set(times).size).toBeGreaterThan(10);
   });
 
-  it('ORCH-101: a short cut goes unnoticed; statuses and assignments come through afterwards', () => {
+  it('ORCH-101: a node stays READY through a short outage, and its statuses and assignments arrive afterwards', () => {
     const { agent, session } = startWithNode();
     addTask('t', 'n1', 'assigned');
     settle();
@@ -244,7 +244,7 @@ describe('heartbeats', () => {
     expect(agent.ended).toEqual([]);
   });
 
-  it('ORCH-101, CTRL-24: an agent that closes its session is missed after the grace', () => {
+  it('ORCH-101, CTRL-24: a node whose agent closes its session goes DOWN after the grace period', () => {
     const { agent, session } = startWithNode();
     session.close();
     sim.runFor(5 * second);
@@ -254,7 +254,7 @@ describe('heartbeats', () => {
     expect(agent.ended).toEqual([]);
   });
 
-  it('a node that is cut off cannot register', () => {
+  it("an unreachable node can't register with the dispatcher", () => {
     addNode('n1');
     dispatcher.start();
     dispatcher.setReachable('n1', false);
@@ -271,7 +271,7 @@ describe('heartbeats', () => {
     expect(store.get('task', 't')!.Status).toMatchObject({ State: 'running', Message: 'before' });
   });
 
-  it('ORCH-103: after 24 h DOWN, tasks from ASSIGNED to RUNNING become ORPHANED, only their state', () => {
+  it('ORCH-103: after a node is DOWN for 24 h, its tasks in states ASSIGNED to RUNNING become ORPHANED', () => {
     startWithNode();
     addTask('running', 'n1', 'running');
     addTask('done', 'n1', 'complete');
@@ -288,7 +288,7 @@ describe('heartbeats', () => {
     expect(store.get('task', 'pending')!.Status.State).toBe('pending');
   });
 
-  it('ORCH-103: a node that came back within 24 h keeps its tasks; the time starts anew with each leader', () => {
+  it('ORCH-103: a node that returns within 24 h keeps its tasks, and a new leader restarts that timer', () => {
     startWithNode();
     addTask('t', 'n1', 'running');
     dispatcher.setReachable('n1', false);
@@ -303,7 +303,7 @@ describe('heartbeats', () => {
     expect(store.get('task', 't')!.Status.State).toBe('running');
   });
 
-  it('ORCH-104, CTRL-30: a new leader knows no node; who does not register within 30 s is DOWN', () => {
+  it("ORCH-104, CTRL-30: a new leader marks nodes UNKNOWN, then DOWN if they don't register within 30 s", () => {
     addNode('n1', 'ready');
     addNode('n2', 'ready');
     addNode('n3', 'down');
@@ -322,8 +322,8 @@ describe('heartbeats', () => {
   });
 });
 
-describe('assignments', () => {
-  it('ORCH-106: the complete set comes first, with tasks from ASSIGNED on and what they refer to', () => {
+describe("the dispatcher's assignments to agents", () => {
+  it('ORCH-106: an agent first gets all its tasks in state ASSIGNED or later, with their secrets and configs', () => {
     addNode('n1');
     store.update((tx) => {
       tx.create('secret', { ID: 'sec', Spec: { Name: 'sec' } });
@@ -351,7 +351,7 @@ describe('assignments', () => {
     expect(first!.configs.map(({ ID }) => ID)).toEqual(['con']);
   });
 
-  it('ORCH-124: changes come in batches, 100 ms after the last', () => {
+  it('ORCH-124: the dispatcher sends assignments in a batch, 100 ms after the last change', () => {
     const { agent } = startWithNode();
     addTask('a', 'n1', 'assigned');
     sim.runFor(80 * millisecond);
@@ -363,7 +363,7 @@ describe('assignments', () => {
     expect(agent.received[1]!.update.map(({ ID }) => ID)).toEqual(['a', 'b']);
   });
 
-  it('ORCH-124: a batch of 100 changes does not wait', () => {
+  it('ORCH-124: the dispatcher sends a full batch of 100 assignment changes immediately', () => {
     const { agent } = startWithNode();
     for (let index = 0; index < 250; index++) addTask(`t${index}`, 'n1', 'assigned');
     sim.runFor(0);
@@ -372,7 +372,7 @@ describe('assignments', () => {
     expect(agent.received.at(-1)!.update).toHaveLength(50);
   });
 
-  it('ORCH-13: agents are told of desired states, not of their own statuses; removal only when the task is gone', () => {
+  it('ORCH-13: an agent is sent changes of desired state and task deletions, but not its own status reports', () => {
     const { agent, session } = startWithNode();
     addTask('t', 'n1', 'assigned');
     settle();
@@ -387,7 +387,7 @@ describe('assignments', () => {
     expect(agent.received[3]).toMatchObject({ update: [], remove: ['t'] });
   });
 
-  it('a task that comes and goes within a batch is only removed', () => {
+  it('a task that is created and deleted within one batch is sent to the agent only as a removal', () => {
     const { agent } = startWithNode();
     addTask('t', 'n1', 'assigned');
     store.update((tx) => tx.remove('task', 't'));
@@ -396,8 +396,8 @@ describe('assignments', () => {
   });
 });
 
-describe('statuses', () => {
-  it('ORCH-124: statuses are committed together after 100 ms, with the time of receipt', () => {
+describe('task status reports', () => {
+  it('ORCH-124: status reports are committed together after 100 ms, with AppliedAt set', () => {
     const { session } = startWithNode();
     addTask('a', 'n1', 'assigned');
     addTask('b', 'n1', 'assigned');
@@ -414,7 +414,7 @@ describe('statuses', () => {
     expect(store.get('task', 'b')!.Status.State).toBe('running');
   });
 
-  it('ORCH-124: 10,000 statuses are committed at once', () => {
+  it('ORCH-124: the dispatcher commits immediately once 10,000 status reports are queued', () => {
     const { session } = startWithNode();
     for (let index = 0; index < 10_000; index++) addTask(`t${index}`, 'n1', 'assigned');
     settle();
@@ -425,7 +425,7 @@ describe('statuses', () => {
     expect(store.get('task', 't0')!.Status.State).toBe('accepted');
   });
 
-  it('ORCH-12: states never go back; the same state with another message is taken', () => {
+  it("ORCH-12: a status report can't move a task to an earlier state, but can change its message", () => {
     const { session } = startWithNode();
     addTask('t', 'n1', 'running');
     settle();
@@ -441,7 +441,7 @@ describe('statuses', () => {
     expect(store.get('task', 't')!.Status.State).toBe('failed');
   });
 
-  it('statuses of unknown tasks and of tasks of other nodes are ignored', () => {
+  it("the dispatcher ignores status reports for unknown tasks and for other nodes' tasks", () => {
     const { session } = startWithNode();
     addTask('other', 'n2', 'assigned');
     session.report([
@@ -452,7 +452,7 @@ describe('statuses', () => {
     expect(store.get('task', 'other')!.Status.State).toBe('assigned');
   });
 
-  it('CTRL-10: no transaction changes more than 200 objects', () => {
+  it('CTRL-10: the dispatcher commits status reports in transactions of at most 200 tasks', () => {
     const { session } = startWithNode();
     const ids = Array.from({ length: 450 }, (_, index) => `t${index}`);
     for (const id of ids) addTask(id, 'n1', 'assigned');
@@ -464,7 +464,7 @@ describe('statuses', () => {
     expect(sizes).toEqual([200, 200, 50]);
   });
 
-  it('CTRL-7: without a quorum statuses are kept and written when there is one again', () => {
+  it('CTRL-7: the dispatcher keeps status reports while there is no quorum, and commits them when it returns', () => {
     const { session } = startWithNode();
     addTask('t', 'n1', 'assigned');
     settle();

@@ -27,14 +27,14 @@ function withTemplate(service: StoredService, change: Partial<TaskSpec>): Stored
   return changed(service, { TaskTemplate: { ...template, ...change } });
 }
 
-describe('dirty tasks', () => {
-  it('ORCH-80: a task of the same spec version is clean, whatever it says', () => {
+describe('dirty tasks, which an update must replace', () => {
+  it("ORCH-80: a task with the service's spec version isn't dirty, even if the specs differ", () => {
     const { service, task, swarm } = setUp();
     const other = { ...withTemplate(service, { ForceUpdate: 1 }), SpecVersion: task.SpecVersion! };
     expect(isTaskDirty(other, task, swarm.node('n1'))).toBe(false);
   });
 
-  it('ORCH-80: replicas, labels and update configs do not make tasks dirty', () => {
+  it("ORCH-80: changing a service's replicas, labels or update config doesn't make its tasks dirty", () => {
     const { service, task, swarm } = setUp();
     for (const change of [
       { Labels: { a: 'b' } },
@@ -46,7 +46,7 @@ describe('dirty tasks', () => {
     }
   });
 
-  it('ORCH-80: what the container gets makes tasks dirty', () => {
+  it("ORCH-80: changing a service's task template or endpoint mode makes its tasks dirty", () => {
     const { service, task, swarm } = setUp();
     for (const change of [
       { RestartPolicy: { Condition: 'none' as const } },
@@ -61,7 +61,7 @@ describe('dirty tasks', () => {
     expect(isTaskDirty(changed(service, { EndpointSpec: { Mode: 'dnsrr' } }), task, swarm.node('n1'))).toBe(true);
   });
 
-  it('ORCH-80: a change of placement alone is clean while the node still fits', () => {
+  it("ORCH-80: changing only the placement doesn't make a task dirty if its node still matches", () => {
     const { service, task, swarm } = setUp();
     const node = swarm.node('n1');
     const place = (...Constraints: string[]) => withTemplate(service, { Placement: { Constraints } });
@@ -73,7 +73,7 @@ describe('dirty tasks', () => {
     expect(isTaskDirty(more, task, node)).toBe(true);
   });
 
-  it('ORCH-81: a slot is dirty if it holds several tasks or one that is dirty', () => {
+  it('ORCH-81: a slot is dirty if it has several tasks or one dirty task', () => {
     const { service, task, swarm } = setUp();
     const check = new DirtyCheck(service);
     const nodeOf = () => swarm.node('n1');
@@ -83,7 +83,7 @@ describe('dirty tasks', () => {
     expect(new DirtyCheck(withTemplate(service, { ForceUpdate: 1 })).isSlotDirty([task], nodeOf)).toBe(true);
   });
 
-  it('ORCH-80: an unset member equals a zero one, a set flag or delay does not', () => {
+  it('ORCH-80: sameSpec treats an unset field as its zero value, except for fields such as Init and Delay', () => {
     expect(sameSpec({ ForceUpdate: 0, Env: [], Labels: {} }, {})).toBe(true);
     expect(sameSpec({ Condition: '' }, { Condition: 'any' })).toBe(true);
     expect(sameSpec({ Mode: 'vip' }, {})).toBe(true);

@@ -5,7 +5,7 @@ import { newTask } from './new-task';
 import { FakeSwarm, images } from './testing/fake-swarm';
 
 describe('new tasks', () => {
-  it('ORCH-16: copies of spec, spec version, annotations and endpoint spec, NEW and to be RUNNING', () => {
+  it("ORCH-16: a new task is NEW, desires RUNNING, and copies its service's spec, version and annotations", () => {
     const swarm = new FakeSwarm();
     const id = swarm.createService({
       Name: 'web',
@@ -31,7 +31,7 @@ describe('new tasks', () => {
     expect(task).not.toHaveProperty('JobIteration');
   });
 
-  it("ORCH-16: the cluster's log driver is used where the service names none, and does not make tasks dirty", () => {
+  it("ORCH-16: a task gets the cluster's log driver if its service has none, and isn't dirty because of it", () => {
     const swarm = new FakeSwarm();
     swarm.addNodes(1);
     const cluster = swarm.store.cluster!;
@@ -47,7 +47,7 @@ describe('new tasks', () => {
     expect(swarm.service(id).UpdateStatus).toBeUndefined();
   });
 
-  it("ORCH-16: a later change of the service's labels leaves the copies of its tasks alone", () => {
+  it("ORCH-16: changing a service's labels doesn't change the labels of its existing tasks", () => {
     const swarm = new FakeSwarm();
     swarm.addNodes(1);
     const id = swarm.createService({ Labels: { v: '1' } });
@@ -57,7 +57,7 @@ describe('new tasks', () => {
     expect(swarm.live(id)[0]!.ServiceAnnotations.Labels).toEqual({ v: '1' });
   });
 
-  it('ORCH-16: tasks of a node carry its ID and no slot, tasks of a job its iteration', () => {
+  it("ORCH-16: a global job's task has a node ID and a job iteration, but no slot", () => {
     const swarm = new FakeSwarm();
     const id = swarm.createService({ Mode: { GlobalJob: {} } });
     const task = newTask(swarm.context, swarm.service(id), 0, 'n1');
@@ -65,7 +65,7 @@ describe('new tasks', () => {
     expect(task).not.toHaveProperty('Slot');
   });
 
-  it('ORCH-1, ORCH-59: leaders that are given the same chance draw no ID twice', () => {
+  it('ORCH-1, ORCH-59: successive leaders with the same random stream never reuse a task ID', () => {
     const swarm = new FakeSwarm();
     swarm.addNodes(2);
     const drawn: string[] = [];

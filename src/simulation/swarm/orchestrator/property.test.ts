@@ -164,7 +164,7 @@ function settle(swarm: FakeSwarm): void {
 const runs = { numRuns: 60 };
 
 describe('orchestrators over random histories', () => {
-  it('ORCH-12, ORCH-13, ORCH-22, ORCH-30: states only go forward, and services converge when they can', () => {
+  it('ORCH-12, ORCH-13, ORCH-22, ORCH-30: task states only move forward, and services converge once all is healthy', () => {
     fc.assert(
       fc.property(fc.integer(), history(40), (seed, steps) => {
         const swarm = play(seed, steps);
@@ -175,7 +175,7 @@ describe('orchestrators over random histories', () => {
           expect(running).toHaveLength(wanted);
           expect(swarm.live(service.ID)).toHaveLength(wanted);
           expect(running.every((task) => task.Spec.ContainerSpec?.Image === 'good:9')).toBe(true);
-          // One task for each slot or node.
+          // Each slot or node has one task.
           expect(new Set(running.map((task) => task.Slot ?? task.NodeID)).size).toBe(wanted);
           expect(service.UpdateStatus?.State ?? 'completed').toBe('completed');
         }
@@ -198,7 +198,7 @@ describe('orchestrators over random histories', () => {
     );
   });
 
-  it('ORCH-70, ORCH-71: a slot that was renewed holds no more than its history, plus what is not over', () => {
+  it('ORCH-70, ORCH-71: after a forced update, each slot holds at most one task more than the history limit', () => {
     fc.assert(
       fc.property(fc.integer(), fc.integer({ min: 1, max: 4 }), history(30), (seed, limit, steps) => {
         const swarm = play(seed, steps);
@@ -220,7 +220,7 @@ describe('orchestrators over random histories', () => {
     );
   });
 
-  it('ORCH-28, ORCH-33: no task is meant to run on a node that is down or drained', () => {
+  it('ORCH-28, ORCH-33: no task has desired state RUNNING on a node that is down or drained', () => {
     fc.assert(
       fc.property(fc.integer(), history(40), (seed, steps) => {
         const swarm = play(seed, steps);
@@ -241,7 +241,7 @@ describe('orchestrators over random histories', () => {
     );
   });
 
-  it('the same seed and history give the same bytes', () => {
+  it('the same seed and history produce identical tasks and logs', () => {
     fc.assert(
       fc.property(fc.integer(), history(30), (seed, steps) => {
         const [one, other] = [play(seed, steps), play(seed, steps)];

@@ -77,8 +77,8 @@ function writes(): string | undefined {
   }
 }
 
-describe('quorum and leader', () => {
-  it('CTRL-2: more than half must be there', () => {
+describe('Raft quorum and leader', () => {
+  it('CTRL-2: a quorum needs more than half of the managers to be reachable', () => {
     expect([1, 2, 3, 4, 5, 7].map(quorum)).toEqual([1, 2, 2, 3, 3, 4]);
     managers(5);
     raft.setReachable('m4', false);
@@ -88,14 +88,14 @@ describe('quorum and leader', () => {
     expect(raft.hasQuorum).toBe(false);
   });
 
-  it('CTRL-1: a cluster that is well schedules nothing', () => {
+  it('CTRL-1: a healthy Raft cluster schedules no events', () => {
     managers(3);
     sim.runFor(second);
     expect(sim.next).toBeUndefined();
     expect(log).toEqual(['+m1']);
   });
 
-  it('CTRL-1, CTRL-8: a lost leader is followed by another after 10 to 20 s', () => {
+  it('CTRL-1, CTRL-8: the managers elect a new leader 10 to 20 s after losing the old one', () => {
     for (let round = 0; round < 20; round++) {
       begin(round);
       raft.bootstrap('m1', 'a');
@@ -130,7 +130,7 @@ describe('quorum and leader', () => {
     expect(writes()).toBeUndefined();
   });
 
-  it('CTRL-1: a majority that comes back in time changes nothing', () => {
+  it('CTRL-1: a leader stays in office if its majority returns within 5 s', () => {
     managers(3);
     raft.setReachable('m2', false);
     raft.setReachable('m3', false);
@@ -142,7 +142,7 @@ describe('quorum and leader', () => {
     expect(log).toEqual(['+m1']);
   });
 
-  it('CTRL-7: what a loop wants to write while there is no quorum waits for it', () => {
+  it("CTRL-7: a control loop's write waits until the quorum returns", () => {
     managers(3);
     const done: string[] = [];
     const later = () => store.update((tx) => done.push(tx.update('node', node('m1')).UpdatedAt));
@@ -156,7 +156,7 @@ describe('quorum and leader', () => {
     expect(done).toEqual([sim.timestamp]);
   });
 
-  it('CTRL-3: a former leader that comes back follows', () => {
+  it("CTRL-3: a former leader that comes back doesn't replace the new leader", () => {
     managers(3);
     raft.setReachable('m1', false);
     sim.runFor(20 * second);
@@ -166,7 +166,7 @@ describe('quorum and leader', () => {
     expect(raft.leader).toBe(leader);
   });
 
-  it('CTRL-5, CTRL-7: writes run into their time limit at first, then the quorum is lost', () => {
+  it('CTRL-5, CTRL-7: after quorum is lost, writes first time out, and after 20 s fail with "no leader"', () => {
     managers(2);
     expect(writes()).toBeUndefined();
     raft.setReachable('m1', false);
@@ -192,7 +192,7 @@ describe('quorum and leader', () => {
     return heard;
   }
 
-  it('CTRL-4, CTRL-5: without a leader a request waits for its 20 s; once 10 ticks passed it is refused at once', () => {
+  it('CTRL-4, CTRL-5: a request times out after 20 s without a leader, and fails at once after 10 leaderless ticks', () => {
     managers(3);
     expect(request(0)).toEqual({});
     sim.runFor(1);
@@ -208,7 +208,7 @@ describe('quorum and leader', () => {
     expect(after).toEqual({ end: 11, text: lost });
   });
 
-  it('CTRL-5, CTRL-6: a leader that lost its majority answers what reads, and fails what writes when it steps down', () => {
+  it('CTRL-5, CTRL-6: a leader without a majority serves reads, and fails pending writes when it steps down', () => {
     managers(3);
     raft.setReachable('m2', false);
     raft.setReachable('m3', false);
@@ -226,7 +226,7 @@ describe('quorum and leader', () => {
     expect(write.end! - led).toBeLessThanOrEqual(1);
   });
 
-  it('CTRL-5: what a leader was to write is written when the others are back in time', () => {
+  it("CTRL-5: a leader's pending write succeeds if its majority returns in time", () => {
     managers(3);
     raft.setReachable('m2', false);
     raft.setReachable('m3', false);
@@ -237,7 +237,7 @@ describe('quorum and leader', () => {
     expect(write).toEqual({ end: 6, text: 'served' });
   });
 
-  it('CTRL-4: it goes on with the next leader, found within a second', () => {
+  it('CTRL-4: a request that waits for a leader polls every second, and is served by the next one', () => {
     managers(3);
     raft.setReachable('m1', false);
     const heard = request(3.5);
@@ -248,7 +248,7 @@ describe('quorum and leader', () => {
     expect(heard.end! % 1).toBe(0.5);
   });
 
-  it('CTRL-3, CTRL-4: a manager that is away from the majority has no leader, and serves nothing', () => {
+  it('CTRL-3, CTRL-4: a manager that is cut off from the majority serves no requests', () => {
     managers(3);
     raft.setReachable('m3', false);
     expect(raft.error).toBeUndefined();
@@ -262,7 +262,7 @@ describe('quorum and leader', () => {
     expect(raft.errorFor('m3')).toBeUndefined();
   });
 
-  it('CTRL-9: force-new-cluster leaves one member, and all objects', () => {
+  it('CTRL-9: force-new-cluster leaves one Raft member, and keeps all objects in the store', () => {
     managers(3);
     raft.setReachable('m2', false);
     raft.setReachable('m3', false);
@@ -278,7 +278,7 @@ describe('quorum and leader', () => {
     expect(() => raft.forceNewCluster('m9')).toThrow('raft: node is not yet part of a raft cluster');
   });
 
-  it('CTRL-31: one leader; reachability as the leader sees it; workers have no status', () => {
+  it("CTRL-31: ManagerStatus shows one leader and each manager's reachability, and is absent for workers", () => {
     managers(3);
     raft.setReachable('m3', false);
     expect(['m1', 'm2', 'm3', 'w4'].map((id) => raft.status(id))).toEqual([
@@ -289,7 +289,7 @@ describe('quorum and leader', () => {
     ]);
   });
 
-  it('CTRL-6: members that are none, or that are needed, are not removed', () => {
+  it('CTRL-6: Raft refuses to remove an unknown member, or one that the quorum needs', () => {
     managers(3);
     raft.setReachable('m3', false);
     expect(() => raft.removeMember('m9')).toThrow('raft: member unknown');
@@ -299,7 +299,7 @@ describe('quorum and leader', () => {
   });
 });
 
-describe('roles', () => {
+describe('promotion and demotion of nodes', () => {
   it('CTRL-20: a promoted node becomes a manager 1 to 3 s later', () => {
     managers(1);
     addNode('w2', 'worker');
@@ -312,7 +312,7 @@ describe('roles', () => {
     expect(sim.next).toBeUndefined();
   });
 
-  it('CTRL-20: a wish that is taken back in time changes nothing', () => {
+  it('CTRL-20: a promotion that is reverted within half a second has no effect', () => {
     managers(1);
     addNode('w2', 'worker');
     wish('w2', 'manager');
@@ -323,7 +323,7 @@ describe('roles', () => {
     expect(raft.isMember('w2')).toBe(false);
   });
 
-  it('CTRL-20: a node that is away is promoted when it is back, tried each 5 s', () => {
+  it('CTRL-20: promoting a node that is down is retried every 5 s, and succeeds when the node returns', () => {
     managers(1);
     addNode('w2', 'worker', 'down');
     wish('w2', 'manager');
@@ -342,7 +342,7 @@ describe('roles', () => {
     expect(raft.members).toEqual(['m1', 'm2']);
   });
 
-  it('CTRL-22: a demoted leader hands over first, and the next leader removes it', () => {
+  it('CTRL-22: a demoted leader transfers leadership first, and the next leader removes it from Raft', () => {
     managers(3);
     wish('m1', 'worker');
     sim.runFor(7 * second);
@@ -352,7 +352,7 @@ describe('roles', () => {
     expect(node('m1').Role).toBe('worker');
   });
 
-  it('CTRL-21: a demotion that would cost the quorum waits', () => {
+  it('CTRL-21: a demotion that would break the quorum waits until it is safe', () => {
     managers(3);
     raft.setReachable('m3', false);
     wish('m2', 'worker');
@@ -364,8 +364,8 @@ describe('roles', () => {
   });
 });
 
-describe('leaving and being removed', () => {
-  it('CTRL-21, CTRL-23: who is a member, and whether enough stay without one', () => {
+describe('managers that leave or are removed', () => {
+  it('CTRL-21, CTRL-23: a Raft member can be removed only if the remaining members have a quorum', () => {
     managers(1);
     expect(raft.canRemoveMember('m1')).toBe(false);
     addNode('m2', 'manager');
@@ -379,7 +379,7 @@ describe('leaving and being removed', () => {
     expect(raft.canRemoveMember('m2')).toBe(true);
   });
 
-  it('CTRL-2, CTRL-21: one of two managers may go, and the last has nobody to hand over to', () => {
+  it("CTRL-2, CTRL-21: one of two managers can be removed, and the last one can't transfer leadership", () => {
     managers(2);
     expect(raft.canRemoveMember('m2')).toBe(true);
     raft.removeMember('m2');
@@ -387,13 +387,13 @@ describe('leaving and being removed', () => {
     expect(raft.leader).toBe('m1');
   });
 
-  it('CTRL-24: half of an even number is not enough', () => {
+  it('CTRL-24: swarm leave warns of a lost quorum if only 2 of 4 managers would remain', () => {
     managers(4);
     raft.setReachable('m4', false);
     expect(leaveRefusal(raft, 'm1')).toContain('Removing this node leaves 2 managers out of 4. ');
   });
 
-  it('CTRL-24: leaving', () => {
+  it('CTRL-24: swarm leave on a manager is refused with a message that depends on the remaining managers', () => {
     const begin = 'You are attempting to leave the swarm on a node that is participating as a manager. ';
     const end =
       'The only way to restore a swarm that has lost consensus is to reinitialize it with `--force-new-cluster`. ' +

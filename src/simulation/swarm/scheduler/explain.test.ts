@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest';
 import type { TaskExplanation } from '../../../api';
 import { Cluster, GiB, port80, reserve, started } from './testing/testbed';
 
-describe('explanations', () => {
+describe("the scheduler's explanations", () => {
   function failing(explanation: TaskExplanation): string[] {
     return explanation.nodes.flatMap(({ nodeID, verdicts }) =>
       verdicts.filter(({ passed }) => !passed).map(({ filter, value }) => `${nodeID} ${filter}: ${value}`),
     );
   }
 
-  it('tells every node and filter of a pending task, and what would help', () => {
+  it("a pending task's explanation lists the failed filters on each node, and suggests remedies", () => {
     const cluster = started('a', 'b');
     cluster.tasks('fill', 2, reserve(0, 1.5 * GiB));
     cluster.availability('b', 'drain');
@@ -36,7 +36,7 @@ describe('explanations', () => {
     expect(explanation.remedies).toContain('set the availability of b to active: it is drain');
   });
 
-  it('follows its own remedy', () => {
+  it('a pending task is scheduled once the remedy in its explanation is applied', () => {
     const cluster = started('a');
     const [id] = cluster.tasks('s', 1, { Placement: { Constraints: ['node.labels.disk==ssd'] } });
     cluster.settle();
@@ -47,7 +47,7 @@ describe('explanations', () => {
     expect(cluster.scheduler.explain(id!)).toMatchObject({ outcome: 'assigned', chosen: { by: 'only node' } });
   });
 
-  it('shows the nodes as they were when it was decided, however late it is asked', () => {
+  it("a task's explanation shows the nodes as they were when it was scheduled, despite later changes", () => {
     const cluster = started('a', 'b');
     const [first] = cluster.tasks('s', 1, reserve(1), { hostPorts: port80 });
     cluster.settle();
@@ -73,7 +73,7 @@ describe('explanations', () => {
     expect([cluster.scheduler.explain(first!), cluster.scheduler.explain(second!)]).toEqual(before);
   });
 
-  it('names the key of the ranking that decided', () => {
+  it("a task's explanation names the ranking criterion that chose its node", () => {
     const cluster = started('a', 'b', 'c');
     const by = (service: string, spec = {}) => {
       const [id] = cluster.tasks(service, 1, spec);
@@ -96,7 +96,7 @@ describe('explanations', () => {
     });
   });
 
-  it('tells of tasks that the scheduler has not seen, and nothing of those that do not exist', () => {
+  it('explain reports a NEW task as not scheduled, and returns undefined for an unknown task', () => {
     const cluster = started('a');
     const [fresh] = cluster.tasks('s', 1, {}, { Status: { State: 'new', Timestamp: '' } });
     expect(cluster.scheduler.explain(fresh!)).toMatchObject({
@@ -106,7 +106,7 @@ describe('explanations', () => {
     expect(cluster.scheduler.explain('nobody')).toBeUndefined();
   });
 
-  it('keeps a bounded history: what is too long ago is told without the nodes', () => {
+  it("explain omits the nodes for a decision that is older than the scheduler's history limit", () => {
     const cluster = new Cluster({ historyLimit: 8 });
     cluster.nodes('a');
     cluster.start();

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { minute, second } from '../../runtime';
 import { Failures, maxFailures, monitorFailures } from './failures';
 
-it('SCHED-40: a failure counts for five minutes', () => {
+it('SCHED-40: a task failure counts against its node for five minutes', () => {
   const failures = new Failures();
   for (let at = 0; at < maxFailures; at++) failures.record('web 1', 7, at * second);
   expect([...failures.poorNodes('web 1', monitorFailures)]).toEqual([[7, maxFailures]]);
@@ -10,7 +10,7 @@ it('SCHED-40: a failure counts for five minutes', () => {
   expect([...failures.poorNodes('web 2', 0)]).toEqual([]);
 });
 
-it('old failures are forgotten, of a service that goes on failing and of those that are long gone', () => {
+it('the scheduler forgets old failures, both of services that keep failing and of old service versions', () => {
   const failures = new Failures();
   for (let at = 0; at < 1_000; at++) failures.record('web 1', 7, at * minute);
   expect(failures.size).toBe(monitorFailures / minute + 1);

@@ -7,8 +7,8 @@ function network(driver: string): { readonly NetworksAttachments: never } {
   return { NetworksAttachments: [{ Network }] as never };
 }
 
-describe('filters', () => {
-  it('SCHED-11: a node must be ready and active', () => {
+describe("the scheduler's filters", () => {
+  it('SCHED-11: the scheduler uses only nodes that are ready and active', () => {
     const cluster = new Cluster();
     cluster.node('down', { Status: { State: 'down' } });
     cluster.node('unknown', { Status: { State: 'unknown' } });
@@ -22,7 +22,7 @@ describe('filters', () => {
     expect(cluster.nodeOf(id!)).toBe('paused');
   });
 
-  it('SCHED-12: reservations count, limits do not', () => {
+  it("SCHED-12: the scheduler checks a task's resource reservations, and ignores its limits", () => {
     const cluster = started('a');
     const [big] = cluster.tasks('big', 1, { Resources: { Limits: { NanoCPUs: 64e9, MemoryBytes: 64 * GiB } } });
     const [memory] = cluster.tasks('memory', 1, reserve(0, 3 * GiB));
@@ -34,7 +34,7 @@ describe('filters', () => {
     expect(errOf(cluster, cpu!)).toBe('no suitable node (insufficient resources on 1 node)');
   });
 
-  it('SCHED-12: generic resources are claimed, named ones by name', () => {
+  it('SCHED-12: a task claims discrete generic resources by amount, and named ones by name', () => {
     const cluster = new Cluster();
     const GenericResources = [
       { NamedResourceSpec: { Kind: 'GPU', Value: 'g1' } },
@@ -61,7 +61,7 @@ describe('filters', () => {
     expect(cluster.task(gpus[2]!).GenericResources).toEqual([{ NamedResourceSpec: { Kind: 'GPU', Value: 'g1' } }]);
   });
 
-  it('SCHED-12: generic resources are not to be had by name, and none of a kind needs the kind', () => {
+  it("SCHED-12: a task can't reserve a generic resource by name, and reserving 0 still needs that kind on the node", () => {
     const cluster = new Cluster();
     const GenericResources = [
       { NamedResourceSpec: { Kind: 'GPU', Value: 'g1' } },
@@ -82,7 +82,7 @@ describe('filters', () => {
     expect(cells).not.toContain('Infinity');
   });
 
-  it('SCHED-10: a cluster volume is reached from its places, and from nodes that do not say where they are', () => {
+  it("SCHED-10: a task with a cluster volume needs a node in the volume's topology, or one without a topology", () => {
     const cluster = new Cluster();
     const at = (zone: string) => ({
       CSIInfo: [{ PluginName: 'csi', NodeID: zone, AccessibleTopology: { Segments: { region: 'r', zone } } }],
@@ -110,7 +110,7 @@ describe('filters', () => {
     expect(cluster.nodeOf(id!)).toBe('nowhere');
   });
 
-  it('SCHED-13: network, volume and log drivers must be there', () => {
+  it("SCHED-13: a node must have the task's network, volume and log driver plugins", () => {
     const cluster = new Cluster();
     const Plugins = [
       { Type: 'Network', Name: 'weave:latest' },
@@ -146,7 +146,7 @@ describe('filters', () => {
     expect(at(cluster.tasks('n3', 1, {}, network('overlay')))).toBe('a');
   });
 
-  it('SCHED-14: constraints; unreadable ones accept every node', () => {
+  it("SCHED-14: the scheduler enforces placement constraints, but ignores those that it can't parse", () => {
     const cluster = started('a', 'b');
     const [id] = cluster.tasks('s', 1, { Placement: { Constraints: ['node.hostname==b'] } });
     const [none] = cluster.tasks('t', 1, { Placement: { Constraints: ['node.labels.zone==x'] } });
@@ -161,7 +161,7 @@ describe('filters', () => {
     expect(cluster.nodeOf(none!)).toBe('b');
   });
 
-  it('SCHED-15: platforms, with names of architectures that mean the same and wildcards', () => {
+  it('SCHED-15: the platform filter accepts architecture aliases, and treats empty fields as wildcards', () => {
     const cluster = new Cluster();
     cluster.node('x', { Description: { Platform: { OS: 'linux', Architecture: 'x86_64' } } });
     cluster.node('arm', { Description: { Platform: { OS: 'linux', Architecture: 'aarch64' } } });
@@ -185,7 +185,7 @@ describe('filters', () => {
     expect(cluster.nodeOf(any!)).toBe('arm');
   });
 
-  it('SCHED-16: a host port is used once a node; ingress ports and unpublished ones do not matter', () => {
+  it('SCHED-16: a host-mode port is used once per node and protocol; ingress and dynamic ports never conflict', () => {
     const cluster = started('a', 'b');
     const ids = cluster.tasks('s', 3, {}, { hostPorts: port80 });
     cluster.settle();
@@ -198,7 +198,7 @@ describe('filters', () => {
     for (const [id] of [udp, ingress, any]) expect(cluster.nodeOf(id!)).toBeDefined();
   });
 
-  it('SCHED-16: one port in use is enough to keep a task off, and only its host-mode ports matter', () => {
+  it("SCHED-16: a node is unsuitable if any one of the task's host-mode ports is in use", () => {
     const cluster = started('a');
     const port = (PublishedPort: number, PublishMode: 'host' | 'ingress' = 'host') => ({
       ...port80[0]!,
@@ -217,7 +217,7 @@ describe('filters', () => {
     expect(placed('after', port(83))).toBe(true);
   });
 
-  it('SCHED-17: at most so many replicas per node', () => {
+  it('SCHED-17: the scheduler places at most MaxReplicas tasks of a service on a node', () => {
     const cluster = started('a', 'b');
     const ids = cluster.tasks('s', 5, { Placement: { MaxReplicas: 2 } });
     cluster.settle();
@@ -225,7 +225,7 @@ describe('filters', () => {
     expect(cluster.task(ids[4]!).Status.Err).toBe('no suitable node (max replicas per node limit exceed)');
   });
 
-  it('SCHED-18: resources and ports are held until the task really ended, activity ends with the desired state', () => {
+  it('SCHED-18: a task holds its resources and ports until it has stopped, not just until it is desired SHUTDOWN', () => {
     const cluster = started('a');
     const [old] = cluster.tasks('s', 1, { ...reserve(2), Placement: { MaxReplicas: 1 } }, { hostPorts: port80 });
     cluster.settle();
@@ -242,7 +242,7 @@ describe('filters', () => {
     expect(cluster.nodeOf(port!)).toBe('a');
   });
 
-  it('SCHED-17, SCHED-18: a task that is to stop makes room for one of its service while it still runs', () => {
+  it('SCHED-17, SCHED-18: a task with desired state SHUTDOWN no longer counts towards MaxReplicas', () => {
     const cluster = started('a', 'b');
     const one = { Placement: { MaxReplicas: 1 } };
     const [first, second] = cluster.tasks('s', 2, one);
@@ -257,7 +257,7 @@ describe('filters', () => {
     expect(cluster.nodeOf(other!)).toBeDefined();
   });
 
-  it('SCHED-11: a node that is removed is neither used nor counted, and comes back as a new one', () => {
+  it('SCHED-11: the scheduler neither uses nor counts a removed node, and treats it as new if it returns', () => {
     const cluster = started('a', 'b');
     const [held] = cluster.tasks('s', 1, reserve(2));
     cluster.settle();
@@ -273,7 +273,7 @@ describe('filters', () => {
     expect(cluster.nodeOf(ids[1]!)).toBe(gone);
   });
 
-  it('SCHED-19: what is free follows the description, may be negative, and is zero without one', () => {
+  it("SCHED-19: a node's free resources follow its description, can be negative, and are zero without one", () => {
     const cluster = started('a');
     const [first] = cluster.tasks('s', 1, reserve(2));
     cluster.settle();
@@ -295,7 +295,7 @@ describe('filters', () => {
     expect(errOf(cluster, third!)).toContain('insufficient resources');
   });
 
-  it('SCHED-20: tasks on a node that is down keep what they hold', () => {
+  it('SCHED-20: tasks on a node that is down keep their reservations', () => {
     const cluster = started('a');
     const [id] = cluster.tasks('s', 1, reserve(2));
     cluster.settle();

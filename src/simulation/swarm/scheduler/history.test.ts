@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { History } from './history';
 
-it('keeps steps for the tasks that there are, however often they are replaced', () => {
+it("the scheduler's history is bounded by the number of live tasks, however often they are replaced", () => {
   const history = new History(32);
   const footprint = {} as never;
   for (let task = 0; task < 10; task++) history.held(0, footprint);

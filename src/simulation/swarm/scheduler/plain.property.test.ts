@@ -302,8 +302,8 @@ const step: fc.Arbitrary<Step> = fc.record({
   minutes: fc.constantFrom(0, 0, 1, 3),
 });
 
-describe('random small clusters, several groups at a time', () => {
-  it('SCHED-3, SCHED-12, SCHED-29, SCHED-40, SCHED-41, SCHED-43, SCHED-52: as a plain reading of the rules has it', () => {
+describe('the scheduler on random small clusters, with several groups of tasks at a time', () => {
+  it('SCHED-3, SCHED-12, SCHED-29, SCHED-40, SCHED-41, SCHED-43, SCHED-52: the scheduler matches a naive reference implementation', () => {
     fc.assert(
       fc.property(
         fc.array(machine, { minLength: 1, maxLength: 5 }),
@@ -334,7 +334,7 @@ describe('random small clusters, several groups at a time', () => {
     );
   });
 
-  it('SCHED-40, SCHED-41: a node on which a group failed five times comes last for that group, until it is forgotten', () => {
+  it('SCHED-40, SCHED-41: a node where a service version failed five times ranks last for it, until the failures expire', () => {
     const empty = { cpus: 0, gpus: 0, chips: [], zone: '', rack: '' };
     const pair = new Pair([empty, empty]);
     const plainGroup = { global: false, cpus: 0, gpus: 0, chips: 0, spread: [], index: 0, service: 's' };

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { minute, Random } from '../../runtime';
 import { Cluster, reserve, started } from './testing/testbed';
 
-describe('ranking', () => {
-  it('SCHED-40: fewer tasks of the service, then fewer tasks, then who joined first', () => {
+describe("the scheduler's ranking of nodes", () => {
+  it('SCHED-40: nodes rank by fewest tasks of the service, then fewest tasks in total, then join order', () => {
     const cluster = started('a', 'b', 'c');
     const s = cluster.tasks('s', 2);
     cluster.settle();
@@ -17,7 +17,7 @@ describe('ranking', () => {
     expect(cluster.nodeOf(more[0]!)).toBe('c');
   });
 
-  it('SCHED-40: equal nodes come in the order in which they joined, mostly from the first one, which is the last to get a second task', () => {
+  it('SCHED-40: among equal nodes, the first to join usually gets a single task, and the second an extra task', () => {
     const cluster = new Cluster({}, new Random(5));
     cluster.nodes('a', 'b', 'c');
     cluster.start();
@@ -44,7 +44,7 @@ describe('ranking', () => {
     }
   });
 
-  it('SCHED-40, SCHED-41: five failures within five minutes put a node behind others, for this version only', () => {
+  it('SCHED-40, SCHED-41: five failures within five minutes rank a node last, for that spec version only', () => {
     const cluster = started('a', 'b');
     const fail = (count: number) => {
       for (let failure = 0; failure < count; failure++) {
@@ -75,7 +75,7 @@ describe('ranking', () => {
     expect(next()).toEqual(['a', 'tie']);
   });
 
-  it('SCHED-41: finished and shut down tasks are no failures; memory ends with the leader', () => {
+  it("SCHED-41: completed and shut-down tasks don't count as failures, and a new leader forgets failures", () => {
     const cluster = started('a', 'b');
     const end = (State: 'complete' | 'shutdown' | 'failed' | 'rejected') => {
       const [id] = cluster.tasks('s', 1, {}, { NodeID: 'a', Status: { State: 'running', Timestamp: '' } });
@@ -101,7 +101,7 @@ describe('ranking', () => {
     expect(next()).toBe('a');
   });
 
-  it('SCHED-42: how much is free does not matter', () => {
+  it("SCHED-42: the amount of free resources doesn't affect a node's rank", () => {
     const cluster = new Cluster();
     cluster.node('small', { Description: { Resources: { NanoCPUs: 1e9 } } });
     cluster.node('huge', { Description: { Resources: { NanoCPUs: 64e9 } } });
@@ -111,7 +111,7 @@ describe('ranking', () => {
     expect(cluster.spread(ids)).toEqual({ small: 1, huge: 1 });
   });
 
-  it('SCHED-43, SCHED-44: emptier nodes are filled first, then all in turn', () => {
+  it('SCHED-43, SCHED-44: the scheduler fills emptier nodes first, then all nodes in turn', () => {
     const cluster = started('a', 'b', 'c');
     cluster.availability('c', 'drain');
     cluster.tasks('s', 4);
@@ -122,7 +122,7 @@ describe('ranking', () => {
     expect(cluster.spread(more)).toEqual({ c: 3, a: 1, b: 1 });
   });
 
-  it('SCHED-43: a node that is full is passed over', () => {
+  it('SCHED-43: the scheduler skips a node that is full', () => {
     const cluster = new Cluster();
     cluster.node('a', { Description: { Resources: { NanoCPUs: 1e9 } } });
     cluster.node('b', { Description: { Resources: { NanoCPUs: 5e9 } } });
@@ -132,7 +132,7 @@ describe('ranking', () => {
     expect(cluster.spread(ids)).toEqual({ a: 1, b: 5, none: 1 });
   });
 
-  it('SCHED-44: identical tasks on equal nodes differ by at most one', () => {
+  it('SCHED-44: identical tasks are spread so that the counts on equal nodes differ by at most one', () => {
     const cluster = started('a', 'b', 'c', 'd', 'e', 'f', 'g');
     const ids = cluster.tasks('s', 40);
     cluster.settle();
@@ -154,14 +154,14 @@ describe('spread preferences', () => {
     Placement: { Preferences: descriptors.map((SpreadDescriptor) => ({ Spread: { SpreadDescriptor } })) },
   });
 
-  it('SCHED-50, SCHED-53: branches become even, whatever their number of nodes; a missing label is a branch', () => {
+  it('SCHED-50, SCHED-53: spreading gives each label value the same number of tasks, and a missing label is a value', () => {
     const cluster = zones({ a: { z: '1' }, b: { z: '2' }, c: { z: '2' }, d: { z: '2' }, e: {} });
     const ids = cluster.tasks('s', 9, prefer('Node.Labels.z'));
     cluster.settle();
     expect(cluster.spread(ids)).toEqual({ a: 3, b: 1, c: 1, d: 1, e: 3 });
   });
 
-  it('SCHED-50: other descriptors are ignored; engine labels count', () => {
+  it('SCHED-50: a spread preference works with engine labels, and is ignored if it names no label', () => {
     const cluster = new Cluster();
     cluster.node('a', { Role: 'manager', Description: { Engine: { Labels: { rack: '1' } } } });
     cluster.node('b', { Description: { Engine: { Labels: { rack: '2' } } } });
@@ -177,7 +177,7 @@ describe('spread preferences', () => {
     }
   });
 
-  it('SCHED-51: tasks on unusable nodes of a branch count for it', () => {
+  it("SCHED-51: when spreading, tasks on a paused node still count for that node's label value", () => {
     const cluster = zones({ a: { z: '1' }, b: { z: '1' }, c: { z: '2' } });
     const first = cluster.tasks('s', 2, prefer('node.labels.z'));
     cluster.settle();
@@ -188,7 +188,7 @@ describe('spread preferences', () => {
     expect(cluster.spread(more)).toEqual({ b: 1, c: 1 });
   });
 
-  it('SCHED-51, SCHED-53: preferences make a tree in the given order', () => {
+  it('SCHED-51, SCHED-53: several spread preferences are applied as a tree, in the given order', () => {
     const cluster = zones({
       a: { dc: '1', r: '1' },
       b: { dc: '1', r: '2' },
@@ -200,7 +200,7 @@ describe('spread preferences', () => {
     expect(cluster.spread(ids)).toEqual({ a: 2, b: 1, c: 1, d: 4 });
   });
 
-  it('SCHED-52: a branch without room leaves the rest to the others', () => {
+  it('SCHED-52: if the nodes of one spread label value are full, the other values get the remaining tasks', () => {
     const cluster = zones({ a: { z: '1' }, b: { z: '2' } });
     cluster.changeNode('a', ({ Description }) => ({ Description: { ...Description, Resources: { NanoCPUs: 2e9 } } }));
     cluster.changeNode('b', ({ Description }) => ({ Description: { ...Description, Resources: { NanoCPUs: 9e9 } } }));
@@ -209,7 +209,7 @@ describe('spread preferences', () => {
     expect(cluster.spread(ids)).toEqual({ a: 2, b: 9, none: 1 });
   });
 
-  it('SCHED-53: existing tasks are evened out by new ones, not moved', () => {
+  it('SCHED-53: spreading evens out zones with new tasks, and never moves existing ones', () => {
     const cluster = zones({ a: { z: '1' }, b: { z: '2' } });
     cluster.availability('b', 'drain');
     const old = cluster.tasks('s', 3, prefer('node.labels.z'));

@@ -127,8 +127,8 @@ function stored(index: number): string {
   return `node${index}`;
 }
 
-describe('random small clusters', () => {
-  it('SCHED-12, SCHED-16, SCHED-17, SCHED-40, SCHED-43, SCHED-45: never over a limit, and as a plain reading of the rules has it', () => {
+describe('the scheduler on random small clusters', () => {
+  it('SCHED-12, SCHED-16, SCHED-17, SCHED-40, SCHED-43, SCHED-45: the scheduler respects all limits and matches a naive implementation', () => {
     fc.assert(
       fc.property(fc.array(node, { minLength: 1, maxLength: 8 }), fc.array(step, { maxLength: 8 }), (nodes, steps) => {
         const cluster = new Cluster({ tasksAtOnce: 3 });

@@ -3,8 +3,8 @@ import { millisecond, second } from '../../runtime';
 import { StatusError } from '../status-error';
 import { Cluster, errOf, reserve, started } from './testing/testbed';
 
-describe('what is scheduled and when', () => {
-  it('SCHED-1: only PENDING tasks are given a node; NEW ones wait', () => {
+describe('the tasks that the scheduler handles, and its timing', () => {
+  it('SCHED-1: the scheduler assigns only PENDING tasks, and leaves NEW ones waiting', () => {
     const cluster = started('a');
     const [fresh] = cluster.tasks('s', 1, {}, { Status: { State: 'new', Timestamp: '', Message: 'created' } });
     const [pending] = cluster.tasks('s', 1);
@@ -16,7 +16,7 @@ describe('what is scheduled and when', () => {
     expect(cluster.nodeOf(fresh!)).toBe('a');
   });
 
-  it('SCHED-1: PENDING tasks that are to be shut down are skipped at the start', () => {
+  it('SCHED-1: on startup, the scheduler skips PENDING tasks with desired state SHUTDOWN', () => {
     const cluster = new Cluster();
     cluster.nodes('a');
     const [gone] = cluster.tasks('s', 1, {}, { DesiredState: 'shutdown' });
@@ -26,7 +26,7 @@ describe('what is scheduled and when', () => {
     expect(cluster.nodeOf(live!)).toBe('a');
   });
 
-  it('SCHED-2: a run comes 50 ms after the last commit, and at most 1 s after the first', () => {
+  it('SCHED-2: the scheduler runs 50 ms after the last commit, and at most 1 s after the first', () => {
     const cluster = started('a');
     const [id] = cluster.tasks('s', 1);
     cluster.sim.runFor(49 * millisecond);
@@ -45,7 +45,7 @@ describe('what is scheduled and when', () => {
     expect(cluster.sim.now - begun).toBeLessThanOrEqual(second + 20 * millisecond);
   });
 
-  it('SCHED-2: nothing is left to do when nothing changes', () => {
+  it('SCHED-2: the scheduler sets no timers while nothing changes, even with pending tasks', () => {
     const cluster = started('a');
     cluster.tasks('s', 3);
     cluster.tasks('full', 3, reserve(4));
@@ -53,14 +53,14 @@ describe('what is scheduled and when', () => {
     expect(cluster.sim.next).toBeUndefined();
   });
 
-  it('SCHED-3: a service and spec version is placed as a whole', () => {
+  it('SCHED-3: the tasks of one service and spec version are scheduled together and spread evenly', () => {
     const cluster = started('a', 'b');
     const ids = cluster.tasks('s', 4);
     cluster.settle();
     expect(cluster.spread(ids)).toEqual({ a: 2, b: 2 });
   });
 
-  it('SCHED-4: status of an assigned and of a confirmed task', () => {
+  it('SCHED-4: a scheduled task\'s status says "assigned", and a preassigned task\'s says "confirmed"', () => {
     const cluster = started('a');
     const [id] = cluster.tasks('s', 1, {}, { Status: { State: 'pending', Timestamp: '', Message: 'x', Err: 'old' } });
     const [global] = cluster.tasks('g', 1, {}, { NodeID: 'a', Slot: 0 });
@@ -76,7 +76,7 @@ describe('what is scheduled and when', () => {
     });
   });
 
-  it('SCHED-5: a node that changed in the same instant is looked at anew', () => {
+  it('SCHED-5: the scheduler avoids a node that was drained in the same instant as its run', () => {
     const cluster = started('a', 'b');
     // Drain the node just before the run, in the same instant, so that no watcher has seen the change yet.
     cluster.sim.at(cluster.sim.now + 50 * millisecond, () => cluster.availability('a', 'drain'));
@@ -85,7 +85,7 @@ describe('what is scheduled and when', () => {
     expect(cluster.nodeOf(id!)).toBe('b');
   });
 
-  it('SCHED-5: a status that says the same is not written again', () => {
+  it("SCHED-5: the scheduler doesn't rewrite a pending task's status if the error is unchanged", () => {
     const cluster = started('a');
     const [id] = cluster.tasks('s', 1, reserve(4));
     cluster.settle();
@@ -95,7 +95,7 @@ describe('what is scheduled and when', () => {
     expect(cluster.task(id!)).toBe(before);
   });
 
-  it('SCHED-5: while the managers cannot write nothing is decided, and afterwards by what is there then', () => {
+  it("SCHED-5: without a quorum the scheduler assigns nothing, and afterwards uses the nodes' current state", () => {
     const cluster = started('a', 'b', 'c');
     const ids = cluster.tasks('s', 300, reserve(0.001));
     cluster.sim.runFor(10 * millisecond);
@@ -111,7 +111,7 @@ describe('what is scheduled and when', () => {
     expect(cluster.spread(ids)).toEqual({ a: 150, b: 150 });
   });
 
-  it('SCHED-6: parked tasks are placed like others', () => {
+  it('SCHED-6: a task with desired state READY is scheduled like any other', () => {
     const cluster = started('a');
     const [id] = cluster.tasks('s', 1, {}, { DesiredState: 'ready' });
     cluster.settle();
@@ -119,8 +119,8 @@ describe('what is scheduled and when', () => {
   });
 });
 
-describe('texts', () => {
-  it('SCHED-10, SCHED-26: each node counts at its first failing filter; most first, ties in the order of filters', () => {
+describe("the scheduler's error messages", () => {
+  it('SCHED-10, SCHED-26: "no suitable node" counts each node at its first failed filter, most frequent reason first', () => {
     const cluster = started('small', 'b', 'c');
     cluster.node('d', { Status: { State: 'down' } });
     const Placement = { Constraints: ['node.labels.zone==x'] };
@@ -132,7 +132,7 @@ describe('texts', () => {
     );
   });
 
-  it('SCHED-25: without nodes there are no parts; the message stays', () => {
+  it('SCHED-25: in a swarm without nodes, a task\'s error is just "no suitable node"', () => {
     const cluster = started();
     const [id] = cluster.tasks('s', 1);
     expect(errOf(cluster, id!)).toBe('no suitable node');
@@ -140,21 +140,21 @@ describe('texts', () => {
     expect(cluster.task(id!).Status.Timestamp).toBe(cluster.task(id!).UpdatedAt);
   });
 
-  it('SCHED-25: a preassigned task has the parts alone', () => {
+  it('SCHED-25: a preassigned task\'s error has only the reason, without "no suitable node"', () => {
     const cluster = started('a', 'b');
     cluster.availability('a', 'pause');
     const [id] = cluster.tasks('g', 1, {}, { NodeID: 'a', Slot: 0 });
     expect(errOf(cluster, id!)).toBe('1 node not available for new tasks');
   });
 
-  it('SCHED-27: after a part of a group was placed, the text tells of all nodes', () => {
+  it('SCHED-27: if only some tasks of a service fit, the error of the others counts all nodes', () => {
     const cluster = started('a', 'b');
     const ids = cluster.tasks('s', 5, reserve(1));
     cluster.settle();
     expect(cluster.task(ids[4]!).Status.Err).toBe('no suitable node (insufficient resources on 2 nodes)');
   });
 
-  it('SCHED-28: tasks of an older spec version are not tried again; abandoned ones are shut down', () => {
+  it("SCHED-28: pending tasks of an old spec version aren't retried, and those desired SHUTDOWN are shut down", () => {
     const cluster = started('a');
     const [kept, abandoned] = cluster.tasks('s', 2, reserve(8));
     cluster.settle();
@@ -169,7 +169,7 @@ describe('texts', () => {
     expect(cluster.nodeOf(kept!)).toBeUndefined();
   });
 
-  it('SCHED-28: a task whose service is gone is dropped silently', () => {
+  it('SCHED-28: the scheduler drops a pending task of a deleted service without setting an error', () => {
     const cluster = started('a');
     const [id] = cluster.tasks('s', 1, reserve(8));
     cluster.store.update((tx) => tx.remove('service', 's'));
@@ -177,7 +177,7 @@ describe('texts', () => {
     expect(cluster.task(id!).Status.Err).toBeUndefined();
   });
 
-  it('SCHED-29: a preassigned task waits for its node, and for no other', () => {
+  it('SCHED-29: a preassigned task waits for room on its own node, and never moves to another', () => {
     const cluster = started('a', 'b');
     const [holder] = cluster.tasks('s', 1, { ...reserve(2), Placement: { Constraints: ['node.hostname==a'] } });
     cluster.settle();
@@ -189,8 +189,8 @@ describe('texts', () => {
   });
 });
 
-describe('a run that is spread over several events', () => {
-  it('looks again at those who had their turn when a node changes in between', () => {
+describe('a scheduler run that spans several events', () => {
+  it('the scheduler retries a task that found no node if a node changes during the same run', () => {
     const cluster = new Cluster({ tasksAtOnce: 1 });
     cluster.nodes('a');
     cluster.start();
@@ -204,8 +204,8 @@ describe('a run that is spread over several events', () => {
   });
 });
 
-describe('what is known of a service', () => {
-  it('SCHED-40: counts a task again that was not wanted for a while', () => {
+describe("the scheduler's task counts per service", () => {
+  it("SCHED-40: a task counts towards its node's load again when its desired state returns to RUNNING", () => {
     const cluster = started('a', 'b');
     const [first] = cluster.tasks('s', 1);
     cluster.settle();

@@ -22,8 +22,8 @@ function task(ID: string, extra: Partial<StoredTask> = {}): NewObject<'task'> {
   return { ID, Spec: {}, Status, DesiredState: 'running', ServiceAnnotations: { Name: 's', Labels: {} }, ...extra };
 }
 
-describe('transactions', () => {
-  it('CTRL-15: all objects of a transaction get the index known at its start, and it grows', () => {
+describe('store transactions', () => {
+  it('CTRL-15: all objects written in one transaction get the same version, and later ones a higher version', () => {
     const first = store.update((tx) => [
       tx.create('service', service('a', 'a')),
       tx.create('service', service('b', 'b')),
@@ -38,14 +38,14 @@ describe('transactions', () => {
     expect(changed.UpdatedAt > changed.CreatedAt).toBe(true);
   });
 
-  it('CTRL-16: an update that stems from an old version is out of sequence, and changes nothing', () => {
+  it('CTRL-16: the store refuses an update based on an old version with "update out of sequence"', () => {
     const old = store.update((tx) => tx.create('service', service('a', 'a')));
     const current = store.update((tx) => tx.update('service', old));
     expect(() => store.update((tx) => tx.update('service', old))).toThrow('update out of sequence');
     expect(store.get('service', 'a')).toBe(current);
   });
 
-  it('CTRL-17: names are unique per kind, ignoring case', () => {
+  it('CTRL-17: object names in the store are unique per kind, ignoring case', () => {
     store.update((tx) => tx.create('service', service('a', 'Web')));
     expect(() => store.update((tx) => tx.create('service', service('b', 'wEB')))).toThrow(StoreError);
     expect(store.named('service', 'WEB')?.ID).toBe('a');
@@ -54,7 +54,7 @@ describe('transactions', () => {
     store.update((tx) => tx.create('service', service('b', 'web')));
   });
 
-  it('undoes all of a transaction that throws: tables, names and indexes', () => {
+  it('the store rolls back tables, names and indexes when a transaction throws', () => {
     store.update((tx) => {
       tx.create('service', service('a', 'a'));
       tx.create('task', task('t', { ServiceID: 'a', Slot: 1 }));
@@ -75,7 +75,7 @@ describe('transactions', () => {
     expect([...store.tasksInSlot('a', 1, undefined).values()]).toEqual([before]);
   });
 
-  it('asks the guard before each write', () => {
+  it('the store refuses a write if its quorum guard throws', () => {
     store.guard = () => {
       throw new StoreError('no leader', 'no quorum');
     };
@@ -83,13 +83,13 @@ describe('transactions', () => {
     expect(store.count('service')).toBe(0);
   });
 
-  it('does not nest', () => {
+  it('the store refuses a nested transaction', () => {
     expect(() => store.update(() => store.update(() => 1))).toThrow('open already');
   });
 });
 
-describe('replace', () => {
-  it('CTRL-16: takes the object over as it is, with a new version, and needs the present one', () => {
+describe("a transaction's replace method", () => {
+  it('CTRL-16: tx.replace stores the given object without copying it, and requires the current version', () => {
     const old = store.update((tx) => tx.create('task', task('t', { ServiceID: 'a', Slot: 1 })));
     sim.runFor(1_000);
     const fresh: StoredTask = { ...old, NodeID: 'n', CreatedAt: 'not mine to say' };
@@ -105,7 +105,7 @@ describe('replace', () => {
     expect(store.get('task', 't')).toBe(fresh);
   });
 
-  it('CTRL-17: a name that another object has is refused, and the old object stays in place', () => {
+  it('CTRL-17: tx.replace refuses a name that another object has, and keeps the old object', () => {
     const [a] = store.update((tx) => [
       tx.create('service', service('a', 'a')),
       tx.create('service', service('b', 'b')),
@@ -116,7 +116,7 @@ describe('replace', () => {
     expect(store.named('service', 'b')?.ID).toBe('b');
   });
 
-  it('is undone with its transaction', () => {
+  it('tx.replace is rolled back when its transaction throws', () => {
     const old = store.update((tx) => tx.create('task', task('t', { ServiceID: 'a', Slot: 1 })));
     expect(() =>
       store.update((tx) => {
@@ -130,8 +130,8 @@ describe('replace', () => {
   });
 });
 
-describe('indexes', () => {
-  it('follow a task from service to node and slot', () => {
+describe("the store's task indexes", () => {
+  it('the indexes by service, node and slot are updated when a task is created, changed or removed', () => {
     const t = store.update((tx) => tx.create('task', task('t', { ServiceID: 'a', Slot: 3 })));
     expect([...store.tasksOfService('a').keys()]).toEqual(['t']);
     const moved = store.update((tx) => tx.update('task', { ...t, NodeID: 'n' }));
@@ -141,21 +141,21 @@ describe('indexes', () => {
     expect(store.tasksOfService('a').size + store.tasksOnNode('n').size + store.tasksInSlot('a', 3, 'n').size).toBe(0);
   });
 
-  it('ORCH-15: the slot of a global task is its node', () => {
+  it("ORCH-15: the store uses a global task's node as its slot", () => {
     store.update((tx) => tx.create('task', task('t', { ServiceID: 'a', NodeID: 'n' })));
     expect(store.tasksInSlot('a', 0, 'n').size).toBe(1);
     expect(store.tasksInSlot('a', undefined, 'other').size).toBe(0);
   });
 });
 
-describe('the index by a second key', () => {
+describe("the store's index by service and slot", () => {
   const ids = (slot: number): string[] => [...store.tasksInSlot('a', slot, undefined).keys()];
   const put = (ID: string, Slot: number, ServiceID = 'a'): StoredTask =>
     store.update((tx) => tx.create('task', task(ID, { ServiceID, Slot })));
   const move = (ID: string, change: Partial<StoredTask>): StoredTask =>
     store.update((tx) => tx.update('task', { ...store.get('task', ID)!, ...change }));
 
-  it('is right for one object, for several, and when only one is left', () => {
+  it('tasksInSlot returns the right tasks as a slot gains and loses them', () => {
     put('t1', 1);
     expect([ids(1), ids(2)]).toEqual([['t1'], []]);
     put('t2', 1);
@@ -169,7 +169,7 @@ describe('the index by a second key', () => {
     expect(ids(1)).toEqual(['t4']);
   });
 
-  it('follows objects that change either key, once it is in use', () => {
+  it('tasksInSlot follows a task whose service or slot changes', () => {
     for (const [id, slot] of [
       ['t1', 1],
       ['t2', 1],
@@ -190,7 +190,7 @@ describe('the index by a second key', () => {
     expect(store.tasksInSlot('a', 1, undefined).get('t2')).toBe(same);
   });
 
-  it('agrees with a search through all tasks, whatever happens', () => {
+  it("the store's task indexes match a full scan after any sequence of commits and rollbacks", () => {
     const step = fc.record({
       id: fc.constantFrom('t1', 't2', 't3', 't4', 't5'),
       to: fc.option(
@@ -235,8 +235,8 @@ describe('the index by a second key', () => {
   });
 });
 
-describe('watches', () => {
-  it('tell committed changes of their kinds soon, at the same moment, in order and once', () => {
+describe('store watches', () => {
+  it('a watcher gets each committed change of its kinds once and in order, in a later event at the same time', () => {
     const seen: string[] = [];
     const watch = store.watch(['service'], (changes) =>
       seen.push(changes.map((c: Change) => `${c.action} ${c.object.ID}`).join(', ')),
@@ -255,7 +255,7 @@ describe('watches', () => {
     expect(seen).toHaveLength(1);
   });
 
-  it('tell many changes in several events of the same moment, in order, also when more come in between', () => {
+  it('a watcher gets many changes in ordered batches of 500, including changes made between batches', () => {
     const seen: string[] = [];
     const events: number[] = [];
     const watch = store.watch(['task'], (changes) => {
@@ -275,7 +275,7 @@ describe('watches', () => {
     expect(seen).toEqual([...ids, 'late']);
   });
 
-  it('share the list of a commit, but what comes later is put only into the list of who still waits for it', () => {
+  it('a change committed during delivery is appended only to the batches of watchers that are still waiting', () => {
     const seen: Record<string, string[]> = { one: [], two: [], tasks: [] };
     const note = (name: string) => (changes: readonly Change[]) => {
       seen[name]!.push(changes.map((c) => `${c.action} ${c.object.ID}`).join(', '));
@@ -299,7 +299,7 @@ describe('watches', () => {
     });
   });
 
-  it('who stops before the delivery gets nothing, and the others all the same', () => {
+  it('a watcher that stops before delivery gets nothing, and other watchers still get the changes', () => {
     const seen: number[] = [];
     const stopped = store.watch(['service'], () => expect.unreachable());
     store.watch(['service'], (changes) => seen.push(changes.length));
@@ -310,7 +310,7 @@ describe('watches', () => {
     expect(seen).toEqual([2]);
   });
 
-  it('may write, which is told in turn', () => {
+  it('a watcher can write to the store, and is then notified of its own change', () => {
     const seen: string[] = [];
     store.watch(['service'], (changes) => {
       for (const change of changes) {
@@ -324,13 +324,13 @@ describe('watches', () => {
     expect(seen).toEqual(['create a', 'create b']);
   });
 
-  it('cost nothing when nothing changes', () => {
+  it('an empty transaction schedules no event for watchers', () => {
     store.watch(['service'], () => {});
     store.update(() => undefined);
     expect(sim.next).toBeUndefined();
   });
 
-  it('observers see each commit inside it', () => {
+  it("a store observer is called synchronously with each commit's changes", () => {
     const seen: number[] = [];
     store.observe(['service'], (changes) => seen.push(changes.length));
     store.update((tx) => [tx.create('service', service('a', 'a')), tx.create('service', service('b', 'b'))]);
@@ -338,7 +338,7 @@ describe('watches', () => {
   });
 });
 
-describe('while the managers cannot write', () => {
+describe('the store without a quorum', () => {
   const refuse = () => {
     store.guard = () => {
       throw new StoreError('no leader', 'no quorum');
@@ -349,7 +349,7 @@ describe('while the managers cannot write', () => {
     store.resume();
   };
 
-  it('CTRL-7: timers and watches wait, go on in their order, and can write then', () => {
+  it("CTRL-7: the store's timers and watchers wait while there is no quorum, then run in order", () => {
     const seen: string[] = [];
     store.watch(['service'], (changes) => {
       seen.push(`watch ${changes.length}`);
@@ -371,7 +371,7 @@ describe('while the managers cannot write', () => {
     expect(seen.at(-1)).toBe('watch 1');
   });
 
-  it('CTRL-8: what a stopped loop had waiting never happens', () => {
+  it('CTRL-8: a watcher or timer that is stopped while there is no quorum never runs', () => {
     const watch = store.watch(['service'], () => expect.unreachable());
     const timer = store.after(0, () => expect.unreachable());
     store.update((tx) => tx.create('service', service('a', 'a')));

@@ -64,7 +64,7 @@ describe('constraint enforcer', () => {
     expect(swarm.running(id)[0]!.NodeID).not.toBe(task!.NodeID);
   });
 
-  it("ORCH-75: the present service's constraints count, not those that the task was made with", () => {
+  it("ORCH-75: the enforcer checks the service's current constraints, not those in the task's spec", () => {
     const swarm = new FakeSwarm();
     swarm.addNode('n1');
     swarm.setLabels('n1', { zone: 'a' });
@@ -79,7 +79,7 @@ describe('constraint enforcer', () => {
     expect(swarm.task(task!.ID).Status.State).toBe('rejected');
   });
 
-  it('ORCH-75: an address on a network is an update of the node too, and finds what changed around it', () => {
+  it("ORCH-75: a change of a node's network attachments makes the enforcer recheck the node's tasks", () => {
     const swarm = enforcerAlone();
     swarm.addNode('n1');
     const id = swarm.createService({});
@@ -105,7 +105,7 @@ describe('constraint enforcer', () => {
     expect(rejected(swarm)).toEqual(['c']);
   });
 
-  it('ORCH-75: a task without a service is held to its own constraints', () => {
+  it("ORCH-75: the enforcer checks a task without a service against the task's own constraints", () => {
     const swarm = enforcerAlone();
     swarm.addNode('n1');
     swarm.setLabels('n1', { zone: 'a' });
@@ -116,7 +116,7 @@ describe('constraint enforcer', () => {
     expect(rejected(swarm)).toEqual(['a']);
   });
 
-  it('ORCH-75: nodes that are drained or paused are not looked at, nor tasks that are shut down', () => {
+  it('ORCH-75: the enforcer skips drained and paused nodes, and tasks with desired state SHUTDOWN', () => {
     const swarm = enforcerAlone();
     swarm.addNode('n1');
     place(swarm, 'a', constrained('node.labels.zone==a'));
@@ -131,7 +131,7 @@ describe('constraint enforcer', () => {
     expect(rejected(swarm)).toEqual([]);
   });
 
-  it('ORCH-75: all nodes are looked at when a leader starts, but not when a node is created', () => {
+  it("ORCH-75: the enforcer checks all nodes when a leader starts, but doesn't check a newly created node", () => {
     const swarm = enforcerAlone();
     swarm.addNode('n1');
     place(swarm, 'a', constrained('node.labels.zone==a'));
@@ -142,7 +142,7 @@ describe('constraint enforcer', () => {
     expect(rejected(swarm)).toEqual(['a']);
   });
 
-  it('ORCH-75: finished job tasks still eat the sum of reservations, unless the profile skips them', () => {
+  it('ORCH-75: the enforcer counts the reservations of finished job tasks, unless the profile skips them', () => {
     const rejectedWhen = (skips: boolean): string[] => {
       const swarm = new FakeSwarm({
         loops: (context) => [
@@ -162,7 +162,7 @@ describe('constraint enforcer', () => {
     expect(rejectedWhen(true)).toEqual([]);
   });
 
-  it('ORCH-76: reservations are taken off one after another; what does not fit any more is rejected', () => {
+  it('ORCH-76: the enforcer subtracts reservations task by task, and rejects the tasks that no longer fit', () => {
     const swarm = enforcerAlone();
     swarm.addNode('n1');
     place(swarm, 'a', reserving({ MemoryBytes: 4e9 }));
@@ -177,7 +177,7 @@ describe('constraint enforcer', () => {
     expect(rejected(swarm)).toEqual(['b', 'd']);
   });
 
-  it('ORCH-76: a missing generic resource: rejected, and no task after that is looked at', () => {
+  it('ORCH-76: the enforcer rejects a task whose generic resource is missing, and skips the tasks after it', () => {
     const swarm = enforcerAlone();
     swarm.addNode('n1');
     const resources = { MemoryBytes: 8e9, NanoCPUs: 4e9 };
@@ -193,7 +193,7 @@ describe('constraint enforcer', () => {
     expect(rejected(swarm)).toEqual(['b', 'c']);
   });
 
-  it('ORCH-76: what one task holds of a kind is taken from that kind only, and a name can be held once', () => {
+  it('ORCH-76: the enforcer counts generic resources per kind, and allows only one task per named resource', () => {
     const swarm = enforcerAlone();
     swarm.addNode('n1');
     const memory = (Value: number): GenericResource => ({ DiscreteResourceSpec: { Kind: 'hbm', Value } });
@@ -215,7 +215,7 @@ describe('constraint enforcer', () => {
     expect(rejected(swarm)).toEqual(['e']);
   });
 
-  it('ORCH-75, ORCH-77: a task that ended badly keeps what its node said of it', () => {
+  it("ORCH-75, ORCH-77: the enforcer doesn't overwrite the status of a task that has already failed", () => {
     const swarm = enforcerAlone();
     swarm.addNode('n1');
     place(swarm, 'a', constrained('node.labels.zone==a'));
@@ -225,7 +225,7 @@ describe('constraint enforcer', () => {
     expect(swarm.task('a').Status).toMatchObject({ State: 'failed', Err: 'task: non-zero exit (1)' });
   });
 
-  it('ORCH-76: 20.10 takes a generic resource that is there for a missing one', () => {
+  it("ORCH-76: Docker 20.10's enforcer rejects a task if its generic resource is present, not if it is missing", () => {
     const swarm = enforcerAlone('20.10');
     swarm.addNode('n1');
     place(swarm, 'a', {}, [gpu(2)]);

@@ -31,7 +31,7 @@ function nodesOf({ swarm, id }: World): (string | undefined)[] {
 }
 
 describe('global services', () => {
-  it('ORCH-30: one task on each node, with the node set and no slot', () => {
+  it('ORCH-30: a global service has one task on each node, with a node ID and no slot', () => {
     const w = world();
     expect(nodesOf(w)).toEqual(['n1', 'n2', 'n3']);
     expect(w.swarm.tasks(w.id).every((task) => task.Slot === undefined)).toBe(true);
@@ -40,7 +40,7 @@ describe('global services', () => {
     expect(nodesOf(w)).toEqual(['n1', 'n2', 'n3', 'n4']);
   });
 
-  it('ORCH-30: not on nodes that are drained, DOWN, paused or do not match', () => {
+  it('ORCH-30: a global service skips nodes that are drained, DOWN, paused or fail its constraints', () => {
     const swarm = new FakeSwarm();
     swarm.addNodes(5);
     swarm.setAvailability('n1', 'drain');
@@ -55,7 +55,7 @@ describe('global services', () => {
     expect(swarm.tasks(id).map((task) => task.NodeID)).toEqual(['n5']);
   });
 
-  it('ORCH-31: UNKNOWN and DISCONNECTED nodes get a task, which stays PENDING', () => {
+  it('ORCH-31: UNKNOWN and DISCONNECTED nodes get a global task, which stays PENDING', () => {
     const swarm = new FakeSwarm();
     swarm.addNode('n1', { Status: { State: 'unknown' } });
     swarm.addNode('n2', { Status: { State: 'disconnected' } });
@@ -64,7 +64,7 @@ describe('global services', () => {
     expect(swarm.states(id)).toEqual(['n1 pending/running', 'n2 pending/running']);
   });
 
-  it('ORCH-32: on a node that is drained or DOWN tasks are shut down; when it returns it gets a new one', () => {
+  it('ORCH-32: a drained or DOWN node has its global task shut down, and gets a new one when it returns', () => {
     const w = world();
     w.swarm.setAvailability('n1', 'drain');
     w.swarm.powerOff('n2');
@@ -77,7 +77,7 @@ describe('global services', () => {
     expect(w.swarm.tasks(w.id)).toHaveLength(5);
   });
 
-  it('ORCH-32: with restart policy none the dead task occupies the node', () => {
+  it('ORCH-32: with restart policy none, a reactivated node gets no new global task', () => {
     const w = world({ RestartPolicy: { Condition: 'none' } });
     w.swarm.setAvailability('n1', 'drain');
     w.swarm.run(2 * second);
@@ -86,14 +86,14 @@ describe('global services', () => {
     expect(nodesOf(w)).toEqual(['n2', 'n3']);
   });
 
-  it('ORCH-32: the tasks of a deleted node are deleted', () => {
+  it('ORCH-32: the global tasks of a deleted node are deleted', () => {
     const w = world();
     w.swarm.removeNode('n2');
     w.swarm.run(millisecond);
     expect(w.swarm.tasks(w.id).map((task) => task.NodeID)).toEqual(['n1', 'n3']);
   });
 
-  it('ORCH-30: a node that comes or changes gets tasks of those services only whose constraints it meets', () => {
+  it('ORCH-30: a new or changed node gets tasks only of the global services whose constraints it meets', () => {
     const w = world({ Constraints: ['node.labels.zone==a'] });
     const everywhere = w.swarm.createService({ Mode: { Global: {} } });
     w.swarm.addNode('n4');
@@ -105,7 +105,7 @@ describe('global services', () => {
     expect(nodesOf(w)).toEqual(['n4']);
   });
 
-  it('ORCH-28, ORCH-32: a node that is drained, or deleted, concerns global and replicated tasks each in their way', () => {
+  it('ORCH-28, ORCH-32: draining or deleting a node moves its replicated tasks, but not its global tasks', () => {
     const w = world({ nodes: 2 });
     const Mode = { Replicated: { Replicas: 2 } };
     const id = w.swarm.createService({ Mode });
@@ -123,7 +123,7 @@ describe('global services', () => {
     expect(new Set(w.swarm.tasks(w.id).map((task) => task.NodeID))).toEqual(new Set(['n1']));
   });
 
-  it('ORCH-33: a paused node keeps its task, but a failed one is not restarted, nor updated', () => {
+  it('ORCH-33: a paused node keeps its global task, which is neither restarted nor updated', () => {
     const w = world();
     w.swarm.setAvailability('n1', 'pause');
     w.swarm.setAvailability('n2', 'pause');
@@ -137,7 +137,7 @@ describe('global services', () => {
     expect(w.swarm.live(w.id).find((task) => task.NodeID === 'n3')!.Spec.ContainerSpec!.Image).toBe('good:2');
   });
 
-  it('ORCH-33: on a node that does not match any more a failed task is not restarted', () => {
+  it("ORCH-33: a global task isn't restarted on a node that no longer meets the constraints", () => {
     const w = world({ Constraints: ['node.labels.skip!=yes'] });
     w.swarm.setLabels('n1', { skip: 'yes' });
     w.swarm.run(minute);
@@ -148,7 +148,7 @@ describe('global services', () => {
     expect(nodesOf(w)).toEqual(['n1', 'n2', 'n3']);
   });
 
-  it('ORCH-34: an update shuts tasks down on nodes that do not match and updates the others', () => {
+  it("ORCH-34: updating a global service shuts down tasks on nodes that don't match, and updates the others", () => {
     const w = world();
     w.swarm.setLabels('n1', { zone: 'a' });
     w.swarm.setLabels('n2', { zone: 'a' });
@@ -171,7 +171,7 @@ describe('global services', () => {
     expect(w.swarm.service(w.id).UpdateStatus?.State).toBe('completed');
   });
 
-  it('ORCH-35: a node that comes back gets a clean task at once, whatever the update config says', () => {
+  it('ORCH-35: a reactivated node gets an up-to-date global task immediately, ignoring the update config', () => {
     const w = world();
     for (const node of ['n1', 'n2', 'n3']) w.swarm.setAvailability(node, 'pause');
     w.swarm.setImage(w.id, 'good:2');
@@ -185,7 +185,7 @@ describe('global services', () => {
     expect(w.swarm.service(w.id).UpdateStatus).toBeUndefined();
   });
 
-  it('ORCH-32: an update creates nothing on nodes that were drained before their turn', () => {
+  it("ORCH-32: a global service's update creates no task on a node that was drained before its turn", () => {
     const w = world();
     w.swarm.setImage(w.id, 'good:2');
     w.swarm.run(millisecond);
@@ -197,7 +197,7 @@ describe('global services', () => {
     expect(w.swarm.service(w.id).UpdateStatus?.State).toBe('completed');
   });
 
-  it('ORCH-89: with start-first a node that was drained before its turn gets a task, and holds the update up', () => {
+  it('ORCH-89: a start-first update of a global service stalls on a node that was drained before its turn', () => {
     const w = world();
     w.swarm.updateService(w.id, (spec) => ({ ...spec, UpdateConfig: { Parallelism: 1, Order: 'start-first' } }));
     w.swarm.setImage(w.id, 'good:2');
@@ -214,14 +214,14 @@ describe('global services', () => {
     expect(w.swarm.service(w.id).UpdateStatus?.State).toBe('completed');
   });
 
-  it('ORCH-36: deleting a task object does not bring it back', () => {
+  it("ORCH-36: a global task that is deleted from the store isn't recreated", () => {
     const w = world();
     w.swarm.store.update((tx) => tx.remove('task', w.swarm.live(w.id)[0]!.ID));
     w.swarm.run(minute);
     expect(w.swarm.tasks(w.id)).toHaveLength(2);
   });
 
-  it('ORCH-27: deleting the service removes its tasks', () => {
+  it('ORCH-27: deleting a global service removes its tasks', () => {
     const w = world();
     w.swarm.removeService(w.id);
     w.swarm.run(millisecond);
@@ -230,7 +230,7 @@ describe('global services', () => {
     expect(w.swarm.tasks(w.id)).toEqual([]);
   });
 
-  it('ORCH-59: a new leader shuts tasks down whose node went down meanwhile, and restarts failed ones', () => {
+  it('ORCH-59: a new leader shuts down global tasks on nodes that went down, and restarts failed ones', () => {
     const w = world();
     w.swarm.stopLoops();
     w.swarm.powerOff('n1');

@@ -40,7 +40,7 @@ function mostAtOnce(w: World, steps: number): number {
 }
 
 describe('replicated jobs', () => {
-  it('ORCH-40: runs until all completions are there, no more than MaxConcurrent at once, in slots from 0', () => {
+  it('ORCH-40: a replicated job runs all its completions in slots from 0, at most MaxConcurrent at a time', () => {
     const w = world({ ReplicatedJob: { MaxConcurrent: 2, TotalCompletions: 5 } });
     expect(w.swarm.tasks(w.id).map((task) => task.DesiredState)).toEqual(['complete', 'complete']);
     expect(mostAtOnce(w, 100)).toBe(2);
@@ -49,7 +49,7 @@ describe('replicated jobs', () => {
     expect(w.swarm.sim.next).toBeUndefined();
   });
 
-  it('ORCH-40: one at a time by default, and as many completions as MaxConcurrent', () => {
+  it("ORCH-40: a job's MaxConcurrent defaults to 1, and TotalCompletions defaults to MaxConcurrent", () => {
     const one = world({ ReplicatedJob: {} });
     one.swarm.run(10 * second);
     expect(one.swarm.tasks(one.id)).toHaveLength(1);
@@ -62,7 +62,7 @@ describe('replicated jobs', () => {
     expect(count(serial, 'complete')).toBe(3);
   });
 
-  it('ORCH-40: one completion makes room for one task, in a slot that no other has; slots of stopped ones are free', () => {
+  it('ORCH-40: each completed job task starts one new task in an unused slot, and a shut-down task frees its slot', () => {
     const w = world({ ReplicatedJob: { MaxConcurrent: 3, TotalCompletions: 9 } }, { image: images.good });
     w.swarm.run(2 * second);
     const [, second_, third] = w.swarm.tasks(w.id);
@@ -80,7 +80,7 @@ describe('replicated jobs', () => {
     expect(slots()).toEqual([0, 1, 2, 3, 2]);
   });
 
-  it('ORCH-41: when more is running than the job allows, nothing is created', () => {
+  it('ORCH-41: a job creates no tasks while it has more running than its spec allows', () => {
     const w = world({ ReplicatedJob: { MaxConcurrent: 4, TotalCompletions: 4 } }, { image: images.good });
     w.swarm.run(2 * second);
     const service = w.swarm.service(w.id);
@@ -95,7 +95,7 @@ describe('replicated jobs', () => {
     ]);
   });
 
-  it('ORCH-42: a failed task is replaced in its slot after the delay, and is to COMPLETE', () => {
+  it('ORCH-42: a failed job task is replaced in its slot after the restart delay, with desired state COMPLETE', () => {
     const w = world({ ReplicatedJob: { MaxConcurrent: 2, TotalCompletions: 2 } }, { image: images.good });
     w.swarm.run(2 * second);
     const failed = w.swarm.tasks(w.id)[1]!;
@@ -108,7 +108,7 @@ describe('replicated jobs', () => {
     expect(w.swarm.tasks(w.id)).toHaveLength(3);
   });
 
-  it('ORCH-42: condition any does not restart what completed; none restarts nothing; attempts are limited', () => {
+  it('ORCH-42: a job never restarts a completed task, and restarts failed tasks in every slot', () => {
     const any = world({ ReplicatedJob: {} }, { RestartPolicy: { Condition: 'any', Delay: 0 } });
     any.swarm.run(minute);
     expect(any.swarm.states(any.id)).toEqual([`${any.swarm.tasks(any.id)[0]!.NodeID} complete/complete`]);
@@ -124,7 +124,7 @@ describe('replicated jobs', () => {
     expect(of(1).length).toBe(of(0).length);
   });
 
-  it('ORCH-42: a job task that fails while its own start is delayed is replaced when that is over', () => {
+  it('ORCH-42: a job task that fails during its own restart delay is replaced when the delay ends', () => {
     const w = world({ ReplicatedJob: {} }, { image: images.missing, RestartPolicy: { Condition: 'any' } });
     w.swarm.run(2 * second);
     expect(w.swarm.tasks(w.id).map((task) => `${task.Status.State}/${task.DesiredState}`)).toEqual([
@@ -135,7 +135,7 @@ describe('replicated jobs', () => {
     expect(w.swarm.tasks(w.id)).toHaveLength(3);
   });
 
-  it('ORCH-44: a new iteration removes running tasks of the others, and keeps finished ones', () => {
+  it("ORCH-44: a replicated job's new iteration removes older running tasks, and keeps finished ones", () => {
     const w = world({ ReplicatedJob: { MaxConcurrent: 1, TotalCompletions: 2 } });
     w.swarm.run(2 * second);
     expect(count(w, 'complete')).toBe(1);
@@ -148,7 +148,7 @@ describe('replicated jobs', () => {
     expect(iterations).toEqual(['0 complete', '1 complete', '1 complete']);
   });
 
-  it('ORCH-45: the updater never touches jobs', () => {
+  it("ORCH-45: changing a job's image starts no rolling update", () => {
     const w = world({ ReplicatedJob: {} }, { UpdateConfig: { Parallelism: 1 } });
     w.swarm.run(5 * second);
     w.swarm.setImage(w.id, 'finishing:2');
@@ -164,7 +164,7 @@ describe('replicated jobs', () => {
     expect(w.swarm.tasks(w.id)).toEqual([]);
   });
 
-  it('an engine of 20.10 leaves the tasks of a removed job alone, as recorded', () => {
+  it('Docker 20.10 leaves the tasks of a removed job running (recorded)', () => {
     const swarm = new FakeSwarm({ profile: '20.10' });
     swarm.addNodes(1);
     const id = swarm.createService({
@@ -177,7 +177,7 @@ describe('replicated jobs', () => {
     expect(swarm.tasks(id).map((task) => task.Status.State)).toEqual(['running']);
   });
 
-  it('ORCH-59: a new leader goes on with a job, and starts what was parked', () => {
+  it('ORCH-59: a new leader continues a job, and starts the task that was waiting for its restart delay', () => {
     const w = world({ ReplicatedJob: { MaxConcurrent: 2, TotalCompletions: 6 } });
     w.swarm.run(second);
     w.swarm.fail(w.swarm.tasks(w.id)[1]!.ID);
@@ -197,7 +197,7 @@ describe('global jobs', () => {
       .sort();
   }
 
-  it('ORCH-43: once on each node that is active and READY and matches; those that come later are not noticed by themselves (recorded)', () => {
+  it('ORCH-43: a global job runs once on each active, READY, matching node, and ignores nodes added after it ends (recorded)', () => {
     const swarm = new FakeSwarm();
     swarm.addNodes(5);
     swarm.setAvailability('n2', 'pause');
@@ -220,7 +220,7 @@ describe('global jobs', () => {
     expect(nodesOf(w)).toEqual(['n1', 'n5']);
   });
 
-  it('ORCH-43: whatever happens to the job brings tasks to nodes that came later', () => {
+  it('ORCH-43: a global job that is still running creates a task on a node that joined later', () => {
     const w = world({ GlobalJob: {} }, { image: images.finishing, nodes: 2 });
     w.swarm.addNode('n3');
     w.swarm.run(5 * second);
@@ -228,7 +228,7 @@ describe('global jobs', () => {
     expect(count(w, 'complete')).toBe(3);
   });
 
-  it('ORCH-43: tasks on nodes that turn invalid are shut down when the job is looked at, finished ones are left alone', () => {
+  it("ORCH-43: a global job's next reconciliation shuts down running tasks on drained nodes, but not finished ones", () => {
     const w = world({ GlobalJob: {} }, { image: images.good, nodes: 4 });
     w.swarm.run(2 * second);
     w.swarm.report(w.swarm.tasks(w.id).find((task) => task.NodeID === 'n4')!.ID, 'complete');
@@ -244,7 +244,7 @@ describe('global jobs', () => {
     expect(w.swarm.states(w.id)).toContain('n4 complete/complete');
   });
 
-  it('ORCH-43: a failed task is replaced on its node, and MaxAttempts has no effect', () => {
+  it('ORCH-43: a global job replaces a failed task on the same node, and ignores MaxAttempts', () => {
     const w = world(
       { GlobalJob: {} },
       { image: images.crashing, nodes: 1, RestartPolicy: { Condition: 'on-failure', Delay: 0, MaxAttempts: 1 } },
@@ -254,7 +254,7 @@ describe('global jobs', () => {
     expect(new Set(nodesOf(w))).toEqual(new Set(['n1']));
   });
 
-  it('ORCH-43: with restart policy none a failing job ends on one node, and goes on for ever on two (recorded)', () => {
+  it('ORCH-43: with restart policy none, a failing global job stops on one node but loops forever on two (recorded)', () => {
     const failing = { image: images.crashing, RestartPolicy: { Condition: 'none' } } as const;
     const alone = world({ GlobalJob: {} }, { ...failing, nodes: 1 });
     alone.swarm.run(minute);
@@ -264,7 +264,7 @@ describe('global jobs', () => {
     expect(pair.swarm.tasks(pair.id).length).toBeGreaterThan(4);
   });
 
-  it('ORCH-44: a new iteration removes all tasks of the others', () => {
+  it("ORCH-44: a global job's new iteration removes all tasks of older iterations", () => {
     const w = world({ GlobalJob: {} });
     w.swarm.run(5 * second);
     w.swarm.updateTemplate(w.id, (template) => ({ ...template, ForceUpdate: 1 }));
@@ -277,7 +277,7 @@ describe('global jobs', () => {
     );
   });
 
-  it('ORCH-59: a new leader shuts down what is on nodes that went down meanwhile', () => {
+  it("ORCH-59: a new leader shuts down a global job's tasks on nodes that went down or were removed", () => {
     const w = world({ GlobalJob: {} }, { image: images.good });
     w.swarm.run(2 * second);
     w.swarm.stopLoops();

@@ -20,13 +20,13 @@ function slotsOf(swarm: FakeSwarm, id: string): number[] {
 }
 
 describe('replicated services', () => {
-  it('ORCH-20: slots are numbered from 1', () => {
+  it("ORCH-20: a replicated service's slots are numbered from 1", () => {
     const { swarm, id } = swarmWith(3);
     expect(slotsOf(swarm, id)).toEqual([1, 2, 3]);
     expect(swarm.running(id)).toHaveLength(3);
   });
 
-  it('ORCH-4: a service without a number of replicas has one, and an explicit 0 has none', () => {
+  it('ORCH-4: a service has one replica by default, and none if Replicas is 0', () => {
     const swarm = new FakeSwarm();
     swarm.addNodes(1);
     const one = swarm.createService({ Mode: { Replicated: {} } });
@@ -36,7 +36,7 @@ describe('replicated services', () => {
     expect(swarm.tasks(none)).toHaveLength(0);
   });
 
-  it('ORCH-21: a finished on-failure task keeps its slot and is not created again by reconciling', () => {
+  it("ORCH-21: under on-failure, a completed task keeps its slot, and reconciliation doesn't recreate it", () => {
     const swarm = new FakeSwarm();
     swarm.addNodes(1);
     const id = swarm.createService({
@@ -53,7 +53,7 @@ describe('replicated services', () => {
     expect(swarm.states(id)).toEqual(['1 complete/shutdown', '2 complete/shutdown', '3 complete/shutdown']);
   });
 
-  it('ORCH-21: under none a slot that is scaled away is held until its task is gone, as real engines do it', () => {
+  it("ORCH-21: under restart policy none, a scaled-away slot isn't refilled until its task is gone, as in Docker", () => {
     const swarm = new FakeSwarm();
     swarm.addNodes(1);
     const id = swarm.createService({
@@ -71,7 +71,7 @@ describe('replicated services', () => {
     expect(slotsOf(swarm, id)).toEqual([1, 2, 3]);
   });
 
-  it('ORCH-21: of several tasks that ended, the newest says whether the slot is held', () => {
+  it("ORCH-21: the restart policy of a slot's newest ended task decides whether the slot is refilled", () => {
     const swarm = new FakeSwarm();
     swarm.addNodes(1);
     const id = swarm.createService({
@@ -93,7 +93,7 @@ describe('replicated services', () => {
     expect(swarm.running(id)).toHaveLength(1);
   });
 
-  it('ORCH-21: in a rollback a slot whose task ended is dead, so that the rollback fills it again', () => {
+  it('ORCH-21: a rollback refills a slot whose task has ended, even under restart policy none', () => {
     const swarm = new FakeSwarm();
     swarm.addNodes(1);
     const id = swarm.createService({
@@ -109,7 +109,7 @@ describe('replicated services', () => {
     expect(swarm.live(id)).toHaveLength(1);
   });
 
-  it('ORCH-22: a deleted task that was meant to run is replaced, one that was shut down is not', () => {
+  it('ORCH-22: a deleted task is replaced if it was meant to run, but not if it was shut down', () => {
     const { swarm, id } = swarmWith(2);
     swarm.store.update((tx) => tx.remove('task', swarm.live(id)[0]!.ID));
     swarm.run(2 * second);
@@ -122,7 +122,7 @@ describe('replicated services', () => {
     expect(swarm.tasks(id)).toHaveLength(before - 1);
   });
 
-  it('ORCH-23: scaling up fills the lowest free slots and leaves the live ones alone', () => {
+  it('ORCH-23: scaling up fills the lowest free slots and leaves existing tasks unchanged', () => {
     const { swarm, id } = swarmWith(4);
     const kept = swarm.live(id).map((task) => task.ID);
     swarm.scale(id, 2);
@@ -135,7 +135,7 @@ describe('replicated services', () => {
     expect(swarm.service(id).UpdateStatus).toBeUndefined();
   });
 
-  it('ORCH-23: a dead slot that is used again keeps its history, the tasks of other dead slots are deleted at once', () => {
+  it('ORCH-23: scaling up keeps the history of a reused slot, and deletes the tasks of other dead slots', () => {
     const { swarm, id } = swarmWith(4);
     // Create history in slots 3 and 4, too little for the reaper to act.
     for (const task of swarm.live(id).filter((t) => (t.Slot ?? 0) >= 3)) swarm.fail(task.ID);
@@ -152,7 +152,7 @@ describe('replicated services', () => {
     expect(swarm.tasks(id).filter((task) => task.Slot === 4)).toHaveLength(0);
   });
 
-  it('ORCH-23: dead slots are cleared away also when the number of replicas is right', () => {
+  it('ORCH-23: reconciliation deletes the tasks of dead slots even if the replica count is already right', () => {
     const { swarm, id } = swarmWith(3);
     swarm.fail(swarm.live(id).find((task) => task.Slot === 3)!.ID);
     swarm.run(10 * second);
@@ -164,7 +164,7 @@ describe('replicated services', () => {
     expect(swarm.states(id)).toEqual(['1 running/running', '2 running/running']);
   });
 
-  it('ORCH-24: slots with several tasks, or without a node, go first, whatever their number', () => {
+  it('ORCH-24: scaling down first removes slots with several tasks or without a node, whatever their number', () => {
     const { swarm, id } = swarmWith(4, 1);
     const [one, two, three, four] = swarm.live(id) as [StoredTask, StoredTask, StoredTask, StoredTask];
     const { NodeID, ...unplaced } = two;
@@ -173,7 +173,7 @@ describe('replicated services', () => {
     expect(order.map(([task]) => task?.Slot)).toEqual([3, 4, 1, 2]);
   });
 
-  it('ORCH-24: the surplus on the most loaded nodes goes first, high numbers before low ones', () => {
+  it('ORCH-24: scaling down removes tasks from the most loaded nodes first, highest slot numbers first', () => {
     const { swarm, id } = swarmWith(6, 1);
     swarm.addNode('n2');
     swarm.scale(id, 8);
@@ -184,7 +184,7 @@ describe('replicated services', () => {
     expect(slotsOf(swarm, id)).toEqual([1, 2, 7, 8]);
   });
 
-  it('ORCH-24: tasks that do not run, or have no node, go before those that run', () => {
+  it('ORCH-24: scaling down removes pending tasks before running ones', () => {
     const { swarm, id } = swarmWith(2, 2);
     swarm.setAvailability('n1', 'pause');
     swarm.setAvailability('n2', 'pause');
@@ -199,7 +199,7 @@ describe('replicated services', () => {
     expect(slotsOf(swarm, id)).toEqual([2]);
   });
 
-  it('ORCH-25: ties keep running before not running, and lower slot numbers', () => {
+  it('ORCH-25: among equally loaded nodes, scaling down keeps running tasks first, then lower slot numbers', () => {
     const { swarm, id } = swarmWith(30, 30);
     const slots = swarm
       .live(id)
@@ -213,7 +213,7 @@ describe('replicated services', () => {
     expect(slotsByKeepOrder(mixed).at(-1)?.[0]?.Slot).toBe(3);
   });
 
-  it('ORCH-26: tasks scaled away are stopped and then disappear, without becoming history', () => {
+  it('ORCH-26: scaling down stops the surplus tasks and deletes them, without keeping them as history', () => {
     const { swarm, id } = swarmWith(3);
     swarm.scale(id, 1);
     swarm.run(millisecond);
@@ -222,7 +222,7 @@ describe('replicated services', () => {
     expect(swarm.states(id)).toEqual(['1 running/running']);
   });
 
-  it('ORCH-27: deleting a service removes all its tasks, the ended ones too, and frees its name', () => {
+  it('ORCH-27: deleting a service removes all its tasks, including ended ones, and frees its name', () => {
     const swarm = new FakeSwarm();
     swarm.addNodes(1);
     const id = swarm.createService({ Name: 'web', Mode: { Replicated: { Replicas: 2 } } });
@@ -238,7 +238,7 @@ describe('replicated services', () => {
     expect(swarm.running(again)).toHaveLength(1);
   });
 
-  it('ORCH-28: tasks on a node that is down, drained or gone are replaced elsewhere', () => {
+  it('ORCH-28: tasks on a node that is down, drained or removed are replaced on other nodes', () => {
     for (const lose of [
       (swarm: FakeSwarm) => swarm.powerOff('n1'),
       (swarm: FakeSwarm) => swarm.setAvailability('n1', 'drain'),
@@ -263,7 +263,7 @@ describe('replicated services', () => {
     expect(swarm.live(id).map((task) => task.ID)).toEqual(before);
   });
 
-  it('ORCH-28: a task that is placed on a node which turned invalid meanwhile is replaced', () => {
+  it('ORCH-28: a task is replaced if its node is drained right after the task was assigned', () => {
     const swarm = new FakeSwarm();
     swarm.addNodes(2);
     const id = swarm.createService({});
@@ -276,7 +276,7 @@ describe('replicated services', () => {
     expect(swarm.running(id)[0]!.NodeID).not.toBe(task.NodeID);
   });
 
-  it('ORCH-29: nothing moves back when a node returns or is added', () => {
+  it("ORCH-29: tasks aren't rebalanced when a node returns or joins", () => {
     const { swarm, id } = swarmWith(4, 2);
     swarm.powerOff('n1');
     swarm.run(10 * second);
@@ -288,7 +288,7 @@ describe('replicated services', () => {
     expect(new Set(swarm.live(id).map((task) => task.NodeID))).toEqual(new Set(['n2']));
   });
 
-  it('ORCH-22: one failure in a large service writes only the tasks of its slot', () => {
+  it('ORCH-22: one failed task in a service of 200 replicas causes fewer than 12 task writes', () => {
     const { swarm, id } = swarmWith(200, 10);
     let writes = 0;
     swarm.store.observe(['task'], (changes) => {

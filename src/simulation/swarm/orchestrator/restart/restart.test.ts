@@ -39,7 +39,7 @@ function released({ swarm, id }: World, atMost: Micros): Micros {
 }
 
 describe('restart supervisor', () => {
-  it('ORCH-50: defaults: any, 5 s, no limit, no window; an empty condition is any; 0 is a delay', () => {
+  it('ORCH-50: the restart policy defaults to any, 5 s, no limit and no window, and keeps an explicit delay of 0', () => {
     const defaults = { condition: 'any', delay: 5 * second, maxAttempts: 0, window: 0 };
     expect(restartPolicyOf({})).toEqual(defaults);
     expect(restartPolicyOf({ RestartPolicy: { Condition: '' } })).toEqual(defaults);
@@ -52,7 +52,7 @@ describe('restart supervisor', () => {
     });
   });
 
-  it('ORCH-51: one transaction shuts the old task down and parks its replacement in the same slot', () => {
+  it('ORCH-51: a restart shuts down the old task and creates its replacement, desired READY, in one transaction', () => {
     const w = world();
     const old = theTask(w);
     const commits: string[][] = [];
@@ -65,7 +65,7 @@ describe('restart supervisor', () => {
     expect(w.swarm.states(w.id)).toEqual(['1 assigned/ready', '1 failed/shutdown']);
   });
 
-  it('ORCH-51: a global task is replaced on its node', () => {
+  it('ORCH-51: a failed global task is replaced on the same node', () => {
     const swarm = new FakeSwarm();
     swarm.addNodes(3);
     const id = swarm.createService({ Mode: { Global: {} } });
@@ -82,7 +82,7 @@ describe('restart supervisor', () => {
     expect(swarm.tasks(id).filter((each) => each.NodeID === task.NodeID)).toHaveLength(2);
   });
 
-  it('ORCH-52: none never restarts, on-failure not after success, any always', () => {
+  it('ORCH-52: restart condition none never restarts, on-failure restarts after a failure, and any always does', () => {
     const outcomes = (['none', 'on-failure', 'any'] as const).flatMap((Condition) =>
       [images.finishing, images.crashing].map((image) => {
         const w = world({ Condition, Delay: seconds(1) }, image);
@@ -100,7 +100,7 @@ describe('restart supervisor', () => {
     ]);
   });
 
-  it('ORCH-52: under on-failure a task lost with its node is restarted, under none it keeps its slot', () => {
+  it('ORCH-52: a task on a node that went down is restarted under on-failure, but not under none', () => {
     const lossy = (Condition: 'on-failure' | 'none'): World => {
       const w = world({ Condition });
       w.swarm.powerOff(theTask(w).NodeID!);
@@ -115,7 +115,7 @@ describe('restart supervisor', () => {
     expect(swarm.states(id)).toEqual(['1 running/shutdown']);
   });
 
-  it("ORCH-52: the task's own policy decides, not the service's new one", () => {
+  it("ORCH-52: a restart follows the task's own restart policy, not the service's newer one", () => {
     const w = world({ Condition: 'none' });
     const task = theTask(w);
     w.swarm.updateService(w.id, (spec) => ({ ...spec, UpdateConfig: { Parallelism: 1, Order: 'start-first' } }));
@@ -133,7 +133,7 @@ describe('restart supervisor', () => {
     expect(w.swarm.states(w.id)).toEqual(['1 failed/shutdown']);
   });
 
-  it('ORCH-53: MaxAttempts counts restarts of a slot; a new spec version starts at zero', () => {
+  it('ORCH-53: MaxAttempts limits the restarts of a slot, and a new spec version resets the count', () => {
     const w = world({ MaxAttempts: 2, Delay: seconds(1) }, images.crashing);
     w.swarm.run(minute);
     expect(w.swarm.states(w.id)).toEqual(Array(3).fill('1 failed/shutdown'));
@@ -148,7 +148,7 @@ describe('restart supervisor', () => {
     expect(w.swarm.live(w.id)).toHaveLength(0);
   });
 
-  it('ORCH-53: restarts because of drained nodes count as well', () => {
+  it('ORCH-53: restarts caused by draining a node count towards MaxAttempts', () => {
     const w = world({ MaxAttempts: 1, Delay: 0 });
     const [first, second_] = theTask(w).NodeID === 'n1' ? ['n1', 'n2'] : ['n2', 'n1'];
     w.swarm.setAvailability(first, 'drain');
@@ -160,7 +160,7 @@ describe('restart supervisor', () => {
     expect(w.swarm.live(w.id)).toHaveLength(0);
   });
 
-  it('ORCH-53: attempts are counted for each slot by itself', () => {
+  it('ORCH-53: restart attempts are counted separately for each slot', () => {
     const w = world({ MaxAttempts: 1, Delay: 0 });
     w.swarm.scale(w.id, 2);
     w.swarm.run(3 * second);
@@ -175,7 +175,7 @@ describe('restart supervisor', () => {
     expect(w.swarm.running(w.id).map((task) => task.Slot)).toEqual([2]);
   });
 
-  it('ORCH-54: with a window only restarts within it count', () => {
+  it('ORCH-54: only restarts within the restart window count towards MaxAttempts', () => {
     const w = world({ MaxAttempts: 2, Window: seconds(20), Delay: seconds(1) });
     const fail = (): void => {
       w.swarm.fail(theTask(w).ID);
@@ -192,7 +192,7 @@ describe('restart supervisor', () => {
     expect(w.swarm.live(w.id)).toHaveLength(0);
   });
 
-  it('ORCH-54: the window ends at the last status of the task in question, and both its ends are left out', () => {
+  it("ORCH-54: the restart window ends at the task's last status, and excludes both of its ends", () => {
     const at = (time: number): string => timestamp(start + time * second);
     const { swarm, id } = world({ MaxAttempts: 2, Window: seconds(10) });
     const task = swarm.live(id)[0]!;
@@ -208,7 +208,7 @@ describe('restart supervisor', () => {
     expect(allowed([1, 22, 23, 31])).toBe(false);
   });
 
-  it('ORCH-55: the delay of the policy applies, but not when the node is drained', () => {
+  it('ORCH-55: the restart delay applies after a failure, but not when the node is drained', () => {
     const failed = world({ Delay: seconds(7) });
     failed.swarm.fail(theTask(failed).ID);
     failed.swarm.run(millisecond);
@@ -223,7 +223,7 @@ describe('restart supervisor', () => {
     expect(released(drained, minute)).toBeLessThan(second);
   });
 
-  it('ORCH-56: a replacement waits for the old task to stop, at most a minute from the start', () => {
+  it('ORCH-56: a replacement task waits for the old task to stop, but for at most a minute', () => {
     const w = world({ Delay: seconds(2) }, images.good, { stopTime: 10 * second });
     const old = theTask(w);
     w.swarm.setAvailability(old.NodeID!, 'drain');
@@ -239,7 +239,7 @@ describe('restart supervisor', () => {
     expect(waited).toBeLessThan(minute + 5 * millisecond);
   });
 
-  it('ORCH-56: the node of the old task going DOWN, or away, ends the wait', () => {
+  it("ORCH-56: a replacement task stops waiting when the old task's node goes DOWN or is removed", () => {
     for (const lose of ['powerOff', 'removeNode'] as const) {
       const w = world({ Delay: seconds(2) }, images.good, { stopTime: 50 * second });
       const node = theTask(w).NodeID!;
@@ -252,7 +252,7 @@ describe('restart supervisor', () => {
     }
   });
 
-  it('ORCH-56: a node that goes down frees the replacements of all its tasks, one that stops only its own', () => {
+  it("ORCH-56: a stopped task releases only its own replacement, but a DOWN node releases all its tasks' replacements", () => {
     const w = world({ Delay: 0 }, images.good, { stopTime: 20 * second });
     w.swarm.scale(w.id, 8);
     w.swarm.run(2 * second);
@@ -269,7 +269,7 @@ describe('restart supervisor', () => {
     expect(parked()).toBe(0);
   });
 
-  it('ORCH-56: other changes of the node, or of another one, do not end the wait', () => {
+  it('ORCH-56: a replacement task keeps waiting if the old node is relabelled or disconnected, or another node fails', () => {
     const w = world({ Delay: 0 }, images.good, { stopTime: 20 * second });
     const { NodeID } = theTask(w);
     w.swarm.setAvailability(NodeID!, 'drain');
@@ -284,7 +284,7 @@ describe('restart supervisor', () => {
     expect(w.swarm.live(w.id)[0]!.DesiredState).toBe('running');
   });
 
-  it('ORCH-56: of a node that is down the old task is not waited for, but the delay applies', () => {
+  it("ORCH-56: if the old task's node is down, the replacement waits only for the restart delay", () => {
     const w = world();
     const old = theTask(w);
     w.swarm.powerOff(old.NodeID!);
@@ -295,7 +295,7 @@ describe('restart supervisor', () => {
     expect(w.swarm.task(old.ID).Status.State).toBe('running');
   });
 
-  it('ORCH-57: while it waits, the replacement is placed and prepared, and parks at READY', () => {
+  it('ORCH-57: during the restart delay, the replacement task is scheduled and prepared, and waits at READY', () => {
     const w = world();
     w.swarm.fail(theTask(w).ID);
     w.swarm.run(3 * second);
@@ -304,7 +304,7 @@ describe('restart supervisor', () => {
     expect(w.swarm.states(w.id)).toEqual(['1 failed/shutdown', '1 running/running']);
   });
 
-  it('ORCH-58: a task that fails before its delay is over is replaced only then', () => {
+  it('ORCH-58: a task that fails during its restart delay is replaced only when the delay ends', () => {
     const w = world();
     w.swarm.setImage(w.id, images.missing);
     w.swarm.run(2 * second);
@@ -319,7 +319,7 @@ describe('restart supervisor', () => {
     expect(w.swarm.live(w.id)).toHaveLength(1);
   });
 
-  it('ORCH-59: a new leader gives parked tasks the rest of their delay', () => {
+  it('ORCH-59: under a new leader, a replacement task waits only for the rest of its restart delay', () => {
     const w = world();
     w.swarm.fail(theTask(w).ID);
     w.swarm.run(3 * second);
@@ -336,7 +336,7 @@ describe('restart supervisor', () => {
     expect(theTask(w).DesiredState).toBe('running');
   });
 
-  it('ORCH-59: a new leader deletes tasks of deleted services and re-examines the others', () => {
+  it('ORCH-59: a new leader deletes the tasks of deleted services, and restarts tasks that failed meanwhile', () => {
     const w = world();
     const gone = w.swarm.createService({});
     w.swarm.run(2 * second);
@@ -370,7 +370,7 @@ describe('restart supervisor', () => {
     expect(w.swarm.tasks(w.id)).toHaveLength(4);
   });
 
-  it('ORCH-59: under a new leader restarts of older spec versions do not count', () => {
+  it("ORCH-59: a new leader doesn't count restarts of older spec versions towards MaxAttempts", () => {
     const w = world({ MaxAttempts: 3, Delay: seconds(1) });
     const fail = (): void => {
       w.swarm.fail(theTask(w).ID);
@@ -389,7 +389,7 @@ describe('restart supervisor', () => {
     expect(w.swarm.live(w.id)).toHaveLength(0);
   });
 
-  it('ORCH-59: what the old leader had begun ends with it', () => {
+  it('ORCH-59: a delayed restart is cancelled when its leader stops', () => {
     const w = world();
     w.swarm.fail(theTask(w).ID);
     w.swarm.run(second);

@@ -35,7 +35,7 @@ function task(id: string, state: StoredTask['Status']['State'], desired: StoredT
 }
 
 describe('task reaper', () => {
-  it('ORCH-70: a slot keeps as many tasks as the limit says, the live one included', () => {
+  it('ORCH-70: a slot keeps as many tasks as the history limit, including the live one', () => {
     for (const limit of [5, 2, 1]) {
       const w = failing(limit);
       w.swarm.run(minute);
@@ -47,7 +47,7 @@ describe('task reaper', () => {
     }
   });
 
-  it('ORCH-70: negative keeps all, 0 keeps no ended tasks, MaxAttempts sets its own limit', () => {
+  it('ORCH-70: a negative history limit keeps all tasks, 0 keeps no ended ones, and MaxAttempts overrides it', () => {
     const all = failing(-1);
     all.swarm.run(minute);
     expect(all.swarm.tasks(all.id).length).toBeGreaterThan(30);
@@ -62,7 +62,7 @@ describe('task reaper', () => {
     expect(historyLimit(attempts.swarm.service(attempts.id), 2)).toBe(7);
   });
 
-  it('ORCH-70: also for each node of a global service', () => {
+  it('ORCH-70: the history limit applies to each node of a global service', () => {
     const swarm = new FakeSwarm();
     swarm.addNodes(2);
     swarm.setHistoryLimit(3);
@@ -78,7 +78,7 @@ describe('task reaper', () => {
     }
   });
 
-  it('ORCH-71: a slot is looked at only when a task is created in it', () => {
+  it("ORCH-71: the reaper trims a slot's history only when a task is created in that slot", () => {
     const swarm = new FakeSwarm();
     swarm.addNodes(1);
     swarm.setHistoryLimit(-1);
@@ -98,7 +98,7 @@ describe('task reaper', () => {
     expect(swarm.tasks(id)).toHaveLength(2);
   });
 
-  it('ORCH-71: the oldest that ended, or never will be assigned, go; the others only count', () => {
+  it('ORCH-71: the reaper deletes the oldest tasks that ended or will never be assigned, and no others', () => {
     const slot = [
       task('5', 'running', 'running'),
       task('2', 'running', 'shutdown'),
@@ -115,7 +115,7 @@ describe('task reaper', () => {
     expect(surplusOf([task('1', 'pending', 'running'), task('2', 'ready', 'running')], 0).surplus).toEqual([]);
   });
 
-  it('ORCH-71: a slot with a task that still stops is looked at again when something else happens', () => {
+  it('ORCH-71: the reaper checks a slot again later if one of its tasks was still stopping', () => {
     const swarm = new FakeSwarm({ stopTime: 5 * second });
     swarm.addNodes(1);
     swarm.setHistoryLimit(1);
@@ -128,7 +128,7 @@ describe('task reaper', () => {
     expect(swarm.states(id)).toEqual(['1 running/running']);
   });
 
-  it('ORCH-72: marks are collected for 250 ms', () => {
+  it('ORCH-72: the reaper deletes a scaled-away task within 250 ms after it stops', () => {
     const w = failing(0);
     let removed = 0;
     w.swarm.store.observe(['task'], (changes) => {
@@ -147,7 +147,7 @@ describe('task reaper', () => {
     expect(removed - marked).toBeGreaterThan(0);
   });
 
-  it('ORCH-72: the first mark starts the 250 ms; with more than 1000 marks there is no waiting', () => {
+  it('ORCH-72: the reaper batches deletions for 250 ms, but runs immediately if more than 1000 are queued', () => {
     const reaped = (count: number): number => {
       const swarm = new FakeSwarm({ loops: (context) => [new TaskReaper(context)] });
       const from = swarm.sim.now;
@@ -168,7 +168,7 @@ describe('task reaper', () => {
     expect(reaped(1001)).toBe(millisecond);
   });
 
-  it('ORCH-72: with more than 1000 slots that still stop, a change costs a look at its own slot only', () => {
+  it('ORCH-72: with more than 1000 slots still stopping, a task change makes the reaper check only its slot', () => {
     const swarm = new FakeSwarm({ loops: (context) => [new TaskReaper(context)] });
     const slots = 1200;
     swarm.setHistoryLimit(1);
@@ -206,7 +206,7 @@ describe('task reaper', () => {
     expect(swarm.store.get('task', 'a1200')).toBeDefined();
   });
 
-  it('ORCH-73: tasks to be removed go once they are stopped, or if they never were assigned', () => {
+  it('ORCH-73: a task with desired state REMOVE is deleted once it stops, or immediately if never assigned', () => {
     const swarm = new FakeSwarm({ stopTime: 3 * second });
     swarm.addNodes(1);
     swarm.setLabels('n1', { a: 'b' });
@@ -222,7 +222,7 @@ describe('task reaper', () => {
     expect(swarm.tasks(id)).toHaveLength(0);
   });
 
-  it('ORCH-73: a task that was only just assigned is not deleted before its node has stopped it', () => {
+  it("ORCH-73: the reaper doesn't delete an ASSIGNED task before its node has stopped it", () => {
     const swarm = new FakeSwarm({ stopTime: minute, loops: (context) => [new TaskReaper(context)] });
     for (const [id, state] of [
       ['pending', 'pending'],
@@ -254,7 +254,7 @@ describe('task reaper', () => {
     expect([...swarm.store.all('task')].map((each) => each.ID)).toEqual(['old']);
   });
 
-  it('ORCH-73: what was to be deleted under an earlier leader is deleted at the start', () => {
+  it('ORCH-73: on startup, the reaper deletes the tasks that an earlier leader left to be deleted', () => {
     const swarm = new FakeSwarm({ loops: () => [] });
     swarm.store.update((tx) => {
       tx.create('task', task('attachment', 'orphaned', 'running'));
@@ -265,7 +265,7 @@ describe('task reaper', () => {
     expect([...swarm.store.all('task')].map((each) => each.ID)).toEqual(['stopping']);
   });
 
-  it('ORCH-74: jobs keep all their tasks', () => {
+  it('ORCH-74: a job keeps all its tasks, whatever the history limit', () => {
     const swarm = new FakeSwarm();
     swarm.addNodes(1);
     swarm.setHistoryLimit(1);

@@ -4,7 +4,7 @@ import { images } from '../testing/fake-swarm';
 import { creations, isNew, message, seconds, status, until, withImage, world } from '../testing/update-world';
 
 describe('updates that fail', () => {
-  it('ORCH-90: a new task that fails within the monitor period counts, later it does not', () => {
+  it("ORCH-90: a new task's failure pauses an update only within the monitor period", () => {
     for (const [wait, expected] of [
       [4 * second, 'paused'],
       [6 * second, 'completed'],
@@ -19,14 +19,14 @@ describe('updates that fail', () => {
     }
   });
 
-  it('ORCH-90: a rejected task counts, also when the old one takes longer to stop than the monitor period', () => {
+  it('ORCH-90: a rejected task pauses an update, even if the old task stops after the monitor period', () => {
     const w = world(1, { Parallelism: 1, Monitor: seconds(5) }, { stopTime: 10 * second });
     w.swarm.setImage(w.id, images.missing);
     w.swarm.run(minute);
     expect(status(w)).toBe('paused');
   });
 
-  it('ORCH-91: the task of a rollback is newer than the restart of the failed one', () => {
+  it("ORCH-91: a rollback's task is created later than the restart of the failed task", () => {
     const w = world(1, { Parallelism: 1, FailureAction: 'rollback' });
     const created = creations(w);
     w.swarm.setImage(w.id, images.crashing);
@@ -34,7 +34,7 @@ describe('updates that fail', () => {
     expect(new Set(created.map(({ at }) => at)).size).toBe(3);
   });
 
-  it('ORCH-90: a new task that completes counts as a failure, one that was not created here does not', () => {
+  it('ORCH-90: an update fails if one of its new tasks completes, but not if an old task fails', () => {
     const done = world(1, { Parallelism: 1 });
     done.swarm.setImage(done.id, images.finishing);
     done.swarm.run(10 * second);
@@ -48,7 +48,7 @@ describe('updates that fail', () => {
     expect(status(other)).toBe('completed');
   });
 
-  it('ORCH-90, ORCH-91: with the last slots under way failures are judged only when all workers are through', () => {
+  it('ORCH-90, ORCH-91: once an update has started its last slots, it reacts to failures only after they finish', () => {
     const w = world(2, { Parallelism: 0, Delay: seconds(8) });
     w.swarm.setImage(w.id, images.crashing);
     w.swarm.run(6 * second);
@@ -57,7 +57,7 @@ describe('updates that fail', () => {
     expect(status(w)).toBe('paused');
   });
 
-  it('ORCH-90, ORCH-93: a failure in the monitor period after the last slot takes effect at once', () => {
+  it('ORCH-90, ORCH-93: a failure in the monitor period after the last slot pauses the update immediately', () => {
     const w = world(2, { Parallelism: 0, Monitor: seconds(30) });
     w.swarm.setImage(w.id, 'good:2');
     w.swarm.run(10 * second);
@@ -67,7 +67,7 @@ describe('updates that fail', () => {
     expect(status(w)).toBe('paused');
   });
 
-  it('ORCH-90: who drains the node of a new task while it is watched pauses the update, as on real engines', () => {
+  it("ORCH-90: draining a new task's node during the monitor period pauses the update, as in Docker", () => {
     const w = world(1, { Parallelism: 1, Monitor: seconds(20) });
     w.swarm.setImage(w.id, 'good:2');
     w.swarm.run(5 * second);
@@ -77,7 +77,7 @@ describe('updates that fail', () => {
     expect(w.swarm.running(w.id).map((task) => task.Spec.ContainerSpec!.Image)).toEqual(['good:2']);
   });
 
-  it('ORCH-90: the action is taken when the ratio is exceeded, not when it is reached', () => {
+  it('ORCH-90: an update pauses when MaxFailureRatio is exceeded, not when it is reached', () => {
     const failing = (count: number): string | undefined => {
       const w = world(10, { Parallelism: 10, MaxFailureRatio: 0.2 });
       w.swarm.setImage(w.id, 'good:2');
@@ -90,7 +90,7 @@ describe('updates that fail', () => {
     expect(failing(3)).toBe('paused');
   });
 
-  it('ORCH-90: with failure action continue failures are not watched at all', () => {
+  it('ORCH-90: with failure action continue, an update completes even if all new tasks crash', () => {
     const w = world(3, { Parallelism: 1, FailureAction: 'continue' });
     w.swarm.setImage(w.id, images.crashing);
     w.swarm.run(minute);
@@ -98,7 +98,7 @@ describe('updates that fail', () => {
     expect(withImage(w, images.crashing)).toHaveLength(3);
   });
 
-  it('ORCH-91, ORCH-94: pause: no more slots are started, the message names the task, and any update resumes', () => {
+  it('ORCH-91, ORCH-94: a paused update starts no more slots and names the failed task, until the next update', () => {
     const w = world(4, { Parallelism: 1 });
     const created = creations(w);
     w.swarm.setImage(w.id, images.missing);
@@ -116,7 +116,7 @@ describe('updates that fail', () => {
     expect(status(w)).toBe('completed');
   });
 
-  it('ORCH-91: pause within a rollback: rollback_paused with the same text', () => {
+  it('ORCH-91: a failure during a rollback sets rollback_paused, with the message "update paused"', () => {
     const w = world(2, { Parallelism: 1, FailureAction: 'rollback' }, { RollbackConfig: { Parallelism: 1 } });
     w.swarm.setImage(w.id, images.crashing);
     w.swarm.run(3 * second);
@@ -128,7 +128,7 @@ describe('updates that fail', () => {
     expect(message(w)).toMatch(/^update paused due to failure or early termination of task [0-9a-z]{25}$/);
   });
 
-  it('ORCH-91: rollback: the previous spec is back and its version too, and there is no previous one then', () => {
+  it('ORCH-91: an automatic rollback restores the previous spec and version, and clears PreviousSpec', () => {
     const w = world(3, { Parallelism: 1, FailureAction: 'rollback' });
     const before = w.swarm.service(w.id);
     w.swarm.setImage(w.id, images.crashing);
@@ -148,7 +148,7 @@ describe('updates that fail', () => {
     expect(Object.keys(w.swarm.service(w.id).UpdateStatus!)).toEqual(['State', 'StartedAt', 'CompletedAt', 'Message']);
   });
 
-  it('ORCH-91: the task that failed an update is replaced with the failing spec first, and then rolled back', () => {
+  it('ORCH-91: the task that fails an update is first restarted with the new spec, and then rolled back', () => {
     const w = world(2, { Parallelism: 1, FailureAction: 'rollback' });
     w.swarm.setImage(w.id, images.crashing);
     w.swarm.run(minute);
@@ -162,7 +162,7 @@ describe('updates that fail', () => {
     ]);
   });
 
-  it('ORCH-91: rollback without a previous spec stores nothing, and the update just stops', () => {
+  it('ORCH-91: without a previous spec to roll back to, a failed update stops and stays in state updating', () => {
     const w = world(3, { Parallelism: 1, FailureAction: 'rollback' });
     w.swarm.stopLoops();
     w.swarm.setImage(w.id, images.crashing);
@@ -174,7 +174,7 @@ describe('updates that fail', () => {
     expect(withImage(w, images.good)).toHaveLength(2);
   });
 
-  it('ORCH-92: failure action rollback within a rollback pauses it, and completes it after all', () => {
+  it('ORCH-92: a failing rollback whose own failure action is rollback pauses, and later reports completed', () => {
     const w = world(
       2,
       { Parallelism: 2, FailureAction: 'rollback' },

@@ -17,7 +17,7 @@ describe('rolling updates', () => {
     expect(w.swarm.running(w.id).some((task) => before.includes(task.ID))).toBe(false);
   });
 
-  it('ORCH-81: a slot with two live tasks is cleaned up, and the clean one stays', () => {
+  it('ORCH-81: if a slot has two live tasks, an update keeps the running one and shuts down the other', () => {
     const w = world(1);
     const [task] = w.swarm.live(w.id);
     const { Version, CreatedAt, UpdatedAt, ...rest } = task!;
@@ -28,7 +28,7 @@ describe('rolling updates', () => {
     expect(w.swarm.task('twin').DesiredState).toBe('shutdown');
   });
 
-  it('ORCH-87: of two clean tasks the one that is to run stays, also when the parked one is older', () => {
+  it('ORCH-87: of two up-to-date tasks in a slot, an update keeps the one desired RUNNING over an older READY one', () => {
     const w = world(1);
     w.swarm.stopLoops();
     const { Version, CreatedAt, UpdatedAt, ...task } = w.swarm.live(w.id)[0]!;
@@ -42,7 +42,7 @@ describe('rolling updates', () => {
     expect(w.swarm.live(w.id).map(({ ID }) => ID)).toEqual(['wanted']);
   });
 
-  it('ORCH-83: an equal spec while an update runs changes nothing, another one cancels it', () => {
+  it('ORCH-83: a running update continues if the same spec is submitted, and is cancelled by a different spec', () => {
     const w = world(3, { Parallelism: 1, Delay: seconds(5) });
     const created = creations(w);
     w.swarm.setImage(w.id, 'good:2');
@@ -59,7 +59,7 @@ describe('rolling updates', () => {
     expect(status(w)).toBe('completed');
   });
 
-  it('ORCH-83, ORCH-94: an equal spec clears the status, and the update that goes on leaves it so, however it ends', () => {
+  it('ORCH-83, ORCH-94: resubmitting the same spec clears UpdateStatus, and the running update never sets it again', () => {
     for (const [image, FailureAction] of [
       ['good:2', 'pause'],
       [images.crashing, 'pause'],
@@ -76,7 +76,7 @@ describe('rolling updates', () => {
     }
   });
 
-  it('ORCH-84: an update that makes something dirty is noted, one that does not is not', () => {
+  it('ORCH-84: a service update sets UpdateStatus only if it has tasks to replace', () => {
     const w = world(2);
     w.swarm.updateService(w.id, (spec) => ({ ...spec, Labels: { a: 'b' } }));
     w.swarm.run(second);
@@ -90,7 +90,7 @@ describe('rolling updates', () => {
     });
   });
 
-  it('ORCH-84: nothing happens while an update is paused; a state left over without dirty slots is completed', () => {
+  it('ORCH-84: a paused update does nothing, and an update or rollback without dirty slots completes', () => {
     const w = world(1);
     const set = (State: 'paused' | 'rollback_paused' | 'updating' | 'rollback_started'): void => {
       const service = w.swarm.service(w.id);
@@ -114,7 +114,7 @@ describe('rolling updates', () => {
     }
   });
 
-  it('ORCH-85: defaults, and the config of the rollback while one is running', () => {
+  it('ORCH-85: updateConfigOf fills in defaults, and uses RollbackConfig during a rollback', () => {
     const { swarm, id } = world(1);
     const service = swarm.service(id);
     const defaults = {
@@ -141,7 +141,7 @@ describe('rolling updates', () => {
     expect(updateConfigOf({ ...service, UpdateStatus })).toEqual(defaults);
   });
 
-  it('ORCH-85: parallelism 0 takes all slots at once, as does a config without it', () => {
+  it('ORCH-85: an update config with parallelism 0 or no parallelism updates all slots at once', () => {
     for (const config of [{ Parallelism: 0 }, { Delay: 0 } as unknown as UpdateConfig]) {
       const w = world(7, config);
       w.swarm.setImage(w.id, 'good:2');
@@ -150,7 +150,7 @@ describe('rolling updates', () => {
     }
   });
 
-  it('ORCH-86: no more slots than the parallelism are worked on, in random order, with the delay for each worker', () => {
+  it('ORCH-86: an update replaces slots in random order, Parallelism at a time, with the delay after each', () => {
     const w = world(12, { Parallelism: 3, Delay: seconds(4) });
     const created = creations(w);
     w.swarm.setImage(w.id, 'good:2');
@@ -166,7 +166,7 @@ describe('rolling updates', () => {
     expect(created[3]!.at - created[0]!.at).toBeGreaterThanOrEqual(4 * second);
   });
 
-  it('ORCH-86: after scaling down the slots are taken in their sorted order', () => {
+  it('ORCH-86: an update that also scales down replaces the remaining slots in sorted order', () => {
     const w = world(6, { Parallelism: 1 });
     const created = creations(w);
     w.swarm.updateService(w.id, (spec) => ({
@@ -178,7 +178,7 @@ describe('rolling updates', () => {
     expect(created.map(({ slot }) => slot)).toEqual([1, 2, 3, 4]);
   });
 
-  it('ORCH-24, ORCH-86: slots that are scaled away are not updated, also when new tasks start first', () => {
+  it('ORCH-24, ORCH-86: an update skips the slots that it scales away, even with start-first', () => {
     const w = world(5, { Parallelism: 0, Order: 'start-first' });
     const created = creations(w);
     w.swarm.updateService(w.id, (spec) => ({
@@ -190,7 +190,7 @@ describe('rolling updates', () => {
     expect(created.map(({ slot }) => slot)).toEqual([1, 2]);
   });
 
-  it('ORCH-87: a slot that was restarted with the new spec before its turn keeps that task', () => {
+  it("ORCH-87: an update keeps a task that was restarted with the new spec before its slot's turn", () => {
     const w = world(3, { Parallelism: 1, Delay: seconds(20) });
     const created = creations(w);
     w.swarm.setImage(w.id, 'good:2');
@@ -205,7 +205,7 @@ describe('rolling updates', () => {
     expect(created).toHaveLength(3);
   });
 
-  it('ORCH-87, ORCH-55: a slot that was restarted before its turn is left alone, with the delay of its restart', () => {
+  it("ORCH-87, ORCH-55: an update doesn't shorten the restart delay of a slot that failed before its turn", () => {
     const w = world(3, { Parallelism: 1, Delay: seconds(2) });
     const slow = (template: TaskSpec): TaskSpec => ({ ...template, RestartPolicy: { Delay: seconds(30) } });
     w.swarm.updateTemplate(w.id, slow);
@@ -220,7 +220,7 @@ describe('rolling updates', () => {
     expect(w.swarm.running(w.id)).toHaveLength(3);
   });
 
-  it('ORCH-87: start-first gives such a slot one task too many, which goes when the update is through', () => {
+  it('ORCH-87: with start-first, a slot restarted before its turn has an extra task until the update ends', () => {
     const w = world(2, { Parallelism: 1, Delay: seconds(12), Order: 'start-first' });
     w.swarm.setImage(w.id, 'good:2');
     w.swarm.run(2 * second);
@@ -233,7 +233,7 @@ describe('rolling updates', () => {
     expect(status(w)).toBe('completed');
   });
 
-  it('ORCH-87: a parked clean task is started', () => {
+  it('ORCH-87: an update starts an up-to-date task that is waiting at READY, instead of creating another', () => {
     const w = world(1);
     const [old] = w.swarm.live(w.id);
     w.swarm.stopLoops();
@@ -254,7 +254,7 @@ describe('rolling updates', () => {
     expect(w.swarm.task(old!.ID).DesiredState).toBe('shutdown');
   });
 
-  it('ORCH-88: stop-first shuts the old task down in the same transaction and starts when it has stopped', () => {
+  it('ORCH-88: stop-first creates the new task and stops the old in one transaction, and starts the new one afterwards', () => {
     const w = world(1, { Parallelism: 1 }, { stopTime: 4 * second });
     const [old] = w.swarm.live(w.id);
     const commits: string[][] = [];
@@ -270,7 +270,7 @@ describe('rolling updates', () => {
     expect(w.swarm.task(old!.ID).DesiredState).toBe('shutdown');
   });
 
-  it('ORCH-88: stop-first does not wait for an old task whose node is down, and a minute at most otherwise', () => {
+  it('ORCH-88: stop-first waits at most a minute for the old task, and not at all if its node is down', () => {
     const down = world(1, { Parallelism: 1 }, { stopTime: 4 * second });
     // Pause the node, so that the new task goes elsewhere.
     down.swarm.setAvailability(down.swarm.live(down.id)[0]!.NodeID!, 'pause');
@@ -297,7 +297,7 @@ describe('rolling updates', () => {
     expect(w.swarm.states(w.id)).toEqual(['1 running/running', '1 shutdown/shutdown']);
   });
 
-  it('ORCH-89: a task that cannot be placed holds its worker for ever', () => {
+  it("ORCH-89: an update waits indefinitely for a new task that can't be scheduled", () => {
     const w = world(2, { Parallelism: 1 });
     w.swarm.updateTemplate(w.id, (template) => ({ ...template, Placement: { Constraints: ['node.labels.no==x'] } }));
     w.swarm.run(60 * minute);
@@ -309,7 +309,7 @@ describe('rolling updates', () => {
     expect(w.swarm.running(w.id).map((task) => task.NodeID)).toEqual(['n1', 'n1']);
   });
 
-  it('ORCH-89: one worker that waits keeps the update from being through, whatever the others did', () => {
+  it('ORCH-89: one waiting slot keeps an update from completing, even if all other slots are done', () => {
     const w = world(1);
     const id = w.swarm.createService({ Mode: { Global: {} }, UpdateConfig: { Parallelism: 0 } });
     w.swarm.run(2 * second);
@@ -332,7 +332,7 @@ describe('rolling updates', () => {
     expect(w.swarm.task(old!.ID).DesiredState).toBe('running');
   });
 
-  it('ORCH-93: it is complete when the monitor period after the last slot is over', () => {
+  it('ORCH-93: an update completes when the monitor period after its last slot ends', () => {
     const duration = (config: UpdateConfig): Micros => {
       const w = world(1, config);
       w.swarm.setImage(w.id, 'good:2');
@@ -349,7 +349,7 @@ describe('rolling updates', () => {
     expect(duration({ Parallelism: 1, Delay: seconds(5) })).toBe(11);
   });
 
-  it('ORCH-95: a rollback that was asked for by hand is carried out', () => {
+  it('ORCH-95: a manual rollback restores the previous image and ends in rollback_completed', () => {
     const w = world(2);
     w.swarm.setImage(w.id, 'good:2');
     w.swarm.run(minute);
@@ -373,7 +373,7 @@ describe('rolling updates', () => {
     expect(status(w)).toBe('rollback_completed');
   });
 
-  it('ORCH-96: scaling during an update starts it anew, and the other dirty slots follow', () => {
+  it('ORCH-96: scaling during an update restarts the update, which then replaces the remaining old tasks', () => {
     const w = world(4, { Parallelism: 1, Delay: seconds(2) });
     w.swarm.setImage(w.id, 'good:2');
     w.swarm.run(3 * second);
@@ -386,7 +386,7 @@ describe('rolling updates', () => {
     expect(status(w)).toBe('completed');
   });
 
-  it('ORCH-27: deleting the service ends its update', () => {
+  it('ORCH-27: deleting a service ends its running update', () => {
     const w = world(4, { Parallelism: 1, Delay: seconds(2) });
     w.swarm.setImage(w.id, 'good:2');
     w.swarm.run(3 * second);
@@ -396,7 +396,7 @@ describe('rolling updates', () => {
     expect(w.swarm.sim.next).toBeUndefined();
   });
 
-  it('ORCH-59: an update that was begun ends with its leader', () => {
+  it('ORCH-59: a running update stops creating tasks when its leader stops', () => {
     const w = world(4, { Parallelism: 1, Delay: seconds(2) });
     w.swarm.setImage(w.id, 'good:2');
     w.swarm.run(3 * second);
@@ -408,7 +408,7 @@ describe('rolling updates', () => {
     expect(w.swarm.sim.next).toBeUndefined();
   });
 
-  it('ORCH-59: a new leader goes on with an update', () => {
+  it('ORCH-59: a new leader finishes an interrupted update', () => {
     const w = world(4, { Parallelism: 1, Delay: seconds(2) });
     w.swarm.setImage(w.id, 'good:2');
     w.swarm.run(4 * second);
