@@ -4,7 +4,7 @@ import { Cluster } from './cluster';
 import { defaultConfig } from './config';
 
 describe('Cluster', () => {
-  it('has three nodes up in a swarm, runs a service and answers its name', () => {
+  it('a new cluster has three ready nodes, runs a service and resolves its name to the VIP', () => {
     const cluster = new Cluster(defaultConfig);
     const [first] = cluster.engines;
     const swarm = first!.manager();
@@ -38,7 +38,7 @@ describe('Cluster', () => {
     }
   });
 
-  it('has machines of the size that it was made with, also those that come later', () => {
+  it('machines get the cluster\'s configured CPUs and memory, including machines added later', () => {
     const cluster = new Cluster({ ...defaultConfig, nodes: [{}, { cpus: 1 }], cpus: 4, memoryGiB: 0.3 });
     cluster.addMachine({});
     cluster.sim.runFor(minute);
@@ -51,7 +51,7 @@ describe('Cluster', () => {
     ]);
   });
 
-  it('costs nothing while the managers have no quorum, and goes on when they have', () => {
+  it('the cluster runs no simulation events without a quorum, and recovers when the quorum returns', () => {
     const cluster = new Cluster({ ...defaultConfig, nodes: 5, managers: 3 });
     const { store } = cluster.engines[0]!.manager();
     const states = () => [...store.all('node')].map(({ Status }) => Status.State);

@@ -32,7 +32,7 @@ function wireOf(bed: Testbed, sandbox: Sandbox | undefined, network?: string) {
   return { wire, touch: () => state.touches++, state };
 }
 
-/** Sets up the container of the recordings and its neighbour, on one bridge. */
+/** Creates two containers on one bridge, as they were when Docker's DNS replies were recorded. */
 function recordedPlace(profile: ProfileName = '20.10') {
   const bed = new Testbed({ profile, nodes: 1 });
   const node = bed.nodes[0]!;
@@ -85,20 +85,20 @@ function decode(message: Uint8Array | undefined) {
   };
 }
 
-/** Sends a query as the listener does: by the fast path where possible. */
+/** Sends a query as the DNS listener does: by the fast path where possible. */
 function ask(wire: ContainerWire, message: Uint8Array, transport: DnsTransport = 'udp') {
   return (transport === 'udp' ? wire.quick(message) : undefined) ?? wire.answer(message, transport).message;
 }
 
-describe('recorded messages', () => {
-  it.each(recorded)('DISC-10, DISC-11, DISC-15, DISC-21: %s', (_what, message, reply) => {
+describe('DNS replies recorded from Docker', () => {
+  it.each(recorded)('DISC-10, DISC-11, DISC-15, DISC-21: the resolver replies as recorded from Docker to %s', (_what, message, reply) => {
     const { wire } = recordedPlace();
     expect(hex(wire.answer(bytes(message), 'udp').message)).toBe(reply);
     // A repeated query gets the same answer from the cache.
     expect(hex(ask(wire, bytes(message)))).toBe(reply);
   });
 
-  it('28 compresses the names inside a forwarded SOA record, and 20.10 does not', () => {
+  it('Docker 28 compresses the names inside a forwarded SOA record, and 20.10 does not', () => {
     const [tight, loose] = (['28', '20.10'] as const).map((name) =>
       Buffer.from(ask(recordedPlace(name).wire, query('nope.test'))!),
     );
@@ -106,7 +106,7 @@ describe('recorded messages', () => {
     expect(packet.decode(tight!).authorities).toEqual(packet.decode(loose!).authorities);
   });
 
-  it('28 fails loudly where 20.10 is silent', () => {
+  it('with the upstream DNS server down, Docker 28 replies SERVFAIL and 20.10 does not reply', () => {
     const { wire, bed } = recordedPlace('28');
     bed.fabric.upstream.on = false;
     expect(hex(ask(wire, query('nosuch')))).toBe('12678102000100000000000006' + '6e6f737563680000010001');
@@ -116,8 +116,8 @@ describe('recorded messages', () => {
   });
 });
 
-describe('local answers', () => {
-  it('DISC-11: each owner is the name as it was asked, uncompressed, quickly as well', () => {
+describe('DNS answers for container and service names', () => {
+  it('DISC-11: each DNS record repeats the name exactly as it was queried, also on the fast path', () => {
     const { wire } = recordedPlace();
     for (const name of ['dwa', 'DwA', 'DWA', 'dwa.dw-br']) {
       const slow = decode(wire.answer(query(name), 'udp').message);
@@ -133,7 +133,7 @@ describe('local answers', () => {
     }
   });
 
-  it('DISC-12: every order comes up about equally often, by UDP and TCP', () => {
+  it('DISC-12: the resolver returns two addresses in each order about equally often, by UDP and TCP', () => {
     const { wire } = recordedPlace();
     for (const transport of ['udp', 'tcp'] as const) {
       let first = 0;
@@ -145,7 +145,7 @@ describe('local answers', () => {
     }
   });
 
-  it('DISC-12: three addresses come in each of their six orders', () => {
+  it('DISC-12: the resolver returns three addresses in each of their six orders', () => {
     const { wire, bed, network } = recordedPlace();
     const third = bed.container(bed.nodes[0]!);
     third.connect({ networkID: network.id, aliases: ['dwa'] });
@@ -159,7 +159,7 @@ describe('local answers', () => {
     expect(Math.min(...orders.values())).toBeGreaterThan(140);
   });
 
-  it('DISC-18: as many whole records as fit, with TC; EDNS carries more, TCP all; quickly as well', () => {
+  it('DISC-18: a large DNS answer is truncated to whole records with TC; EDNS and TCP carry all 40', () => {
     const bed = new Testbed({ nodes: 1 });
     const net = overlay('net');
     const tasks = Array.from({ length: 40 }, () => bed.task(bed.nodes[0]!, { name: 'big' }, net));
@@ -177,7 +177,7 @@ describe('local answers', () => {
     expect(new Set(whole.data).size).toBe(40);
   });
 
-  it('DISC-28: what an upstream says is compressed, and has TC and no records when it does not fit', () => {
+  it('DISC-28: an upstream DNS answer is compressed, and has TC and no records if it is too large', () => {
     const { wire } = recordedPlace();
     const plain = ask(wire, query('big.example.test'))!;
     expect([plain.length, decode(plain).flag_tc]).toEqual([34, true]);
@@ -186,14 +186,14 @@ describe('local answers', () => {
     expect([edns.answers.length, edns.additionals.length]).toEqual([60, 1]);
   });
 
-  it('DISC-27: an upstream that speaks with authority is passed on as such', () => {
+  it('DISC-27: the resolver passes on the authoritative flag of an upstream answer', () => {
     const { wire, bed } = recordedPlace();
     bed.fabric.upstream.authoritative = true;
     expect(decode(ask(wire, query('example.test'))).flag_aa).toBe(true);
     expect(decode(ask(wire, query('dwa'))).flag_aa).toBe(false);
   });
 
-  it('keeps to one network when told so', () => {
+  it('a resolver restricted to one network answers with the addresses of that network', () => {
     const bed = new Testbed({ nodes: 1 });
     const [aaa, bbb] = [overlay('aaa'), overlay('bbb')];
     bed.task(bed.nodes[0]!, { name: 'web', vip: '10.1.0.2' }, aaa);
@@ -208,7 +208,7 @@ describe('local answers', () => {
     }
   });
 
-  it('says REFUSED while there is no container', () => {
+  it('the resolver replies REFUSED while its container does not exist', () => {
     const { wire, state, touch } = recordedPlace();
     ask(wire, query('dwa'));
     state.sandbox = undefined;
@@ -217,8 +217,8 @@ describe('local answers', () => {
   });
 });
 
-describe('what is kept ready', () => {
-  it('DISC-60, DISC-61, DISC-62: is the truth at every moment, on a node that hears of it by gossip', () => {
+describe('the cache of DNS replies', () => {
+  it('DISC-60, DISC-61, DISC-62: cached DNS replies always match what the node has learned by gossip', () => {
     const bed = new Testbed();
     const net = overlay('net');
     const client = bed.task(bed.nodes[0]!, { name: 'cli', vip: '10.9.0.2' }, net);
@@ -249,7 +249,7 @@ describe('what is kept ready', () => {
     expect(seen).toBeGreaterThan(1);
   });
 
-  it('asking by the wire changes nothing in the simulation, not even the order of answers inside', () => {
+  it('DNS queries from outside do not change the simulation, not even its order of answers', () => {
     const inside = (asked: number) => {
       const { wire, asking, bed } = recordedPlace();
       for (let count = 0; count < asked; count++) {
@@ -262,7 +262,7 @@ describe('what is kept ready', () => {
     expect(inside(50)).toEqual(inside(0));
   });
 
-  it('takes no more memory for names than its bound, whatever is asked', () => {
+  it('the resolver still answers after 9,000 different queries overflow its cache', () => {
     const { wire } = recordedPlace();
     for (let klass = 0; klass < 9_000; klass++) {
       const message = query('dwa');
@@ -273,7 +273,7 @@ describe('what is kept ready', () => {
   });
 });
 
-describe('hostile messages', () => {
+describe('malformed DNS messages', () => {
   const place = recordedPlace();
   const answer = (message: Uint8Array) => {
     const quick = place.wire.quick(message);
@@ -287,11 +287,11 @@ describe('hostile messages', () => {
     if (quick) expect(place.wire.answer(message, 'udp').message?.length).toBe(quick.length);
   };
 
-  it('any octets are answered or not, and nothing breaks', () => {
+  it('the resolver never throws on random bytes, and any reply has the query\'s ID', () => {
     fc.assert(fc.property(fc.uint8Array({ maxLength: 600 }), answer), { numRuns: 3_000 });
   });
 
-  it('any octets behind the header of a question', () => {
+  it('the resolver never throws on random bytes after a valid DNS header', () => {
     const header = fc.tuple(fc.constantFrom(0, 1, 1, 1, 2), fc.nat(2), fc.nat(2), fc.nat(3));
     fc.assert(
       fc.property(header, fc.uint8Array({ maxLength: 300 }), ([questions, answers, authorities, additionals], rest) => {
@@ -302,7 +302,7 @@ describe('hostile messages', () => {
     );
   });
 
-  it('good messages with octets changed, cut off or put in', () => {
+  it('the resolver never throws on valid queries with bytes changed, cut off or inserted', () => {
     const seeds = [...recorded.map(([, message]) => bytes(message)), query('dwa', 'A', { edns: 1_232 })];
     const change = fc.tuple(fc.nat(80), fc.nat(255), fc.constantFrom('set', 'cut', 'insert'));
     fc.assert(
@@ -318,7 +318,7 @@ describe('hostile messages', () => {
     );
   });
 
-  it('pointers that go round in circles, or on and on, end in FORMERR', () => {
+  it('DNS compression pointers that loop or form a long chain get FORMERR', () => {
     const head = [18, 52, 1, 0, 0, 1, 0, 0, 0, 0, 0, 0];
     const circles = [
       [0xc0, 12],

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Lab } from '../testing/lab';
 
 describe('a container without a network', () => {
-  it('DISC-1: has the machine’s resolv.conf, and each tool says in its way that the server is out of reach (recorded)', async () => {
+  it('DISC-1: without a network, dig, nslookup and drill report the machine\'s DNS server as unreachable', async () => {
     const lab = await Lab.create({ profile: '20.10', registry: 'any' });
     await lab.askFor(30, 'POST', '/images/create?fromImage=alpine&tag=latest');
     const body = { Image: 'alpine', Cmd: ['sleep', '1000000'], HostConfig: { NetworkMode: 'none' } };
@@ -16,7 +16,7 @@ describe('a container without a network', () => {
       output: `;; UDP setup with ${server}#53(${server}) for x failed: network unreachable.\n;; no servers could be reached\n`,
       exitCode: 9,
     });
-    // The recorded BusyBox had glibc, which says "is unreachable". Alpine has musl.
+    // The recorded BusyBox used glibc, which prints "is unreachable". Alpine uses musl, which omits the "is".
     expect((await lab.exec(lone, ['nslookup', 'x'], 9)).output).toBe(
       `nslookup: can't connect to remote host (${server}): Network unreachable\n`,
     );

@@ -33,7 +33,7 @@ async function place() {
 }
 
 describe('dnsraw in a container', () => {
-  it('DISC-10, DISC-11: sends octets as they are, and prints what comes back or that nothing does', async () => {
+  it('DISC-10, DISC-11: dnsraw sends raw bytes, and prints each reply or "timeout"', async () => {
     const { say } = await place();
     const response = question('c2', '81000001000000000000');
     expect(await say('/dnsraw', question('c2'), response, question('C1'), '1234')).toEqual([
@@ -45,7 +45,7 @@ describe('dnsraw in a container', () => {
     expect(await say('/opt/dnsraw', question('c2', '01000002000000000000'))).toEqual(['123481010000000000000000']);
   });
 
-  it('DISC-11: messages over one connection come in pieces and together, and half of one is waited for', async () => {
+  it('DISC-11: the resolver handles split and joined TCP messages, and waits for the rest of a partial one', async () => {
     const { say } = await place();
     const framed = `0014${question('c2')}`;
     const answer = `0026${address('c2', '03')}`;
@@ -58,7 +58,7 @@ describe('dnsraw in a container', () => {
     expect(await say('/dnsraw', '-t', framed.slice(0, 20), framed.slice(20))).toEqual(['closed', 'closed']);
   });
 
-  it('any other machine code is said not to run', async () => {
+  it('a binary other than dnsraw prints that it is not simulated', async () => {
     const { say } = await place();
     expect(await say('/other')).toEqual(['/other: what this program does is not simulated']);
   });

@@ -3,10 +3,10 @@ import { Lab } from '../testing/lab';
 
 // The expected outputs of programs in containers were recorded on Docker 20.10.
 
-it('DISC-3: a name found by the search list is told in full, and nslookup names no server that did not answer', async () => {
+it('DISC-3: getent prints the full name from the search list, and nslookup omits a silent server', async () => {
   const lab = await Lab.create({ profile: '20.10', registry: 'any' });
   await lab.network('net');
-  // The recorded image has glibc's getent.
+  // The image that was used for the recording has glibc's getent.
   const own = { Image: 'busybox', Command: ['sleep', '1000000'] };
   const DNSConfig = { Search: ['net'], Options: ['ndots:1'] };
   await lab.service('client', { ...own, DNSConfig }, { networks: ['net'] });
@@ -30,7 +30,7 @@ it('DISC-3: a name found by the search list is told in full, and nslookup names 
   expect((await lab.exec(await lab.container('far.'), ['getent', 'hosts', 'far'], 30)).output).toMatch(/ far\n$/);
 });
 
-it('DISC-6: a container on the host network has the name and the hosts file of its machine', async () => {
+it('DISC-6: a container on the host network has the hostname and the hosts file of its machine', async () => {
   const lab = await Lab.create({ profile: '20.10' });
   await lab.service('web', { Image: 'alpine', Command: ['sleep', '1000000'] }, { networks: ['host'] });
   await lab.run(20);
@@ -40,7 +40,7 @@ it('DISC-6: a container on the host network has the name and the hosts file of i
   expect(output).toBe(`${container.node}\n127.0.0.1\tlocalhost\n192.168.99.${address}\t${container.node}\n`);
 });
 
-it('DISC-36: on a user’s network a link may name a container that is not there yet', async () => {
+it('DISC-36: on a user-defined network, a link may name a container that does not exist yet', async () => {
   const lab = await Lab.create({ profile: '20.10', registry: 'any' });
   await lab.must('POST', '/networks/create', { Name: 'br' });
   await lab.askFor(30, 'POST', '/images/create?fromImage=alpine&tag=latest');
@@ -58,7 +58,7 @@ it('DISC-36: on a user’s network a link may name a container that is not there
   expect(await make('third', { Links: ['nobody:other'] })).toBe(400);
 });
 
-describe('plain containers on overlays', () => {
+describe('standalone containers on overlay networks', () => {
   /** Starts `far` on swarm-2 and `near` on swarm-3, on separate networks, and a client on both networks. */
   async function place(profile: '20.10' | '28') {
     const lab = await Lab.create({ profile, registry: 'any' });
@@ -101,7 +101,7 @@ describe('plain containers on overlays', () => {
   it.each([
     ['20.10', 'farther'],
     ['28', 'far'],
-  ] as const)('DISC-58: %s cannot rename them, and loses their names in trying', async (profile, left) => {
+  ] as const)('DISC-58: Docker %s fails to rename a container on an overlay, and loses its DNS name', async (profile, left) => {
     const { lab, known } = await place(profile);
     expect((await lab.ask('POST', '/containers/far/rename?name=farther', undefined, 'swarm-2')).status).toBe(500);
     await lab.run(2);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { EventMessage } from '../../../api';
 import { Lab } from '../testing/lab';
 
-it('who listened before the swarm began hears of it, until the node has left', async () => {
+it('an event stream opened before swarm init gets swarm events, without duplicates after a new init', async () => {
   const lab = await Lab.create({ init: 0 });
   const heard: string[] = [];
   const answer = await lab.live.request('swarm-1', { method: 'GET', path: '/events' });

@@ -26,21 +26,21 @@ const controls = [
 
 /** These routes have a writing method, but leave the cluster as it is. */
 const harmless = [
-  // They only refuse, or accept without effect.
+  // These routes only refuse the request, or accept it without effect.
   'POST /containers/{id}/checkpoints',
   'DELETE /containers/{id}/checkpoints/{name}',
   'POST /plugins/{name*}/push',
   'POST /build/cancel',
-  // The build that follows is a request of its own.
+  // These routes only prepare a build, which is then a separate request.
   'POST /grpc',
   'POST /session',
-  // They concern the host's sockets and files.
+  // These routes concern only the host's sockets and files.
   'POST /lab/resolvers',
   'DELETE /lab/resolvers/{id}',
   'POST /lab/nodes/{id}/files/changes',
 ];
 
-it('journals each route with a writing method, except the listed ones', () => {
+it('every route with a writing HTTP method is journaled, apart from the listed exceptions', () => {
   const others = unjournaled.filter(({ method }) => method !== 'GET' && method !== 'HEAD');
   expect(others.map(nameOf).sort()).toEqual([...controls, ...harmless].sort());
 });
@@ -60,7 +60,7 @@ async function labWithBuild(): Promise<Lab> {
 const stateOf = ({ cluster }: LiveCluster) =>
   Array.from(takeState(cluster).records(new MemoryBlobs()), (record) => JSON.stringify(record));
 
-it('leaves the state as it is at each request that has no journal entry', async () => {
+it('a request that has no journal entry leaves the cluster\'s state unchanged', async () => {
   const lab = await labWithBuild();
   await lab.network('one');
   await lab.service('one', {}, { networks: ['one'], replicas: 3 });
@@ -73,7 +73,7 @@ it('leaves the state as it is at each request that has no journal entry', async 
   const objects = { nodes: 'swarm-1', images: 'base', distribution: 'nginx', tasks: task!.ID, exec: exec.Id };
   const query =
     '?stdout=1&stream=0&one-shot=1&path=/etc&name=one&names=base&term=one&id=one&container=one&offer=one&all=1';
-  // Gossip and a container's files are worked out at their first use, with the same result at any time.
+  // Gossip state and a container's files are computed at first use, and the result doesn't depend on when that is.
   await lab.get('/lab/nodes/swarm-1/networkdb');
   const { containers } = lab.live.cluster.machine('swarm-1').daemon;
   containers.filesOf(containers.get('one'));
@@ -90,11 +90,11 @@ it('leaves the state as it is at each request that has no journal entry', async 
     before = after;
   }
   expect(writing).toEqual([]);
-  // A refused request proves little, so most must succeed.
+  // A refused request proves little, so most requests must succeed.
   expect(refused.length, refused.join('\n')).toBeLessThan(unjournaled.length / 4);
 });
 
-it('has the same build cache after a replay, and in a stored state', async () => {
+it('the build cache is the same after a journal replay, and after restoring a stored state', async () => {
   const lab = await labWithBuild();
   const cacheOf = (cluster: LiveCluster['cluster']) => cluster.machine('swarm-1').daemon.images.cachedSteps.size;
   const blobs = new MemoryBlobs();

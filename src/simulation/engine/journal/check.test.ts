@@ -11,11 +11,11 @@ it.each([
   [{ nodes: [{ cpus: 0 }] }, 'nodes'],
   [{ registry: 'other' }, 'registry'],
   [{ profile: 'toString' }, 'profile'],
-])('a configuration with %j: its wrong field is %s', (change, fault) => {
+])('the check of a configuration with %j reports the invalid field as %s', (change, fault) => {
   expect(invalidConfigField({ ...defaultConfig, ...change } as typeof defaultConfig)).toBe(fault);
 });
 
-it.each([null, 0, 1.5, '2'])('a head of form %j is damaged', (swarmscope) => {
+it.each([null, 0, 1.5, '2'])('a journal header with the format version %j is reported as damaged', (swarmscope) => {
   const head = JSON.stringify({ swarmscope, behaviour: 'a', config: defaultConfig });
   expect(readHead(head)).toEqual({ damage: 'line 1 is not the head of a journal' });
 });

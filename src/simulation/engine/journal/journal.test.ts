@@ -36,7 +36,7 @@ function limits(): boolean {
   }
 }
 
-/** A journal file on a disk that can fill up. Like a real disk, it then writes half a line. */
+/** A journal file on a disk that can fill up. As with a real disk, the file is broken after a failed append. */
 class FullDisk implements JournalSink {
   readonly #sink = new FileSink(file);
   full = false;
@@ -75,7 +75,7 @@ const names = async (live: LiveCluster) => {
 };
 
 describe('a journal that cannot be written', () => {
-  it('a full disk: the request is refused and has no effect, the rest goes on, and all is well once there is room', async () => {
+  it('on a full disk, changes are refused and reads still work, and changes resume once there is space', async () => {
     const disk = new FullDisk();
     const told: (string | undefined)[] = [];
     const live = await LiveCluster.create({
@@ -109,7 +109,7 @@ describe('a journal that cannot be written', () => {
     expect(await names(again.live)).toEqual(['one', 'five']);
   });
 
-  it('a cluster opens from a journal on a full disk; one may go on without keeping it', async () => {
+  it('a cluster opens on a full disk, and accepts changes after it releases its journal', async () => {
     const disk = new FullDisk();
     disk.full = true;
     const live = await LiveCluster.create({ ...options, sink: disk });
@@ -120,7 +120,7 @@ describe('a journal that cannot be written', () => {
     await live.close();
   });
 
-  it('every line after a lost one is refused, also those that were on their way', async () => {
+  it('after a failed write, the journal file rejects every later line, including queued ones', async () => {
     const full = new FileSink('/dev/full');
     const lost = await Promise.allSettled(['one', 'two', 'three'].map((line) => full.append(line)));
     expect(lost.map(({ status }) => status)).toEqual(['rejected', 'rejected', 'rejected']);
@@ -129,7 +129,7 @@ describe('a journal that cannot be written', () => {
   });
 
   it.skipIf(!limits())(
-    'half a line that was written is taken away before the next one (needs a limit on the size of files)',
+    'the journal file drops a half-written line before the next append (needs a limit on the size of files)',
     async () => {
       const sink = new FileSink(file);
       const ignore = () => {};
@@ -148,7 +148,7 @@ describe('a journal that cannot be written', () => {
   );
 
   it.skipIf(!limits())(
-    'half of what was to take its place does not stay on the disk (needs a limit on the size of files)',
+    'a failed replacement of the journal leaves no partial file (needs a limit on the size of files)',
     async () => {
       const sink = new FileSink(file);
       const ignore = () => {};
@@ -164,8 +164,8 @@ describe('a journal that cannot be written', () => {
   );
 });
 
-describe('a journal that grows', () => {
-  it('times without anything else take one line, whose time moves on', async () => {
+describe('the size of a journal', () => {
+  it('consecutive checkpoints share one journal line, which holds the latest time', async () => {
     const live = await LiveCluster.create({ ...options, sink: new FileSink(file) });
     await create(live, 'one');
     for (let index = 0; index < 50; index++) {
@@ -182,7 +182,7 @@ describe('a journal that grows', () => {
   });
 });
 
-it('a checkpoint writes down the time that passed while nothing happened', async () => {
+it('a checkpoint journals the time that passed while the cluster was idle', async () => {
   let skipped = 0;
   const host = { ...nodeTimers, now: () => nodeTimers.now() + skipped };
   const live = await LiveCluster.create({ ...options, host, paused: false, speed: 1, sink: new FileSink(file) });
@@ -195,8 +195,8 @@ it('a checkpoint writes down the time that passed while nothing happened', async
   await live.close();
 });
 
-describe('a damaged state', () => {
-  it('gives what can be read, and says what is wrong', async () => {
+describe('a damaged stored state', () => {
+  it('a stored state with a corrupt line is restored from the other lines, and the damage is reported', async () => {
     const live = await LiveCluster.create({ ...options, sink: new FileSink(file) });
     await create(live, 'one');
     await create(live, 'two');
@@ -216,8 +216,8 @@ describe('a damaged state', () => {
   });
 });
 
-describe('histories that were left', () => {
-  it('are files beside the journal; an ID names nothing else', async () => {
+describe('abandoned branches of the timeline', () => {
+  it('timeline branches are stored as files, and a branch ID cannot name another file', async () => {
     const branches = new BranchFiles(file);
     expect(await branches.list()).toEqual([]);
     const id = await branches.keep(['a', 'b'], { from: 5, until: 9 });
@@ -243,8 +243,8 @@ const importImage = (live: LiveCluster, name: string, body: Uint8Array) =>
     headers: { 'content-type': 'application/x-tar' },
   });
 
-describe('large bodies', () => {
-  it('are files of their own, written once; refused ones are not kept', async () => {
+describe('large request bodies', () => {
+  it('a large request body is stored once as a blob file, and not at all if the request is refused', async () => {
     const live = await LiveCluster.create({ ...options, sink: new FileSink(file) });
     const archive = writeTar([
       { name: 'app', kind: 'file', mode: 0o644, time: 0, data: new Uint8Array(300_000).fill(7) },
@@ -265,7 +265,7 @@ describe('large bodies', () => {
     expect(await images(again.live)).toEqual(there);
     expect(there).toHaveLength(2);
     await again.live.close();
-    // Only the timeline needed the archive.
+    // Only the timeline needed the archive, so clearing the timeline frees its blob.
     const sink = new FileSink(file);
     await sink.past.clear();
     const last = await LiveCluster.open({ ...options, sink });
@@ -276,8 +276,8 @@ describe('large bodies', () => {
   });
 });
 
-describe('IDs', () => {
-  it('are those that were given out, whatever chance draws now', async () => {
+describe('object IDs in the journal', () => {
+  it('a replay keeps the original object IDs, even with a different random seed', async () => {
     const live = await LiveCluster.create({ ...options, sink: new FileSink(file) });
     const post = (path: string, body: unknown) =>
       live.request('swarm-1', { method: 'POST', path, body, headers: { 'content-type': 'application/json' } });
@@ -305,7 +305,7 @@ describe('IDs', () => {
 });
 
 describe('a stored state', () => {
-  it('a disk that is full half way leaves the journal as it was, and requests go on', async () => {
+  it('if the disk fills up while a state is stored, the journal stays intact and requests still succeed', async () => {
     let full = true;
     /** A disk with room for only part of a state. */
     class SmallDisk extends FileSink {
@@ -346,7 +346,7 @@ describe('a stored state', () => {
     }
   });
 
-  it('takes the place of the journal so far, and what comes meanwhile stays after it', async () => {
+  it('a stored state replaces the earlier journal entries, and keeps those that arrive meanwhile', async () => {
     const sink = new FileSink(file);
     const live = await LiveCluster.create({ ...options, sink });
     for (const name of ['one', 'two']) await create(live, name);

@@ -13,8 +13,8 @@ const options = { config: defaultConfig, host: nodeTimers, paused: true };
 const get = async (live: LiveCluster, path: string) =>
   (await live.request('swarm-1', { method: 'GET', path })).json as never;
 
-describe('a host that is killed', () => {
-  it('has all that was changed since the last stored state, and tasks where they were', async () => {
+describe('recovery after the process is killed', () => {
+  it('after a kill, a replay restores all changes since the stored state, with tasks on the same nodes', async () => {
     const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'killed-'));
     const here = path.join(folder, 'here');
     const live = await LiveCluster.create({ ...options, sink: new FileSink(path.join(here, 'journal')) });
@@ -29,7 +29,8 @@ describe('a host that is killed', () => {
     const EndpointSpec = { Ports: [{ TargetPort: 80 }] };
     const create = (Name: string, Replicas: number) =>
       must('POST', '/services/create', { Name, TaskTemplate, EndpointSpec, Mode: { Replicated: { Replicas } } });
-    // Released numbers aren't reused at once, but a new leader doesn't know which were released.
+    // The allocator doesn't reuse released ports and addresses at once, but a new leader doesn't know which were
+    // released.
     const gone = await create('gone', 5);
     await pass(20);
     await must('DELETE', `/services/${gone.ID}`);
@@ -61,7 +62,7 @@ describe('a host that is killed', () => {
     fs.rmSync(folder, { recursive: true });
   });
 
-  it('has little to play again next time, however soon it is killed', async () => {
+  it('after a long replay, the cluster stores its state at once, so that the next replay is short', async () => {
     const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'killed-'));
     const file = path.join(folder, 'killed');
     const live = await LiveCluster.create({ ...options, sink: new FileSink(path.join(folder, 'journal')) });
@@ -79,7 +80,7 @@ describe('a host that is killed', () => {
     fs.rmSync(folder, { recursive: true });
   });
 
-  it('at random moments, also while a state is being stored: nothing that was acknowledged is lost', async () => {
+  it('a kill at a random moment loses no acknowledged change, even while a state is being stored', async () => {
     const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'killed-'));
     const random = new Random(7);
     const live = await LiveCluster.create({ ...options, sink: new FileSink(path.join(folder, 'here', 'journal')) });
@@ -132,7 +133,7 @@ describe('a host that is killed', () => {
     fs.rmSync(folder, { recursive: true });
   });
 
-  it('while another journal takes the place of the old one: one of them is there, whole', async () => {
+  it('while a journal is being replaced, the file always holds the whole old or the whole new journal', async () => {
     const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'killed-'));
     const file = path.join(folder, 'cluster.jsonl');
     const sink = new FileSink(file);

@@ -23,7 +23,7 @@ afterEach(async () => {
   fs.rmSync(folder, { recursive: true });
 });
 
-/** Opens a journal with this text, as a killed program left it. */
+/** Opens a simulation from a journal file with this text, as after the program was killed. */
 async function open(text = '', options: Partial<OpenSimulationOptions> = {}) {
   const file = path.join(folder, String(opened.length));
   fs.writeFileSync(file, text);
@@ -89,7 +89,7 @@ async function open(text = '', options: Partial<OpenSimulationOptions> = {}) {
 }
 
 describe('a client that stays connected', () => {
-  it.each(['checkpoint', 'store'] as const)('loses no acknowledged row after a %s and a crash', async (step) => {
+  it.each(['checkpoint', 'store'] as const)('a connected psql client loses no acknowledged row after a %s and a crash', async (step) => {
     const first = await open();
     await first.run('postgres');
     const type = await first.exec('psql', '-U', 'postgres');
@@ -104,7 +104,7 @@ describe('a client that stays connected', () => {
   });
 });
 
-describe('a replay with other timing', () => {
+describe('a replay with different timing', () => {
   /** Shifts the last request by some seconds, as if tasks stopped at another speed, and drops the entries after it. */
   function moved(text: string, seconds: number): string {
     const entries = text
@@ -129,7 +129,7 @@ describe('a replay with other timing', () => {
   it.each([
     ['DELETE', '/volumes/data'],
     ['POST', '/v1.41/volumes/prune'],
-  ])('waits until %s %s succeeds again', async (method, path) => {
+  ])('a replay waits until the originally successful %s %s succeeds again', async (method, path) => {
     const again = await open(moved(await removal(30, method, path), -30));
     expect(await again.volumes()).toEqual([]);
     await again.ask('POST', '/volumes/create', { Name: 'next' });
@@ -137,7 +137,7 @@ describe('a replay with other timing', () => {
     expect([third.damage, await third.volumes()]).toEqual([undefined, ['next']]);
   });
 
-  it('keeps a volume whose removal was refused', async () => {
+  it('a replay keeps a volume whose removal was originally refused', async () => {
     const again = await open(moved(await removal(0, 'DELETE', '/volumes/data'), 30));
     expect(await again.volumes()).toEqual(['data']);
   });
@@ -145,15 +145,15 @@ describe('a replay with other timing', () => {
   it.each([
     ['that never succeeds', (text: string) => text.replace('/services/app', '/services/other')],
     ['of an earlier release', (text: string) => moved(text.replaceAll(',"accepted":true', ''), -30)],
-  ])('reports a removal %s', async (_, change) => {
+  ])('a replay reports that it could not repeat a volume removal %s', async (_, change) => {
     const unrepeated = vi.fn();
     await open(change(await removal(30, 'DELETE', '/volumes/data')), { unrepeated });
     expect(unrepeated).toHaveBeenCalledWith([expect.stringMatching(/^DELETE \/volumes\/data: .*in use/)]);
   });
 });
 
-describe('a state that lacks its end', () => {
-  it('opens with all that is whole, and the swarm replaces what is lost', async () => {
+describe('a truncated stored state', () => {
+  it('a truncated state opens with its complete records, and the swarm replaces the lost tasks', async () => {
     const first = await open('', { config: { nodes: 2 } });
     await first.run('nginx', 2);
     await first.live.store();
@@ -173,8 +173,8 @@ describe('a state that lacks its end', () => {
   });
 });
 
-describe('the file of a journal', () => {
-  it('opens without the entry at which its last replay stopped, and with those behind it', async () => {
+describe('the journal file', () => {
+  it('a journal opens without the entry that crashed its last replay, and keeps the later entries', async () => {
     const first = await open();
     for (const Name of ['aa', 'bb', 'cc']) await first.ask('POST', '/volumes/create', { Name });
     const file = path.join(folder, 'stuck');
@@ -192,7 +192,7 @@ describe('the file of a journal', () => {
     expect(await (await open(fs.readFileSync(file, 'utf8'))).volumes()).toEqual(['aa', 'cc']);
   });
 
-  it('stays a symbolic link, also to a file that is still to be made', async () => {
+  it('a journal that is a symbolic link stays a link, even if its target does not exist yet', async () => {
     const link = path.join(folder, 'link');
     fs.symlinkSync('target', link);
     await (await open('', { sink: new FileSink(link) })).live.store();
@@ -200,7 +200,7 @@ describe('the file of a journal', () => {
     expect(fs.readFileSync(path.join(folder, 'target'), 'utf8')).toContain('{"kind":"end"}');
   });
 
-  it('is renamed again while Windows has it open', async () => {
+  it('renaming a journal file is retried after EPERM on Windows, but not on Linux', async () => {
     const busy = Object.assign(new Error('busy'), { code: 'EPERM' });
     const tried = vi
       .spyOn(fs.promises, 'rename')

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { millisecond } from '../../runtime';
 import { TimeSlicer } from './time-slicer';
 
-it('leaves more time to others while no caller waits for the result', async () => {
+it('TimeSlicer pauses longer between slices while no caller waits for the result', async () => {
   let now = 0;
   let isAwaited = false;
   const pauses: number[] = [];

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Lab } from '../testing/lab';
 
-it('a container with --rm is gone when the power is back after a cut; others have ended', async () => {
+it('after a power cut, a container with --rm is removed and other containers have exited', async () => {
   const lab = await Lab.create({ nodes: 1 });
   await lab.askFor(60, 'POST', '/images/create?fromImage=nginx&tag=latest');
   for (const [name, AutoRemove] of [

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Lab } from '../testing/lab';
 
 // The expected behaviour was recorded from Docker 20.10.
-describe('a service that gets another endpoint mode', () => {
+describe('changing the endpoint mode of a service', () => {
   async function place(replicas: number, Mode: 'vip' | 'dnsrr') {
     const lab = await Lab.create({ profile: '20.10' });
     await lab.network('net');
@@ -18,7 +18,7 @@ describe('a service that gets another endpoint mode', () => {
   }
   const virtual = async (lab: Lab) => (await lab.get('/services/web')).Endpoint.VirtualIPs?.[0].Addr.split('/')[0];
 
-  it('ORCH-80, DISC-53: its tasks are replaced, and the name leads to the new VIP when no task of before is left', async () => {
+  it('ORCH-80, DISC-53: switching from dnsrr to vip replaces the task, and the name resolves to the VIP', async () => {
     const { lab, ask } = await place(1, 'dnsrr');
     const before = await ask('web');
     expect(await ask('tasks.web')).toEqual(before);
@@ -30,7 +30,7 @@ describe('a service that gets another endpoint mode', () => {
     expect(await ask('web')).toEqual([await virtual(lab)]);
   });
 
-  it('DISC-53: while tasks of before overlap with new ones, nodes that met those first have no name for the VIP', async () => {
+  it('DISC-53: if dnsrr and vip tasks overlap, the service name has no address until it is scaled to 0', async () => {
     const { lab, ask } = await place(3, 'dnsrr');
     await lab.change('web', (spec) => {
       spec.EndpointSpec.Mode = 'vip';
@@ -49,7 +49,7 @@ describe('a service that gets another endpoint mode', () => {
     expect(await ask('web')).toEqual([await virtual(lab)]);
   });
 
-  it('ORCH-80: labels alone replace no task of a service without VIP', async () => {
+  it('ORCH-80: changing only the labels of a dnsrr service replaces no task', async () => {
     const { lab, ask } = await place(1, 'dnsrr');
     const before = await ask('web');
     await lab.change('web', (spec) => {

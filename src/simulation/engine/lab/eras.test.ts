@@ -72,7 +72,7 @@ function hop<K extends DnsHop['hop']>({ trace }: LabDnsResponse, kind: K): Extra
 }
 
 describe('era 1.9: hosts files', () => {
-  it('TALK-3: every hosts file holds NAME and NAME.NETWORK of all others on its networks, as they come and go', async () => {
+  it('TALK-3: in era 1.9, /etc/hosts lists NAME and NAME.NETWORK of each running peer on the network', async () => {
     const old = await OldLab.create('1.9');
     await old.network('net');
     await old.run('web', 'swarm-1', { network: 'net' });
@@ -83,7 +83,7 @@ describe('era 1.9: hosts files', () => {
     expect(await old.file('web', '/etc/hosts')).not.toContain('db');
   });
 
-  it('TALK-3: resolv.conf is a copy of the host’s, and no server of the engine answers: drill finds no container', async () => {
+  it('TALK-3: era 1.9 has no embedded DNS server, so ping finds a container but nslookup does not', async () => {
     const old = await OldLab.create('1.9');
     await old.network('net');
     await old.run('web', 'swarm-1', { network: 'net' });
@@ -94,7 +94,7 @@ describe('era 1.9: hosts files', () => {
     expect((await old.lab.exec(web, ['nslookup', 'db'], 5)).output).not.toContain('172.18.0.3');
   });
 
-  it('TALK-3: the trace tells which line of the file answered, and since when', async () => {
+  it('TALK-3: a DNS trace in era 1.9 shows which line of /etc/hosts answered, and when it was added', async () => {
     const old = await OldLab.create('1.9');
     await old.network('net');
     await old.run('web', 'swarm-1', { network: 'net' });
@@ -115,7 +115,7 @@ describe('era 1.9: hosts files', () => {
     expect(watched.answers).toMatchObject([{ data: '172.18.0.3' }]);
   });
 
-  it('TALK-3: a power cut leaves stale lines, on the node itself and on others, until they are cleaned', async () => {
+  it('TALK-3: in era 1.9, a power cut leaves stale /etc/hosts lines until a start or a forced disconnect', async () => {
     const old = await OldLab.create('1.9');
     await old.network('multi', 'overlay');
     await old.network('net', 'bridge', 'swarm-2');
@@ -140,7 +140,7 @@ describe('era 1.9: hosts files', () => {
     expect(hop(await old.dns('near', 'far'), 'hosts-file')).toMatchObject({ hit: false });
   });
 
-  it('TALK-3: a network with stale entries has active endpoints', async () => {
+  it('TALK-3: in era 1.9, a network with stale endpoints cannot be removed until they are disconnected', async () => {
     const old = await OldLab.create('1.9');
     await old.network('multi', 'overlay');
     await old.run('db', 'swarm-2', { network: 'multi' });
@@ -153,7 +153,7 @@ describe('era 1.9: hosts files', () => {
     expect((await old.lab.ask('DELETE', '/networks/multi')).status).toBe(204);
   });
 
-  it('TALK-3: links of the default bridge are lines of the file and variables; user networks have none', async () => {
+  it('TALK-3: in era 1.9, --link adds hosts lines and variables, and is refused on user-defined networks', async () => {
     const old = await OldLab.create('1.9');
     await old.run('db', 'swarm-1', { image: 'redis' });
     await old.run('web', 'swarm-1', { links: ['db:store'] });
@@ -170,7 +170,7 @@ describe('era 1.9: hosts files', () => {
 });
 
 describe('era 1.10: embedded DNS and a key-value store', () => {
-  it('TALK-4, DISC-1, DISC-36: names, --network-alias, --link, --dns and --dns-search work by the embedded DNS', async () => {
+  it('TALK-4, DISC-1, DISC-36: era 1.10\'s embedded DNS supports names, aliases, --link, --dns and --dns-search', async () => {
     const old = await OldLab.create('1.10');
     await old.network('net');
     await old.run('db', 'swarm-1', { network: 'net', aliases: ['database'] });
@@ -193,7 +193,7 @@ describe('era 1.10: embedded DNS and a key-value store', () => {
     expect(hop(await old.dns('web', 'nobody.'), 'resolver').forwarders).toEqual(['203.0.113.53']);
   });
 
-  it('TALK-4: an overlay of the store is known on all nodes, with scope global, and its names and packets go across', async () => {
+  it('TALK-4: in era 1.10, an overlay has global scope, and its names and packets reach other nodes', async () => {
     const old = await OldLab.create('1.10');
     await old.network('multi', 'overlay');
     expect(await old.lab.get('/networks/multi', 'swarm-3')).toMatchObject({ Scope: 'global', Driver: 'overlay' });
@@ -211,7 +211,7 @@ describe('era 1.10: embedded DNS and a key-value store', () => {
     expect((await old.lab.ask('DELETE', '/networks/multi', undefined, 'swarm-3')).status).toBe(403);
   });
 
-  it('TALK-4: with the store stopped new names stay on their node, old ones stay everywhere, and no overlay is made', async () => {
+  it('TALK-4: while the key-value store is down, name changes stay local and overlays cannot be created', async () => {
     const old = await OldLab.create('1.10');
     await old.network('multi', 'overlay');
     await old.run('web', 'swarm-1', { network: 'multi' });
@@ -237,7 +237,7 @@ describe('era 1.10: embedded DNS and a key-value store', () => {
     await old.network('more', 'overlay');
   });
 
-  it('TALK-4: a node whose cable is pulled does not reach the store', async () => {
+  it('TALK-4: a disconnected node cannot reach the key-value store, and learns new names once reconnected', async () => {
     const old = await OldLab.create('1.10');
     await old.network('multi', 'overlay');
     await old.run('web', 'swarm-1', { network: 'multi' });
@@ -251,7 +251,7 @@ describe('era 1.10: embedded DNS and a key-value store', () => {
 });
 
 describe('eras', () => {
-  it.each(['1.9', '1.10'] as const)('TALK-4: an engine of %s has a cluster store and knows no swarms', async (era) => {
+  it.each(['1.9', '1.10'] as const)('TALK-4: an engine of era %s reports a cluster store, and returns 404 for swarm routes', async (era) => {
     const { lab } = await OldLab.create(era);
     const { ClusterStore, Swarm } = await lab.get('/info');
     expect(ClusterStore).toBe('consul://192.168.99.100:8500');
@@ -262,7 +262,7 @@ describe('eras', () => {
     expect((await lab.ask('POST', '/swarm/init', { ListenAddr: '0.0.0.0:2377' })).status).toBe(404);
   });
 
-  it('TALK-5: swarm mode needs no store, and its traces speak of none', async () => {
+  it('TALK-5: swarm mode has no key-value store, and its DNS traces have no hosts-file step', async () => {
     const lab = await Lab.create();
     expect((await lab.get('/info')).ClusterStore).toBeUndefined();
     expect(await lab.ask('POST', '/lab/faults', { kind: 'key-value store down' })).toMatchObject({ status: 400 });
@@ -272,7 +272,7 @@ describe('eras', () => {
     expect((await old.dns('web', 'web')).trace.map((one) => one.hop)).not.toContain('hosts-file');
   });
 
-  it('TALK-5: a power cut leaves no names behind on a node’s own networks', async () => {
+  it('TALK-5: in era 1.12, a power cut leaves no stale names on a node\'s local networks', async () => {
     const old = await OldLab.create('1.12');
     await old.network('net', 'bridge', 'swarm-2');
     await old.run('db', 'swarm-2', { network: 'net' });
@@ -282,7 +282,7 @@ describe('eras', () => {
     expect(await old.addresses('web', 'db')).toEqual([]);
   });
 
-  it('TALK-3: a cluster that starts over keeps its era', async () => {
+  it('TALK-3: a cluster keeps its Docker era after a reset', async () => {
     const { lab } = await OldLab.create('1.9');
     await lab.live.reset('swarm3');
     expect((await lab.ask('GET', '/nodes')).status).toBe(404);

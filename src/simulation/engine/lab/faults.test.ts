@@ -25,9 +25,9 @@ const addresses = async (lab: Lab, name: string): Promise<readonly string[]> => 
   return reply.answers.map((answer: { data: string }) => answer.data);
 };
 
-describe('a machine without power, and one without its engine', () => {
+describe('a node that loses its power or its engine', () => {
   it.each([undefined, 'killed', 'stopped'] as const)(
-    'a node that was removed meanwhile waits for ever (engine %s)',
+    'a node that was removed while it was down stays pending until it leaves the swarm (engine %s)',
     async (engine) => {
       const lab = await cluster();
       const state = async (name: string) => (await lab.get('/info', name)).Swarm.LocalNodeState;
@@ -51,7 +51,7 @@ describe('a machine without power, and one without its engine', () => {
     [undefined, { known: true, task: false, machine: false, ended: 255 }],
     ['killed', { known: true, task: true, machine: true, ended: 0 }],
     ['stopped', { known: false, task: false, machine: true, ended: 0 }],
-  ] as const)('DISC-63, DISC-90: engine %s', async (engine, expected) => {
+  ] as const)('DISC-63, DISC-90: a downed node\'s task has the expected DNS name, pings and exit code (engine %s)', async (engine, expected) => {
     const lab = await cluster();
     await lab.service('web', { Image: 'nginx' }, { networks: ['net'], task: onNode('swarm-2') });
     await lab.run(20);
@@ -71,8 +71,8 @@ describe('a machine without power, and one without its engine', () => {
   });
 });
 
-describe('faults on one plane', () => {
-  it('7946 cut: names stay as they were while tasks are scheduled and started; healed, they come', async () => {
+describe('faults on one network plane', () => {
+  it('with gossip port 7946 cut, tasks still start, but their names resolve only after the fault is healed', async () => {
     const lab = await cluster();
     const fault = await breakIt(lab, { kind: 'cut', node: 'swarm-1', plane: 'gossip' });
     await lab.service('web', {}, { networks: ['net'], task: onNode('swarm-2') });
@@ -85,7 +85,7 @@ describe('faults on one plane', () => {
     expect(await addresses(lab, 'web')).toHaveLength(1);
   });
 
-  it('a leader that is cut off is down for the next one', async () => {
+  it('the new leader marks a disconnected former leader as down', async () => {
     const lab = await Lab.create({ managers: 3 });
     await lab.run(10);
     await breakIt(lab, { kind: 'cut', node: 'swarm-1' });
@@ -95,7 +95,7 @@ describe('faults on one plane', () => {
     expect(down.map(({ Description }) => Description.Hostname)).toEqual(['swarm-1']);
   });
 
-  it('DISC-89: a node that gets no keys from a manager drops out of the gossip after three rotations, and is back with them', async () => {
+  it('DISC-89: a node drops out of gossip after missing three key rotations, and rejoins with new keys', async () => {
     const lab = await cluster();
     await lab.service('web', {}, { networks: ['net'], replicas: 2, task: onNode('swarm-2') });
     await lab.run(20);
@@ -112,7 +112,7 @@ describe('faults on one plane', () => {
     expect(await failed()).toEqual([]);
   });
 
-  it('4789 cut: names resolve and connections get no answer, while published ports of the node itself answer', async () => {
+  it('with VXLAN port 4789 cut, names resolve but only the task\'s own node can reach the task', async () => {
     const lab = await cluster();
     await lab.service(
       'web',
@@ -137,7 +137,7 @@ describe('faults on one plane', () => {
     expect(await ask(lab, 'http://web/')).toMatchObject({ outcome: 'answer' });
   });
 
-  it('ESP cut: only encrypted networks are struck', async () => {
+  it('blocking ESP breaks only encrypted networks', async () => {
     for (const [options, outcome] of [
       [{}, 'answer'],
       [{ Options: { encrypted: '' } }, 'unreachable'],
@@ -150,7 +150,7 @@ describe('faults on one plane', () => {
     }
   });
 
-  it('ORCH-101: 2377 cut: the node goes down and its tasks are made anew elsewhere; gossip goes on', async () => {
+  it('ORCH-101: with port 2377 cut, a node goes down and its tasks are replaced, while gossip continues', async () => {
     const lab = await cluster();
     await lab.service('web', {}, { networks: ['net'], replicas: 3 });
     await lab.run(10);
@@ -165,7 +165,7 @@ describe('faults on one plane', () => {
     expect(await addresses(lab, 'tasks.web')).toHaveLength(4);
   });
 
-  it('two partitions at once: nodes talk only where they are on the same side of both', async () => {
+  it('with two partitions at once, nodes communicate only if they are on the same side of both', async () => {
     const lab = await cluster();
     await breakIt(lab, { kind: 'partition', groups: [['swarm-1', 'swarm-2'], ['swarm-3']] });
     await breakIt(lab, { kind: 'partition', groups: [['swarm-1', 'swarm-3'], ['swarm-2']] });
@@ -175,8 +175,8 @@ describe('faults on one plane', () => {
   });
 });
 
-describe('lost packets', () => {
-  it('DISC-83: half of the gossip lost: names come later, by the next sync at the latest', async () => {
+describe('packet loss', () => {
+  it('DISC-83: with gossip packet loss, new names resolve later, but by the next full sync at the latest', async () => {
     const arrivals = async (percent: number) => {
       const lab = await cluster();
       if (percent > 0) await breakIt(lab, { kind: 'packet loss', percent, plane: 'gossip' });
@@ -194,7 +194,7 @@ describe('lost packets', () => {
     expect(await arrivals(80)).toBeGreaterThan((await arrivals(0)) * 2);
   });
 
-  it('half of the packets of one node lost: pings to it are, pings between others are not', async () => {
+  it('50% packet loss on one node drops pings to that node, but not pings between other nodes', async () => {
     const lab = await cluster();
     for (const node of ['swarm-2', 'swarm-3'])
       await lab.service(node, sleeper, { networks: ['net'], task: onNode(node) });
@@ -209,7 +209,7 @@ describe('lost packets', () => {
   });
 });
 
-describe('machines, pulls and containers', () => {
+describe('faults of machines, pulls and containers', () => {
   it('commands take longer to start on a slow machine', async () => {
     const lab = await cluster();
     const container = await client(lab);
@@ -231,7 +231,7 @@ describe('machines, pulls and containers', () => {
     expect(await time(20)).toBeGreaterThan(10 * (await time(1)));
   });
 
-  it('ORCH-113: a failing pull rejects the tasks with its message, until it is healed', async () => {
+  it('ORCH-113: a "failing pull" fault rejects tasks with "No such image" until it is healed', async () => {
     const lab = await cluster();
     const fault = await breakIt(lab, { kind: 'failing pull', image: 'redis:7', message: 'toomanyrequests' });
     await lab.service('cache', { Image: 'redis:7' });
@@ -243,7 +243,7 @@ describe('machines, pulls and containers', () => {
     expect(await lab.states('cache')).toContain('running');
   });
 
-  it('a crash of a container that no service has can be undone; a task is left to the swarm', async () => {
+  it('healing a crash restarts a standalone container, but is refused for a task\'s container', async () => {
     const lab = await cluster();
     await lab.must('POST', '/containers/create?name=solo', { Image: 'alpine', Cmd: ['sleep', '1000000'] });
     await lab.askFor(2, 'POST', '/containers/solo/start');
@@ -257,7 +257,7 @@ describe('machines, pulls and containers', () => {
     expect((await lab.ask('DELETE', `/lab/faults/${task.id}`)).status).toBe(409);
   });
 
-  it('a crash is over at once; an unhealthy container is listed until it is healed', async () => {
+  it('a task\'s crash is not listed as a fault, but an unhealthy container is listed until healed', async () => {
     const lab = await cluster();
     const test = { Test: ['CMD-SHELL', 'true'], Interval: 1e9, Timeout: 1e9, Retries: 1 };
     await lab.service('web', { Healthcheck: test });
@@ -277,7 +277,7 @@ describe('machines, pulls and containers', () => {
     expect(await lab.get('/lab/faults')).toEqual([]);
   });
 
-  it('what is no fault is refused and breaks nothing', async () => {
+  it('an invalid fault request gets 400 or 404, and adds no fault', async () => {
     const lab = await cluster();
     for (const [fault, status] of [
       [{ kind: 'earthquake' }, 400],

@@ -25,7 +25,7 @@ async function said(script: string): Promise<string[]> {
   return out.match(/(?<=^= ).*/gm) ?? [];
 }
 
-it('DISC-110: an open connection lasts as long as its task, and new ones are refused meanwhile', async () => {
+it('DISC-110: while a task shuts down, an open connection still works and new ones are refused', async () => {
   const lines = await said(`create web --stop-grace-period 20s nginx sh -c 'nginx -g "daemon off;" & wait'; sleep 2
     docker exec -d client sh -c "for i in \\$(seq 60); do $request; sleep 1; done | nc web 80 >/log"
     sleep 2; docker service update -d --force web; sleep 5; timed web; timed web
@@ -43,13 +43,13 @@ it("DISC-111: the client's node answers a ping to a virtual IP", async () => {
   expect(lines).toEqual(['ping 0', 'ping 1', '(28) after 5000', 'ping 1']);
 });
 
-it('DISC-72, DISC-111: tasks take turns newest first, and a ping takes no turn', async () => {
+it('DISC-72, DISC-111: a virtual IP rotates through tasks newest first, and a ping does not advance it', async () => {
   const lines = await said(`create web nginx; docker service scale web=2; docker service scale web=3
     echo = $(inside 'for i in 1 2 3 4; do curl -s web; ping -c 1 web >/dev/null; done')`);
   expect(lines).toEqual(['web3 web2 web1 web3']);
 });
 
-it('DISC-112: a dead address hangs longer while the client still has its ARP entry', async () => {
+it('DISC-112: connecting to a dead address hangs longer while the client still has its ARP entry', async () => {
   const lines = await said(`create web nginx; create unused nginx; create removed nginx
     task=$(inside 'dig +short tasks.web'); used=$(vip web); unused=$(vip unused); removed=$(vip removed)
     inside "curl web removed $task"; docker service scale web=0 unused=0; docker service rm removed; sleep 10
@@ -57,20 +57,20 @@ it('DISC-112: a dead address hangs longer while the client still has its ARP ent
   expect(lines).toEqual(['(7) after 3070', '(7) after 3070', '(7) after 10300', '(7) after 34000', '(7) after 3070']);
 });
 
-it("DISC-116: the virtual IP on ingress doesn't answer a task", async () => {
+it('DISC-116: a task cannot reach a service\'s virtual IP on the ingress network', async () => {
   const lines = await said(`create web -p 8080:80 --constraint node.hostname==swarm-1 nginx
     for network in 0 1; do docker exec $(docker ps -q -f name=web) curl -s -m 5 $(vip web $network); echo "= $?"; done`);
   expect(lines).toEqual(['28', '0']);
 });
 
-it('DISC-117: a task sees the balancer, the ingress address of the asked node, or the client', async () => {
+it('DISC-117: a task sees the load balancer, the client or a node\'s ingress address as the source', async () => {
   const lines = await said(`echo 'server { listen 80; return 200 "= $remote_addr\\n"; }' | docker config create from -
     docker service create -q --name web --network net -p 80:80 --config src=from,target=/etc/nginx/conf.d/default.conf nginx
     inside 'curl -s web tasks.web'; curl -s swarm-1 swarm-2`);
   expect(lines).toEqual(['10.0.1.3', '10.0.1.2', '10.0.0.2', '10.0.0.3']);
 });
 
-it('DISC-113, DISC-76: a balancer shows its timeouts, and heeds a lower one', async () => {
+it('DISC-113, DISC-76: ipvsadm shows the load balancer\'s timeouts, and a lower one drops idle connections', async () => {
   const lines = await said(`create web nginx; balancer="nsenter --net=/var/run/docker/netns/lb_\${net:0:9}"
     twice() { echo = $(inside "($request; sleep 20; $request; sleep 1) | nc $1 80 | grep -c ^HTTP"); }
     echo = $($balancer ipvsadm -L --timeout; $balancer sysctl -n net.ipv4.vs.expire_nodest_conn); twice web
@@ -84,7 +84,7 @@ it('DISC-113, DISC-76: a balancer shows its timeouts, and heeds a lower one', as
   ]);
 });
 
-it('DISC-114: a node without IPVS refuses virtual IPs and the mesh, until it loads the modules', async () => {
+it('DISC-114: a node without IPVS refuses virtual IPs and the routing mesh until it loads the modules', async () => {
   const lines = await said(`create web -p 8080:80 nginx; create direct --endpoint-mode dnsrr nginx
     lab faults '{"kind":"no ipvs","node":"swarm-1"}'
     all() { echo = $(for to in web direct swarm-1:8080 swarm-2:8080; do
@@ -95,7 +95,7 @@ it('DISC-114: a node without IPVS refuses virtual IPs and the mesh, until it loa
   expect(lines).toEqual(['7 direct1 7 web1 0', 'no-ipvs', '7 direct1 7 web1 0', 'web1 direct1 web1 web1 2']);
 });
 
-it("the command of the probe's finding lets ESP through", async () => {
+it('the iptables command that the probe suggests lets blocked ESP traffic through', async () => {
   const lines =
     await said(`docker network create -d overlay --attachable -o encrypted safe; docker network connect safe client
     docker service create -q --name vault --network safe --constraint node.hostname==swarm-2 nginx
@@ -104,7 +104,7 @@ it("the command of the probe's finding lets ESP through", async () => {
   expect(lines).toEqual(['(28) after 2000', '0']);
 });
 
-it('DISC-112, DISC-115: nginx waits for a dead address, also for a variable whose name is fixed elsewhere', async () => {
+it('DISC-112, DISC-115: nginx keeps using a dead address, unless it names the host only in a variable', async () => {
   const lines = await said(`web() { create web --network name=net,alias=other nginx; }
     create() { docker service create -q --name "$@"; }; web
     docker config create proxy - <<'END'

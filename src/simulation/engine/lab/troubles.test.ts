@@ -1,5 +1,5 @@
-// The scenarios in examples/network test the causes in traces. These scripts test the tools that cause and fix network
-// problems.
+// The scenarios in examples/network test the causes that traces report. These scripts test the tools that cause and fix
+// network problems.
 
 import { expect, it } from 'vitest';
 import { emptyFolder } from '../../../program/sh/testing/empty-folder';
@@ -22,7 +22,7 @@ async function said(script: string, ...options: string[]): Promise<string[]> {
   return out.match(/(?<=^= ).*/gm) ?? [];
 }
 
-it('DISC-77: a rule for established connections lets neither VXLAN nor ESP pass', async () => {
+it('DISC-77: a firewall rule for established connections lets neither VXLAN nor ESP pass', async () => {
   const lines = await said(`far web nginx
     docker network create -d overlay --attachable -o encrypted safe; docker network connect safe client
     docker service create -q --name vault --network safe --constraint node.hostname==swarm-2 nginx
@@ -39,7 +39,7 @@ it('DISC-77: a rule for established connections lets neither VXLAN nor ESP pass'
   expect(lines).toEqual(['get 28', 'ready', 'get 0', 'get 28', 'get 0', 'get 28', 'get 0']);
 });
 
-it('DISC-77: ufw closes the gossip, also after a reboot, and the log names the port', async () => {
+it('DISC-77: enabling ufw blocks gossip, even after a reboot, and the Docker log names port 7946', async () => {
   const lines = await said(`far web nginx; address=$(docker exec client dig +short tasks.web)
     there ufw allow ssh; there ufw allow 4789/udp; there ufw --force enable; sleep 40; get web; get $address
     there reboot; sleep 120; get web
@@ -49,7 +49,7 @@ it('DISC-77: ufw closes the gossip, also after a reboot, and the log names the p
   expect(lines).toEqual(['get 6', 'get 7', 'get 6', '2', 'get 0', 'get 6', 'get 0']);
 });
 
-it('DISC-78: a path drops large packets in one direction, until the sender knows its MTU', async () => {
+it('DISC-78: a path drops large packets in one direction, until the sender lowers its MTU', async () => {
   const lines = await said(`seq 2000 | docker config create long -
     far web --config source=long,target=/usr/share/nginx/html/long nginx
     there iptables -I OUTPUT -p udp -m length --length 1401:65535 -j DROP
@@ -58,7 +58,7 @@ it('DISC-78: a path drops large packets in one direction, until the sender knows
   expect(lines).toEqual(['ping 0', 'ping 1', 'get 0', 'get 28', 'get 0', 'get 0']);
 });
 
-it('the fix that a trace names also heals a port that a fault has closed', async () => {
+it('the firewall command that a trace suggests also opens a port that a fault has closed', async () => {
   const lines = await said(`far web nginx
     block() { curl --unix-socket /var/run/docker.sock --json '{"kind":"cut","node":"swarm-2","plane":"'$1'"}' localhost/lab/faults; echo; }
     block data; block gossip; there ufw allow 4789/tcp; sleep 30; get web
@@ -66,14 +66,14 @@ it('the fix that a trace names also heals a port that a fault has closed', async
   expect(lines).toEqual(['get 6', 'get 28', 'get 0']);
 });
 
-it('wrong checksums stop TCP and not ping, until ethtool turns the offload off', async () => {
+it('wrong checksums break TCP but not ping, until ethtool turns the offload off', async () => {
   const lines = await said(`far web nginx
     curl --unix-socket /var/run/docker.sock --json '{"kind":"checksum offload","node":"swarm-2"}' localhost/lab/faults; echo
     png; get web; there ethtool -K eth0 tx-checksum-ip-generic off; get web`);
   expect(lines).toEqual(['ping 0', 'get 28', 'get 0']);
 });
 
-it('DISC-76: an idle connection dies, unless one side probes it', async () => {
+it('DISC-76: an idle connection through a virtual IP is dropped, unless one side sends keepalives', async () => {
   const lines = await said(`open='-e POSTGRES_HOST_AUTH_METHOD=trust postgres'
     far db $open; far probing $open -c tcp_keepalives_idle=600; far my -e MYSQL_ALLOW_EMPTY_PASSWORD=1 mysql; sleep 60
     twice() { ids+=($(docker run -d --network net $1 sh -c "(echo 'select 1;'; sleep 1000; echo 'select 2;') | $2")); }
@@ -92,7 +92,7 @@ END
   expect(lines).toEqual(['1', '1 2', '1 2', '1 2', 'alive', '1']);
 });
 
-it('DISC-75: nginx with keepalive feeds one replica behind a virtual IP, whatever other clients do', async () => {
+it('DISC-75: nginx with keepalive sends all requests for a virtual IP to one replica', async () => {
   const lines = await said(`docker service create -q --name web --network net --replicas 3 traefik/whoami
     echo 'upstream vip { server web; keepalive 8; } upstream each { zone tasks 64k; resolver 127.0.0.11 valid=5s; server tasks.web resolve; keepalive 8; }
       server { listen 80; proxy_http_version 1.1; proxy_set_header Connection "";
@@ -104,7 +104,7 @@ it('DISC-75: nginx with keepalive feeds one replica behind a virtual IP, whateve
   expect(lines).toEqual(['1', '3', '3']);
 });
 
-it('a service keeps its login through updates, and a new login restarts no running task', async () => {
+it('a service keeps its registry login through updates, and a new login restarts no running task', async () => {
   const lines =
     await said(`docker run --rm --entrypoint htpasswd httpd:2 -Bbn -C 4 ci word | docker secret create users -
     far registry -p 5000:5000 --secret users -e REGISTRY_AUTH=htpasswd -e REGISTRY_AUTH_HTPASSWD_REALM=r \\
@@ -118,7 +118,7 @@ it('a service keeps its login through updates, and a new login restarts no runni
   expect(lines).toEqual(['get 6', 'get 0', 'get 0', '1']);
 });
 
-it('the leader logs a full subnet, the mesh stalls IPv6, and an upstream that is down takes 4 s', async () => {
+it('the leader logs a full subnet, the routing mesh hangs on IPv6, and a dead upstream DNS takes 4 s', async () => {
   const lines = await said(`docker network create -d overlay --subnet 10.9.0.0/28 small
     docker service create -d --name many -p 8080:80 --network small --replicas 14 nginx; sleep 20
     for node in swarm-1 swarm-2; do ssh $node journalctl -u docker | grep -q 'could not find an available IP'; echo = $?; done
@@ -129,7 +129,7 @@ it('the leader logs a full subnet, the mesh stalls IPv6, and an upstream that is
   expect(lines).toEqual(['0', '1', '0', '28', 'SERVFAIL 4000 msec']);
 });
 
-it('a firewall that was set up earlier may leave the DataPathPort of a later swarm open', async () => {
+it('a firewall rule for a custom DataPathPort lets traffic pass, even if it was added before swarm init', async () => {
   const lines = await said(`docker rm -f client; there docker swarm leave; docker swarm leave -f
     there ufw allow 7946; there ufw allow 7789/udp; there ufw --force enable
     docker swarm init --data-path-port 7789; there docker swarm join --token $(docker swarm join-token -q worker) swarm-1:2377
@@ -138,7 +138,7 @@ it('a firewall that was set up earlier may leave the DataPathPort of a later swa
   expect(lines).toEqual(['get 0', 'get 28']);
 });
 
-it('engine 29 refuses Traefik before 3.6.1', async () => {
+it('Docker 29 refuses the old API version that Traefik uses before 3.6.1', async () => {
   const lines = await said(
     `far web -l traefik.http.services.web.loadbalancer.server.port=80 nginx
     for tag in v3.6.0 v3.6.1 latest; do
@@ -151,7 +151,7 @@ it('engine 29 refuses Traefik before 3.6.1', async () => {
   expect(lines).toEqual(['get 22', '1', 'get 0', '0', 'get 0', '0']);
 });
 
-it("a script meets Traefik's outdated list after scaling down, and a page's reader doesn't", async () => {
+it('after scaling down, a script gets a 502 from Traefik\'s stale task list, but tutorial commands do not', async () => {
   const script = `docker network create -d overlay --attachable net
 docker service create -q --name web --network net --replicas 2 -l traefik.http.services.web.loadbalancer.server.port=80 nginx
 docker run -d -p 80:80 --network net -v /var/run/docker.sock:/var/run/docker.sock traefik --providers.swarm --providers.swarm.refreshSeconds=30

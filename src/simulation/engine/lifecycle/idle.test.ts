@@ -4,7 +4,7 @@ import { defaultConfig } from '../config';
 import { nodeTimers } from '../listeners/host-timers';
 import { LiveCluster } from './live-cluster';
 
-it('a swarm with dockercloud/haproxy on each node has no events while nothing changes', async () => {
+it('an idle swarm with dockercloud/haproxy on each node runs no simulation events', async () => {
   const live = await LiveCluster.create({ config: defaultConfig, host: nodeTimers, paused: true });
   const socket = '/var/run/docker.sock';
   const ContainerSpec = { Image: 'dockercloud/haproxy', Mounts: [{ Type: 'bind', Source: socket, Target: socket }] };

@@ -42,7 +42,7 @@ const spec = (Name: string, replicas: number) => ({
 });
 
 describe('LiveCluster', () => {
-  it('no route changes anything for a question: those come at times that the journal does not tell', () => {
+  it('no GET or HEAD route is marked as writing, except the WebSocket attach', () => {
     const questions = allRoutes().filter(({ method }) => method === 'GET' || method === 'HEAD');
     expect(questions.length).toBeGreaterThan(50);
     // A WebSocket attach is a GET, but it can send input, so it counts as a write.
@@ -50,7 +50,7 @@ describe('LiveCluster', () => {
     expect([...speaking]).toEqual(['/containers/{id}/attach/ws']);
   });
 
-  it('the same journal gives the same bytes, with requests in flight', async () => {
+  it('a journal replay gives exactly the same state, even if requests overlapped', async () => {
     const sink = new MemorySink();
     const live = await LiveCluster.create({ config: defaultConfig, host: nodeTimers, sink, paused: true });
     const run = (seconds: number) => live.pacer.advanceTo(live.cluster.sim.now + seconds * second);
@@ -78,7 +78,7 @@ describe('LiveCluster', () => {
     expect(dump(again.live)).toBe(dump(live));
   });
 
-  it('a request is in the journal before it is answered', async () => {
+  it('a writing request is journaled before it is answered, and a reading request is not journaled', async () => {
     const sink = new MemorySink();
     const live = await LiveCluster.create({ config: defaultConfig, host: nodeTimers, sink, paused: true });
     const before = sink.lines.length;
@@ -92,7 +92,7 @@ describe('LiveCluster', () => {
     expect(JSON.parse(sink.lines.at(-1)!)).toMatchObject({ method: 'GET', path: attach });
   });
 
-  it('no answer comes while its line is not safe, and none that is good when it cannot be written', async () => {
+  it('a response waits until its journal line is written, and is a 500 if the write fails', async () => {
     const waiting: { safe: () => void; lost: (error: Error) => void }[] = [];
     const sink: JournalSink = {
       append: () => new Promise((safe, lost) => waiting.push({ safe, lost })),
@@ -121,7 +121,7 @@ describe('LiveCluster', () => {
     });
   });
 
-  it('reads what it can of a damaged journal, and tells what is wrong', async () => {
+  it('a cluster restores the intact lines of a cut-off journal, and reports the damage', async () => {
     const sink = new MemorySink();
     const live = await LiveCluster.create({ config: defaultConfig, host: nodeTimers, sink, paused: true });
     await ask(live, 'POST', '/services/create', spec('web', 1));
@@ -133,7 +133,7 @@ describe('LiveCluster', () => {
     expect([...store.all('service')].map(({ Spec }) => Spec.Name)).toEqual(['web']);
   });
 
-  it('rewinds to an earlier time, and resets to factory-new engines', async () => {
+  it('a live cluster rewinds to an earlier time, and resets to fresh engines', async () => {
     const live = await LiveCluster.create({ config: defaultConfig, host: nodeTimers, paused: true });
     const start = live.cluster.sim.now;
     await live.pacer.advanceTo(start + 10 * second);
@@ -147,7 +147,7 @@ describe('LiveCluster', () => {
     expect(((await ask(live, 'GET', '/info')).json as { Swarm: { Managers: number } }).Swarm.Managers).toBe(3);
   });
 
-  it('API-1, API-3, API-4: unknown paths, versions and headers', async () => {
+  it('API-1, API-3, API-4: the API refuses unknown paths and too new versions, and sends Docker\'s headers', async () => {
     const live = await LiveCluster.create({ config: defaultConfig, host: nodeTimers, paused: true });
     expect(await ask(live, 'GET', '/nosuch')).toMatchObject({ status: 404, json: { message: 'page not found' } });
     expect(await ask(live, 'GET', '/v1.99/services')).toMatchObject({
@@ -163,7 +163,7 @@ describe('LiveCluster', () => {
     });
   });
 
-  it('CTRL-60, CTRL-61: nodes that do not manage say so', async () => {
+  it('CTRL-60, CTRL-61: a worker or a node outside a swarm refuses manager requests with Docker\'s message', async () => {
     const live = await LiveCluster.create({ config: defaultConfig, host: nodeTimers, paused: true });
     const worker = await ask(live, 'GET', '/nodes', undefined, 'swarm-2');
     expect(worker.status).toBe(503);

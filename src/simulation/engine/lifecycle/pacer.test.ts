@@ -3,7 +3,7 @@ import { Simulation, second } from '../../runtime';
 import type { HostTimers } from './pacer';
 import { Pacer } from './pacer';
 
-/** A host whose time the test advances. */
+/** Host timers with a clock that the test advances manually. */
 class HandHost implements HostTimers {
   time = 0;
   readonly timers: { at: number; run: () => void }[] = [];
@@ -41,7 +41,7 @@ function setup(options: { speed?: number; paused?: boolean } = {}) {
 }
 
 describe('Pacer', () => {
-  it('schedules no timer when nothing is due', async () => {
+  it('the pacer sets no host timer while no event is scheduled', async () => {
     const { sim, host, pacer } = setup();
     pacer.start();
     expect(host.timers).toHaveLength(0);
@@ -52,7 +52,7 @@ describe('Pacer', () => {
     expect(host.timers).toHaveLength(0);
   });
 
-  it('runs events when their wall time has come, at the speed asked for', async () => {
+  it('the pacer runs events at their wall time, scaled by the speed', async () => {
     const { sim, host, pacer } = setup({ speed: 10 });
     const ran: number[] = [];
     sim.after(10 * second, () => ran.push(sim.now));
@@ -63,7 +63,7 @@ describe('Pacer', () => {
     expect(ran).toEqual([1_010 * second]);
   });
 
-  it('lets requests in at the present virtual time, after what was due', async () => {
+  it('the pacer runs a request at the current virtual time, after the events that are due', async () => {
     const { sim, host, pacer } = setup();
     const order: string[] = [];
     sim.after(second, () => order.push('event'));
@@ -80,7 +80,7 @@ describe('Pacer', () => {
     expect(await pacer.enter(() => sim.now)).toBe(1_002 * second);
   });
 
-  it('does not let a request wait for a machine that is too slow: it comes in between two moments', async () => {
+  it('on a slow host, the pacer runs a request between two virtual times, without catching up first', async () => {
     const { sim, host, pacer } = setup();
     const order: number[] = [];
     // Schedules two events per millisecond, each of which takes five milliseconds.
@@ -116,7 +116,7 @@ describe('Pacer', () => {
     return made;
   }
 
-  it('answers questions in the middle of a long moment; who changes something waits for its end', async () => {
+  it('during a long batch of simultaneous events, the pacer runs reads at once and writes at the end', async () => {
     const { sim, host, pacer } = longMoment();
     const ask = () => pacer.ask(() => sim.executed);
     const first = [ask(), ask(), ask()];
@@ -131,7 +131,7 @@ describe('Pacer', () => {
     expect(await entered).toBe(1_000);
   });
 
-  it('answers questions between moments where somebody moves the clock', async () => {
+  it('a paused pacer runs a read only after a whole batch of simultaneous events', async () => {
     const { sim, host, pacer } = longMoment({ paused: true });
     const asked = pacer.ask(() => sim.executed);
     await host.pass(2 * second);
@@ -139,7 +139,7 @@ describe('Pacer', () => {
   });
 
   it.each([true, false])(
-    'gets to where its clock was before, and answers questions meanwhile (paused: %s)',
+    'the pacer catches up to its previous clock time, and answers reads meanwhile (paused: %s)',
     async (paused) => {
       const { sim, host, pacer } = longMoment({ paused });
       const before = sim.now + 60 * second;
@@ -154,7 +154,7 @@ describe('Pacer', () => {
     },
   );
 
-  it('goes on with what is due however many questions come', async () => {
+  it('the pacer keeps running due events under a constant stream of reads', async () => {
     const { sim, host, pacer } = longMoment();
     let questions = 0;
     const ask = (): Promise<void> =>
@@ -173,7 +173,7 @@ describe('Pacer', () => {
     expect(questions).toBeLessThan(2_000);
   });
 
-  it('stands still while paused, and goes on from there', async () => {
+  it('the pacer\'s clock stands still while paused, and resumes from the same time', async () => {
     const { sim, host, pacer } = setup({ paused: true });
     sim.after(second, () => {});
     pacer.start();
@@ -185,7 +185,7 @@ describe('Pacer', () => {
     expect(sim.now).toBe(1_001 * second);
   });
 
-  it('drains promises after each event while a request is in flight', async () => {
+  it('the pacer drains promises after each event while a request is in flight', async () => {
     const { sim, host, pacer } = setup({ paused: true });
     const seen: number[] = [];
     pacer.start();
@@ -202,7 +202,7 @@ describe('Pacer', () => {
     expect(host.time).toBe(0);
   });
 
-  it('gives the host its turn when a slice grows long', async () => {
+  it('the pacer yields to the host\'s event loop when a slice of events takes long', async () => {
     const { sim, host, pacer } = setup();
     for (let count = 0; count < 100; count++) {
       sim.after(count, () => {

@@ -9,7 +9,7 @@ import { socketCalls } from './udp/socket-calls';
 let listener: DnsListener | undefined;
 afterEach(() => listener?.close());
 
-/** Echoes a message's first octet: at once, or after a delay if it is 9, or never if it is 0. */
+/** Echoes a message's first byte: at once, or after a delay if the byte is 9, or never if it is 0. */
 const questions = {
   quick: (message: Uint8Array) => (message[0]! % 9 === 0 ? undefined : Uint8Array.of(message[0]!)),
   ask: (message: Uint8Array, _: string, reply: (message: Uint8Array | undefined) => void) => {
@@ -21,8 +21,8 @@ const questions = {
 describe.each([
   ['many datagrams at a time', socketCalls()],
   ['one after the other', undefined],
-])('questions by UDP, %s', (_, calls) => {
-  it.each(loopbacks)('are answered at %s, quickly or later', async (host) => {
+])('DNS queries by UDP, %s', (_, calls) => {
+  it.each(loopbacks)('the DNS listener on %s sends both immediate and delayed replies', async (host) => {
     listener = await listenDns(questions, { host, port: 0 }, calls);
     const port = Number(listener.address.slice(listener.address.lastIndexOf(':') + 1));
     const client = dgram.createSocket(host === '::1' ? 'udp6' : 'udp4');
@@ -33,7 +33,7 @@ describe.each([
     client.close();
   });
 
-  it('the refusal of a port that is taken comes in Node’s words', async () => {
+  it('the DNS listener fails with Node\'s EADDRINUSE if its port is taken', async () => {
     listener = await listenDns(questions, { host: '127.0.0.1', port: 0 }, calls);
     const port = Number(listener.address.split(':')[1]);
     await expect(listenDns(questions, { host: '127.0.0.1', port }, calls)).rejects.toThrow('EADDRINUSE');

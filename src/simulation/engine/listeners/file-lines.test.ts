@@ -21,7 +21,7 @@ it.each([
   ['a file with the newlines of old Macs', Buffer.from(`${lines.join('\r')}\r`), true],
   ['UTF-16', Buffer.from(windows, 'utf16le'), true],
   ['UTF-16, the other way round', Buffer.from(windows, 'utf16le').swap16(), true],
-])('%s gives its lines', async (_, bytes, foreign) => {
+])('FileLines reads every line of %s', async (_, bytes, foreign) => {
   const file = new FileLines(path.join(folder, 'file'));
   fs.writeFileSync(file.file, bytes);
   const read: string[] = [];
@@ -30,7 +30,7 @@ it.each([
   expect(file).toMatchObject({ foreign, length: bytes.length });
 });
 
-it('a line that is not UTF-8 is no JSON, and the others are as they were', async () => {
+it('FileLines makes a line with invalid UTF-8 unparsable as JSON, and leaves the other lines intact', async () => {
   const file = new FileLines(path.join(folder, 'file'));
   fs.writeFileSync(file.file, Buffer.from('{"a":"x"}\n{"b":"é"}\n{"c":"x"}\n', 'latin1'));
   const read: string[] = [];
@@ -39,7 +39,7 @@ it('a line that is not UTF-8 is no JSON, and the others are as they were', async
   expect(() => JSON.parse(read[1]!)).toThrow();
 });
 
-it('half a line at the end is left out', async () => {
+it('FileLines omits a half-written line at the end of the file', async () => {
   const file = new FileLines(path.join(folder, 'file'));
   fs.writeFileSync(file.file, `${lines[0]}\n{"t":1,"text":"é`);
   const read: string[] = [];

@@ -56,18 +56,18 @@ function exchange(
 
 const get = (more = '') => `GET /_ping HTTP/1.1\r\nHost: docker\r\n${more}\r\n`;
 
-describe('the listener', () => {
-  it('opens its socket for its owner alone', async () => {
+describe('the HTTP listener', () => {
+  it('the HTTP listener creates its Unix socket with mode 0600', async () => {
     await listenUnix();
     expect(fs.statSync(socketPath()).mode & 0o777).toBe(0o600);
   });
 
-  it('says which folder is missing', async () => {
+  it('the HTTP listener names the missing folder of its socket in the error', async () => {
     const path = `${folder}/none/docker.sock`;
     await expect(listenHttp({ kind: 'unix', path }, answer)).rejects.toThrow(`the folder ${folder}/none doesn't exist`);
   });
 
-  it('answers requests that come together in their order, on one line', async () => {
+  it('the HTTP listener answers pipelined requests on one connection in order', async () => {
     await listenUnix();
     answer = async (request) => ({ status: 200, headers: {}, text: request.path });
     const back = await exchange(
@@ -79,7 +79,7 @@ describe('the listener', () => {
     expect(back.match(/\/[abc]$|\/[abc](?=HTTP)/gm)?.join('')).toMatch(/^\/a\/b\/c/);
   });
 
-  it('keeps long archives out of memory, on their way in and out', async () => {
+  it('the HTTP listener keeps large archives out of memory, in both requests and responses', async () => {
     await listenUnix();
     const archive = Buffer.alloc(20 * 2 ** 20, 'archive ');
     answer = async ({ body }) => ({ status: 200, headers: {}, bytes: body as LazyBytes });
@@ -103,7 +103,7 @@ describe('the listener', () => {
     expect(heard[1]?.body).toEqual(Buffer.from('abc'));
   });
 
-  it('refuses a body over the limit, said or not, and heads without end', async () => {
+  it('the HTTP listener refuses an oversized body, declared or chunked, and oversized headers', async () => {
     await listenUnix();
     const big = 17 * 1024 * 1024;
     const said = await exchange(
@@ -124,7 +124,7 @@ describe('the listener', () => {
     expect(heard).toEqual([]);
   });
 
-  it('answers any bytes with an error or not at all, and goes on', async () => {
+  it('the HTTP listener answers random bytes with 400 or nothing, and keeps serving', async () => {
     await listenUnix();
     await fc.assert(
       fc.asyncProperty(fc.uint8Array({ minLength: 1, maxLength: 300 }), async (bytes) => {
@@ -136,7 +136,7 @@ describe('the listener', () => {
     expect(await exchange(get('Connection: close\r\n'))).toContain('{"fine":true}');
   });
 
-  it('API-60: a line turns raw without Upgrade as well; both speak on, and who has said all still listens', async () => {
+  it('API-60: a connection is hijacked without an Upgrade header too, and output continues after input ends', async () => {
     await listenUnix();
     answer = async ({ input }) => ({
       status: 200,
@@ -163,7 +163,7 @@ describe('the listener', () => {
     expect(back.split('\r\n\r\n')).toEqual([expect.stringMatching(/^HTTP\/1.1 200 OK\r\n/), 'GET ME.']);
   });
 
-  it('API-60: input that follows the head at once reaches a stream that starts later', async () => {
+  it('API-60: input sent right after the response headers reaches a hijacked stream that starts later', async () => {
     await listenUnix();
     answer = async ({ input }) => ({
       status: 200,
@@ -187,7 +187,7 @@ describe('the listener', () => {
     ['with the head', '{"a":1}in', ''],
     ['after the head', '', '{"a":1}in'],
     ['in two parts', '{"a"', ':1}in'],
-  ])('API-60: an upgrade gets its body and the input behind it, when they come %s', async (_, first, later) => {
+  ])('API-60: an upgrade request gets its body and the following input when they arrive %s', async (_, first, later) => {
     await listenUnix();
     answer = async ({ input, body }) => ({
       status: 101,
@@ -206,7 +206,7 @@ describe('the listener', () => {
     expect((await line.toArray()).join('')).toBe('HTTP/1.1 101 UPGRADED\r\n\r\n{"a":1}|input');
   });
 
-  it('a line becomes a WebSocket where it may turn raw; an answer stays one', async () => {
+  it('a WebSocket opens for a hijacked response, and an error response stays plain HTTP', async () => {
     await listenUnix();
     answer = async ({ path: asked, input }): Promise<EngineResponse> =>
       asked === '/no'
@@ -236,7 +236,7 @@ describe('the listener', () => {
     expect(refused.message).toContain('404');
   });
 
-  it('takes a request that is cut off for none', async () => {
+  it('the HTTP listener does not pass on a request that is cut off', async () => {
     await listenUnix();
     const whole =
       'POST /services/create HTTP/1.1\r\nHost: docker\r\nContent-Type: application/json\r\nContent-Length: 12\r\n\r\n{"Name":"a"}';
@@ -244,7 +244,7 @@ describe('the listener', () => {
     expect(heard).toEqual([]);
   });
 
-  it('tells a stream that its client went away, and cuts one that does not read', async () => {
+  it('the HTTP listener closes a stream when its client disconnects or stops reading', async () => {
     await listenUnix();
     let sink: StreamSink | undefined;
     const closed = () => new Promise<void>((resolve) => sink!.onClose(resolve));
@@ -271,7 +271,7 @@ describe('the listener', () => {
     idle.destroy();
   });
 
-  it('outlives clients that break off hard, whatever they were told', async () => {
+  it('the HTTP listener survives clients that reset their connection after any kind of response', async () => {
     const address = { kind: 'tcp', host: '127.0.0.1', port: 0 } as const;
     const raw = { status: 200, headers: {}, hijack: true, stream: (sink: StreamSink) => sink.write('on') };
     listener = await listenHttp(address, async ({ path: asked }) =>
@@ -293,7 +293,7 @@ describe('the listener', () => {
     expect(await exchange('GET / HTTP/1.1\r\nHost: localhost\r\n\r\n', { port, host: '127.0.0.1' })).toContain('200');
   });
 
-  it('is no door for web pages: foreign hosts and origins are refused on TCP', async () => {
+  it('on TCP, the HTTP listener refuses foreign Host and Origin headers, which keeps web pages out', async () => {
     listener = await listenHttp({ kind: 'tcp', host: '127.0.0.1', port: 0 }, async (request) => {
       heard.push(request);
       return answer(request);
@@ -315,7 +315,7 @@ describe('the listener', () => {
 });
 
 describe('named pipes', () => {
-  it('are written as Docker writes them, and opened as Windows does', () => {
+  it('named pipe addresses convert between Docker\'s npipe:// form and the Windows path', () => {
     const address = parseListenAddress('npipe:////./pipe/docker_engine');
     expect(address).toEqual({ kind: 'npipe', path: '\\\\.\\pipe\\docker_engine' });
     expect(formatListenAddress(address)).toBe('npipe:////./pipe/docker_engine');

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { lastingList } from './lasting-json';
 
-it('a lasting list reads as any other list does, the first time and again', () => {
+it('lastingList produces the same text as JSON.stringify, both at first and from its cache', () => {
   fc.assert(
     fc.property(fc.array(fc.dictionary(fc.string(), fc.jsonValue())), (members) => {
       const plain = `${JSON.stringify(members)}\n`;

@@ -45,8 +45,8 @@ const past = async (milliseconds: number) => {
   await fs.utimes(file, before, before);
 };
 
-describe('the lock', () => {
-  it('is held once, can be given back, and proves who owns it', async () => {
+describe('the lock file', () => {
+  it('a lock has one holder at a time, can be released, and identifies its owner', async () => {
     const held = (await lock(file, 0))!;
     expect(await lock(file, 0)).toBeUndefined();
     expect(await owns(held.fence)).toBe(true);
@@ -60,7 +60,7 @@ describe('the lock', () => {
     expect(await fs.readdir(folder)).toEqual([]);
   });
 
-  it('a killed process leaves it free at once', async () => {
+  it('the lock of a killed process is free at once', async () => {
     const child = await holder(process.execPath);
     expect(await lock(file, 0)).toBeUndefined();
     child.kill('SIGKILL');
@@ -69,7 +69,7 @@ describe('the lock', () => {
   });
 
   it.skipIf(!hasNamespaces)(
-    'a holder in another container keeps it, and loses it by its silence (needs the right to make namespaces)',
+    'a lock held in another container expires only when it goes untouched (needs the right to make namespaces)',
     async () => {
       const child = await holder('unshare', [...elsewhere, process.execPath]);
       // In its namespace the holder has a low PID, which here means another process or none.
@@ -84,7 +84,7 @@ describe('the lock', () => {
     },
   );
 
-  it('of many who find a dead one, one gets it', async () => {
+  it('when many callers find a stale lock at once, exactly one owns it afterwards', async () => {
     await fs.writeFile(file, JSON.stringify({ pid: 1, token: 'theirs', place: 'another machine' }));
     await past(60_000);
     const all = await Promise.all(Array.from({ length: 20 }, () => lock(file, 0)));
@@ -93,14 +93,14 @@ describe('the lock', () => {
     expect(owners.filter(Boolean)).toHaveLength(1);
   });
 
-  it('a lock of an earlier release is respected as long as its process lives or touches it', async () => {
+  it('a lock file from an earlier release is respected until it has gone untouched for too long', async () => {
     await fs.writeFile(file, JSON.stringify({ pid: process.ppid, token: 'theirs' }));
     expect(await lock(file, 0)).toBeUndefined();
     await past(16_000);
     expect(await lock(file, 0)).toBeDefined();
   });
 
-  it('a lock of this process that it does not hold was left behind', async () => {
+  it('a lock file that names this process, which no longer holds it, is treated as stale', async () => {
     const held = (await lock(file, 0))!;
     const text = await fs.readFile(file, 'utf8');
     await held();
@@ -108,7 +108,7 @@ describe('the lock', () => {
     expect(await lock(file, 0)).toBeDefined();
   });
 
-  it('who lost the lock acknowledges no line more, and leaves the new owner’s journal alone', async () => {
+  it('a writer that lost the lock refuses further lines, and leaves the new owner\'s journal intact', async () => {
     const journal = path.join(folder, 'journal');
     const first = (await lock(file, 0))!;
     const slow = new FileSink(journal, { fence: first.fence });
@@ -127,7 +127,7 @@ describe('the lock', () => {
   });
 });
 
-it('folders are made with those around them, or refused where nothing can be made', async () => {
+it('makeFolder creates parent folders, and throws where a folder cannot be created', async () => {
   const deep = path.join(folder, 'a/b');
   makeFolder(deep);
   makeFolder(deep);

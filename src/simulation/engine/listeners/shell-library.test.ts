@@ -6,7 +6,7 @@ import { parseShell } from '../../unix/shell/syntax';
 import { loadShellLibrary } from './shell-library';
 import { packedLibrary } from './testing/packed-library';
 
-it('the shell library, compiled by another thread, is there before the first script', async () => {
+it('loading the shell library does not block the event loop, and the shell parser then works', async () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'library-'));
   const file = path.join(folder, 'just-bash.js.gz');
   fs.writeFileSync(file, packedLibrary());

@@ -7,7 +7,7 @@ afterEach(() => lab.live.close());
 
 const platforms = (image: string) => lab.get(`/distribution/${image}/json`).then((answer) => answer.Platforms);
 
-it('machines of other processors say so, and run what was built for them (SCHED-15)', async () => {
+it('an arm64 machine reports its architecture, and cannot run amd64-only images (SCHED-15)', async () => {
   lab = await Lab.create({ nodes: [{}, { architecture: 'arm64' }] });
   expect((await lab.get('/info', 'swarm-2')).Architecture).toBe('aarch64');
   expect((await lab.get('/version', 'swarm-2')).Arch).toBe('arm64');
@@ -31,7 +31,7 @@ it('machines of other processors say so, and run what was built for them (SCHED-
   });
 });
 
-it('a machine with fields of wrong types is refused', async () => {
+it('adding a machine with invalid fields is refused with 400', async () => {
   lab = await Lab.create();
   for (const wrong of [{ architecture: 'sparc' }, { cpus: 'two' }, { labels: [1] }])
     expect((await lab.ask('POST', '/lab/nodes', wrong)).status).toBe(400);

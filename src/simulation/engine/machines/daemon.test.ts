@@ -20,7 +20,7 @@ async function asker(lab: Lab, network: string) {
 }
 
 describe('tasks on their nodes', () => {
-  it('DISC-50: containers of an overlay find services, tasks and each other by exec drill', async () => {
+  it('DISC-50: drill in a container on an overlay resolves service names, tasks.NAME and task names', async () => {
     const lab = await Lab.create();
     const net = await lab.network('net');
     const inside = await asker(lab, net);
@@ -46,7 +46,7 @@ describe('tasks on their nodes', () => {
     expect(page.exitCode).toBe(0);
   });
 
-  it('ORCH-117: a service with a health check is in DNS, and its tasks RUNNING, from the first healthy probe on', async () => {
+  it('ORCH-117: a task with a health check is RUNNING and in DNS only after its first healthy probe', async () => {
     const lab = await Lab.create();
     const net = await lab.network('net');
     const inside = await asker(lab, net);
@@ -130,7 +130,7 @@ describe('tasks on their nodes', () => {
     );
   });
 
-  it('ORCH-120: scaling down takes a task out of names first, and stops its container two seconds later', async () => {
+  it('ORCH-120: scaling down removes a task from DNS first, and stops its container two seconds later', async () => {
     const lab = await Lab.create();
     const net = await lab.network('net');
     const inside = await asker(lab, net);
@@ -154,7 +154,7 @@ describe('tasks on their nodes', () => {
     expect((await lab.containers()).filter(({ name }) => name.startsWith('web.'))).toHaveLength(1);
   });
 
-  it('ORCH-7: secrets and configs are files of a task, which it cannot write', async () => {
+  it('ORCH-7: secrets and configs appear as read-only files in a task\'s container', async () => {
     const lab = await Lab.create();
     const secret = (await lab.must('POST', '/secrets/create', { Name: 'password', Data: btoa('s3cret') })).ID;
     const config = (await lab.must('POST', '/configs/create', { Name: 'site', Data: btoa('listen 80\n') })).ID;
@@ -173,7 +173,7 @@ describe('tasks on their nodes', () => {
     expect(write.exitCode).not.toBe(0);
   });
 
-  it('ORCH-121: templates of hostname and environment are filled in, and its network knows the hostname', async () => {
+  it('ORCH-121: templates in the hostname and environment are expanded, and the hostname resolves', async () => {
     const lab = await Lab.create();
     const net = await lab.network('net');
     const inside = await asker(lab, net);
@@ -191,7 +191,7 @@ describe('tasks on their nodes', () => {
     expect(await lab.addresses(inside, 'web-2')).toHaveLength(1);
   });
 
-  it('ORCH-114: an image that the strict registry does not know rejects tasks', async () => {
+  it('ORCH-114: tasks are rejected if the strict registry does not have their image', async () => {
     const lab = await Lab.create({ registry: 'strict' });
     const web = await lab.service('web', { Image: 'nosuch/image:1' });
     await lab.run(4);
@@ -206,7 +206,7 @@ describe('tasks on their nodes', () => {
     expect((await lab.tasks(web)).length).toBeGreaterThan(1);
   });
 
-  it('a container that needs more memory than its limit is killed with 137 and says so', async () => {
+  it('a container that exceeds its memory limit is killed with exit code 137 and reports OOMKilled', async () => {
     const lab = await Lab.create();
     const web = await lab.service(
       'db',
@@ -250,7 +250,7 @@ describe('tasks on their nodes', () => {
     },
   );
 
-  it('ORCH-104: after a power cut the tasks of a node that is back have failed with 255', async () => {
+  it('ORCH-104: when a node returns after a power cut, its old tasks are failed with exit code 255', async () => {
     const lab = await Lab.create();
     const net = await lab.network('net');
     const inside = await asker(lab, net);
@@ -298,7 +298,7 @@ describe('tasks on their nodes', () => {
     expect((await lab.ask('GET', '/networks/net', undefined, 'swarm-2')).status).toBe(404);
   });
 
-  it('DISC-6, ALLOC-40: a published task is on ingress, has no line for it in hosts, and answers at the port of every node', async () => {
+  it('DISC-6, ALLOC-40: a task with a published port joins ingress, which its /etc/hosts does not list', async () => {
     const lab = await Lab.create();
     const net = await lab.network('alpha');
     await lab.service(

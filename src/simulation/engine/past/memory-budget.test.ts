@@ -3,7 +3,7 @@ import { MemoryBudget } from './memory-budget';
 
 const MB = 2 ** 20;
 
-it('beside 100,000 tasks on 1,000 nodes there is room for an earlier moment in the editor, and none in half of its memory', () => {
+it('beside 100,000 tasks on 1,000 nodes, one replica of the past fits in 3 GiB and none in 1.5 GiB', () => {
   const size = () => 105_000;
   const remembered = 700_000;
   const room = (memory?: number) => new MemoryBudget({ size, memory });
@@ -13,7 +13,7 @@ it('beside 100,000 tasks on 1,000 nodes there is room for an earlier moment in t
   expect(room().clusters(0)).toBe(1);
 });
 
-it('of small clusters there may be many, and what happened in them long ago is forgotten while nobody asks', () => {
+it('the memory budget allows many replicas of a small cluster, but limits how much history it keeps', () => {
   const room = new MemoryBudget({ size: () => 90, memory: 3_072 * MB });
   expect(room.replicas(0, 1)).toBe(48);
   expect([room.keeps(10_000), room.keeps(100_000)]).toEqual([true, false]);

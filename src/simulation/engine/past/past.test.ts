@@ -58,8 +58,8 @@ beforeEach(async () => {
   return () => live.close();
 });
 
-describe('the past', () => {
-  it('shows a container that was starting, for no time passes there', async () => {
+describe('reading the past', () => {
+  it('inspecting a container at a past moment when it was still starting shows it as created', async () => {
     const pulled = ask('POST', '/images/create?fromImage=alpine&tag=latest');
     for (const seconds of [0, 20]) await run(seconds);
     await pulled;
@@ -73,7 +73,7 @@ describe('the past', () => {
     expect(then.json.State.Status).toBe('created');
   });
 
-  it('shows each moment with the bytes that it had, in any order', async () => {
+  it('reads of past moments, in any order, return exactly the responses of those moments', async () => {
     const pictures = new Map<string, string>();
     const remember = async () => {
       const { now } = live.cluster.sim;
@@ -98,7 +98,7 @@ describe('the past', () => {
     await ask('GET', '/lab/timeline');
     for (const moment of [...moments].reverse().concat(moments)) {
       expect(await picture(at(moment)), moment).toBe(pictures.get(moment));
-      // The quick answer from recorded lists must be the same.
+      // The fast response from the recorded lists must equal the replica's response.
       for (const path of lists) {
         const look = await ask('GET', path, undefined, at(moment));
         const pastLists = await ask('GET', path, undefined, { ...at(moment), [glanceHeader]: '1' });
@@ -107,7 +107,7 @@ describe('the past', () => {
     }
   });
 
-  it('answers questions of DNS as they were, and refuses what would change something with a sentence', async () => {
+  it('a past moment answers DNS queries as it did then, and refuses writes with an explanation', async () => {
     await ask('POST', '/networks/create', { Name: 'net', Driver: 'overlay' });
     const body = {
       ...spec('web', 1),
@@ -141,7 +141,7 @@ describe('the past', () => {
     expect((await ask('GET', '/services', undefined, at('yesterday'))).status).toBe(400);
   });
 
-  it('is refused with a sentence where there is no memory for a second cluster, and shown where there is', async () => {
+  it('reading the past is refused with 501 if a second cluster does not fit in memory, and works if it does', async () => {
     const small = 5_000_000;
     for (const [memory, status] of [
       [small, 501],
@@ -158,7 +158,7 @@ describe('the past', () => {
     }
   });
 
-  it('shows lists and events of any moment where there is no memory for a second cluster, if it was remembered from the start', async () => {
+  it('without memory for a second cluster, past lists and events still work if recorded from the start', async () => {
     const other = await LiveCluster.create({
       config: defaultConfig,
       host: nodeTimers,
@@ -192,7 +192,7 @@ describe('the past', () => {
     await other.close();
   });
 
-  it('a question that was taken back does not bring a cluster there', async () => {
+  it('an aborted read of a past moment returns 499 instead of replaying to that moment', async () => {
     await run(100);
     const answer = await live.request('swarm-1', {
       method: 'GET',
@@ -203,7 +203,7 @@ describe('the past', () => {
     expect(answer.status).toBe(499);
   });
 
-  it('forks: the history so far is kept, and one can return to it', async () => {
+  it('a fork keeps the previous history as a branch, to which the cluster can return', async () => {
     await ask('POST', '/services/create', spec('one', 1));
     await run(10);
     const fork = timestamp(live.cluster.sim.now);
@@ -234,7 +234,7 @@ describe('the past', () => {
     expect((await ask('POST', '/lab/branches/../return')).status).toBeGreaterThanOrEqual(300);
   });
 
-  it('a rewind to a moment keeps only the requests that had come by then', async () => {
+  it('a rewind to a moment keeps only the requests that had arrived by then', async () => {
     await ask('POST', '/services/create', spec('one', 1), { 'user-agent': 'test/1' });
     await ask('POST', '/services/create', spec('two', 1));
     const { events } = (await ask('GET', '/lab/timeline')).json as LabTimeline;
@@ -246,7 +246,7 @@ describe('the past', () => {
 });
 
 describe('the timeline', () => {
-  it('tells who did what, what came of it, and why', async () => {
+  it('the timeline lists requests, the resulting task and node changes, and their causes', async () => {
     await ask('POST', '/services/create', spec('web', 2), { 'user-agent': 'Docker-Client/28.2 (linux)' });
     await run(20);
     await ask('POST', '/services/create', spec('web', 2));
@@ -256,7 +256,8 @@ describe('the timeline', () => {
     await run(60);
     await ask('POST', '/lab/faults', { kind: 'node down', node: 'swarm-2' });
     await run(60);
-    // This request waits until the history is read. The event list doesn't, on a busy machine.
+    // This request waits until the history has been read. The event list doesn't wait, so on a busy machine it could be
+    // incomplete.
     await ask('GET', '/lab/timeline/services/web');
     const { json } = (await ask('GET', '/lab/timeline?limit=1000&parts=10')) as { json: LabTimeline };
     const texts = json.events.map(({ kind, action, object, cause, refused }) =>
@@ -287,7 +288,7 @@ describe('the timeline', () => {
     expect((await ask('GET', '/lab/timeline/services/none')).status).toBe(404);
   });
 
-  it('tells of containers that are no tasks, and shows them at their moments', async () => {
+  it('the timeline lists events of standalone containers, which can be inspected at those moments', async () => {
     // The global service's tasks pull the image on every node.
     await ask('POST', '/services/create', { ...spec('web', 1), Mode: { Global: {} } });
     await run(30);
@@ -310,7 +311,7 @@ describe('the timeline', () => {
     expect(json.find(({ Names }: { Names: string[] }) => Names[0] === '/c1')).toMatchObject({ State: 'exited' });
   });
 
-  it('is known at once after the cluster came back, goes on with it, and tells the same as one that is read again', async () => {
+  it('a restored cluster has its timeline at once, and extends it exactly as the original cluster does', async () => {
     await ask('POST', '/services/create', spec('web', 2));
     await run(30);
     const present = live;
@@ -334,7 +335,7 @@ describe('the timeline', () => {
     live = present;
   });
 
-  it('what came before a moment is still known where the cluster goes on from there', async () => {
+  it('after a fork, the timeline keeps the earlier events and matches that of a full replay', async () => {
     const other = await LiveCluster.create({ config: defaultConfig, host: nodeTimers, paused: true, remembers: true });
     const present = live;
     live = other;
@@ -379,7 +380,7 @@ describe('the timeline', () => {
     live = present;
   });
 
-  it('a swarm that is formed anew after a return is shown as it was, like the first', async () => {
+  it('past task lists are correct for a swarm that is initialized again after a rewind', async () => {
     const config = { ...defaultConfig, init: 0 };
     const other = await LiveCluster.create({ config, host: nodeTimers, paused: true, remembers: true });
     const present = live;
@@ -411,7 +412,7 @@ describe('the timeline', () => {
     await other.close();
   });
 
-  it('of a small cluster that changes without end is forgotten while nobody looks back, and read again then', async () => {
+  it('a busy small cluster drops its recorded history while unread, and rebuilds it on demand', async () => {
     const other = await LiveCluster.create({ config: defaultConfig, host: nodeTimers, paused: true, remembers: true });
     const present = live;
     live = other;
@@ -435,7 +436,7 @@ describe('the timeline', () => {
     await other.close();
   });
 
-  it('a moment is a time, and may have a number of entries', () => {
+  it('a moment is written and parsed as a time with an optional entry count, and other text is refused', () => {
     for (const moment of [{ t: start }, { t: start + 1, entries: 12 }])
       expect(readMoment(writeMoment(moment))).toEqual(moment);
     for (const text of ['', 'now', '2026-01-01T00:00:00Z/x', '2026-01-01T00:00:00Z/1/2'])

@@ -12,7 +12,7 @@ import { ReplicaPool } from './replica-pool';
 
 const environment = { host: nodeTimers, apiServer: new ApiServer(allRoutes()), blobs: new MemoryBlobs() };
 
-it('some cluster is near every place, also after others left theirs', async () => {
+it('the replica pool keeps a replica near every journal position, even after replicas have moved', async () => {
   const live = await LiveCluster.create({ config: defaultConfig, host: nodeTimers, paused: true });
   const service = { Name: 'ends', TaskTemplate: { ContainerSpec: { Image: 'alpine', Command: ['sleep', '5'] } } };
   await live.request('swarm-1', { method: 'POST', path: '/services/create', body: service });

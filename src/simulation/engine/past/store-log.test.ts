@@ -3,7 +3,7 @@ import { Simulation } from '../../runtime';
 import { Store } from '../../swarm/store';
 import { StoreLog } from './store-log';
 
-it('knows nothing of a place that came before what it remembers, and all since then', async () => {
+it('the store log returns nothing for positions that it has dropped, and exact objects for later ones', async () => {
   const sim = new Simulation({ seed: 1, start: 0 });
   const store = new Store(sim);
   let entries = 0;

@@ -4,7 +4,7 @@ import type { StoredTask } from '../../swarm/objects';
 import { Store } from '../../swarm/store';
 import { TaskHistories } from './task-histories';
 
-it('all tasks of a large cluster are known; of those that have ended the last ones', () => {
+it('task histories keep all live tasks of a large cluster, but only the latest ended ones', () => {
   const store = new Store(new Simulation({ seed: 1, start: 0 }));
   const lives = new TaskHistories();
   const task = (index: number, State: 'running' | 'complete') =>

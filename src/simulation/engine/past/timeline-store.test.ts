@@ -40,7 +40,7 @@ const spec = (Name: string, Replicas: number) => ({
   Mode: { Replicated: { Replicas } },
 });
 
-it('timeline, lives of tasks and earlier lists are there after a restart, in another release, and after going back', async () => {
+it('the timeline, task histories and past lists survive a restart, a change of release and a rewind', async () => {
   let live = await open();
   const run = (seconds: number) => live.pacer.advanceTo(live.cluster.sim.now + seconds * second);
   await ask(live, 'POST', '/services/create', spec('web', 3));
@@ -55,7 +55,8 @@ it('timeline, lives of tasks and earlier lists are there after a restart, in ano
   const known: LabTimeline = await ask(live, 'GET', '/lab/timeline?detail=1');
   await live.close();
 
-  // Data that only a cluster has comes from a replay, even from before the swarm was last opened.
+  // Data that only a full cluster has, such as containers, comes from a replay. This also works for moments before the
+  // swarm was last opened.
   live = await open();
   const containers = { method: 'GET', path: '/containers/json', headers: { [momentHeader]: noon } };
   expect((await live.request('swarm-1', containers)).json).toEqual(running);
@@ -100,7 +101,7 @@ it('timeline, lives of tasks and earlier lists are there after a restart, in ano
   await live.close();
 });
 
-it('whoever only looks on sees what happened before the last stored state, and large contents', async () => {
+it('a read-only follower of a journal sees events from before the last stored state, and large configs', async () => {
   const live = await open();
   const create = async (name: string) => {
     await live.pacer.advanceTo(live.cluster.sim.now + 10 * second);
@@ -128,7 +129,7 @@ it('whoever only looks on sees what happened before the last stored state, and l
   await live.close();
 });
 
-it('a picture of many objects is written in several lines', async () => {
+it('a timeline snapshot of many objects is split over several lines, and reads back correctly', async () => {
   let live = await open(510);
   await ask(live, 'POST', '/services/create', spec('web', 3));
   await live.pacer.advanceTo(live.cluster.sim.now + 20 * second);
@@ -146,7 +147,7 @@ it('a picture of many objects is written in several lines', async () => {
   expect(seen.match(/"picture":true,"changes":\[\{"kind":"node"/g)!.length).toBeGreaterThan(1);
 });
 
-it('a swarm goes back to a moment before it was opened, and on from there', async () => {
+it('a swarm forks or rewinds to a moment before it was last opened, and continues from there', async () => {
   let live = await open();
   const run = (seconds: number) => live.pacer.advanceTo(live.cluster.sim.now + seconds * second);
   const names = async (headers = {}) =>
@@ -184,7 +185,7 @@ it('a swarm goes back to a moment before it was opened, and on from there', asyn
   await live.close();
 });
 
-it('a program that runs long goes back from the nearest stored state', async () => {
+it('a long-running swarm reads and rewinds to past moments from the nearest stored state', async () => {
   let live = await open(3, { longWay: 1 });
   const names = async (headers = {}) =>
     ((await ask(live, 'GET', '/services', undefined, headers)) as Service[]).map(({ Spec }) => Spec.Name);
@@ -219,7 +220,7 @@ it('a program that runs long goes back from the nearest stored state', async () 
   await live.close();
 });
 
-it('what happens while time flies is written down before it fills the memory', async () => {
+it('timeline changes are written to disk during a long jump of the clock, before they fill the memory', async () => {
   const live = await open(1);
   const ContainerSpec = { Image: 'nginx', Command: ['sh', '-c', 'exit 1'] };
   await ask(live, 'POST', '/services/create', { Name: 'loop', TaskTemplate: { ContainerSpec } });
@@ -229,7 +230,7 @@ it('what happens while time flies is written down before it fills the memory', a
   await live.close();
 });
 
-it('a picture of a large swarm is written again only after as much has happened', async () => {
+it('a new timeline snapshot is written only after the changes have grown as large as the last one', async () => {
   const sink = new FileSink(file);
   Object.assign(sink.past, { enough: 1 });
   const live = await open(3, { sink });

@@ -8,7 +8,7 @@ import { PastLists } from './past-lists';
 import { TimelineReader } from './timeline-reader';
 import { TimelineWriter } from './timeline-writer';
 
-it('tells what a node on many networks lost and got, and not all that it has', async () => {
+it('the timeline stores only a node\'s added and removed network attachments, not the whole list', async () => {
   const cluster = new Cluster({ ...defaultConfig, nodes: 2 });
   const timelineWriter = new TimelineWriter(cluster, () => 1);
   const { control, store } = cluster.engines[0]!.membership!.swarm;
@@ -46,7 +46,7 @@ it('tells what a node on many networks lost and got, and not all that it has', a
   expect(told.length).toBe(2 * 13);
 });
 
-it('a changed list is the list after the change', () => {
+it('changedList applies the result of listChange, and reproduces the new list', () => {
   const [a, b, c, d] = [{}, {}, {}, {}];
   for (const [before, after] of [
     [[], [a]],

@@ -26,13 +26,13 @@ function filled(type: GoType): unknown {
   }
 }
 
-it('keeps every field of a task template that a request can have', () => {
+it('taskSpec keeps every field that a request\'s task template can have', () => {
   const { TaskTemplate } = filled(bodyType('service', profiles[newestProfile])) as { TaskTemplate: TaskSpec };
   expect(TaskTemplate.ContainerSpec?.Ulimits).toHaveLength(1);
   expect({ ...taskSpec(TaskTemplate), Runtime: 'text' }).toEqual(TaskTemplate);
 });
 
-it('drops empty fields, but keeps the zero of a pointer', () => {
+it('taskSpec drops empty fields, but keeps zero values of fields that are pointers in Go', () => {
   const spec = { ContainerSpec: { Init: false, TTY: false, Env: [] }, RestartPolicy: { Delay: 0 } };
   expect(taskSpec(spec)).toEqual({
     ContainerSpec: { Init: false, Isolation: 'default' },

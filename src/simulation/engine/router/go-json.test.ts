@@ -16,7 +16,7 @@ const faultOf = (value: unknown, type = service): string | undefined => {
   }
 };
 
-describe("values as Go's decoder takes them", () => {
+describe('decoding JSON as Go does', () => {
   // Each message was recorded from a real 20.10 engine.
   it.each([
     [[], 'json: cannot unmarshal array into Go value of type swarm.ServiceSpec'],
@@ -43,11 +43,11 @@ describe("values as Go's decoder takes them", () => {
       { EndpointSpec: { Ports: [{ TargetPort: 'http' }] } },
       'json: cannot unmarshal string into Go struct field PortConfig.EndpointSpec.Ports.TargetPort of type uint32',
     ],
-  ])('API-10: %j', (value, message) => {
+  ])('API-10: the service spec %j is refused with Go\'s unmarshal error', (value, message) => {
     expect(faultOf(value)).toBe(message);
   });
 
-  it('API-10: data that is no base64', () => {
+  it('API-10: secret data that is not valid base64 is refused with Go\'s error', () => {
     const secret = bodyType('secret', profiles['20.10']);
     expect(faultOf({ Data: 'not base64!' }, secret)).toBe('illegal base64 data at input byte 3');
     expect(faultOf({ Data: 'aGk' }, secret)).toBe('illegal base64 data at input byte 0');
@@ -58,21 +58,21 @@ describe("values as Go's decoder takes them", () => {
     expect(decodeGo({ data: 'aGk=' }, secret)).toEqual({ Data: 'aGk=' });
   });
 
-  it('API-10: null leaves things as they are, unknown fields are left out, the first mistake is told', () => {
+  it('API-10: the JSON decoder accepts null, drops unknown fields, and reports the first error', () => {
     expect(decodeGo(null, service)).toEqual({});
     expect(decodeGo({ Name: null, Labels: null, Bogus: 1 }, service)).toEqual({ Labels: null });
     expect(JSON.stringify(decodeGo({ Labels: { z: '1', a: '2' } }, service))).toBe('{"Labels":{"a":"2","z":"1"}}');
     expect(faultOf({ Name: 1, Labels: 2 })).toContain('ServiceSpec.Name');
   });
 
-  it('API-40: ports of a container are texts', () => {
+  it('API-40: a container\'s HostPort must be a string, not a number', () => {
     const body = { HostConfig: { PortBindings: { '80/tcp': [{ HostPort: 8080 }] } } };
     expect(faultOf(body, bodyType('container', profiles['28']))).toBe(
       'json: cannot unmarshal number into Go struct field PortBinding.HostConfig.PortBindings.HostPort of type string',
     );
   });
 
-  it('API-40: one text stands for a list of one word', () => {
+  it('API-40: a single string is accepted as a container\'s Cmd, and becomes an array of one argument', () => {
     const container = bodyType('container', profiles['28']);
     expect(decodeGo({ Cmd: 'ls', Volumes: { '/x': {} } }, container)).toEqual({ Cmd: ['ls'], Volumes: { '/x': {} } });
     expect(faultOf({ Cmd: 5 }, container)).toBe(
@@ -80,7 +80,7 @@ describe("values as Go's decoder takes them", () => {
     );
   });
 
-  it('API-40: engine 29 takes no text for a list of one word, and names types as they are called there', () => {
+  it('API-40: engine 29 refuses a single string as Cmd, and uses its own Go type names in errors', () => {
     const faults = (kind: BodyKind, value: unknown) => faultOf(value, bodyType(kind, profiles['29']));
     expect(faults('container', { Cmd: 'ls' })).toBe(
       'json: cannot unmarshal string into Go struct field CreateRequest.Config.Cmd of type []string',
@@ -90,7 +90,7 @@ describe("values as Go's decoder takes them", () => {
     expect(faults('network', { Labels: 1 })).toMatch(/field CreateRequest.Labels of type map\[string\]string$/);
   });
 
-  it('API-10: Go 1.27 tells the whole way to what does not fit', () => {
+  it('API-10: unmarshal errors of Go 1.27 give the full path to the mismatched field', () => {
     const faultsOf = (kind: BodyKind, ...values: unknown[]) =>
       values.map((value) => {
         try {
@@ -119,7 +119,7 @@ describe("values as Go's decoder takes them", () => {
     expect(faultsOf('container', { Cmd: 5 })).toEqual(['number into Go value of type string']);
   });
 
-  it('takes any JSON for any body without another error than its own', () => {
+  it('the JSON decoder throws only GoTypeError, for any JSON value and kind of body', () => {
     const kinds: BodyKind[] = ['service', 'node', 'swarm', 'init', 'join', 'network', 'connect', 'container', 'exec'];
     fc.assert(
       fc.property(fc.jsonValue(), fc.constantFrom(...kinds), (value, kind) => {
@@ -133,8 +133,8 @@ describe("values as Go's decoder takes them", () => {
   });
 });
 
-describe('paths', () => {
-  it('clients are sent on from paths with empty parts and dots', () => {
+describe('request paths', () => {
+  it('cleanPath returns a redirect target for paths with empty segments or dot segments', () => {
     expect(cleanPath('/v1.41//services?a=//b')).toBe('/v1.41/services?a=//b');
     expect(cleanPath('/v1.41/services/../nodes/')).toBe('/v1.41/nodes/');
     expect(cleanPath('/services/a..b?x=/./')).toBeUndefined();

@@ -27,14 +27,14 @@ describe('Router', () => {
     route('GET', '/images/{name*}/json'),
   ]);
 
-  it('finds routes in their order and takes parameters apart', () => {
+  it('the router matches routes in order, and extracts path parameters', () => {
     expect(router.match('POST', '/services/create')?.route.path).toBe('/services/create');
     expect(router.match('GET', '/services/a%2Fb')?.params).toEqual({ id: 'a/b' });
     expect(router.match('GET', '/images/vfarcic/go-demo/json')?.params).toEqual({ name: 'vfarcic/go-demo' });
     expect(router.match('POST', '/services/x/update')?.params).toEqual({ id: 'x' });
   });
 
-  it('API-1: a wrong method on a known path fits nothing, and HEAD is a method of its own', () => {
+  it('API-1: the router matches no route for a wrong method, and does not treat HEAD as GET', () => {
     expect(router.match('DELETE', '/services')).toBeUndefined();
     expect(router.match('GET', '/services/x/y')).toBeUndefined();
     expect(router.match('HEAD', '/services')).toBeUndefined();
@@ -42,14 +42,14 @@ describe('Router', () => {
   });
 });
 
-describe('versions', () => {
-  it('API-1: the prefix is optional', () => {
+describe('API versions', () => {
+  it('API-1: the version prefix of a request path is optional', () => {
     expect(splitPath('/v1.41/services?a=b')).toEqual({ version: '1.41', path: '/services', query: 'a=b' });
     expect(splitPath('/services')).toEqual({ path: '/services', query: '' });
     expect(splitPath('/volumes/x')).toEqual({ path: '/volumes/x', query: '' });
   });
 
-  it('a real engine is imitated by the newest profile that is not newer', () => {
+  it('profileFor picks the engine profile that imitates a given Docker version', () => {
     expect(['19.03.5', '27.1.0', '28.5.2', '29.0.1', '30.0.0'].map(profileFor)).toEqual([
       '20.10',
       '28',
@@ -59,7 +59,7 @@ describe('versions', () => {
     ]);
   });
 
-  it('API-3: versions out of range are refused with their bounds', () => {
+  it('API-3: an API version out of range is refused with a message that names the limit', () => {
     expect(versionRefusal('1.52', profiles['28'])).toBe(
       'client version 1.52 is too new. Maximum supported API version is 1.51',
     );
@@ -73,7 +73,7 @@ describe('versions', () => {
   });
 });
 
-describe('bodies', () => {
+describe('request bodies', () => {
   const bytes = (text: string, type = 'application/json'): EngineRequest => ({
     method: 'POST',
     path: '/x',
@@ -89,7 +89,7 @@ describe('bodies', () => {
     return 'nothing was thrown';
   };
 
-  it('API-10: bad JSON is refused with the words of Go', () => {
+  it('API-10: malformed JSON is refused with Go\'s error messages', () => {
     expect(messageOf(() => readJson(bytes('{bad'), profiles['28']))).toBe(
       "invalid JSON: invalid character 'b' looking for beginning of object key string",
     );
@@ -108,7 +108,7 @@ describe('bodies', () => {
     );
   });
 
-  it('API-10: trailing data, other types and empty bodies', () => {
+  it('API-10: readJson treats trailing data, wrong content types and empty bodies as each engine does', () => {
     expect(messageOf(() => readJson(bytes('{} {}'), profiles['28']))).toBe('unexpected content after JSON');
     expect(readJson(bytes('{"Name":"a"} trailing'), profiles['20.10'])).toEqual({ Name: 'a' });
     expect(messageOf(() => readJson(bytes('{}', 'text/plain'), profiles['28']))).toBe(
@@ -118,19 +118,19 @@ describe('bodies', () => {
     expect(messageOf(() => readJson(bytes(''), profiles['20.10']))).toBe('got EOF while reading request body');
   });
 
-  it('a value from the same process is taken as it is', () => {
+  it('readJson returns a body object from the same process unchanged', () => {
     const value = { Name: 'a' };
     expect(readJson({ method: 'POST', path: '/', body: value }, profiles['28'])).toBe(value);
   });
 
-  it('API-10: with a kind, fields are read in any case and what is not known is left out', () => {
+  it('API-10: for a known body type, field names match in any case and unknown fields are dropped', () => {
     const text = '{"name":"a","labels":{"role":"x"},"taskTemplate":{"containerspec":{"image":"i","tty":true}},"x":1}';
     const read = { Name: 'a', Labels: { role: 'x' }, TaskTemplate: { ContainerSpec: { Image: 'i', TTY: true } } };
     expect(readJson(bytes(text), profiles['28'], 'service')).toEqual(read);
     expect(parseJson('{"UnknownField":1}')).toEqual({ UnknownField: 1 });
   });
 
-  it('API-10: with a kind, wrong types are refused; the swarm of 20.10 takes any content type', () => {
+  it('API-10: wrongly typed fields are refused, and 20.10\'s swarm routes accept any Content-Type', () => {
     expect(messageOf(() => readJson(bytes('{"Name":5}'), profiles['20.10'], 'service'))).toBe(
       'json: cannot unmarshal number into Go struct field ServiceSpec.Name of type string',
     );
@@ -142,10 +142,10 @@ describe('bodies', () => {
   });
 });
 
-describe('filters', () => {
+describe('query filters', () => {
   const query = (filters: unknown) => new URLSearchParams({ filters: JSON.stringify(filters) });
 
-  it('API-11: both forms are read', () => {
+  it('API-11: filter values are accepted both as an object and as an array', () => {
     expect(parseFilters(query({ label: { 'a=b': true, c: false } }), profiles['28']).get('label')).toEqual([
       'a=b',
       'c',
@@ -154,7 +154,7 @@ describe('filters', () => {
     expect(() => parseFilters(new URLSearchParams({ filters: '{' }), profiles['28'])).toThrow(EngineError);
   });
 
-  it('API-11: what is neither form is refused, by 20.10 with the words of Go and a status of the route', () => {
+  it('API-11: a malformed filter is refused, in 20.10 with Go\'s message and the route\'s status code', () => {
     const refused = (value: unknown, profile: '20.10' | '28', status?: number): unknown => {
       try {
         return parseFilters(query(value), profiles[profile], status);
@@ -173,13 +173,13 @@ describe('filters', () => {
     });
   });
 
-  it('API-8: a refusal has the words of the engine that is imitated', () => {
+  it('API-8: an error response uses the wording of the imitated engine version', () => {
     const error = new DaemonError('invalid', 'now', 'before');
     expect(refusal(error, '20.10')).toEqual({ status: 400, message: 'before' });
     expect(refusal(error, '28')).toEqual({ status: 400, message: 'now' });
   });
 
-  it('API-11: unknown keys are refused', () => {
+  it('API-11: unknown filter keys are refused', () => {
     expect(() => acceptOnly(parseFilters(query({ x: ['1'] }), profiles['28']), ['name'], false)).toThrow(
       "invalid filter 'x'",
     );
@@ -188,14 +188,14 @@ describe('filters', () => {
     );
   });
 
-  it('API-22: all labels asked for must be there', () => {
+  it('API-22: a label filter matches only if all of its labels are present', () => {
     const filters = parseFilters(query({ label: ['a=b', 'c'] }), profiles['28']);
     expect(matchLabels(filters, 'label', { a: 'b', c: '' })).toBe(true);
     expect(matchLabels(filters, 'label', { a: 'b' })).toBe(false);
     expect(matchLabels(filters, 'label', { a: 'x', c: '' })).toBe(false);
   });
 
-  it('a yes is anything but the words for no', () => {
+  it('a boolean query parameter is true unless it is missing or a word such as "false"', () => {
     expect(isTrue('bogus')).toBe(true);
     expect(isTrue('1')).toBe(true);
     expect(isTrue('False')).toBe(false);
@@ -203,8 +203,8 @@ describe('filters', () => {
   });
 });
 
-describe('refusals', () => {
-  it('API-8, API-9: errors get their status and keep their prefix', () => {
+describe('error responses', () => {
+  it('API-8, API-9: errors map to their HTTP status, and gRPC errors keep their "rpc error" prefix', () => {
     expect(refusal(new StatusError('AlreadyExists', 'x'))).toEqual({
       status: 409,
       message: 'rpc error: code = AlreadyExists desc = x',

@@ -5,15 +5,15 @@ import { unixTime, untilFilter } from './times';
 const now = parseTimestamp('2026-05-01T12:00:00Z');
 const until = (text: string) => untilFilter(new Map([['until', [text]]]), now);
 
-describe('times of queries', () => {
-  it('API-70: since and until are Unix seconds with a fraction', () => {
+describe('times in query parameters', () => {
+  it('API-70: since and until are parsed as Unix seconds with an optional fraction', () => {
     expect(unixTime('12.5')).toBe(12.5 * second);
     expect(unixTime('')).toBeUndefined();
     expect(() => unixTime('yesterday')).toThrow('strconv.ParseInt: parsing "yesterday": invalid syntax');
     expect(() => unixTime('2026-05-01T12:00:00Z')).toThrow('invalid syntax');
   });
 
-  it('the filter until takes ages, dates and moments', () => {
+  it('the until filter accepts durations, dates, timestamps and Unix seconds', () => {
     expect(until('1h30m')).toBe(now - hour - 30 * minute);
     expect(until('2026-05-01')).toBe(now - 12 * hour);
     expect(until('2026-05-01T11')).toBe(now - hour);

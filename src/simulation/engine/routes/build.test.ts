@@ -32,7 +32,7 @@ async function logsOf(image: string, seconds = 2): Promise<string> {
 }
 
 describe('docker build', () => {
-  it('the same build again is taken from the cache, unless something changed or nobody wants that', async () => {
+  it('a repeated build uses the cache, unless a file changed or nocache is set', async () => {
     lab = await Lab.create({ nodes: 1 });
     const files = { Dockerfile: 'FROM alpine\nRUN sleep 1; date > /now\nCOPY a /\nCMD cat /now', a: '1' };
     const first = await build(files);
@@ -46,7 +46,7 @@ describe('docker build', () => {
     expect(cached(await build(files, 't=mine&nocache=1'))).toBe(0);
   });
 
-  it('the history names instructions as the engine does, with the values that they got (recorded)', async () => {
+  it('an image\'s history shows each instruction and its values as a real engine does (recorded)', async () => {
     const instructions = [
       ...['FROM alpine', 'ARG A="x y"', 'ARG B', 'RUN echo a \\\n && echo b', 'RUN ["echo","q w"]'],
       ...['ENTRYPOINT ["echo"]', 'CMD x "y"', 'VOLUME /v /w', 'VOLUME ["/z"]', 'EXPOSE 80/udp 70', 'STOPSIGNAL INT'],
@@ -99,7 +99,7 @@ describe('docker build', () => {
     ]);
   });
 
-  it('an image goes with its steps and layers, down to those of another image (recorded)', async () => {
+  it('removing an image deletes its steps and layers, except those of another image (recorded)', async () => {
     lab = await Lab.create({ nodes: 1, profile: '28' });
     await build({ Dockerfile: 'FROM alpine\nENV a=b\nRUN echo 1 > /1' }, 't=below');
     await build({ Dockerfile: 'FROM below\nLABEL a=b\nCOPY Dockerfile /\nCMD x' }, 't=above');
@@ -114,7 +114,7 @@ describe('docker build', () => {
     expect(below).toContainEqual({ Untagged: 'below:latest' });
   });
 
-  it('makes an image of instructions, files and commands that behaves accordingly', async () => {
+  it('a multi-stage build produces an image with the files, user, variables and command of its Dockerfile', async () => {
     lab = await Lab.create({ nodes: 1 });
     const said = await build(
       {
@@ -150,7 +150,7 @@ CMD ["one", "two"]
     expect((await lab.get('/images/mine/json')).Id).not.toBe(Id);
   });
 
-  it('reads quotes, backslashes and variables of ENV, LABEL, USER and options as a shell does', async () => {
+  it('a build parses quotes, backslashes and variables in ENV, LABEL, USER and options as a shell does', async () => {
     lab = await Lab.create({ nodes: 1 });
     const Dockerfile = String.raw`FROM alpine
 ARG TWO="x y" OWNER=7
@@ -172,7 +172,7 @@ CMD stat -c %u /a`;
     );
   });
 
-  it('gives Alpine the time zones once it has their package', async () => {
+  it('an Alpine image honours TZ only after the build installs tzdata', async () => {
     lab = await Lab.create({ nodes: 1 });
     await build({
       Dockerfile: 'FROM alpine\nENV TZ=Asia/Tokyo\nRUN date +%z > /a; apk add tzdata\nCMD cat /a; date +%z',
@@ -180,7 +180,7 @@ CMD stat -c %u /a`;
     expect(await logsOf('mine')).toBe('+0000\n+0900 (exited)');
   });
 
-  it('keeps its own files from COPY where .dockerignore names them, though every client sends them', async () => {
+  it('COPY skips Dockerfile and .dockerignore if they are ignored, although clients always send them', async () => {
     lab = await Lab.create({ nodes: 1 });
     const Dockerfile = 'FROM alpine\nWORKDIR /src\nCOPY . .\nCMD ["ls", "-A"]\n';
     await build({ Dockerfile, '.dockerignore': 'Docker*\n.dockerignore\n', a: '1' });
@@ -189,7 +189,7 @@ CMD stat -c %u /a`;
     expect(await logsOf('mine')).toBe('.dockerignore\nDockerfile\na (exited)');
   });
 
-  it('tells errors in red, and knows the hosts that are given', async () => {
+  it('a build prints stderr in red, and adds extra hosts to /etc/hosts', async () => {
     lab = await Lab.create({ nodes: 1 });
     const said = await build(
       { Dockerfile: 'FROM alpine\nRUN grep db /etc/hosts >&2' },
@@ -198,7 +198,7 @@ CMD stat -c %u /a`;
     expect(said).toContain('\x1b[91m10.9.8.7\tdb\n\x1b[0m');
   });
 
-  it('keeps the server of the image below, and starts what the simulation does not know', async () => {
+  it('a built image runs the server of its base image, and an unknown program just keeps running', async () => {
     lab = await Lab.create({ nodes: 1 });
     await build({
       Dockerfile: `FROM node:20 AS build
@@ -218,7 +218,7 @@ CMD ["sh", "/run.sh"]
     expect(await logsOf('app')).toBe(' (running)');
   });
 
-  it('runs a program that was loaded from the world', async () => {
+  it('a built image can run a program that ADD or wget downloaded from the internet', async () => {
     lab = await Lab.create({ nodes: 1 });
     const address = 'https://example.test/v1/starter';
     const start = 'ENTRYPOINT ["/starter", "--"]\nCMD ["sleep", "9"]\n';
@@ -228,7 +228,7 @@ CMD ["sh", "/run.sh"]
     expect(await logsOf('other')).toBe(' (running)');
   });
 
-  it('leaves the image on its node until it is pushed to a registry', async () => {
+  it('a built image can be pulled by other nodes only after it is pushed to a registry', async () => {
     lab = await Lab.create({ nodes: 2 });
     await build({ Dockerfile: 'FROM alpine\nRUN echo made > /f\nCMD cat /f\n' }, 't=127.0.0.1:5000/my/app');
     const pull = (node: string) =>
@@ -260,29 +260,29 @@ CMD ["sh", "/run.sh"]
     ['FROM alpine\nFOO x\n', 'dockerfile parse error on line 2: unknown instruction: FOO'],
     ['RUN x\n', 'no build stage in current context'],
     ['', 'the Dockerfile (Dockerfile) cannot be empty'],
-  ])('refuses with the line: %j', async (Dockerfile, why) => {
+  ])('a build fails with the expected error for the Dockerfile %j', async (Dockerfile, why) => {
     lab = await Lab.create({ nodes: 1 });
     expect(await build({ Dockerfile })).toContain(why);
   });
 
-  it('refuses platforms that do not exist', async () => {
+  it('a build refuses an unknown platform', async () => {
     lab = await Lab.create({ nodes: 1 });
     const why = await build({ Dockerfile: 'FROM alpine\n' }, 'platform=foo');
     expect(why).toBe('"foo": unknown operating system or architecture: invalid argument');
   });
 
-  it('says how to build to a buildx that would start its own builder', async () => {
+  it('pulling moby/buildkit is refused with the advice to run "docker buildx use default"', async () => {
     lab = await Lab.create({ nodes: 1 });
     const { json } = await lab.ask('POST', '/images/create?fromImage=moby%2Fbuildkit&tag=buildx-stable-1');
     expect(json.message).toContain('docker buildx use default');
   });
 
-  it('says how to build to a docker command with its own client of BuildKit', async () => {
+  it('a build from the docker command\'s built-in BuildKit client gets the advice to install buildx', async () => {
     lab = await Lab.create({ nodes: 1 });
     expect(await build({}, 'version=2&remote=client-session')).toContain('install the buildx plugin');
   });
 
-  it('turns the lines of BuildKit into HTTP/2 alone', async () => {
+  it('/session and /grpc upgrade only to h2c, and refuse other protocols', async () => {
     lab = await Lab.create({ nodes: 1 });
     const status = async (path: string, upgrade: string) =>
       (await lab.live.request('swarm-1', { method: 'POST', path, headers: { upgrade } })).status;

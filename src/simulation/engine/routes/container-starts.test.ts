@@ -14,7 +14,7 @@ async function started(HostConfig: object) {
   return lab.askFor(2, 'POST', `/containers/${Id}/start`);
 }
 
-it('ALLOC-51: ports on an address that the machine does not have stop the start', async () => {
+it('ALLOC-51: a container fails to start if it binds a port to an address that the machine lacks', async () => {
   const ports = (HostIp: string) => ({ PortBindings: { '80/tcp': [{ HostIp, HostPort: '8099' }] } });
   await engine('20.10');
   const endpoint = String.raw`driver failed programming external connectivity on endpoint \w+ \([\da-f]{64}\): `;
@@ -32,7 +32,7 @@ it('ALLOC-51: ports on an address that the machine does not have stop the start'
   );
 });
 
-it('ALLOC-51: a port can be open once on each address, or once on all', async () => {
+it('ALLOC-51: a host port can be bound once per address, or once for all addresses', async () => {
   const open = async (HostIp: string, HostPort: string) => {
     const { status, json } = await started({ PortBindings: { '80/tcp': [{ HostIp, HostPort }] } });
     return status === 204 ? 'open' : json.message.replace(/^.*\): /, '');
@@ -56,7 +56,7 @@ it('ALLOC-51: a port can be open once on each address, or once on all', async ()
   expect(await ask()).toEqual(['open', 'open', ...all]);
 });
 
-it('API-41: 20.10 does not know parts of volumes, looks at namespaces at the start, and cleans all volumes', async () => {
+it('API-41: 20.10 ignores volume subpaths, checks IpcMode only at start, and has no prune filter "all"', async () => {
   await engine('20.10');
   const part = { Type: 'volume', Source: 'data', Target: '/v', VolumeOptions: { Subpath: 'nosuch' } };
   expect((await started({ Mounts: [part] })).status).toBe(204);
@@ -67,7 +67,7 @@ it('API-41: 20.10 does not know parts of volumes, looks at namespaces at the sta
   });
 });
 
-it('TALK-3: the first process has the variables of links', async () => {
+it('TALK-3: a container\'s first process gets the environment variables of its links', async () => {
   await engine('28');
   const run = async (name: string, body: object) => {
     const { Id } = await lab.must('POST', `/containers/create?name=${name}`, { Image: 'alpine', ...body });
@@ -80,7 +80,7 @@ it('TALK-3: the first process has the variables of links', async () => {
   expect(lines.map(({ text }) => text)).toContain('STORE_PORT=tcp://172.17.0.2:90');
 });
 
-it('ALLOC-47: ip shows the routes of IPv6 as the kernel has them (recorded)', async () => {
+it('ALLOC-47: ip -6 route in a container prints the same routes as a real kernel (recorded)', async () => {
   await engine('28');
   const IPAM = { Config: [{ Subnet: '2001:db8::/64' }] };
   await lab.must('POST', '/networks/create', { Name: 'v6', EnableIPv6: true, IPAM });

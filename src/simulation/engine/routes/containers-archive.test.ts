@@ -27,7 +27,7 @@ async function withLinks(profile: '20.10' | '28') {
 }
 
 describe('archives of containers, as docker cp gets and sends them', () => {
-  it('have links as links, even one to the folder that it is in', async () => {
+  it('a container archive keeps symbolic links as links, even a link to a parent folder', async () => {
     const { names, ask } = await withLinks('28');
     expect(await names('/bar')).toEqual([
       'bar',
@@ -45,7 +45,7 @@ describe('archives of containers, as docker cp gets and sends them', () => {
     expect(stat).toMatchObject({ name: 'file', mode: 0o1_000_000_777, linkTarget: '/bar/quux/baz' });
   });
 
-  it('take a link for its folder when the path ends in a slash or a dot', async () => {
+  it('a container archive follows a link to a folder if the path ends in a slash or a dot', async () => {
     const { names } = await withLinks('28');
     expect(await names('/bar/dir/')).toEqual(['dir', 'dir/baz']);
     expect(await names('/bar/dir/.')).toEqual(['.', './baz']);
@@ -54,7 +54,7 @@ describe('archives of containers, as docker cp gets and sends them', () => {
     expect(await names('./')).toContain('./bar/quux/baz');
   });
 
-  it('can be put into the folders of the kernel, where they change nothing; links count as changes', async () => {
+  it('copying into a container\'s /dev or /proc changes nothing, and new links are listed as changes', async () => {
     const { ask, id } = await withLinks('28');
     const file = { name: 'null', kind: 'file', mode: 0o644, time: 0, data: new Uint8Array(3) } as const;
     for (const folder of ['/dev', '/proc']) expect((await ask('PUT', folder, writeTar([file]))).status).toBe(200);
@@ -64,7 +64,7 @@ describe('archives of containers, as docker cp gets and sends them', () => {
     ]);
   });
 
-  it('refuse a file that is taken for a folder', async () => {
+  it('the archive routes refuse a file path with a trailing slash as "not a directory"', async () => {
     const { ask } = await withLinks('28');
     for (const method of ['GET', 'PUT']) {
       const { status, json } = await ask(method, '/etc/passwd/', new Uint8Array());
@@ -73,7 +73,7 @@ describe('archives of containers, as docker cp gets and sends them', () => {
     expect((await ask('GET', '/etc/gone/')).status).toBe(404);
   });
 
-  it('put no file in place of a folder when told so, nor a folder in place of a file: 500', async () => {
+  it('with noOverwriteDirNonDir, a copy that replaces a folder with a file, or the reverse, gets 500', async () => {
     const { ask, names } = await withLinks('20.10');
     const entry = { mode: 0o755, time: 0, data: new Uint8Array() };
     for (const [name, kind, message] of [
@@ -86,7 +86,7 @@ describe('archives of containers, as docker cp gets and sends them', () => {
     expect(await names('/bar/quux')).toEqual(['quux', 'quux/baz']);
   });
 
-  it('belong to the container’s user when told so', async () => {
+  it('with copyUIDGID, files copied into a container belong to the container\'s user', async () => {
     lab = await Lab.create({ profile: '20.10', registry: 'offline' });
     await lab.must('POST', '/containers/create?name=own', { Image: 'alpine', Cmd: ['true'], User: '405:100' });
     const ask = (method: string, query: string, body?: Uint8Array) =>
@@ -96,7 +96,7 @@ describe('archives of containers, as docker cp gets and sends them', () => {
     expect(readTar((await ask('GET', '/tmp/f')).bytes!)).toMatchObject([{ uid: 405, mode: 0o600 }]);
   });
 
-  it('bring links in, and go where a link leads', async () => {
+  it('copying an archive into a container creates its links, and follows a link at the destination', async () => {
     const { ask, names } = await withLinks('28');
     const entry = { mode: 0o777, time: 0, data: new Uint8Array() };
     const target = `${'long/'.repeat(30)}way`;

@@ -16,7 +16,7 @@ async function follow(lab: Lab, path: string) {
   return heard;
 }
 
-it('API-61: who follows a log gets the wanted lines from before first, and ends at a moment that has passed', async () => {
+it('API-61: following a log sends the selected earlier lines first, and ends if until is in the past', async () => {
   const lab = await Lab.create({ nodes: 1 });
   await lab.askFor(60, 'POST', '/images/create?fromImage=alpine&tag=latest');
   const { Id } = await lab.must('POST', '/containers/create', {
@@ -39,7 +39,7 @@ it('API-61: who follows a log gets the wanted lines from before first, and ends 
   expect(past).toEqual({ text: lines(1), ended: true });
 });
 
-it('API-61: details of a log are the labels, variables and tag that its options choose; wrong options stop the start', async () => {
+it('API-61: log details show the chosen labels, variables and tag, and bad log options fail the start', async () => {
   const lab = await Lab.create({ nodes: 1 });
   await lab.askFor(60, 'POST', '/images/create?fromImage=alpine&tag=latest');
   const logged = async (Config: object) => {

@@ -97,7 +97,7 @@ async function started(call: ReturnType<typeof client>['call'], name: string, bo
 }
 
 describe('container routes', () => {
-  it('API-40: lists newest first, only running ones without all, with their words', async () => {
+  it('API-40: the container list is newest first, applies filters, and omits stopped ones without all', async () => {
     const { call, sim } = client();
     await started(call, 'one', { Image: 'nginx', Labels: { a: '1' } });
     await started(call, 'two', { Image: 'alpine', Cmd: ['false'] });
@@ -130,7 +130,7 @@ describe('container routes', () => {
     });
   });
 
-  it('API-11: filters that are not known or not valid are refused', async () => {
+  it('API-11: the container list refuses unknown and invalid filters', async () => {
     const { call } = client();
     const bad = (filters: string) => call('GET', `/containers/json?filters=${encodeURIComponent(filters)}`);
     expect(await bad('{"bogus":["1"]}')).toMatchObject({ status: 400, json: { message: "invalid filter 'bogus'" } });
@@ -141,7 +141,7 @@ describe('container routes', () => {
     });
   });
 
-  it('API-41: inspect, by name and by ID prefix', async () => {
+  it('API-41: inspecting a container by ID prefix returns its details, and an unknown name gets 404', async () => {
     const { call } = client();
     const id = await started(call, 'web', {
       Image: 'nginx',
@@ -172,7 +172,7 @@ describe('container routes', () => {
     });
   });
 
-  it('API-42: start, stop, restart, kill, pause, rename and remove with their codes', async () => {
+  it('API-42: container start, stop, restart, kill, pause, rename and remove return Docker\'s status codes', async () => {
     const { call, daemon } = client();
     await started(call, 'web', { Image: 'nginx' });
     expect((await call('POST', '/containers/web/start')).status).toBe(304);
@@ -195,7 +195,7 @@ describe('container routes', () => {
     expect(daemon.containers.size).toBe(0);
   });
 
-  it('refused starts say why and leave the container as it was', async () => {
+  it('a refused container create or start gives the reason, and a refused start changes no state', async () => {
     const { call } = client();
     await call('POST', '/containers/create?name=lost', { Image: 'alpine', HostConfig: { NetworkMode: 'nosuch' } });
     expect(await call('POST', '/containers/lost/start')).toMatchObject({
@@ -221,7 +221,7 @@ describe('container routes', () => {
     });
   });
 
-  it('wait answers when the container exits', async () => {
+  it('the wait route returns the exit code when the container exits or is removed', async () => {
     const { call, sim } = client();
     await call('POST', '/containers/create?name=once', {
       Image: 'alpine',
@@ -237,7 +237,7 @@ describe('container routes', () => {
     expect((await call('GET', '/containers/once/json')).status).toBe(404);
   });
 
-  it('API-32, API-61: logs are frames of both streams, with tail, since, until and times', async () => {
+  it('API-32, API-61: container logs multiplex both streams, and support tail, since, until and timestamps', async () => {
     const { call, sim } = client();
     await started(call, 'talk', {
       Image: 'alpine',
@@ -268,7 +268,7 @@ describe('container routes', () => {
     });
   });
 
-  it('logs that are followed go on until the container stops', async () => {
+  it('a followed container log continues until the container stops', async () => {
     const { call, sim } = client();
     await started(call, 'talk', { Image: 'alpine', Cmd: ['sh', '-c', 'echo one; sleep 10; echo two'] });
     const logs = await call('GET', '/containers/talk/logs?stdout=1&follow=1');
@@ -282,7 +282,7 @@ describe('container routes', () => {
 });
 
 describe('exec routes', () => {
-  it('API-60, API-72: create, start with frames, inspect; events with the command', async () => {
+  it('API-60, API-72: an exec streams framed output, reports its exit code, and emits events', async () => {
     const { call, sim, daemon } = client();
     const id = await started(call, 'box', { Image: 'alpine', Cmd: ['sleep', '1000'] });
     const made = await call('POST', '/containers/box/exec', {
@@ -317,7 +317,7 @@ describe('exec routes', () => {
     expect(events[2]!.Actor.Attributes).toMatchObject({ execID: made.json.Id, exitCode: '7' });
   });
 
-  it('API-60: refusals', async () => {
+  it('API-60: an exec without a command gets 400, and starting an unknown exec gets 404', async () => {
     const { call } = client();
     const id = await started(call, 'box', { Image: 'alpine', Cmd: ['sleep', '1000'] });
     expect(await call('POST', '/containers/box/exec', { Cmd: [] })).toMatchObject({
@@ -333,7 +333,7 @@ describe('exec routes', () => {
     expect((await call('GET', '/containers/box/json')).json.Id).toBe(id);
   });
 
-  it('API-62: input reaches the program, and its end ends it', async () => {
+  it('API-62: the input of an exec reaches its shell, which runs it and exits', async () => {
     const { call, sim } = client();
     await started(call, 'box', { Image: 'alpine', Cmd: ['sleep', '1000'] });
     const made = await call('POST', '/containers/box/exec', { Cmd: ['sh'], AttachStdin: true });
@@ -357,8 +357,8 @@ describe('exec routes', () => {
   });
 });
 
-describe('statistics', () => {
-  it('API-41: count the processes that are there, and no longer those of an exec that ended', async () => {
+describe('container statistics', () => {
+  it('API-41: container stats count running processes, and no longer count an exec that has ended', async () => {
     const { call, sim } = client();
     await started(call, 'box', { Image: 'alpine', Cmd: ['sleep', '1000'] });
     const count = async () => {
@@ -376,7 +376,7 @@ describe('statistics', () => {
 });
 
 describe('image and volume routes', () => {
-  it('pulls with progress, lists, inspects, tags and removes', async () => {
+  it('the image routes pull with progress messages, and list, inspect, tag and remove images', async () => {
     const { call, sim } = client();
     const pull = await call('POST', '/images/create?fromImage=mongo&tag=7');
     expect(pull.text).not.toContain('Downloading');
@@ -408,7 +408,7 @@ describe('image and volume routes', () => {
     });
   });
 
-  it('API-100: distribution gives the digest that a pull gives', async () => {
+  it('API-100: the distribution route returns the same digest as a pull', async () => {
     const { call, sim } = client();
     const { json } = await call('GET', '/distribution/vfarcic/go-demo:1.1/json');
     await call('POST', '/images/create?fromImage=vfarcic/go-demo&tag=1.1');
@@ -418,7 +418,7 @@ describe('image and volume routes', () => {
     ]);
   });
 
-  it('TALK-20: volumes, with the recorded refusals', async () => {
+  it('TALK-20: the volume routes refuse short names, unknown volumes and volumes in use, as recorded', async () => {
     const { call } = client();
     expect((await call('POST', '/volumes/create', { Name: 'data' })).status).toBe(201);
     expect(await call('POST', '/volumes/create', { Name: 'v' })).toMatchObject({

@@ -5,7 +5,7 @@ import { LiveCluster } from '../lifecycle/live-cluster';
 import { nodeTimers } from '../listeners/host-timers';
 import { Lab } from '../testing/lab';
 
-it('docker system df: a volume tells how many containers have it', async () => {
+it('docker system df reports how many containers use each volume', async () => {
   const config = { ...defaultConfig, profile: '20.10' as const, registry: 'offline' as const };
   const live = await LiveCluster.create({ config, host: nodeTimers, paused: true });
   try {
@@ -25,7 +25,7 @@ it('docker system df: a volume tells how many containers have it', async () => {
   }
 });
 
-it('docker image prune frees what no other image has', async () => {
+it('docker image prune reclaims a shared layer only when its last image is removed', async () => {
   const lab = await Lab.create({ nodes: 1, registry: 'offline' });
   const prune = (dangling: string) =>
     lab.must('POST', `/images/prune?filters=${encodeURIComponent(JSON.stringify({ dangling: [dangling] }))}`);

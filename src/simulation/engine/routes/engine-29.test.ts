@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Lab } from '../testing/lab';
 
-describe('an engine of 29', () => {
+describe('Docker Engine 29', () => {
   let lab: Lab;
   const ask = (line: string, body?: object) => {
     const [method = '', path = ''] = line.split(' ');
@@ -21,7 +21,7 @@ describe('an engine of 29', () => {
     ['1.40', 'plain', ['EndpointID', 'Gateway', 'IPAddress'], 'GraphDriver'],
     ['1.51', 'other', [], 'GraphDriver'],
     ['1.52', 'plain', [], 'Storage'],
-  ])('API-41: %s shows of the container %s what that version had', async (version, name, old, storage) => {
+  ])('API-41: on engine 29, inspect with API %s shows that version\'s fields for the container %s', async (version, name, old, storage) => {
     const { json } = await ask(`GET /v${version}/containers/${name}/json`);
     expect(Object.keys(json.NetworkSettings)).toEqual(
       expect.arrayContaining(['SandboxID', 'SandboxKey', 'Ports', 'Networks', ...old]),
@@ -32,7 +32,7 @@ describe('an engine of 29', () => {
     expect('ImageManifestDescriptor' in json).toBe(version !== '1.40');
   });
 
-  it('API-63: the ID of an image is the digest that pins it, and its size counts what was packed and unpacked', async () => {
+  it('API-63: on engine 29, an image\'s ID is its repo digest, and its listed size includes unpacked data', async () => {
     const [{ Id, Size, RepoDigests, Containers }] = (await ask('GET /images/json?filters={"reference":["alpine"]}'))
       .json;
     expect(RepoDigests).toEqual([`alpine@${Id}`]);
@@ -43,7 +43,7 @@ describe('an engine of 29', () => {
     expect((await ask('GET /v1.51/images/alpine/json')).json).toMatchObject({ Author: '', Config: { Labels: null } });
   });
 
-  it('API-63: a tag goes alone, the last one not while a container has the image', async () => {
+  it('API-63: engine 29 removes an extra tag, but not the last tag of an image that a container uses', async () => {
     expect((await ask('POST /images/alpine/tag?repo=my&tag=1')).status).toBe(201);
     expect((await ask('DELETE /images/my:1')).json).toEqual([{ Untagged: 'my:1' }]);
     const { status, json } = await ask('DELETE /images/alpine');
@@ -53,7 +53,7 @@ describe('an engine of 29', () => {
     ]);
   });
 
-  it('counts layers that images share once', async () => {
+  it('system df on engine 29 counts shared image layers once', async () => {
     const { ImageUsage, Images, LayersSize } = (await ask('GET /system/df')).json;
     expect(ImageUsage).toMatchObject({ TotalCount: Images.length, TotalSize: LayersSize, ActiveCount: 2 });
     expect(LayersSize).toBeLessThan(2 * Images[0].Size);
@@ -61,7 +61,7 @@ describe('an engine of 29', () => {
     expect((await ask('GET /v1.51/system/df')).json).not.toHaveProperty('ImageUsage');
   });
 
-  it('has routes from the version on that brought them', async () => {
+  it('engine 29 refuses a route for API versions before the one that introduced it', async () => {
     expect((await ask('GET /images/alpine/attestations')).json).toEqual([]);
     expect((await ask('GET /v1.54/images/alpine/attestations')).json.message).toBe(
       'GET /images/{name:.*}/attestations requires minimum API version 1.55',
@@ -77,14 +77,14 @@ describe('an engine of 29', () => {
       { Name: 'x', EndpointSpec: { Ports: [{ TargetPort: 'a' }] } },
       'json: cannot unmarshal string into Go struct field PortConfig.ServiceSpec.EndpointSpec.Ports.TargetPort of type uint32',
     ],
-  ])('API-10: a body for %s is read with the addresses in it', async (kind, body, why) => {
+  ])('API-10: engine 29 refuses a create request for %s with an invalid address or port as invalid JSON', async (kind, body, why) => {
     expect(await ask(`POST /v1.44/${kind}/create`, body)).toEqual({
       status: 400,
       json: { message: `invalid JSON: ${why}` },
     });
   });
 
-  it('API-41: warns of what moved, and refuses what is gone', async () => {
+  it('API-41: engine 29 warns about deprecated container settings, and refuses removed ones', async () => {
     const create = (version: string, more: object) =>
       ask(`POST /v${version}/containers/create`, { Image: 'alpine', ...more });
     const warnings = async (version: string, more: object) => (await create(version, more)).json.Warnings;
@@ -105,7 +105,7 @@ describe('an engine of 29', () => {
     );
   });
 
-  it('says what is wrong with a query, as the fault of the client', async () => {
+  it('engine 29 explains an invalid query parameter, with status 400 except on restart', async () => {
     const bad = 'invalid timestamp "soon": invalid seconds "soon": invalid syntax';
     const refused = (message: string) => ({ status: 400, json: { message } });
     expect(await ask('GET /containers/plain/logs?stdout=1&since=soon')).toEqual(
@@ -119,7 +119,7 @@ describe('an engine of 29', () => {
     expect((await ask('POST /containers/plain/restart?t=soon')).status).toBe(500);
   });
 
-  it('API-72: streams of events and logs have the form that a client asks for, and that of its version', async () => {
+  it('API-72: on engine 29, the format of event and log streams follows the request and its API version', async () => {
     const stream = async (path: string, accept = '') => {
       const answer = await lab.live.request('swarm-1', { method: 'GET', path, headers: { accept } });
       let text = '';
@@ -149,7 +149,7 @@ describe('an engine of 29', () => {
     ]);
   });
 
-  it('ORCH-114: a task whose image cannot be had says why', async () => {
+  it('ORCH-114: on engine 29, a task whose image cannot be pulled reports the registry error', async () => {
     await lab.service('lost', { Image: 'nosuch/image:1' });
     await lab.run(5);
     const [task] = await lab.tasks('lost');
@@ -158,7 +158,7 @@ describe('an engine of 29', () => {
     );
   });
 
-  it('API-26: swap needs a memory limit and a client of 1.52; networks of a service are read from those before 1.44', async () => {
+  it('API-26: service swap needs a memory limit and API 1.52, and top-level Networks work only before 1.44', async () => {
     const network = await lab.network('back');
     const create = (version: string, Name: string, Resources: object) => {
       const TaskTemplate = { ContainerSpec: { Image: 'alpine' }, Resources };
@@ -177,7 +177,7 @@ describe('an engine of 29', () => {
     expect((await specOf('old')).Resources).not.toHaveProperty('SwapBytes');
   });
 
-  it('API-36: a network says how full it is, and lists are short', async () => {
+  it('API-36: on engine 29, network inspect reports address usage, and the list omits Containers', async () => {
     const { json } = await ask('GET /networks/br');
     const [subnet = ''] = Object.keys(json.Status.IPAM.Subnets);
     expect(json.IPAM.Config[0].Subnet).toBe(subnet);
@@ -189,7 +189,7 @@ describe('an engine of 29', () => {
     expect([ingress.Name, 'Containers' in ingress]).toEqual(['ingress', false]);
   });
 
-  it('ALLOC-13: a subnet of zeros stands for a free one of its size', async () => {
+  it('ALLOC-13: on engine 29, a subnet such as 0.0.0.0/24 requests a free subnet of that size', async () => {
     const subnetOf = async (Name: string, Driver: string, Subnet: string) => {
       await ask('POST /networks/create', { Name, Driver, IPAM: { Config: [{ Subnet }] } });
       await lab.run(1);
@@ -199,7 +199,7 @@ describe('an engine of 29', () => {
     expect(await subnetOf('half', 'overlay', '0.0.0.0/25')).toMatch(/^10\.0\.\d+\.0\/25$/);
   });
 
-  it('API-35: a swarm network that cannot be allocated hides the others from clients since 1.52, as in the engine', async () => {
+  it('API-35: since API 1.52, an unallocated swarm network hides others from lookup by name, as in Docker', async () => {
     const id = await lab.network('seen');
     await lab.run(1);
     const { Subnet } = (await ask('GET /networks/seen')).json.IPAM.Config[0];
@@ -219,7 +219,7 @@ describe('an engine of 29', () => {
     expect((await ask('GET /networks/seen')).status).toBe(200);
   });
 
-  it('API-36: the managers count the addresses of a whole network, and a node those that it uses itself', async () => {
+  it('API-36: managers count the used addresses of a whole network, and a node only its own', async () => {
     const id = await lab.network('shared');
     const TaskTemplate = { ContainerSpec: { Image: 'nginx' }, Networks: [{ Target: 'shared' }] };
     const service = await ask('POST /services/create', { Name: 'sharing', TaskTemplate });
@@ -239,7 +239,7 @@ describe('an engine of 29', () => {
     await ask(`DELETE /services/${service.json.ID}`);
   });
 
-  it('API-42: a container can have an address of its choice where the engine chose the subnet', async () => {
+  it('API-42: on engine 29, a container can have a static address in an automatically chosen subnet', async () => {
     const { Subnet } = (await ask('GET /networks/br')).json.IPAM.Config[0];
     const address = (last: number) => Subnet.replace(/\d+\/.*/, String(last));
     const make = (name: string, IPv4Address: string) => {
@@ -253,14 +253,14 @@ describe('an engine of 29', () => {
     );
   });
 
-  it('API-42: graphics cards are looked for in descriptions of devices', async () => {
+  it('API-42: engine 29 looks for GPUs through CDI, and fails the container\'s start if there is none', async () => {
     const DeviceRequests = [{ Count: -1, Capabilities: [['gpu']] }];
     await ask('POST /containers/create?name=card', { Image: 'nginx', HostConfig: { DeviceRequests } });
     const { json } = await lab.askFor(1, 'POST', '/containers/card/start');
     expect(json.message).toBe('failed to discover GPU vendor from CDI: no known GPU vendor found');
   });
 
-  it('API-42: limits for single devices can be changed since 1.55', async () => {
+  it('API-42: a container\'s per-device I/O limits can be updated since API 1.55', async () => {
     await ask('POST /containers/create?name=limited', { Image: 'nginx' });
     const limits = [{ Path: '/dev/sda', Rate: 1_048_576 }];
     const changed = async (version: string) => {
@@ -271,7 +271,7 @@ describe('an engine of 29', () => {
     expect(await changed('v1.55')).toEqual(limits);
   });
 
-  it('API-35: free addresses of an IPv6 subnet are a number that clients can read', async () => {
+  it('API-35: the count of free addresses in an IPv6 subnet fits an unsigned 64-bit integer', async () => {
     const Config = [{ Subnet: 'fd00:7::/64' }];
     await ask('POST /networks/create', { Name: 'six', Driver: 'bridge', EnableIPv6: true, IPAM: { Config } });
     const { Subnets } = (await ask('GET /networks/six')).json.Status.IPAM;

@@ -21,8 +21,8 @@ async function load(body: Uint8Array | LazyBytes): Promise<[number, string]> {
   return [status, said];
 }
 
-describe('images that come from no registry (API-63)', () => {
-  it('are made of containers, saved, loaded on another node and run there as here', async () => {
+describe('committed, saved and loaded images (API-63)', () => {
+  it('an image committed from a container runs the same after it is saved, removed and loaded', async () => {
     lab = await Lab.create({ profile: '20.10', registry: 'offline' });
     const { Id } = await lab.must('POST', '/containers/create', {
       Image: 'alpine',
@@ -42,7 +42,7 @@ describe('images that come from no registry (API-63)', () => {
     expect(await output('mine:1')).toBe('kept');
   });
 
-  it('keep their configuration in an archive', async () => {
+  it('an image keeps its configuration when it is saved and loaded', async () => {
     lab = await Lab.create({ profile: '20.10', registry: 'offline' });
     const { Id } = await lab.must('POST', '/containers/create', { Image: 'alpine', Cmd: ['true'] });
     const changes = [
@@ -68,7 +68,7 @@ describe('images that come from no registry (API-63)', () => {
     expect((await lab.get('/images/mine/json')).Config).toEqual(before);
   });
 
-  it('stand once in an archive, with all names that were said; IDs are told when the last one has no name', async () => {
+  it('a saved archive holds an image once with all its tags, and load prints IDs if the last has no tag', async () => {
     lab = await Lab.create({ profile: '20.10', registry: 'offline' });
     await lab.must('POST', '/images/alpine/tag?repo=mine&tag=1');
     await lab.must('POST', '/images/alpine/tag?repo=mine&tag=2');
@@ -92,7 +92,7 @@ describe('images that come from no registry (API-63)', () => {
   it.each([
     ['28', ['index.json', 'manifest.json', 'oci-layout', 'repositories']],
     ['29', ['index.json', 'manifest.json', 'oci-layout']],
-  ] as const)('have the layout of OCI on engine %s, and come back with their IDs', async (profile, besides) => {
+  ] as const)('engine %s saves images in the OCI layout, and loads them with the same IDs', async (profile, besides) => {
     lab = await Lab.create({ profile });
     await lab.askFor(9, 'POST', '/images/create?fromImage=alpine&tag=3');
     const { Id } = await lab.get('/images/alpine:3/json');
@@ -109,7 +109,7 @@ describe('images that come from no registry (API-63)', () => {
     expect((await lab.get('/images/alpine:3/json')).Id).toBe(Id);
   });
 
-  it('are pulled for each processor that a container asks for', async () => {
+  it('a container for another platform can be created only after that platform\'s image is pulled', async () => {
     lab = await Lab.create();
     const pull = (more = '') => lab.askFor(9, 'POST', `/images/create?fromImage=alpine&tag=3${more}`);
     const create = () => lab.ask('POST', '/containers/create?platform=linux/arm64', { Image: 'alpine:3' });
@@ -120,7 +120,7 @@ describe('images that come from no registry (API-63)', () => {
     expect((await create()).status).toBe(201);
   });
 
-  it('are refused where an archive is none', async () => {
+  it('image load reports an invalid archive, and commit refuses an unknown container or a bad body', async () => {
     lab = await Lab.create({ profile: '20.10', registry: 'offline' });
     const body = new TextEncoder().encode('no archive');
     expect(await load(body)).toEqual([200, expect.stringContaining('unexpected EOF')]);

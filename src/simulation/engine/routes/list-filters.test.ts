@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Lab } from '../testing/lab';
 
-it('API-11: volumes with a label that is to be kept outlive a prune', async () => {
+it('API-11: a volume prune with the filter label! keeps the volumes that have that label', async () => {
   const lab = await Lab.create({ nodes: 1 });
   await lab.must('POST', '/volumes/create', { Name: 'kept', Labels: { keep: '' } });
   await lab.must('POST', '/volumes/create', { Name: 'gone', Labels: { other: '' } });
@@ -9,7 +9,7 @@ it('API-11: volumes with a label that is to be kept outlive a prune', async () =
   expect((await lab.must('POST', `/volumes/prune?filters=${filters}`)).VolumesDeleted).toEqual(['gone']);
 });
 
-it('a search for at most 0 images has no limit in 28, and is refused by 20.10', async () => {
+it('an image search with limit=0 is unlimited in Docker 28, and is refused by 20.10', async () => {
   const path = '/images/search?term=nginx&limit=0';
   const found = await (await Lab.create({ nodes: 1 })).get(path);
   expect(found.map(({ name }: { name: string }) => name)).toContain('nginx');
@@ -17,13 +17,13 @@ it('a search for at most 0 images has no limit in 28, and is refused by 20.10', 
   expect(await old.ask('GET', path)).toMatchObject({ status: 400 });
 });
 
-it('API-22: the role and the membership of nodes may have capitals', async () => {
+it('API-22: the node filters role and membership ignore case', async () => {
   const lab = await Lab.create({ nodes: 2 });
   const filters = encodeURIComponent(JSON.stringify({ role: ['Manager'], membership: ['Accepted'] }));
   expect(await lab.get(`/nodes?filters=${filters}`)).toMatchObject([{ Spec: { Role: 'manager' } }]);
 });
 
-it('API-24: case counts in the name of a service, and not in that of a secret', async () => {
+it('API-24: looking up a name is case-sensitive for a service, but not for a secret', async () => {
   const lab = await Lab.create({ nodes: 1 });
   await lab.service('Web', { Image: 'nginx' });
   await lab.must('POST', '/secrets/create', { Name: 'Key', Data: 'YQ==' });

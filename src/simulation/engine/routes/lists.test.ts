@@ -33,13 +33,13 @@ async function names(kind: string, filters: object): Promise<(string | undefined
   return found.map(({ Spec, Description }) => Description?.Hostname ?? Spec.Name).sort();
 }
 
-describe('lists of the swarm, as a 20.10 filters them', () => {
+describe('filters of swarm lists in Docker 20.10', () => {
   it.each(['secrets', 'configs'])('API-22: %s are found by name without regard to case', async (kind) => {
     for (const Name of ['Key', 'keys', 'other']) await ask('POST', `/${kind}/create`, { Name, Data: 'YQ==' });
     expect(await names(kind, { name: ['KE'] })).toEqual(['Key', 'keys']);
   });
 
-  it('API-22: a node that was updated is no longer among the accepted', async () => {
+  it('API-22: in 20.10, an updated node matches the filter membership=pending instead of accepted', async () => {
     expect(await names('nodes', { membership: ['accepted'] })).toEqual(['swarm-1', 'swarm-2', 'swarm-3']);
     const node = (await ask('GET', '/nodes/swarm-2')) as Listed;
     await ask('POST', `/nodes/${node.ID}/update?version=${node.Version.Index}`, node.Spec);

@@ -10,8 +10,8 @@ const create = async (hostConfig: object, query = '') => {
   return [status, (json as { message?: string }).message];
 };
 
-describe("what the engine's own integration tests ask of it", () => {
-  it('namespaces, annotations and shares that cannot be are refused before there is a container', async () => {
+describe('behaviour that Moby\'s integration tests expect', () => {
+  it('container create refuses invalid namespace modes, CPU shares and annotations', async () => {
     lab = await Lab.create({ profile: '28', registry: 'offline' });
     for (const [hostConfig, message] of [
       [{ IpcMode: 'odd' }, 'invalid IPC mode: odd'],
@@ -24,7 +24,7 @@ describe("what the engine's own integration tests ask of it", () => {
     expect((await create({ IpcMode: 'shareable', PidMode: 'host', UTSMode: 'host' }))[0]).toBe(201);
   });
 
-  it('a container for another platform has no image', async () => {
+  it('container create returns 404 if the image is for another platform', async () => {
     lab = await Lab.create({ profile: '28', registry: 'offline' });
     const why = 'its platform (linux/amd64) does not match the specified platform (linux/s390x)';
     expect(await create({}, '?platform=linux/s390x')).toEqual([
@@ -34,7 +34,7 @@ describe("what the engine's own integration tests ask of it", () => {
     expect((await create({}, '?platform=linux/amd64'))[0]).toBe(201);
   });
 
-  it('several networks at once are for clients since 1.44', async () => {
+  it('creating a container on several networks needs API 1.44 or later', async () => {
     lab = await Lab.create({ profile: '28', registry: 'offline' });
     const body = { Image: 'alpine', NetworkingConfig: { EndpointsConfig: { a: {}, b: {} } } };
     const { status, json } = await lab.ask('POST', '/v1.43/containers/create', body);
@@ -45,7 +45,7 @@ describe("what the engine's own integration tests ask of it", () => {
     expect((await lab.ask('POST', '/v1.44/containers/create', body)).status).toBe(201);
   });
 
-  it('an exec for a user who is not there is not made; sizes of terminals are whole numbers of 32 bits', async () => {
+  it('exec create refuses an unknown user, and resize accepts only unsigned 32-bit sizes', async () => {
     lab = await Lab.create({ profile: '28', registry: 'offline' });
     const { Id } = await lab.must('POST', '/containers/create', { Image: 'alpine', Cmd: ['sleep', '100'], Tty: true });
     expect((await lab.askFor(2, 'POST', `/containers/${Id}/start`)).status).toBe(204);
@@ -69,7 +69,7 @@ describe("what the engine's own integration tests ask of it", () => {
     });
   });
 
-  it('a container that goes when it ends outlives a restart; a limit of processes can be taken away', async () => {
+  it('a container with AutoRemove survives a restart, and an update can clear its PidsLimit', async () => {
     lab = await Lab.create({ profile: '28', registry: 'offline' });
     const body = { Image: 'alpine', Cmd: ['sleep', '100'], WorkingDir: '/tmp/', HostConfig: { AutoRemove: true } };
     const { Id } = await lab.must('POST', '/containers/create', body);
@@ -87,7 +87,7 @@ describe("what the engine's own integration tests ask of it", () => {
     expect((await lab.ask('GET', `/containers/${Id}/json`)).status).toBe(404);
   });
 
-  it('a config is a mount of its own, wherever it lies; networks are listed with a final slash, too', async () => {
+  it('a config is its own tmpfs mount at any path, and /networks/ with a trailing slash lists networks', async () => {
     lab = await Lab.create({ profile: '28', registry: 'offline' });
     const { ID: ConfigID } = await lab.must('POST', '/configs/create', { Name: 'site', Data: 'eA==' });
     const File = { Name: '/site.conf', UID: '0', GID: '0', Mode: 0o444 };
@@ -109,7 +109,7 @@ describe("what the engine's own integration tests ask of it", () => {
     expect(await ask('/../etc/passwd')).toMatchObject({ status: 404 });
   });
 
-  it('containers that see the host’s processes have no labels of SELinux, unless they are asked for', async () => {
+  it('privileged or host-namespace containers get label=disable, unless an SELinux label is given', async () => {
     lab = await Lab.create({ profile: '28', registry: 'offline' });
     const options = async (HostConfig: object) => {
       const { Id } = await lab.must('POST', '/containers/create', { Image: 'alpine', HostConfig });

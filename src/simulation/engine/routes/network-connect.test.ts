@@ -4,8 +4,8 @@ import { Lab } from '../testing/lab';
 const subnetOf = async (lab: Lab, name: string) => (await lab.get(`/networks/${name}`)).IPAM.Config[0].Subnet;
 
 // Real engines' responses to connect requests are recorded in test/conformance/recordings/connections.json.
-describe('networks that do not go together', () => {
-  it('a task on the host’s network and another is rejected, with the words for the one that comes second (recorded)', async () => {
+describe('incompatible networks', () => {
+  it('a task on both the host network and an overlay is rejected with Docker\'s message (recorded)', async () => {
     const lab = await Lab.create({ profile: '20.10', registry: 'any' });
     await lab.run(10);
     await lab.network('ov');
@@ -20,7 +20,7 @@ describe('networks that do not go together', () => {
 });
 
 describe('subnets of bridges', () => {
-  it('ALLOC-13: the one of docker_gwbridge is kept for it from the start, and a refused network uses one up (recorded)', async () => {
+  it('ALLOC-13: docker_gwbridge\'s subnet is reserved from the start, and a refused bridge uses one up (recorded)', async () => {
     const lab = await Lab.create({ profile: '20.10', registry: 'any' });
     const create = (Name: string) =>
       lab.ask('POST', '/networks/create', { Name, Options: { 'com.docker.network.bridge.name': 'mine' } });
@@ -43,7 +43,7 @@ it("a task's container can't join an overlay that isn't on its node", async () =
   expect((await lab.ask('POST', '/networks/far/connect', { Container: Id })).status).toBe(404);
 });
 
-it('an overlay shows its options in the order of their keys', async () => {
+it('inspecting an overlay network shows its options sorted by key', async () => {
   const lab = await Lab.create({ nodes: 1 });
   await lab.must('POST', '/networks/create', { Name: 'safe', Driver: 'overlay', Options: { encrypted: '' } });
   await lab.run(1);

@@ -45,8 +45,8 @@ async function endpointOf(name: string) {
   return (await ask('GET', `/services/${name}`)).json.Endpoint;
 }
 
-describe('networks at the door', () => {
-  it('API-37: prune removes what nobody uses, of the swarm and of the node, but neither ingress nor the built-in ones', async () => {
+describe('network routes', () => {
+  it('API-37: network prune removes unused swarm and local networks, but not ingress or built-in ones', async () => {
     await open('28');
     await run(5);
     await ask('POST', '/networks/create', { Name: 'used', Driver: 'overlay' });
@@ -65,7 +65,7 @@ describe('networks at the door', () => {
     expect(left.sort()).toEqual(['bridge', 'docker_gwbridge', 'host', 'ingress', 'none', 'used']);
   });
 
-  it("ALLOC-12: the swarm's own host network is found where the swarm's is meant, and services may use it", async () => {
+  it('ALLOC-12: the swarm\'s own host network is found with scope=swarm, and services may use it', async () => {
     await open('20.10');
     const here = await ask('GET', '/networks/host');
     const there = await ask('GET', '/networks/host?scope=swarm');
@@ -75,7 +75,7 @@ describe('networks at the door', () => {
     expect((await ask('POST', '/services/create', service('h', {}, [there.json.Id]))).status).toBe(201);
   });
 
-  it('API-36: options of the address manager are shown as they were given', async () => {
+  it('API-36: network inspect shows the IPAM options as they were given', async () => {
     await open('28');
     await ask('POST', '/networks/create', { Name: 'given', IPAM: { Driver: 'default', Options: {} } });
     await ask('POST', '/networks/create', { Name: 'bare' });
@@ -86,7 +86,7 @@ describe('networks at the door', () => {
 });
 
 describe('endpoints of services', () => {
-  it('ALLOC-30: the spec is copied where there is one and the allocator had something to do', async () => {
+  it('ALLOC-30: a service\'s EndpointSpec is copied to Endpoint.Spec only if the allocator had work to do', async () => {
     await open('20.10');
     await ask('POST', '/networks/create', { Name: 'net', Driver: 'overlay' });
     await ask('POST', '/services/create', service('plain'));
@@ -101,8 +101,8 @@ describe('endpoints of services', () => {
   });
 });
 
-describe('images that were imported', () => {
-  it('API-63: say so, and older engines show an empty container with them', async () => {
+describe('imported images', () => {
+  it('API-63: an imported image has the comment "Imported from -", and in 20.10 an empty ContainerConfig', async () => {
     await open('20.10');
     const old = await ask('GET', '/images/alpine/json');
     expect(old.json).toMatchObject({ Comment: 'Imported from -', Container: '', ContainerConfig: { Cmd: null } });
@@ -115,7 +115,7 @@ describe('images that were imported', () => {
 });
 
 describe('networks of a swarm', () => {
-  it('API-37: a 20.10 wants a name, and a subnet of each pool', async () => {
+  it('API-37: 20.10 refuses a swarm network without a name, or with an IPAM pool without a subnet', async () => {
     await open('20.10');
     const refusal = async (body: object) => {
       const { status, json } = await ask('POST', '/networks/create', { Driver: 'overlay', ...body });

@@ -6,8 +6,8 @@ import { Lab } from '../testing/lab';
 let lab: Lab;
 afterEach(() => lab.live.close());
 
-describe('what suites of other clients ask of an engine', () => {
-  it('addresses, hardware addresses and subnets are those that were asked for', async () => {
+describe('behaviour that the test suites of other Docker clients expect', () => {
+  it('a container gets the IP and MAC address that it requested, on a network with a custom subnet', async () => {
     lab = await Lab.create({ profile: '20.10', registry: 'offline' });
     const own = { IPAM: { Config: [{ Subnet: '172.28.0.0/16' }] } };
     await lab.must('POST', '/networks/create', { Name: 'own', ...own });
@@ -39,7 +39,7 @@ describe('what suites of other clients ask of an engine', () => {
     expect(await shown()).not.toBe(MacAddress);
   });
 
-  it('volumes with options outlive a prune; who says nothing of pools is shown the default one', async () => {
+  it('volume prune keeps volumes with driver options, and swarm inspect shows the default address pool', async () => {
     lab = await Lab.create({ profile: '20.10', registry: 'offline' });
     await lab.must('POST', '/volumes/create', { Name: 'plain' });
     await lab.must('POST', '/volumes/create', { Name: 'ram', DriverOpts: { type: 'tmpfs', device: 'tmpfs' } });
@@ -53,7 +53,7 @@ describe('what suites of other clients ask of an engine', () => {
     expect((await lab.get('/swarm', 'swarm-3')).DefaultAddrPool).toEqual(['10.0.0.0/8']);
   });
 
-  it("a container's own files are empty before its first start, and stay after its end", async () => {
+  it('a container\'s hosts, hostname and resolv.conf are empty before it starts, and remain after it exits', async () => {
     lab = await Lab.create({ profile: '20.10', registry: 'offline' });
     await lab.must('POST', '/networks/create', { Name: 'own' });
     const texts = async (id: string) => {
@@ -87,7 +87,7 @@ describe('what suites of other clients ask of an engine', () => {
     }
   });
 
-  it('plugins that nobody installed are not found; Docker Hub refuses passwords that nobody can have there', async () => {
+  it('plugin routes return 404 for a missing plugin, and Docker Hub refuses a too short password', async () => {
     lab = await Lab.create();
     const missing = { status: 404, json: { message: 'plugin "a/b" not found' } };
     for (const path of ['a/b/enable?timeout=30', 'a/b/disable', 'a/b/set'])
@@ -104,7 +104,7 @@ describe('what suites of other clients ask of an engine', () => {
     expect((await logIn('short', 'localhost:5000')).status).toBe(200);
   });
 
-  it('API-61, API-62: what a program writes at once comes in one frame to who is attached', async () => {
+  it('API-61, API-62: each write of a program reaches an attached client as one frame', async () => {
     lab = await Lab.create({ profile: '20.10', registry: 'offline' });
     const Cmd = ['sh', '-c', 'sleep 1; printf "one\\ntwo\\n"; echo three'];
     const { Id } = await lab.must('POST', '/containers/create', { Image: 'alpine', Cmd });
@@ -120,7 +120,7 @@ describe('what suites of other clients ask of an engine', () => {
     expect(frames).toEqual(['one\ntwo\n', 'three\n', '(end)']);
   });
 
-  it('an image that was pulled by its digest is found by its name; clients of each version see what theirs had', async () => {
+  it('an image pulled by digest is found by name, and each API version shows its own image fields', async () => {
     lab = await Lab.create();
     const digest = `sha256:${'ab'.repeat(32)}`;
     expect((await lab.askFor(60, 'POST', `/images/create?fromImage=some/thing&tag=${digest}`)).status).toBe(200);
@@ -145,7 +145,7 @@ describe('what suites of other clients ask of an engine', () => {
     expect(await shown('v1.43')).toEqual(['VirtualSize', 'ContainerConfig', 'Tty']);
   });
 
-  it('a container can be made again of what an engine shows of it: links and hardware address', async () => {
+  it('a container can be recreated from its inspect output, including its links and MAC address', async () => {
     lab = await Lab.create({ profile: '20.10', registry: 'offline' });
     await lab.must('POST', '/containers/create?name=db', { Image: 'alpine', Cmd: ['sleep', '100'] });
     await lab.askFor(2, 'POST', '/containers/db/start');
@@ -163,7 +163,7 @@ describe('what suites of other clients ask of an engine', () => {
     expect(image.ContainerConfig.Cmd).toEqual(wish.Cmd);
   });
 
-  it('mounts are shown with the mode and the propagation that were said', async () => {
+  it('container inspect shows each mount with the requested mode and propagation', async () => {
     lab = await Lab.create({ profile: '20.10', registry: 'offline' });
     await lab.must('POST', '/containers/create?name=web', {
       Image: 'alpine',

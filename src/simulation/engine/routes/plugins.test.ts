@@ -17,7 +17,7 @@ async function install(): Promise<void> {
 }
 
 describe('plugins', () => {
-  it('brings a driver of volumes while it is enabled, of which the managers hear as well', async () => {
+  it('an enabled plugin provides a volume driver, which also appears in the node\'s description', async () => {
     lab = await Lab.create({ nodes: 1 });
     const volume = { Name: 'far', Driver: 'vieux/sshfs:latest' };
     await install();
@@ -36,7 +36,7 @@ describe('plugins', () => {
     expect(await drivers()).toEqual([{ Type: 'Volume', Name: 'local' }]);
   });
 
-  it('takes the settings that its configuration allows, until it is enabled', async () => {
+  it('a plugin accepts only its settable settings, and only while it is disabled', async () => {
     lab = await Lab.create({ nodes: 1 });
     await install();
     const set = async (...settings: string[]) => (await lab.ask('POST', `${sshfs}/set`, settings)).json?.message;
@@ -49,7 +49,7 @@ describe('plugins', () => {
     expect(await set('DEBUG=0')).toBe('cannot set on an active plugin, disable plugin before setting');
   });
 
-  it('is made of a folder with its configuration', async () => {
+  it('a plugin is created from an archive that holds its config.json', async () => {
     lab = await Lab.create({ nodes: 1 });
     const entry = { kind: 'file', mode: 0o644, time: 0 } as const;
     const data = new TextEncoder().encode(

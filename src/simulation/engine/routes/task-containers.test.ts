@@ -7,7 +7,7 @@ afterEach(() => lab.live.close());
 const old = { profile: '20.10', registry: 'offline' } as const;
 
 describe('containers of tasks, as an engine of 20.10 showed them', () => {
-  it('ORCH-121: have what the service allows and limits, its hosts, log options and host ports', async () => {
+  it('ORCH-121: a task\'s container gets the service\'s capabilities, limits, hosts, log options and ports', async () => {
     lab = await Lab.create(old);
     const container = {
       Image: 'alpine',
@@ -41,7 +41,7 @@ describe('containers of tasks, as an engine of 20.10 showed them', () => {
     expect(Config.StopTimeout).toBeUndefined();
   });
 
-  it('API-41: a stopped one still tells its networks, and which sandbox it had', async () => {
+  it('API-41: inspecting a task\'s stopped container still shows its networks and sandbox ID', async () => {
     lab = await Lab.create(old);
     const network = await lab.network('net');
     const none = { RestartPolicy: { Condition: 'none' } };
@@ -58,7 +58,7 @@ describe('containers of tasks, as an engine of 20.10 showed them', () => {
     });
   });
 
-  it('CTRL-23: those on a node that is removed with force are stopped', async () => {
+  it('CTRL-23: the task containers on a forcibly removed node are stopped', async () => {
     lab = await Lab.create(old);
     await lab.service('all', { Image: 'alpine' }, { spec: { Mode: { Global: {} } } });
     await lab.run(10);
@@ -70,7 +70,7 @@ describe('containers of tasks, as an engine of 20.10 showed them', () => {
   });
 });
 
-describe('what the runtime finds wrong', () => {
+describe('checks by the container runtime', () => {
   it.each([
     [{ Sysctls: { a: 'b' } }, /runc create failed: sysctl "a" is not in a separate kernel namespace: unknown$/],
     [{ Sysctls: { 'net.core.rmem_max': '1' } }, /open sysctl net.core.rmem_max file: permission denied: unknown$/],
@@ -85,7 +85,7 @@ describe('what the runtime finds wrong', () => {
     ],
     [{ Mounts: [{ Type: 'tmpfs', Target: '/' }] }, /invalid specification: destination can't be '\/'$/],
     [{ CapabilityAdd: ['BOGUS'] }, /^invalid CapAdd: unknown capability: "CAP_BOGUS"$/],
-  ])('ORCH-113: %j fails a task with the words of 20.10', async (container, message) => {
+  ])('ORCH-113: the container spec %j fails its task with the message of Docker 20.10', async (container, message) => {
     lab = await Lab.create(old);
     const task = { RestartPolicy: { Condition: 'none' } };
     await lab.service('bad', { Image: 'alpine', ...container }, { task });
@@ -94,7 +94,7 @@ describe('what the runtime finds wrong', () => {
     expect(only!.Status.Err).toMatch(message);
   });
 
-  it('tmpfs has the size and the mode that were asked for', async () => {
+  it('a tmpfs mount has the requested size and mode', async () => {
     lab = await Lab.create(old);
     const TmpfsOptions = { SizeBytes: 1_048_576, Mode: 0o700 };
     await lab.service('web', { Image: 'alpine', Mounts: [{ Type: 'tmpfs', Target: '/t', TmpfsOptions }] });
@@ -105,12 +105,12 @@ describe('what the runtime finds wrong', () => {
   });
 });
 
-describe('execs that cannot begin', () => {
+describe('execs that cannot start', () => {
   it.each([
     [{ WorkingDir: 'rel' }, 500, 'OCI runtime exec failed: exec failed: Cwd must be an absolute path: unknown'],
     [{ User: 'nosuch' }, 500, 'unable to find user nosuch: no matching entries in passwd file'],
     [{ Cmd: ['nosuch'] }, 400, expect.stringMatching(/exec: "nosuch": executable file not found in \$PATH: unknown$/)],
-  ])('API-60: %j is refused to a client that does not look on', async (more, status, message) => {
+  ])('API-60: starting a detached exec with %j fails, and the exec reports exit code 126', async (more, status, message) => {
     lab = await Lab.create(old);
     const { Id } = await lab.must('POST', '/containers/create', { Image: 'alpine' });
     await lab.askFor(2, 'POST', `/containers/${Id}/start`);
@@ -123,14 +123,14 @@ describe('execs that cannot begin', () => {
   });
 });
 
-describe('what is left of containers', () => {
+describe('after a container ends', () => {
   const run = async (body: object, seconds = 2) => {
     const { Id } = await lab.must('POST', '/containers/create', { Image: 'alpine', ...body });
     await lab.askFor(seconds, 'POST', `/containers/${Id}/start`);
     return Id as string;
   };
 
-  it('API-60: the exit code of an exec can be asked for when its container has ended with it', async () => {
+  it('API-60: an exec\'s exit code can still be inspected after the exec has killed its container', async () => {
     lab = await Lab.create(old);
     const id = await run({});
     const exec = await lab.must('POST', `/containers/${id}/exec`, { Cmd: ['kill', '1'] });
@@ -142,14 +142,14 @@ describe('what is left of containers', () => {
     expect(await lab.get(`/exec/${exec.Id}/json`)).toMatchObject({ Running: false, ExitCode: 0 });
   });
 
-  it('ORCH-120: one that ends at once ends by itself, even when it is given no time', async () => {
+  it('ORCH-120: a container that exits at once on SIGTERM has exit code 0, even with a stop timeout of 0', async () => {
     lab = await Lab.create(old);
     const id = await run({});
     await lab.askFor(1, 'POST', `/containers/${id}/stop?t=0`);
     expect((await lab.get(`/containers/${id}/json`)).State.ExitCode).toBe(0);
   });
 
-  it('API-63: a committed image has message, author and the history of what it was made of', async () => {
+  it('API-63: a committed image has its comment, its author and the history of its base image', async () => {
     lab = await Lab.create(old);
     const id = await run({ Cmd: ['rm', '-r', '/root'] });
     expect(await lab.get(`/containers/${id}/changes`)).toEqual([{ Path: '/root', Kind: 2 }]);
@@ -159,7 +159,7 @@ describe('what is left of containers', () => {
     expect(history.map(({ CreatedBy }: { CreatedBy: string }) => CreatedBy)).toEqual(['rm -r /root', '']);
   });
 
-  it('TALK-20: an anonymous volume goes with its container, a named one stays', async () => {
+  it('TALK-20: removing a container with v=1 removes its anonymous volume, but not a named one', async () => {
     lab = await Lab.create(old);
     const id = await run({ Volumes: { '/a': {} }, HostConfig: { Binds: ['named:/n'] } });
     const other = await run({ HostConfig: { VolumesFrom: [`${id}:ro`] } });

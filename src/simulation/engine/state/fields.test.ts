@@ -148,9 +148,9 @@ function fieldsOf(file: string, name: string): string[] {
   return [...body.matchAll(declared), ...head.matchAll(given)].map(([, field]) => field!);
 }
 
-describe('what a cluster keeps in mind', () => {
+describe('fields of the classes that hold cluster state', () => {
   it.each(Object.entries(classes))(
-    '%s: each field is stored, or is known not to need it',
+    '%s: each field is listed as either stored or not stored',
     (place, [stored, others]) => {
       const [file = '', name = ''] = place.split(' ');
       const known = `${stored} ${others}`.split(' ').filter((field) => field !== '');

@@ -1,4 +1,4 @@
-// Tests that the links made between a cluster's parts at their start are restored in a stored cluster.
+// Tests that a restored cluster reconnects its parts, which normally connect to each other when they start.
 import { expect, it } from 'vitest';
 import { minute } from '../../runtime';
 import { httpRequest } from '../../unix';
@@ -20,7 +20,7 @@ async function create(lab: Lab, name: string, Image: string, HostConfig: object)
   await lab.must('POST', `/containers/create?name=${name}`, body);
 }
 
-it.each([undefined, 0])('engines in containers follow them in a stored cluster (most %s)', async (most) => {
+it.each([undefined, 0])('after a restore, Docker-in-Docker engines still follow their containers\' state (most %s)', async (most) => {
   const lab = await Lab.create({ nodes: 1, init: false });
   const live = lab.live.cluster;
   const outer = (cluster: Cluster) => cluster.machine('swarm-1').daemon.containers;
@@ -64,7 +64,7 @@ it.each([undefined, 0])('engines in containers follow them in a stored cluster (
   expect(containers.find('missed')).toBeUndefined();
 });
 
-it('servers keep the data in their memory, also when they are stored twice', async () => {
+it('imitated servers keep their in-memory data when the cluster is stored and restored twice', async () => {
   const lab = await Lab.create({ nodes: 1, init: false });
   const ports = { redis: 6379, 'prom/pushgateway': 9091, 'grafana/loki': 3100 };
   for (const [image, port] of Object.entries(ports)) {

@@ -53,7 +53,7 @@ function settled({ swarms }: Cluster): string[] {
 }
 
 describe('any stored cluster', () => {
-  it.each([12, 14])('is as it was when its state was taken, whatever happens meanwhile (%i)', async (seed) => {
+  it.each([12, 14])('a state snapshot is not affected by what the cluster does afterwards (seed %i)', async (seed) => {
     const history = await RandomHistory.begin(seed);
     await history.live(20);
     for (let time = 0; time < 5; time++) {
@@ -67,7 +67,7 @@ describe('any stored cluster', () => {
 
   // The seeds 2 and 9 produce eras before swarm mode.
   it.each([2, 9, 11, 14, 20])(
-    'is the same for all who ask, whichever release opens it, and lives on (%i)',
+    'a random stored cluster reads the same when another release opens it, and keeps running (seed %i)',
     async (seed) => {
       const folder = await fs.mkdtemp(path.join(os.tmpdir(), 'any-stored-'));
       const file = path.join(folder, 'journal');

@@ -17,7 +17,7 @@ async function stored(lab: Lab, options?: RestoreOptions) {
 }
 
 describe('a stored cluster', () => {
-  it('is the same for all who ask, and lives on', async () => {
+  it('a restored cluster gives the same API responses as the original, and its tasks keep running', async () => {
     const lab = await Lab.create({ nodes: 4, managers: 3 });
     const network = await lab.network('net');
     const ports = { EndpointSpec: { Ports: [{ TargetPort: 80, PublishedPort: 8080 }] } };
@@ -34,7 +34,7 @@ describe('a stored cluster', () => {
     expect(states.sort()).toEqual((await lab.tasks('web')).map(({ ID }) => `${ID} running`).sort());
   });
 
-  it('keeps the addresses that machines got later', async () => {
+  it('a restored cluster keeps the changed and added addresses of its machines', async () => {
     const lab = await Lab.create({ nodes: 3 });
     const { cluster: live } = lab.live;
     await lab.service('web', {}, { replicas: 3, networks: [await lab.network('net')] });
@@ -53,7 +53,7 @@ describe('a stored cluster', () => {
     expect(await new ClusterReader(cluster).everything()).toEqual(await new ClusterReader(live).everything());
   });
 
-  it('keeps the pools and the docker_gwbridge that a user gave an engine', async () => {
+  it('a restored cluster keeps an engine\'s custom address pools and docker_gwbridge', async () => {
     const lab = await Lab.create({ nodes: 1 });
     await lab.run(5);
     await lab.must('POST', '/networks/docker_gwbridge/disconnect', { Container: 'gateway_ingress-sbox', Force: true });
@@ -73,7 +73,7 @@ describe('a stored cluster', () => {
     expect(made.subnets[0]?.subnet).toBe('10.201.1.0/24');
   });
 
-  it('keeps the host names that machines were given', async () => {
+  it('a restored cluster keeps the changed hostnames of its machines', async () => {
     const lab = await Lab.create({ nodes: 2 });
     await lab.must('PUT', '/lab/nodes/swarm-2/files', { '/etc/hostname': 'worker\n' });
     expect((await lab.get('/info', 'swarm-2')).Name).toBe('worker');
@@ -85,7 +85,7 @@ describe('a stored cluster', () => {
     expect(nodes.map(({ Description }) => Description.Hostname).sort()).toEqual(['swarm-1', 'worker']);
   });
 
-  it('keeps the second interface of a machine, and lets a server go on waiting', async () => {
+  it('a restored cluster keeps a machine\'s NAT interface, and a waiting server keeps retrying', async () => {
     const lab = await Lab.create({ nodes: [{ hasNat: true }] });
     await lab.service('worker', { Image: 'dockersamples/examplevotingapp_worker' });
     await lab.run(60);
@@ -97,7 +97,7 @@ describe('a stored cluster', () => {
     expect([machine.hasNat, logs.size - before]).toEqual([true, 60]);
   });
 
-  it('keeps the lock of a database for the server that had it', async () => {
+  it('in a restored cluster, one database server keeps the lock on a shared volume and the other exits', async () => {
     const lab = await Lab.create({ nodes: 1 });
     const Mounts = [{ Type: 'volume', Source: 'data', Target: '/var/lib/mysql' }];
     await lab.service('db', { Image: 'mariadb', Env: ['MYSQL_ROOT_PASSWORD=x'], Mounts }, { replicas: 2 });
@@ -108,7 +108,7 @@ describe('a stored cluster', () => {
     expect(servers.map(({ status }) => status).sort()).toEqual(['exited', 'running']);
   });
 
-  it('keeps a server that a script has started beside the one in front', async () => {
+  it('a restored cluster keeps a background server that a script started beside the main one', async () => {
     const lab = await Lab.create({ nodes: 1 });
     const script = 'apk add redis; redis-server --daemonize yes; exec nginx -g "daemon off;"';
     await lab.service('both', { Image: 'nginx:alpine', Command: ['sh', '-c', script] });
@@ -121,7 +121,7 @@ describe('a stored cluster', () => {
     expect(kinds).toEqual(['answer', 'answer', 'refused']);
   });
 
-  it('lets programs in Python begin again', async () => {
+  it('a restored cluster restarts the Python programs in its containers', async () => {
     const lab = await Lab.create({ nodes: 1 });
     const program = 'import time\nwhile True:\n  print("tick", flush=True)\n  time.sleep(1)\n';
     await lab.must('PUT', '/lab/nodes/swarm-1/files', { '/src/tick.py': program });
@@ -138,7 +138,7 @@ describe('a stored cluster', () => {
     expect([before > 3, ticks(cluster) > before + 50]).toEqual([true, true]);
   });
 
-  it('has the names of a large network in several records', async () => {
+  it('the DNS names of a large network are stored in several records, and restored unchanged', async () => {
     const lab = await Lab.create({ nodes: 2 });
     const network = await lab.network('net');
     await lab.service('web', {}, { replicas: 210, networks: [network] });
@@ -152,7 +152,7 @@ describe('a stored cluster', () => {
     expect(names(await stored(lab))).toEqual(before);
   });
 
-  it('ends an update that was in progress, scales, and survives a power cut, and no address is given twice', async () => {
+  it('a restored cluster finishes an update, scales and survives a power cut without duplicate addresses', async () => {
     const lab = await Lab.create({ nodes: 4, managers: 3 });
     const networks = [await lab.network('net')];
     const UpdateConfig = { Parallelism: 1, Delay: 5e9 };

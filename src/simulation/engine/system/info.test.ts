@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Lab } from '../testing/lab';
 
-it('API-80: clients before 1.25 get the names of security options alone', async () => {
+it('API-80: before API 1.25, /info lists only the names of the security options', async () => {
   const old = await Lab.create({ profile: '20.10', nodes: 1 });
   expect((await old.get('/v1.25/info')).SecurityOptions).toEqual(['name=seccomp,profile=default']);
   expect(await old.get('/v1.24/info')).toMatchObject({
@@ -14,7 +14,7 @@ it('API-80: clients before 1.25 get the names of security options alone', async 
   expect(info).not.toHaveProperty('ExecutionDriver');
 });
 
-it('API-41: an engine that knows no StartInterval of health checks does not check it', async () => {
+it('API-41: Docker 28 validates a health check\'s StartInterval, and 20.10 ignores it', async () => {
   const Healthcheck = { Test: ['CMD', 'true'], StartInterval: 1 };
   for (const [profile, answer] of [
     ['20.10', { status: 201 }],

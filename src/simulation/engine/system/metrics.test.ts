@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Lab } from '../testing/lab';
 
-it('an engine shows its metrics where daemon.json says, also to containers through their bridge', async () => {
+it('an engine serves metrics at the metrics-addr of daemon.json, also on its bridge address', async () => {
   const lab = await Lab.create({ nodes: 2 });
   const page = (path: string, host = 'localhost') =>
     lab.must('POST', '/lab/http', { url: `http://${host}:9323${path}`, from: 'swarm-1' });

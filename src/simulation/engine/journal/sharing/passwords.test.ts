@@ -7,12 +7,12 @@ it.each([
   ['/.env.local', "\uFEFFdb_password = '@'\r\n# OLD_SECRET=@ # why\nTOKEN_FILE=/t\nURL=redis://:@@cache\n"],
   ['/Dockerfile', 'ARG BASE=node:20-alpine\nENV PATH=bin:$PATH A=@\nCMD ["redis-server", "--requirepass", "@"]\n'],
   ['/root/.npmrc', '//registry.test/:_authToken=@\n'],
-])('%s loses its passwords, and nothing else', (path, text) => {
+])('redaction replaces the passwords in %s, and changes nothing else', (path, text) => {
   const filled = (password: string) => text.replace(/(?<!@)@/g, password);
   expect(redactFile(new Redactor(), path, filled('hunter2'))).toBe(filled('left-out-1'));
 });
 
-it("a container's login to a registry is left out", () => {
+it('redaction removes registry logins from a container\'s Docker config.json', () => {
   expect(redactFile(new Redactor(), '/root/.docker/config.json', '{"auths":{"r":{"auth":"YTpi"}}}')).toBe('{}');
 });
 
@@ -24,7 +24,7 @@ it.each([
   ['Hunter22', `${btoa('Hunter22')} ${btoa('Hunter22\n')}`, `${btoa('left-out-1')} ${btoa('left-out-1\n')}`],
   ['Hunter22', '\0Hunter22\0', '\0xxxxxxxx\0'],
   ['k'.repeat(300), `<${'k'.repeat(300)}>`, '<left-out-1>'],
-])('other texts lose a password where it is one: %#', (password, text, shown) => {
+])('redaction replaces a known password in other text, but not inside longer words or names: case %#', (password, text, shown) => {
   const left = new Redactor();
   left.secret(password);
   left.name('shop_web');
@@ -32,7 +32,7 @@ it.each([
   expect(left.within(text)).toBe(shown);
 });
 
-it('a secret that is too large for the engine stays too large', () => {
+it('a secret that is too large for the engine is still too large after redaction', () => {
   expect(new Redactor().secret('é'.repeat(300_000)).length).toBe(600_000);
 });
 
@@ -45,6 +45,6 @@ it.each([
   ['DB', 'Server=db;User Id=sa;Password=§'],
   ['FLASK_APP', 'main:app'],
   ['SCHEDULE', '*/5 * * * *'],
-])('the variable %s keeps the parts that its program needs', (name, value) => {
+])('redaction keeps the parts of the variable %s that its program needs', (name, value) => {
   expect(redactValue(new Redactor(), name, value.replace('§', 'Zx81kQp0'))).toBe(value.replace('§', 'left-out-1'));
 });

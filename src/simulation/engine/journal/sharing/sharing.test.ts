@@ -95,13 +95,13 @@ describe.each([
     'state',
     'any argument commit compose dotenv file flag git image label log login old own removed swarm url volume word',
   ],
-])('a shared journal with its %s', (form, secrets) => {
-  it('has no secrets', () => {
+])('a shared journal that holds the swarm\'s %s', (form, secrets) => {
+  it('a shared journal contains none of the original secrets', () => {
     expect(secretsIn(journals[form]!).join(' ')).toBe(secrets);
     expect(secretsIn(withoutSecrets(journals[form]!))).toEqual([]);
   });
 
-  it('has servers that run and accept their passwords', async () => {
+  it('the servers in a shared journal still run, and accept their replaced passwords', async () => {
     fs.writeFileSync(`${stored}/${form}`, `${withoutSecrets(journals[form]!).join('\n')}\n`);
     const { out, err } = await session(form, questions);
     expect(out, err).toBe(
@@ -109,7 +109,7 @@ describe.each([
     );
   });
 
-  it('stays the same when its reader shares it', () => {
+  it('redacting a shared journal a second time changes nothing', () => {
     const shared = withoutSecrets(journals[form]!);
     expect(withoutSecrets(shared)).toEqual(shared);
   });

@@ -28,8 +28,8 @@ async function journalOf(lines: Lines, blobs: BlobReader): Promise<string[]> {
   return all;
 }
 
-describe('a journal for others', () => {
-  it('has no contents of secrets and no passwords, and still tells the same story', async () => {
+describe('a journal prepared for sharing', () => {
+  it('a shared journal has no secret contents or passwords, and replays to the same swarm', async () => {
     const live = await LiveCluster.create(options);
     const post = (path: string, body: unknown, headers = {}) =>
       live.request('swarm-1', {
@@ -41,7 +41,7 @@ describe('a journal for others', () => {
       });
     const secret = await post('/secrets/create', { Name: 'db', Data: btoa('hunter2 hunter2'), Labels: { a: 'b' } });
     const { ID } = secret.json as { ID: string };
-    // This update is refused because the contents differ, and must still be refused after they are replaced.
+    // This update is refused because the secret's contents differ. It must still be refused after redaction.
     const spec = { Name: 'db', Data: btoa('other'), Labels: {} };
     await post(`/secrets/${ID}/update?version=11`, spec);
     const service = (password: string) => ({
@@ -92,11 +92,11 @@ describe('a journal for others', () => {
   });
 });
 
-describe('a journal from anybody', () => {
+describe('an untrusted journal', () => {
   const head = JSON.stringify({ swarmscope: 1, config: defaultConfig });
   const request = { t: defaultConfig.start, node: 'swarm-1', method: 'GET', path: '/' };
 
-  it('is refused where it could do harm', () => {
+  it('a journal with an invalid header or entry is reported as damaged, with the line number', () => {
     const heads = [
       { swarmscope: 1, config: { ...defaultConfig, nodes: 1e9 } },
       { swarmscope: 1, config: { ...defaultConfig, nodes: [{ name: 7 }] } },
@@ -123,6 +123,6 @@ describe('a journal from anybody', () => {
   });
 });
 
-it('sharing gives way after each line, in both passes', () => {
+it('the redaction of a journal yields after each entry, in both passes', () => {
   expect([...leaveOutSecrets(['{}', '{"t":1}', '{"t":2}', '{"t":3}'])]).toHaveLength(6);
 });

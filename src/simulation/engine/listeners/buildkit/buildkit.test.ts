@@ -47,8 +47,8 @@ const tags = async () => (await lab.get('/images/json')).flatMap(({ RepoTags }: 
 const containers = async () => (await lab.get('/containers/json?all=1')).length;
 const soon = (check: () => unknown) => vi.waitFor(check, 30_000);
 
-describe('a build', () => {
-  it('is one POST /build, and its answer comes back as steps', async () => {
+describe('a BuildKit build', () => {
+  it('a BuildKit build becomes one POST /build, whose output is reported as BuildKit steps', async () => {
     await start();
     const excluded: string[] = [];
     const files = {
@@ -76,7 +76,7 @@ describe('a build', () => {
     expect(changes).toEqual(['POST /build', 'DELETE /images/alpine:latest']);
   });
 
-  it('asks the client for the secrets of its steps', async () => {
+  it('a BuildKit build fetches the secrets for its RUN steps from the client', async () => {
     await start();
     const mounts = '--mount=type=secret,id=a --mount=type=secret,id=b';
     const files = offering({ Dockerfile: `FROM alpine\nRUN ${mounts} cat /run/secrets/*` });
@@ -89,7 +89,7 @@ describe('a build', () => {
     expect(buildx.shown).toContain('hush\n');
   });
 
-  it('gives the same image for labels in any order, and keeps it through a build without an output', async () => {
+  it('BuildKit builds the same image for labels in any order, and a build without output keeps that image', async () => {
     await start();
     await buildx.offer('own', offering({ Dockerfile: 'FROM alpine\nCMD true' }));
     const first = await buildx.build({ 'label:a': '1', 'label:b': '2' });
@@ -99,7 +99,7 @@ describe('a build', () => {
     expect([await tags(), (await lab.get('/images/json')).length]).toEqual([['app:latest'], 1]);
   });
 
-  it('gets a shared folder through the connection itself', async () => {
+  it('a BuildKit build reads a shared context folder over the gRPC connection itself', async () => {
     await start();
     await buildx.offer('own', offering({ Dockerfile: 'FROM alpine\nCOPY a /\nRUN wc -c < /a' }));
     await buildx.offer('shared', offering({ a: 'x'.repeat(3e6) }), true);
@@ -107,7 +107,7 @@ describe('a build', () => {
     expect(buildx.shown).toContain('3000000\n');
   });
 
-  it("is pushed by an engine with containerd's store, with the client's account", async () => {
+  it('an engine with containerd\'s image store pushes a BuildKit build with the client\'s credentials', async () => {
     await start('29');
     const files = offering({ Dockerfile: 'FROM alpine\nCMD true' });
     let account = {};
@@ -119,7 +119,7 @@ describe('a build', () => {
     expect((await lab.ask('GET', '/distribution/me/app/json')).status).toBe(200);
   });
 
-  it('fails with the exit code of its command', async () => {
+  it('a BuildKit build fails with the exit code of its RUN command', async () => {
     await start();
     await buildx.offer('own', offering({ Dockerfile: 'FROM alpine\nRUN exit 3' }));
     const why = 'process "/bin/sh -c exit 3" did not complete successfully: exit code: 3';
@@ -127,7 +127,7 @@ describe('a build', () => {
     expect([buildx.shown.at(-1), await tags()]).toEqual([`ERROR: ${why}`, []]);
   });
 
-  it('leaves nothing behind when its client goes away', async () => {
+  it('a BuildKit build leaves no container or image behind when its client disconnects', async () => {
     await start();
     await buildx.offer('own', offering({ Dockerfile: 'FROM alpine\nRUN echo on; sleep 1000000\nCMD true' }));
     const built = buildx.build().catch(() => {});
@@ -138,8 +138,8 @@ describe('a build', () => {
   });
 });
 
-describe('a refusal', () => {
-  it('names what is not simulated, and changes nothing', async () => {
+describe('refused BuildKit requests', () => {
+  it('BuildKit refuses a feature that is not simulated by name, and changes nothing', async () => {
     await start();
     await buildx.offer('own', offering({ Dockerfile: 'FROM alpine', Other: '# syntax=acme/yaml\nfrom: alpine' }));
     await expect(buildx.build({}, { 1: 'local' })).rejects.toThrow("--output type=local isn't simulated");
@@ -158,14 +158,14 @@ describe('a refusal', () => {
     ['invalid packet', [{ 2: { 1: 'a' } }, {}, { 1: packets.data, 3: 7, 4: 'x' }]],
     ['error from sender: denied', [{ 1: packets.error, 4: 'denied' }]],
     ['unexpected EOF', [{ 2: { 1: 'a' } }]],
-  ])('of a folder says: %s', async (why, sent) => {
+  ])('a bad transfer of the build context fails the build with: %s', async (why, sent) => {
     await start();
     await buildx.offer('own', ({ stream }) => void stream.write(Buffer.concat(sent.map(frame))));
     await expect(buildx.build()).rejects.toThrow(why);
     expect(changes).toEqual([]);
   });
 
-  it('of wrong bytes ends one call or one line, and the engine goes on', async () => {
+  it('malformed gRPC bytes end only that call or connection, and the engine keeps serving', async () => {
     await start();
     const sent = (hex: string) => buildx.ask('Control/Solve', Buffer.from(hex, 'hex'));
     await expect(sent('00ffffffff')).rejects.toThrow('larger than max');

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { encode, Message, pairs } from './protobuf';
 
-it('writes and reads the wire format', () => {
+it('protobuf messages are encoded to the wire format and decoded again', () => {
   const bytes = encode({ 1: 150, 2: 'é', 3: pairs({ a: 'b' }), 4: undefined });
   expect(bytes.toString('hex')).toBe('0896011202c3a91a060a0161120162');
   const message = new Message(bytes);
@@ -10,15 +10,15 @@ it('writes and reads the wire format', () => {
   expect([message.text(1), message.number(2), message.has(4)]).toEqual(['', 0, false]);
 });
 
-it('reads negative numbers, and passes over fields of a fixed size', () => {
+it('the protobuf reader reads negative numbers, and skips fixed-size fields', () => {
   expect(new Message(Buffer.from('150000000008ffffffffffffffffff01', 'hex')).number(1)).toBe(-1);
 });
 
-it.each(['08', '0880', '1205ab', '0b', '0000', `08${'80'.repeat(10)}01`])('refuses %s', (hex) => {
+it.each(['08', '0880', '1205ab', '0b', '0000', `08${'80'.repeat(10)}01`])('the protobuf reader refuses the malformed bytes %s', (hex) => {
   expect(() => new Message(Buffer.from(hex, 'hex'))).toThrow('invalid wire-format');
 });
 
-it('reads any bytes, or refuses them in its own words', () => {
+it('the protobuf reader either parses random bytes or throws "invalid wire-format"', () => {
   fc.assert(
     fc.property(fc.uint8Array(), (bytes) => {
       try {

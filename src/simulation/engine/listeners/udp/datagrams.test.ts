@@ -32,12 +32,12 @@ async function client(host: string, port: number) {
   return { got, say, port: socket.address().port };
 }
 
-it('is there where it can be', () => {
+it('native socket calls are available exactly on Linux with x64 or arm64', () => {
   expect(calls !== undefined).toBe(process.platform === 'linux' && ['x64', 'arm64'].includes(process.arch));
 });
 
 it.skipIf(!calls).each(loopbacks)(
-  'many clients at %s: each gets the replies to its own (needs koffi on Linux)',
+  'with many UDP clients at %s, each gets the replies to its own messages (needs koffi on Linux)',
   async (host) => {
     const { datagrams, port } = await server(host);
     const clients = await Promise.all(Array.from({ length: 5 }, () => client(host, port)));
@@ -67,7 +67,7 @@ it.skipIf(!calls).each(loopbacks)(
 );
 
 it.skipIf(!calls)(
-  'a reply that cannot be sent is lost, and those after it are not (needs koffi on Linux)',
+  'a UDP reply that cannot be sent is dropped, and later replies are still sent (needs koffi on Linux)',
   async () => {
     const { datagrams, port } = await server('127.0.0.1');
     const { got, say } = await client('127.0.0.1', port);
