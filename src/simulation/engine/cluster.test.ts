@@ -38,7 +38,7 @@ describe('Cluster', () => {
     }
   });
 
-  it('machines get the cluster\'s configured CPUs and memory, including machines added later', () => {
+  it("machines get the cluster's configured CPUs and memory, including machines added later", () => {
     const cluster = new Cluster({ ...defaultConfig, nodes: [{}, { cpus: 1 }], cpus: 4, memoryGiB: 0.3 });
     cluster.addMachine({});
     cluster.sim.runFor(minute);

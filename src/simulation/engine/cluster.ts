@@ -36,9 +36,12 @@ export interface StoredCluster {
   readonly config: ClusterConfig;
   /** The current virtual time. */
   readonly t: Micros;
-  /** The number of restores from a state, plus 1. Each boot has its own random streams, so that no ID repeats. */
+  /**
+   * The boot number: 1 plus the number of restores from a stored state. Each boot has its own random streams, so that
+   * no ID repeats.
+   */
   readonly boot: number;
-  /** The numbers of machines and swarms ever created. */
+  /** The number of machines ever created, and the number of swarms. */
   readonly machines: number;
   readonly swarms: number;
   readonly faults: StoredFaults;
@@ -82,7 +85,7 @@ export class Cluster {
   readonly faults: Faults;
   /** The Docker client's settings inside the simulation (`/lab/docker`). */
   dockerFolder: LabDockerFolder = {};
-  /** Controls the cluster's clock and journal, if it has any such owner. */
+  /** The controller of the cluster's clock and journal, if the cluster has one. */
   clusterControl: ClusterControl | undefined;
   /**
    * Read-only listeners for changed nodes, services and tasks in every swarm, and for changes of the leader or of
@@ -99,7 +102,7 @@ export class Cluster {
   readonly #inner = new InnerEngines(this);
   readonly #keys: NetworkKeys;
   readonly #boot: number;
-  /** The number of stored machines whose daemons are not restored yet. */
+  /** The number of machines in a restored cluster whose daemons haven't been loaded yet. */
   #sleeping = 0;
   /** The number of machines ever created. It determines the next machine's name and address. */
   #machines = 0;
@@ -112,8 +115,8 @@ export class Cluster {
   }
 
   /**
-   * Creates a cluster, or restores one without its machines and swarms, which `restoreMachine` and `Swarm` add. With
-   * `empty`, the caller creates them later.
+   * Creates a cluster. With `stored`, it restores one without machines and swarms, which `restoreMachine` and `Swarm`
+   * then add. With `empty`, the caller creates the machines and swarms later.
    */
   constructor(config: ClusterConfig, stored?: StoredCluster, { empty = false }: { readonly empty?: boolean } = {}) {
     this.config = config;
@@ -330,7 +333,7 @@ export class Cluster {
     for (const plane of ['gossip', 'data', 'esp'] as const) {
       for (const node of this.faults.cutOff(plane)) this.fabric.cut(node, plane);
       for (const [a, b] of this.faults.cutLinks(plane)) this.fabric.setReachable(a, b, false, plane);
-      // Keys don't partition the data plane, because VXLAN itself is not encrypted.
+      // Expired network keys don't partition the data plane, because VXLAN itself is not encrypted.
       const groups = this.faults.groups(plane, plane === 'data' ? undefined : (node) => this.#keys.ringOf(node));
       if (groups.length > 1) this.fabric.partition(groups, plane);
     }
@@ -342,7 +345,7 @@ export class Cluster {
     for (const swarm of this.swarms) swarm.reachabilityChanged();
   }
 
-  /** Returns the nodes that get no new keys because no manager with a quorum reaches them (DISC-89). */
+  /** Returns the nodes that get no new network keys because no manager with a quorum reaches them (DISC-89). */
   #withoutKeys(): ReadonlySet<string> {
     const members = this.engines.filter(({ membership, power }) => membership && power === 'on');
     const managers = members.filter((node) => node.managedSwarm);
@@ -363,7 +366,7 @@ export class Cluster {
     return this.#engines.get(name)?.power === 'on' || this.#withoutEngine.has(name);
   }
 
-  /** Containers keep running after their engine is killed. */
+  /** Returns true if a machine's containers can run: its engine is on, or was killed, which leaves them running. */
   #hasContainers(name: string): boolean {
     return this.#engines.get(name)?.power === 'on' || this.#withoutEngine.get(name) === 'killed';
   }
@@ -423,7 +426,7 @@ export class Cluster {
     return engine;
   }
 
-  /** Restores the daemons of sleeping machines that may have an address. Returns true if any machine woke. */
+  /** Restores the daemons of stored machines that may own an address. Returns true if any daemon was restored. */
   #wake(address: string, networkIDs: readonly string[] | undefined): boolean {
     const before = this.#sleeping;
     if (before === 0) return false;

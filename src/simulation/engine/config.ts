@@ -24,11 +24,14 @@ export interface NodeConfig {
   readonly csiPlugins?: readonly string[];
   /** The engine's volume and log drivers, besides the built-in ones. */
   readonly plugins?: readonly EnginePlugin[];
-  /** Folders that exist on the machine's disk, with unknown contents. */
+  /** The folders that exist on the machine's disk, but whose contents are unknown. */
   readonly folders?: readonly string[];
 }
 
-/** Whether images outside the catalogue exist (`any`) or not (`strict`). With `offline`, no registry is reachable. */
+/**
+ * The registry's behaviour: images outside the catalogue exist (`any`) or don't (`strict`), or no registry is reachable
+ * (`offline`).
+ */
 export type RegistryMode = (typeof registryModes)[number];
 
 export const registryModes = ['any', 'strict', 'offline'] as const;
@@ -68,7 +71,7 @@ export const defaultConfig: ClusterConfig = {
   managers: 1,
   profile: defaultProfile,
   init: true,
-  // 2026-01-01T00:00:00Z
+  // The default start time is 2026-01-01T00:00:00Z.
   start: 1_767_225_600_000_000,
   registry: 'any',
 };

@@ -1,4 +1,4 @@
-/** An HTTP request as the routes see it. It is independent of sockets; the listeners translate. */
+/** The HTTP requests and responses that the routes see. They are independent of sockets; the listeners translate. */
 
 import type { LazyBytes } from '../../formats/lazy-bytes';
 import type { RequestIds } from '../runtime';
@@ -18,7 +18,7 @@ export interface EngineRequest {
   readonly input?: { onData(listener: (chunk: Uint8Array) => void): void; onEnd(listener: () => void): void };
   /** Records the IDs that the request generates, and holds those that a replay must reuse. */
   readonly requestIds?: RequestIds;
-  /** True if the target cluster's clock stands still, so that the request must not wait for anything. */
+  /** True if the cluster's clock is stopped, so that the request must not wait for virtual time to pass. */
   readonly still?: boolean;
 }
 
@@ -37,7 +37,7 @@ export interface EngineResponse {
   readonly json?: unknown;
   /** True if the elements of the list in `json` are immutable, so that their JSON text can be cached. */
   readonly lasting?: boolean;
-  /** True if no other code can change `json`, so that it needs no copy. */
+  /** True if no other code can change `json`, so that it can be passed on without a copy. */
   readonly own?: boolean;
   readonly text?: string;
   readonly bytes?: Uint8Array | LazyBytes;

@@ -2,7 +2,7 @@ import type { ClusterSpec } from '../../../api';
 import { defaultClusterSpec } from '../../swarm/ca';
 import { EngineError } from '../http';
 
-/** The recorded engines accept `TaskDefaults` but drop them, without passing them to the managers. */
+/** Always empty: the real engines that were recorded accept `TaskDefaults`, but don't pass them to the managers. */
 const noTaskDefaults: ClusterSpec['TaskDefaults'] = {};
 
 /**
@@ -22,7 +22,7 @@ export function completeClusterSpec(
   return {
     ...before,
     Labels: Object.keys(given.Labels ?? {}).length > 0 ? given.Labels! : (before.Labels ?? {}),
-    // Here zero is a real value: keep no task history.
+    // A retention limit of zero is a real value: keep no task history.
     Orchestration: { TaskHistoryRetentionLimit: limit ?? before.Orchestration?.TaskHistoryRetentionLimit ?? 5 },
     Raft: fill(before.Raft, given.Raft),
     Dispatcher: fill(before.Dispatcher, given.Dispatcher),
@@ -33,7 +33,7 @@ export function completeClusterSpec(
   };
 }
 
-/** Builds a cluster's spec for an update. Omitted parts become empty, as on the recorded engines. */
+/** Builds a cluster's spec for an update. Omitted parts become empty, as on the real engines that were recorded. */
 export function wholeClusterSpec(given: Partial<ClusterSpec>): ClusterSpec {
   for (const { Protocol = '' } of given.CAConfig?.ExternalCAs ?? []) {
     if (Protocol.toLowerCase() !== 'cfssl') throw new EngineError(400, `invalid protocol: ${JSON.stringify(Protocol)}`);

@@ -49,7 +49,7 @@ export function isCidr(text: string): boolean {
   return Number(length) <= (address.includes(':') ? 128 : 32);
 }
 
-/** The newest engines ignore empty subnets, but reject them for an overlay network. */
+/** Drops IPAM entries with an empty subnet, as engine 29 does. For an overlay network, it throws 400 instead. */
 export function withoutEmptySubnets(request: NetworkCreateRequest, { leanAnswers }: Profile): NetworkCreateRequest {
   const { IPAM, Driver } = request;
   if (!leanAnswers || !IPAM?.Config?.some(({ Subnet }) => !Subnet)) return request;
@@ -64,7 +64,7 @@ export function checkIpam(request: NetworkCreateRequest, profile: Profile): void
     checkSubnets(request);
     return;
   }
-  // The older engine requires a subnet in every IPAM entry, except for config-only networks.
+  // Engine 20.10 requires a subnet in every IPAM entry, except for config-only networks.
   const needed = profile.needsSubnets && !request.ConfigOnly;
   for (const { Subnet = '' } of request.IPAM?.Config ?? []) {
     if (Subnet ? !isCidr(Subnet) : needed)

@@ -42,8 +42,8 @@ export function convertServiceSpec(
     ...withNetworks,
     ...(endpoint?.Ports ? { EndpointSpec: { ...endpoint, Ports: endpoint.Ports.map(normalizePort) } } : {}),
     Name: withNetworks.Name || randomName(random),
-    // The template is stored as it is shown, so that sending it back isn't a change (ORCH-80). Object spread would give
-    // each service's spec its own V8 hidden class.
+    // The task template is stored as the API shows it, so that a client that sends it back changes nothing (ORCH-80).
+    // `Object.assign` is used because object spread would give each service's spec its own V8 hidden class.
     TaskTemplate: Object.assign({}, taskSpec(task), { Runtime: task.Runtime || 'container' }),
   };
 }

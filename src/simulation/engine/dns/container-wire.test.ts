@@ -91,12 +91,15 @@ function ask(wire: ContainerWire, message: Uint8Array, transport: DnsTransport =
 }
 
 describe('DNS replies recorded from Docker', () => {
-  it.each(recorded)('DISC-10, DISC-11, DISC-15, DISC-21: the resolver replies as recorded from Docker to %s', (_what, message, reply) => {
-    const { wire } = recordedPlace();
-    expect(hex(wire.answer(bytes(message), 'udp').message)).toBe(reply);
-    // A repeated query gets the same answer from the cache.
-    expect(hex(ask(wire, bytes(message)))).toBe(reply);
-  });
+  it.each(recorded)(
+    'DISC-10, DISC-11, DISC-15, DISC-21: the resolver replies as real Docker did to %s',
+    (_what, message, reply) => {
+      const { wire } = recordedPlace();
+      expect(hex(wire.answer(bytes(message), 'udp').message)).toBe(reply);
+      // A repeated query gets the same answer from the cache.
+      expect(hex(ask(wire, bytes(message)))).toBe(reply);
+    },
+  );
 
   it('Docker 28 compresses the names inside a forwarded SOA record, and 20.10 does not', () => {
     const [tight, loose] = (['28', '20.10'] as const).map((name) =>
@@ -287,7 +290,7 @@ describe('malformed DNS messages', () => {
     if (quick) expect(place.wire.answer(message, 'udp').message?.length).toBe(quick.length);
   };
 
-  it('the resolver never throws on random bytes, and any reply has the query\'s ID', () => {
+  it("the resolver never throws on random bytes, and any reply has the query's ID", () => {
     fc.assert(fc.property(fc.uint8Array({ maxLength: 600 }), answer), { numRuns: 3_000 });
   });
 

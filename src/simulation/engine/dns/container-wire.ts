@@ -11,7 +11,7 @@ import { emptyReply, forwardedReply, refusal, replyFlags } from './write-message
 
 export type DnsTransport = 'udp' | 'tcp';
 
-/** The context in which one container's resolver answers queries. */
+/** The environment in which one container's DNS resolver answers queries. */
 export interface WireContext {
   /** Advances the clock to the present. Returns false if other work must run before any query is answered. */
   catchUp(): boolean;
@@ -46,7 +46,7 @@ interface CachedAnswer {
   data: Uint8Array;
   size: number;
   count: number;
-  /** The wire's generation at the time of the lookup. */
+  /** The cache generation in which the answer was looked up. An answer of an older generation must be refreshed. */
   generation: number;
 }
 
@@ -54,9 +54,9 @@ interface CachedAnswer {
 const maxCachedAnswers = 4_096;
 const smallestUdp = 512;
 const largestTcp = 65_535;
-/** The EDNS payload size that upstream servers advertise, as recorded. */
+/** The EDNS payload size that the upstream DNS server advertised in the recordings. */
 const upstreamUdpSize = 8_192;
-/** The octets that a record's type, class, TTL and length take. */
+/** The number of bytes in a record's type, class, TTL and length fields. */
 const fixedSize = 10;
 const silence: WireReply = { message: undefined, took: 0 };
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Lab } from '../testing/lab';
 
 describe('a container without a network', () => {
-  it('DISC-1: without a network, dig, nslookup and drill report the machine\'s DNS server as unreachable', async () => {
+  it("DISC-1: without a network, dig, nslookup and drill report the machine's DNS server as unreachable", async () => {
     const lab = await Lab.create({ profile: '20.10', registry: 'any' });
     await lab.askFor(30, 'POST', '/images/create?fromImage=alpine&tag=latest');
     const body = { Image: 'alpine', Cmd: ['sleep', '1000000'], HostConfig: { NetworkMode: 'none' } };

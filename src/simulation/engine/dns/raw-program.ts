@@ -8,7 +8,7 @@ import { ContainerWire } from './container-wire';
 
 /** The time that `dnsraw` waits for each reply. */
 const replyTimeout: Micros = 2 * second;
-/** The resolver's TCP timeouts for the first message and for each later one, as recorded. */
+/** The resolver's TCP timeouts for the first message and for each later one, as recorded from a real engine. */
 const firstWait: Micros = 2 * second;
 const idleWait: Micros = 8 * second;
 

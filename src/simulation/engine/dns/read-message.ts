@@ -4,9 +4,9 @@ export const headerSize = 12;
 
 /** The result of parsing an incoming DNS message. */
 export type ReadMessage =
-  /** Send no reply, because a reply would only invite abuse. */
+  /** The message gets no reply, because a reply would only invite abuse. */
   | { readonly kind: 'ignore' }
-  /** Reply with the error code, the header, and the question if it could be parsed. */
+  /** The message gets an error reply with this code, the header, and the question if it could be parsed. */
   | { readonly kind: 'refuse'; readonly rcode: 'FORMERR' | 'NOTIMP'; readonly question: Question | undefined }
   | { readonly kind: 'question'; readonly question: Question; readonly edns: { readonly size: number } | undefined };
 

@@ -6,11 +6,11 @@ import { typeNumber } from './types';
 /** A record's numeric type and wire-format data, with its compressible names kept apart. */
 export interface RecordData {
   readonly type: number;
-  /** The octets before `name`. */
+  /** The bytes of the record's data that come before `name`. */
   readonly head: Uint8Array;
   /** A trailing name that may be compressed. It is stored uncompressed. */
   readonly name: Uint8Array | undefined;
-  /** The names at the start of `head`. Only newer engines compress them. */
+  /** The names at the start of `head`. Engines since 28 compress them, and 20.10 doesn't. */
   readonly leading?: readonly Uint8Array[];
 }
 

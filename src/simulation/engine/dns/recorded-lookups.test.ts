@@ -101,13 +101,16 @@ describe('standalone containers on overlay networks', () => {
   it.each([
     ['20.10', 'farther'],
     ['28', 'far'],
-  ] as const)('DISC-58: Docker %s fails to rename a container on an overlay, and loses its DNS name', async (profile, left) => {
-    const { lab, known } = await place(profile);
-    expect((await lab.ask('POST', '/containers/far/rename?name=farther', undefined, 'swarm-2')).status).toBe(500);
-    await lab.run(2);
-    expect([await known('far'), await known('farther')]).toEqual([0, 0]);
-    expect((await lab.container('far')).state).toBe('running');
-    const listed = Object.values((await lab.get('/networks/one', 'swarm-2')).Containers) as { Name: string }[];
-    expect(listed.map(({ Name }) => Name)).toContain(left);
-  });
+  ] as const)(
+    'DISC-58: Docker %s fails to rename a container on an overlay, and loses its DNS name',
+    async (profile, left) => {
+      const { lab, known } = await place(profile);
+      expect((await lab.ask('POST', '/containers/far/rename?name=farther', undefined, 'swarm-2')).status).toBe(500);
+      await lab.run(2);
+      expect([await known('far'), await known('farther')]).toEqual([0, 0]);
+      expect((await lab.container('far')).state).toBe('running');
+      const listed = Object.values((await lab.get('/networks/one', 'swarm-2')).Containers) as { Name: string }[];
+      expect(listed.map(({ Name }) => Name)).toContain(left);
+    },
+  );
 });

@@ -1,4 +1,4 @@
-/** The numbers of the DNS record types that have names here. */
+/** The numbers of the DNS record types that the simulation knows by name. */
 const numbers: Readonly<Record<string, number>> = {
   A: 1,
   NS: 2,

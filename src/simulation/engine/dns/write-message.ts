@@ -58,7 +58,7 @@ export interface ForwardedReply {
   readonly udpSize: number | undefined;
   /** The maximum size of the reply, in octets. */
   readonly limit: number;
-  /** True if the names inside an SOA record are compressed too. */
+  /** True if the names inside an SOA record are compressed, in addition to the other names. */
   readonly compresses?: boolean | undefined;
 }
 

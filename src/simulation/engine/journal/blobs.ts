@@ -22,7 +22,7 @@ export class MemoryBlobs implements Blobs {
   readonly #kept = new Map<string, LazyBytes>();
   readonly #digest: (bytes: LazyBytes) => string;
 
-  /** The host may pass a faster digest function. */
+  /** `digestOf` lets the host supply a faster digest function. */
   constructor(digestOf = ownDigest) {
     this.#digest = digestOf;
   }

@@ -3,7 +3,7 @@ import { isRequest } from './format';
 import type { Lines } from './lines';
 import { readJournal } from './read';
 
-/** A history that was abandoned for another one. */
+/** A history of the cluster that the user left by continuing from an earlier moment or another journal. */
 export interface Branch {
   readonly id: string;
   /** The virtual time at which the branch diverged from the history that replaced it. */

@@ -60,7 +60,7 @@ async function labWithBuild(): Promise<Lab> {
 const stateOf = ({ cluster }: LiveCluster) =>
   Array.from(takeState(cluster).records(new MemoryBlobs()), (record) => JSON.stringify(record));
 
-it('a request that has no journal entry leaves the cluster\'s state unchanged', async () => {
+it("a request that has no journal entry leaves the cluster's state unchanged", async () => {
   const lab = await labWithBuild();
   await lab.network('one');
   await lab.service('one', {}, { networks: ['one'], replicas: 3 });

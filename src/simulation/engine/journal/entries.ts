@@ -17,7 +17,7 @@ export function toEntry(t: Micros, node: string, request: EngineRequest): Reques
     const value = request.headers?.[name];
     if (value !== undefined) headers[name] = value;
   }
-  // This header signals to a replay that input may follow.
+  // The Connection header signals to a replay that client input may follow.
   if (request.input && headers.upgrade === undefined) headers.connection = 'Upgrade';
   return {
     t,
@@ -49,7 +49,8 @@ export function bodyOf(body: unknown): Pick<RequestEntry, 'body' | 'text' | 'byt
 }
 
 /**
- * Completes the entry of a handled request with the IDs that it generated and, unless it was refused, its large body.
+ * Completes a handled request's journal entry: adds the IDs that it generated and, unless it was refused, its large
+ * body.
  */
 export function complete(
   entry: RequestEntry,
@@ -80,7 +81,7 @@ export const hasIds = (ids: Ids): boolean => {
   return false;
 };
 
-/** Returns a body in the form that listeners use: in memory unless it is too large. */
+/** Returns a body as the HTTP listeners pass it: loaded into memory, unless it is too large. */
 const inMemoryIfSmall = (body: LazyBytes): Uint8Array | LazyBytes =>
   body.length > longestInMemory ? body : body.all();
 

@@ -11,7 +11,7 @@ interface FormerResult {
   readonly requests: number;
   /** The clock's last speed and pause setting. */
   readonly pace: Checkpoint | undefined;
-  /** Describes the damage to the journal, if any. The state then comes from the readable part. */
+  /** A description of the damage to the journal, if any. The state then comes from the readable part. */
   readonly damage: string | undefined;
   readonly records: Iterable<object>;
   /** The timeline's lines, as a `TimelineWriter` writes them, in one list per file. */
@@ -25,7 +25,7 @@ export type FormerOpener = (
   options: { readonly host: HostTimers; readonly progress?: (share: number) => void; readonly signal?: AbortSignal },
 ) => Promise<FormerResult>;
 
-/** The behaviour mark of a state that an earlier format's simulation produced. */
+/** The `behaviour` value for a state that was converted from a journal in an earlier format. */
 export const formerBehaviour = 'format 1';
 
 /** Converts the result of an earlier format's journal to journal lines in the current format. */

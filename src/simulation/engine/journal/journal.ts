@@ -8,7 +8,10 @@ import type { Origin } from './origin';
 
 /** The callbacks by which a journal reports write failures to its cluster. */
 export interface JournalListener {
-  /** Called when mutating entries couldn't be stored. The cluster must roll back to the stored ones. */
+  /**
+   * Called when journal entries that changed the cluster couldn't be stored. The cluster must roll back to the stored
+   * entries.
+   */
   lost(): void;
   /** Called with the error when writes start to fail, and with undefined when they work again. */
   troubled(trouble: Error | undefined): void;
@@ -25,17 +28,17 @@ export class Journal {
   #sink: JournalSink | undefined;
   readonly #listener: JournalListener;
   #written: Micros = 0;
-  /** The number of lines that the sink has stored. */
+  /** The number of journal lines that have been written to storage. */
   #storedCount = 0;
-  /** True if the sink's lines aren't a prefix of the current ones, and must be replaced. */
+  /** True if the stored lines aren't a prefix of the lines in memory, and must be replaced. */
   #outdated = false;
-  /** True if the current lines belong to another swarm than the sink's. */
+  /** True if the lines in memory belong to a different swarm than the stored lines. */
   #isOtherSwarm = false;
   #trouble: Error | undefined;
   #settling: Promise<void> | undefined;
   /** True if the last line records only a time, so that a later time can replace it. */
   #endsWithTime = false;
-  /** Increases whenever the lines are replaced. */
+  /** A counter that increases whenever the journal's lines are replaced. */
   #edition = 0;
 
   constructor(sink: JournalSink | undefined, reader: JournalListener) {
@@ -43,7 +46,7 @@ export class Journal {
     this.#listener = reader;
   }
 
-  /** The state or new cluster from which the entries continue. */
+  /** The journal's starting point: the stored state or new cluster from which its entries continue. */
   get origin(): Origin {
     return this.#origin;
   }
@@ -65,7 +68,7 @@ export class Journal {
     return this.#origin.entries + this.#lines.length - 1;
   }
 
-  /** True if the sink can currently replace its journal with a state. */
+  /** True if the stored journal can currently be replaced with a snapshot of the state. */
   get renews(): boolean {
     return this.#sink?.renew !== undefined && this.#trouble === undefined;
   }
@@ -131,7 +134,7 @@ export class Journal {
     await this.#settle().catch((error) => this.#fail(error));
   }
 
-  /** Continues the journal that the sink already holds. */
+  /** Continues a journal that is already stored, without rewriting it. */
   continueFrom(header: JournalHeader, origin: Origin, entries: readonly string[], written: Micros): void {
     this.#take(header, origin, entries, written);
     this.#storedCount = this.#lines.length;
@@ -144,7 +147,7 @@ export class Journal {
   shorten(header: JournalHeader, origin: Origin): boolean {
     if (this.#trouble || this.#outdated || this.#storedCount < this.#lines.length) return false;
     const entries = this.#lines.slice(1 + origin.entries - this.#origin.entries);
-    // A time-only entry may have replaced an earlier one from before the state.
+    // Without remaining entries, use the state's time: a time-only entry may have replaced one from before the state.
     this.continueFrom(header, origin, entries, entries.length > 0 ? this.#written : origin.t);
     return true;
   }
@@ -180,7 +183,7 @@ export class Journal {
     await this.#sink.renew(concatLines([JSON.stringify(whole)], state), { keep });
   }
 
-  /** Drops the lines that the sink hasn't stored. */
+  /** Drops the journal lines that haven't been stored. */
   rollBack(): readonly string[] {
     this.#edition++;
     this.#lines = this.#lines.slice(0, this.#storedCount);

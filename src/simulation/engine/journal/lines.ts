@@ -8,7 +8,7 @@ export interface LineFile extends AsyncIterable<string> {
   batches?(): AsyncIterable<readonly string[]>;
 }
 
-/** Iterates over lines in batches, or singly if the source has no batches. */
+/** Iterates over a journal's lines in batches. A source without batches yields one line at a time. */
 export function batchesOf(lines: Lines): AsyncIterable<readonly string[]> {
   const many = (lines as LineFile).batches?.();
   return many ?? { [Symbol.asyncIterator]: () => each(lines) };

@@ -11,22 +11,25 @@ import { concatLines, LineCursor, lineFile } from './lines';
 /** The starting point of a replay: a new cluster or a stored state. */
 export interface Origin {
   readonly t: Micros;
-  /** The number of entries between the swarm's creation and the origin. */
+  /** The number of journal entries between the swarm's creation and this starting point. */
   readonly entries: number;
-  /** The number of requests before the origin, which is also the next request's number. */
+  /** The number of requests before this starting point, which is also the next request's number. */
   readonly requests: number;
   /** The lines of the state, if any, as they follow a journal's header. */
   readonly state: Lines;
-  /** Creates the cluster as it was at the origin, identically each time. `pause` yields to the event loop. */
+  /** Creates the cluster as it was at this starting point, identically each time. `pause` yields to the event loop. */
   make(pause: () => Promise<void>): Promise<Cluster>;
 }
 
-/** Returns the origin of a new cluster. */
+/** Returns the starting point for replaying the journal of a new cluster. */
 export function newOrigin(config: ClusterConfig): Origin {
   return { t: config.start, entries: 0, requests: 0, state: [], make: (pause) => Cluster.make(config, pause) };
 }
 
-/** Returns the origin that a journal's header and state describe. `lines` must not change afterwards. */
+/**
+ * Returns the starting point of a replay, as a journal's header and state describe it. `lines` must not change
+ * afterwards.
+ */
 export function originOf(
   { config, state, t, entries, requests }: JournalHeader,
   lines: Lines,

@@ -25,7 +25,7 @@ export class OwnIds {
     this.#host = host;
   }
 
-  /** Starts recording the IDs of another run. */
+  /** Starts recording the IDs that another `ClusterRun` generates. */
   follow(run: ClusterRun): void {
     this.stop();
     if (!this.#journal.renews) return;
@@ -48,7 +48,7 @@ export class OwnIds {
     const entry = { t: this.#run.cluster.sim.now, made: this.#made };
     this.#made = {};
     this.#count = 0;
-    // The journal itself reports a failed write.
+    // Ignore a failed write here, because the journal reports it.
     this.#journal.append(entry).catch(() => {});
   }
 

@@ -21,7 +21,7 @@ import { repairJournal } from './repair';
 import { Retiming } from './retiming';
 import { withoutBlobs } from './with-blobs';
 
-/** The share of the progress that restoring the state takes. Replaying the entries takes the rest. */
+/** The share of the progress bar for restoring the state. Replaying the entries takes the rest. */
 const restoreShare = 0.8;
 
 /** The result of replaying a journal. */
@@ -29,15 +29,15 @@ export interface ReplayResult {
   readonly run: ClusterRun;
   readonly origin: Origin;
   readonly header: JournalHeader;
-  /** The entries since the origin, one line each. */
+  /** The entries since the journal's starting point, one line each. */
   readonly entries: readonly string[];
   /** The virtual time at which the journal ends. */
   readonly end: Micros;
   /** The clock's last speed and pause setting. */
   readonly pace: Checkpoint | undefined;
-  /** The past that was recorded during the replay. */
+  /** The recorder that collected the timeline during the replay, if any. */
   readonly recorder: Recorder | undefined;
-  /** Describes the damage to the journal, if any. The result then covers only the readable part. */
+  /** A description of the damage to the journal, if any. The result then covers only the readable part. */
   readonly damage?: string;
   /** True if nothing was readable, so that the cluster is new. */
   readonly lost?: boolean;
@@ -50,7 +50,10 @@ export interface ReplayResult {
 export interface PlayerOptions extends Pick<ReplicaOptions, 'playing'> {
   /** Receives the requests that a replay could not repeat. */
   readonly unrepeated?: (requests: readonly string[]) => void;
-  /** Opens journals in earlier formats. Without it, they are replayed with the current behaviour. */
+  /**
+   * The function that opens journals in earlier formats. If it is absent, such journals are replayed with the current
+   * simulation.
+   */
   readonly openFormer?: FormerOpener;
   /** Receives the replay's progress, from 0 to 1. */
   readonly progress?: (share: number) => void;
@@ -194,7 +197,7 @@ export class Player {
     const replica = new Replica(origin, this.#environment, options);
     if (!lines.some((line) => /^\{"t":\d+,"(?:node|of|made)"/.test(line))) {
       await replica.begin();
-      // A large restored cluster has much work in its first moment. Returning early lets it answer reads meanwhile.
+      // A large restored cluster has many events due at its start. Returning early lets it answer reads meanwhile.
       if (t === origin.t || replica.run.cluster.engines.some(({ asleep }) => asleep)) return replica;
     }
     const whole = Math.max(1, t - origin.t);

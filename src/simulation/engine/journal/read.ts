@@ -11,7 +11,7 @@ import { isBlobLine } from './with-blobs';
 export interface ReadJournal {
   readonly header?: JournalHeader;
   readonly entries: readonly JournalEntry[];
-  /** Describes the damage, if any. `entries` holds the entries before it. */
+  /** A description of the damage to the journal, if any. `entries` then holds the entries before the damage. */
   readonly damage?: string;
   /** True if the text isn't a journal or comes from a later release, so that it must not be changed. */
   readonly foreign?: boolean;

@@ -89,19 +89,22 @@ async function open(text = '', options: Partial<OpenSimulationOptions> = {}) {
 }
 
 describe('a client that stays connected', () => {
-  it.each(['checkpoint', 'store'] as const)('a connected psql client loses no acknowledged row after a %s and a crash', async (step) => {
-    const first = await open();
-    await first.run('postgres');
-    const type = await first.exec('psql', '-U', 'postgres');
-    await type('create table t (a int);', 'CREATE');
-    await first.live[step]();
-    await type('insert into t values (4711);', 'INSERT');
-    const left = first.text();
-    expect(left.includes('"kind":"end"')).toBe(step === 'store');
-    const again = await open(left);
-    await again.pass(30);
-    expect(await (await again.exec('psql', '-U', 'postgres'))('select a from t;', ' row')).toContain('4711');
-  });
+  it.each(['checkpoint', 'store'] as const)(
+    'a connected psql client loses no acknowledged row after a %s and a crash',
+    async (step) => {
+      const first = await open();
+      await first.run('postgres');
+      const type = await first.exec('psql', '-U', 'postgres');
+      await type('create table t (a int);', 'CREATE');
+      await first.live[step]();
+      await type('insert into t values (4711);', 'INSERT');
+      const left = first.text();
+      expect(left.includes('"kind":"end"')).toBe(step === 'store');
+      const again = await open(left);
+      await again.pass(30);
+      expect(await (await again.exec('psql', '-U', 'postgres'))('select a from t;', ' row')).toContain('4711');
+    },
+  );
 });
 
 describe('a replay with different timing', () => {

@@ -6,11 +6,11 @@ import type { JournalEntry, RequestEntry } from './format';
 
 /** The pauses between a request's retries double, and add up to 40 seconds. */
 const pauses = { first: 10 * millisecond, last: 21 * second };
-/** After this many lost requests, later ones get no retry, because they probably depend on the lost ones. */
+/** After this many requests could not be repeated, later ones get no retry, because they probably depend on those. */
 const mostLost = 3;
 /**
- * Matches requests that aren't retried: they belong to a process, which no state stores, or lose their contents when a
- * swarm is shared.
+ * Matches requests that a replay doesn't retry: those for a running process, which no state stores, and those that lose
+ * their contents when a swarm is shared.
  */
 const transient = /\/(?:resize|attach|auth)(?:\?|$)|\/lab\//;
 
@@ -22,9 +22,9 @@ const transient = /\/(?:resize|attach|auth)(?:\?|$)|\/lab\//;
 export class Retiming {
   /** The entries with the times at which they were replayed. */
   readonly entries: JournalEntry[] = [];
-  /** The requests that no longer succeed, with the engine's error messages. */
+  /** The requests that succeeded originally but failed in the replay, with the engine's error messages. */
   readonly lost: string[] = [];
-  /** The sum of all delays. */
+  /** The total virtual time by which retries have delayed the replay. */
   delay: Micros = 0;
   #pause = pauses.first;
   #pruned = 0;
@@ -37,7 +37,10 @@ export class Retiming {
     return this.entries.at(-1)!;
   }
 
-  /** Returns a request's next retry, given its synchronous response, or undefined if it gets none. */
+  /**
+   * Checks a replayed request's synchronous response. Returns the entry with a later time if it must be retried, or
+   * else undefined.
+   */
   retry(entry: RequestEntry, answer: EngineResponse): RequestEntry | undefined {
     const { accepted, pruned = 0, method, path } = entry;
     this.#pruned += prunedBy(answer);
@@ -50,8 +53,8 @@ export class Retiming {
       this.entries[this.entries.length - 1] = later;
       return later;
     }
-    // Earlier releases didn't record whether a removal succeeded. A retry could remove an object that the user still
-    // has.
+    // Earlier releases didn't record whether a removal succeeded. Such a removal is only reported, because a retry
+    // could remove an object that the user still has.
     if (accepted ?? method === 'DELETE') {
       const { message = `${this.#pruned} of ${pruned} were removed` } = (answer.json ?? {}) as { message?: string };
       this.lost.push(`${method} ${path.split('?')[0]}: ${message}`);

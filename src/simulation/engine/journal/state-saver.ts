@@ -11,13 +11,13 @@ import { stateLines } from './state-lines';
 import { TimeSlicer } from './time-slicer';
 
 /**
- * The minimum wall time between two stored states. `soon` applies after a client's change, to shorten the replay after
- * a crash. After a slow save, the gap is `times` its duration.
+ * The minimum wall time between two saves of the state: `least` normally, and `soon` after a client's change, to
+ * shorten the replay after a crash. After a slow save, the interval is its duration multiplied by `times`.
  */
 const saveInterval = { least: 30 * second, soon: 2 * second, times: 50 };
-/** After this many entries of any kind since the last state, the next state is stored soon. */
+/** After this many journal entries of any kind since the last stored state, the next state is stored soon. */
 const manyEntries = 400;
-/** A closing program skips the final state if the last save took longer than this. */
+/** When the program exits, it doesn't store a final state if the last save took longer than this. */
 const maxFinalSave = 1.5 * second;
 
 /**
@@ -26,12 +26,12 @@ const maxFinalSave = 1.5 * second;
  */
 const sessionReplayLimit = { entries: 20_000, events: 500_000 };
 /**
- * Input to a session older than the last state triggers a new state after `pause` wall milliseconds, unless saving
- * takes longer than `longest`.
+ * Input to an exec or attach session that is older than the last stored state triggers a new save after `pause` wall
+ * milliseconds, unless saving takes longer than `longest`.
  */
 const afterInput = { pause: 20, longest: 0.5 * second };
 
-/** A cluster's position when its state was taken. */
+/** The point in a cluster's history at which its state was taken. */
 interface Mark {
   readonly run: ClusterRun;
   readonly executed: number;
@@ -50,7 +50,7 @@ export class StateSaver {
   readonly #ready: () => void;
   readonly #stored: () => Promise<void>;
   #last: Mark | undefined;
-  /** The newest state, which may not be written yet. */
+  /** The point at which the newest state was taken. That state may not be written yet. */
   #taken: Mark | undefined;
   #storedAt = Number.NEGATIVE_INFINITY;
   #took = 0;
@@ -72,7 +72,7 @@ export class StateSaver {
     this.#blobs = blobs;
   }
 
-  /** Records that a run's current state is already stored. */
+  /** Records that the cluster's current state is already stored. */
   markStored(run: ClusterRun): void {
     this.#last = this.#markOf(run);
   }
@@ -93,7 +93,10 @@ export class StateSaver {
     void this.#begin(run).catch(() => {});
   }
 
-  /** Stores a new state after input that a replay can't repeat, because its request precedes the last state. */
+  /**
+   * Stores a new state after client input that a replay would lose, because the input's request precedes the last
+   * state.
+   */
   async keepInput(run: ClusterRun, request: number, isCurrent: () => boolean): Promise<void> {
     if (this.#taken?.run !== run || request >= this.#taken.requests || this.#took > afterInput.longest) return;
     await new Promise<void>((resolve) => void this.#environment.host.schedule(afterInput.pause, resolve));
@@ -140,13 +143,13 @@ export class StateSaver {
     const began = host.now();
     const slicer = new TimeSlicer(host, () => this.#waiting > 0);
     try {
-      // Restore the machines that still sleep after a large swarm was opened, in time slices.
+      // Restore, in time slices, the machines of a large swarm that haven't been restored since it was opened.
       for (const engine of run.cluster.engines) {
         if (!engine.asleep) continue;
         engine.wake();
         await slicer.yieldIfDue();
       }
-      // Entries appended after this tick follow the state.
+      // Take the state in one tick. Entries that are appended later follow it in the journal.
       const { stored } = await run.pacer.ask(() => ({ stored: this.#take(run, slicer) }));
       await stored;
     } finally {

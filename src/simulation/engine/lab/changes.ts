@@ -26,7 +26,7 @@ export function changes({ engine }: RouteContext<NodeEngine>): EngineResponse {
         nodes = false;
         services.clear();
       };
-      // An immediate empty message signals that the subscription is active.
+      // Send an empty message at once, to signal that the subscription is active.
       flush();
       const { changeListeners } = engine.cluster;
       const listen = (changes: readonly Change[] | 'managers') => {

@@ -45,8 +45,8 @@ export const clockRoutes: readonly NodeRoute[] = [
     for await (const line of withBlobs(whole, blobs)) lines.push(line);
     return { status: 200, headers: { 'Content-Type': 'application/x-ndjson' }, text: `${lines.join('\n')}\n` };
   }),
-  // Returns a snapshot of the cluster at the requested moment, as a journal without history. Trials use it to make
-  // copies.
+  // Returns a snapshot of the cluster at the requested moment, as a journal without history. Trial runs use it to copy
+  // the cluster.
   controlRoute('GET', '/lab/state', async ({ engine }) => {
     const { cluster } = engine;
     const { host } = controlOf(engine);
@@ -99,7 +99,7 @@ function clock(engine: NodeEngine, { pacer, present }: ClusterControl): LabClock
   };
 }
 
-/** The limit of a step without a duration, since a container may sleep for years. */
+/** The maximum virtual time that a step to the next event covers, since a container may sleep for years. */
 const longestStep = hour;
 
 /** Pauses the clock, and advances it to the next event or by a duration. */

@@ -170,7 +170,7 @@ describe('era 1.9: hosts files', () => {
 });
 
 describe('era 1.10: embedded DNS and a key-value store', () => {
-  it('TALK-4, DISC-1, DISC-36: era 1.10\'s embedded DNS supports names, aliases, --link, --dns and --dns-search', async () => {
+  it("TALK-4, DISC-1, DISC-36: era 1.10's embedded DNS supports names, aliases, --link, --dns and --dns-search", async () => {
     const old = await OldLab.create('1.10');
     await old.network('net');
     await old.run('db', 'swarm-1', { network: 'net', aliases: ['database'] });
@@ -251,16 +251,19 @@ describe('era 1.10: embedded DNS and a key-value store', () => {
 });
 
 describe('eras', () => {
-  it.each(['1.9', '1.10'] as const)('TALK-4: an engine of era %s reports a cluster store, and returns 404 for swarm routes', async (era) => {
-    const { lab } = await OldLab.create(era);
-    const { ClusterStore, Swarm } = await lab.get('/info');
-    expect(ClusterStore).toBe('consul://192.168.99.100:8500');
-    expect(Swarm.LocalNodeState).toBe('inactive');
-    for (const path of ['/swarm', '/services', '/nodes', '/tasks', '/secrets', '/configs/x']) {
-      expect(await lab.ask('GET', path)).toMatchObject({ status: 404, json: { message: 'page not found' } });
-    }
-    expect((await lab.ask('POST', '/swarm/init', { ListenAddr: '0.0.0.0:2377' })).status).toBe(404);
-  });
+  it.each(['1.9', '1.10'] as const)(
+    'TALK-4: an engine of era %s reports a cluster store, and returns 404 for swarm routes',
+    async (era) => {
+      const { lab } = await OldLab.create(era);
+      const { ClusterStore, Swarm } = await lab.get('/info');
+      expect(ClusterStore).toBe('consul://192.168.99.100:8500');
+      expect(Swarm.LocalNodeState).toBe('inactive');
+      for (const path of ['/swarm', '/services', '/nodes', '/tasks', '/secrets', '/configs/x']) {
+        expect(await lab.ask('GET', path)).toMatchObject({ status: 404, json: { message: 'page not found' } });
+      }
+      expect((await lab.ask('POST', '/swarm/init', { ListenAddr: '0.0.0.0:2377' })).status).toBe(404);
+    },
+  );
 
   it('TALK-5: swarm mode has no key-value store, and its DNS traces have no hosts-file step', async () => {
     const lab = await Lab.create();
@@ -272,7 +275,7 @@ describe('eras', () => {
     expect((await old.dns('web', 'web')).trace.map((one) => one.hop)).not.toContain('hosts-file');
   });
 
-  it('TALK-5: in era 1.12, a power cut leaves no stale names on a node\'s local networks', async () => {
+  it("TALK-5: in era 1.12, a power cut leaves no stale names on a node's local networks", async () => {
     const old = await OldLab.create('1.12');
     await old.network('net', 'bridge', 'swarm-2');
     await old.run('db', 'swarm-2', { network: 'net' });

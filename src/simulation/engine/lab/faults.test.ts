@@ -51,24 +51,27 @@ describe('a node that loses its power or its engine', () => {
     [undefined, { known: true, task: false, machine: false, ended: 255 }],
     ['killed', { known: true, task: true, machine: true, ended: 0 }],
     ['stopped', { known: false, task: false, machine: true, ended: 0 }],
-  ] as const)('DISC-63, DISC-90: a downed node\'s task has the expected DNS name, pings and exit code (engine %s)', async (engine, expected) => {
-    const lab = await cluster();
-    await lab.service('web', { Image: 'nginx' }, { networks: ['net'], task: onNode('swarm-2') });
-    await lab.run(20);
-    const [address = ''] = await addresses(lab, 'tasks.web');
-    const { containers } = lab.live.cluster.machine('swarm-2').daemon;
-    const web = [...containers.list()].find((one) => one.name.startsWith('web.'))!;
-    const fault = await breakIt(lab, { kind: 'node down', node: 'swarm-2', ...(engine ? { engine } : {}) });
-    await lab.run(0.5);
-    const known = (await addresses(lab, 'tasks.web')).length > 0;
-    const from = await client(lab);
-    const ping = async (to: string) => (await lab.exec(from, ['ping', '-c1', '-W1', to], 5)).output;
-    const task = (await ping(address)).includes('ttl=64');
-    // Other machines are one hop away, behind the gateway.
-    const machine = (await ping(lab.live.cluster.machine('swarm-2').address)).includes('ttl=63');
-    await heal(lab, fault);
-    expect({ known, task, machine, ended: web.exitCode }).toEqual(expected);
-  });
+  ] as const)(
+    "DISC-63, DISC-90: a downed node's task has the expected DNS name, pings and exit code (engine %s)",
+    async (engine, expected) => {
+      const lab = await cluster();
+      await lab.service('web', { Image: 'nginx' }, { networks: ['net'], task: onNode('swarm-2') });
+      await lab.run(20);
+      const [address = ''] = await addresses(lab, 'tasks.web');
+      const { containers } = lab.live.cluster.machine('swarm-2').daemon;
+      const web = [...containers.list()].find((one) => one.name.startsWith('web.'))!;
+      const fault = await breakIt(lab, { kind: 'node down', node: 'swarm-2', ...(engine ? { engine } : {}) });
+      await lab.run(0.5);
+      const known = (await addresses(lab, 'tasks.web')).length > 0;
+      const from = await client(lab);
+      const ping = async (to: string) => (await lab.exec(from, ['ping', '-c1', '-W1', to], 5)).output;
+      const task = (await ping(address)).includes('ttl=64');
+      // Other machines are one hop away, behind the gateway.
+      const machine = (await ping(lab.live.cluster.machine('swarm-2').address)).includes('ttl=63');
+      await heal(lab, fault);
+      expect({ known, task, machine, ended: web.exitCode }).toEqual(expected);
+    },
+  );
 });
 
 describe('faults on one network plane', () => {
@@ -112,7 +115,7 @@ describe('faults on one network plane', () => {
     expect(await failed()).toEqual([]);
   });
 
-  it('with VXLAN port 4789 cut, names resolve but only the task\'s own node can reach the task', async () => {
+  it("with VXLAN port 4789 cut, names resolve but only the task's own node can reach the task", async () => {
     const lab = await cluster();
     await lab.service(
       'web',
@@ -243,7 +246,7 @@ describe('faults of machines, pulls and containers', () => {
     expect(await lab.states('cache')).toContain('running');
   });
 
-  it('healing a crash restarts a standalone container, but is refused for a task\'s container', async () => {
+  it("healing a crash restarts a standalone container, but is refused for a task's container", async () => {
     const lab = await cluster();
     await lab.must('POST', '/containers/create?name=solo', { Image: 'alpine', Cmd: ['sleep', '1000000'] });
     await lab.askFor(2, 'POST', '/containers/solo/start');
@@ -257,7 +260,7 @@ describe('faults of machines, pulls and containers', () => {
     expect((await lab.ask('DELETE', `/lab/faults/${task.id}`)).status).toBe(409);
   });
 
-  it('a task\'s crash is not listed as a fault, but an unhealthy container is listed until healed', async () => {
+  it("a task's crash is not listed as a fault, but an unhealthy container is listed until healed", async () => {
     const lab = await cluster();
     const test = { Test: ['CMD-SHELL', 'true'], Interval: 1e9, Timeout: 1e9, Retries: 1 };
     await lab.service('web', { Healthcheck: test });

@@ -48,7 +48,7 @@ export class Faults {
     return [...this.#faults.values()];
   }
 
-  /** Lists the faults, except stale records that the nodes have since dropped. */
+  /** Lists the faults, except `stale record` faults whose DNS records the nodes have since dropped. */
   present(): readonly LabFault[] {
     return this.list().filter(
       (fault) => fault.kind !== 'stale record' || this.#cluster.fabric.stale.hasStale(fault.container),
@@ -172,8 +172,8 @@ export class Faults {
   }
 
   /**
-   * Groups the nodes that can reach each other on a plane: they are on the same side of every partition, and have the
-   * same `ring` value.
+   * Groups the nodes that can reach each other on a network plane: they are on the same side of every partition, and
+   * `ring` returns the same key label for them.
    */
   groups(plane: LabPlane, ring: (node: string) => string = () => ''): readonly (readonly string[])[] {
     const partitions = this.list().flatMap((fault) =>
@@ -208,7 +208,8 @@ export class Faults {
     const { fabric, registry, config, engines } = this.#cluster;
     const is = (kind: LabFault['kind']) => faults.some((fault) => fault.kind === kind);
     fabric.upstream.on = !is('upstream dns down');
-    // The recorded machines had no internet. Their DNS server's host stayed up, and refused queries at once.
+    // The `offline` mode imitates the recorded machines, which had no internet. Their DNS server's host stayed up, and
+    // refused queries at once.
     fabric.upstream.hasPublicServers = config.registry !== 'offline';
     fabric.upstream.isUnreachable = !fabric.upstream.on && config.registry !== 'offline';
     registry.down = is('registry down') || config.registry === 'offline' ? registryDown : undefined;
@@ -275,12 +276,12 @@ export class Faults {
   }
 }
 
-/** Returns true if a fault's plane covers the given plane. An undefined fault plane covers all planes. */
+/** Returns true if a fault on one network plane affects the given plane. A fault without a plane affects all planes. */
 function affectsPlane(fault: LabPlane | undefined, plane: LabPlane | undefined): boolean {
   return fault === undefined || fault === plane;
 }
 
-/** Returns the index of a node's group. Unlisted nodes belong to the first group. */
+/** Returns the index of a node's group in a partition. Unlisted nodes belong to the first group. */
 function sideOf(groups: readonly (readonly string[])[], node: string): number {
   return Math.max(
     0,

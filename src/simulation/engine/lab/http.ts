@@ -36,7 +36,7 @@ export function traceConnection(
 
 function withTroubles(request: () => LabHttpResponse): LabHttpResponse {
   const [response, all] = traced(request);
-  // An address from the swarm's own DNS records isn't a hidden LAN address.
+  // If the swarm's own DNS returned the address, don't report it as a LAN address that a subnet hides.
   const isOfSwarm = response.dns?.some(({ hop }) => hop === 'record');
   const isAsked = (trouble: Trouble) => trouble.kind === 'subnet-hides-address' && trouble.address === response.address;
   const troubles = isOfSwarm ? all.filter((trouble) => !isAsked(trouble)) : all;

@@ -7,7 +7,7 @@ import type { NodeEngine } from '../machines/node-engine';
 import type { NodeRoute } from '../routes/answers';
 import { done, ok, reads, writes } from '../routes/answers';
 
-/** The limit of file content in one request. */
+/** The maximum number of characters of file content in one request. */
 const maxCharacters = 32 * 1024 ** 2;
 
 export const machineFileRoutes: readonly NodeRoute[] = [
@@ -81,7 +81,7 @@ function put({ engine, params, json, query, request }: RouteContext<NodeEngine>)
   return done;
 }
 
-/** Returns an entry's text or link target, or undefined if it isn't a valid file entry. */
+/** Returns the text or link target of a file in a request, or undefined if the entry isn't a valid file. */
 function textOf(file: LabFiles[string]): string | undefined {
   if (isAppended(file) && !(Number.isSafeInteger(file.known) && file.known >= 0)) return undefined;
   if (isOwned(file)) {

@@ -45,13 +45,13 @@ function run(context: RouteContext<NodeEngine>): EngineResponse {
   };
 }
 
-/** Parses a line from the shell. An invalid line ends the command with status 1. */
+/** Parses a message from the shell that runs a remote command. An invalid line ends the command with status 1. */
 function parseMessage(line: string): LabRemoteCommandMessage {
   let word: Record<string, unknown> | null = null;
   try {
     word = JSON.parse(line);
   } catch {
-    // A line that isn't JSON is treated as invalid below.
+    // A line that isn't JSON falls through to the handling of invalid lines below.
   }
   const { out, err, exit, ask, of, words } = word ?? {};
   if (typeof out === 'string') return { out };

@@ -48,7 +48,7 @@ export const labRoutes: readonly NodeRoute[] = [
   ...remoteCommandRoutes,
   // A lookup advances the resolver's random generator, so it is journaled.
   writes('POST', '/lab/dns', dns),
-  // For polling a name: the same answer, but without drawing random numbers or writing to the journal.
+  // The GET route is for polling a name: it returns the same answer, but draws no random numbers and isn't journaled.
   reads('GET', '/lab/dns', lookUp),
   // An HTTP request advances the virtual servers' round robin, so it is journaled too.
   writes('POST', '/lab/http', http),

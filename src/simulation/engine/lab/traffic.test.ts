@@ -57,20 +57,20 @@ it('DISC-112: connecting to a dead address hangs longer while the client still h
   expect(lines).toEqual(['(7) after 3070', '(7) after 3070', '(7) after 10300', '(7) after 34000', '(7) after 3070']);
 });
 
-it('DISC-116: a task cannot reach a service\'s virtual IP on the ingress network', async () => {
+it("DISC-116: a task cannot reach a service's virtual IP on the ingress network", async () => {
   const lines = await said(`create web -p 8080:80 --constraint node.hostname==swarm-1 nginx
     for network in 0 1; do docker exec $(docker ps -q -f name=web) curl -s -m 5 $(vip web $network); echo "= $?"; done`);
   expect(lines).toEqual(['28', '0']);
 });
 
-it('DISC-117: a task sees the load balancer, the client or a node\'s ingress address as the source', async () => {
+it("DISC-117: a task sees the load balancer, the client or a node's ingress address as the source", async () => {
   const lines = await said(`echo 'server { listen 80; return 200 "= $remote_addr\\n"; }' | docker config create from -
     docker service create -q --name web --network net -p 80:80 --config src=from,target=/etc/nginx/conf.d/default.conf nginx
     inside 'curl -s web tasks.web'; curl -s swarm-1 swarm-2`);
   expect(lines).toEqual(['10.0.1.3', '10.0.1.2', '10.0.0.2', '10.0.0.3']);
 });
 
-it('DISC-113, DISC-76: ipvsadm shows the load balancer\'s timeouts, and a lower one drops idle connections', async () => {
+it("DISC-113, DISC-76: ipvsadm shows the load balancer's timeouts, and a lower one drops idle connections", async () => {
   const lines = await said(`create web nginx; balancer="nsenter --net=/var/run/docker/netns/lb_\${net:0:9}"
     twice() { echo = $(inside "($request; sleep 20; $request; sleep 1) | nc $1 80 | grep -c ^HTTP"); }
     echo = $($balancer ipvsadm -L --timeout; $balancer sysctl -n net.ipv4.vs.expire_nodest_conn); twice web

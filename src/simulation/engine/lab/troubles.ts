@@ -10,7 +10,10 @@ import type { NodeEngine } from '../machines/node-engine';
 import type { Swarm } from '../managers/swarm';
 import type { FoundContainer } from './find-container';
 
-/** Limits the problems of one kind, since a swarm of a thousand nodes may have the same problem on each. */
+/**
+ * The maximum number of reported problems of one kind, since a swarm of a thousand nodes may have the same problem on
+ * each.
+ */
 const maxPerKind = 3;
 
 export function troublesField(all: readonly Trouble[]): { readonly troubles?: readonly Trouble[] } {
@@ -40,8 +43,8 @@ function servicesNamed({ engine, container }: FoundContainer, asked: string) {
 }
 
 /**
- * Finds the problems with a name that a container resolves. With `isRequest`, omits those that the following request
- * finds itself.
+ * Finds the network problems behind a name that a container resolves. With `isRequest`, omits those that the following
+ * HTTP request detects by itself.
  */
 export function nameTroubles(asker: FoundContainer, name: string, isResolved: boolean, isRequest = false): Trouble[] {
   const { engine, container } = asker;

@@ -147,7 +147,7 @@ describe('LiveCluster', () => {
     expect(((await ask(live, 'GET', '/info')).json as { Swarm: { Managers: number } }).Swarm.Managers).toBe(3);
   });
 
-  it('API-1, API-3, API-4: the API refuses unknown paths and too new versions, and sends Docker\'s headers', async () => {
+  it("API-1, API-3, API-4: the API refuses unknown paths and too new versions, and sends Docker's headers", async () => {
     const live = await LiveCluster.create({ config: defaultConfig, host: nodeTimers, paused: true });
     expect(await ask(live, 'GET', '/nosuch')).toMatchObject({ status: 404, json: { message: 'page not found' } });
     expect(await ask(live, 'GET', '/v1.99/services')).toMatchObject({
@@ -163,7 +163,7 @@ describe('LiveCluster', () => {
     });
   });
 
-  it('CTRL-60, CTRL-61: a worker or a node outside a swarm refuses manager requests with Docker\'s message', async () => {
+  it("CTRL-60, CTRL-61: a worker or a node outside a swarm refuses manager requests with Docker's message", async () => {
     const live = await LiveCluster.create({ config: defaultConfig, host: nodeTimers, paused: true });
     const worker = await ask(live, 'GET', '/nodes', undefined, 'swarm-2');
     expect(worker.status).toBe(503);

@@ -68,7 +68,7 @@ export class LiveCluster implements ClusterControl {
   /** The listen address of each node's engine, as registered by the listeners. */
   readonly hosts = new Map<string, string>();
   #touches = 0;
-  /** The number of simulation events that had run at the journal's origin. */
+  /** The number of simulation events that had run at the journal's starting point. */
   #eventsAtOrigin = 0;
   #run!: ClusterRun;
   #past: Past | undefined;
@@ -99,7 +99,7 @@ export class LiveCluster implements ClusterControl {
     this.#ownIds = new OwnIds(this.#journal, options.host);
   }
 
-  /** Creates a cluster, whose journal starts with its configuration. */
+  /** Creates a new cluster, whose journal starts with its configuration. */
   static async create(options: LiveOptions): Promise<LiveCluster> {
     const live = new LiveCluster(options);
     await live.#begin(options.config, options);
@@ -137,7 +137,8 @@ export class LiveCluster implements ClusterControl {
     await live.#install(played.run, { speed, paused }, entries);
     if (goesOn && entries.length === 0 && header.state !== undefined) live.#saver.markStored(played.run);
     live.#past = live.#createPast(played.recorder);
-    // Otherwise a program that is always killed early would have more to replay each time.
+    // Store the state after a long replay. Otherwise a program that is always killed early would have more to replay
+    // each time.
     if (goesOn && entries.length >= manyPlayed) live.#saver.storeIfDue(played.run);
     return { live, ...(damage !== undefined && { damage }) };
   }
@@ -162,7 +163,7 @@ export class LiveCluster implements ClusterControl {
     return this.#run.pacer;
   }
 
-  /** The journal since this run's origin: a header and one line per entry. */
+  /** The journal since its starting point: a header and one line per entry. */
   get journal(): readonly string[] {
     const { now } = this.cluster.sim;
     const passed = now - this.#journal.written >= millisecond;
@@ -222,7 +223,7 @@ export class LiveCluster implements ClusterControl {
       const at = request.headers?.[momentHeader];
       if (at !== undefined) return this.#readPast(at, node, request);
       const shows = isReadOnly(request);
-      // A cluster that was opened paused has its clock advanced by its owner, so its time doesn't count as still.
+      // If the cluster was opened paused, its owner advances the clock explicitly, so requests may still wait for it.
       const still = shows && this.pacer.paused && !this.#options.paused;
       const enter = () => this.#enter(node, still ? { ...request, still } : request);
       const { answer } = await (shows ? this.pacer.ask(enter) : this.pacer.enter(enter));
@@ -270,7 +271,7 @@ export class LiveCluster implements ClusterControl {
     return { answer: kept.then(([answer]) => tie(answer), writeFailure) };
   }
 
-  /** Journals the IDs that a request generated after waiting, before it is answered. */
+  /** Journals the IDs that a request generated after waiting. This happens before the request is answered. */
   async #journalLateIds({ number, response, made }: OpenRequest): Promise<void> {
     const run = this.#run;
     const before = JSON.stringify(made);
@@ -288,7 +289,7 @@ export class LiveCluster implements ClusterControl {
         this.#touches++;
         const entry = { t: run.cluster.sim.now, of: number, ...what };
         const keep = () => this.#saver.keepInput(run, number, () => run === this.#run);
-        // If the write fails, the cluster rolls back to before the input, and the connection ends.
+        // If the journal write fails, the cluster rolls back to before this input, and the connection ends.
         const kept = this.#journal
           .append(entry)
           .then(keep)
@@ -302,7 +303,7 @@ export class LiveCluster implements ClusterControl {
   async setClock(change: { readonly speed?: number; readonly paused?: boolean }): Promise<void> {
     this.pacer.set(change);
     const { speed, paused } = this.pacer;
-    // The speed isn't part of the state, so it applies even if the write fails.
+    // The clock's speed isn't part of the state, so the change applies even if the write fails.
     await this.#journal.append({ t: this.cluster.sim.now, speed, paused }).catch(() => {});
   }
 
@@ -396,7 +397,7 @@ export class LiveCluster implements ClusterControl {
   async #noteTime(): Promise<void> {
     const { now } = this.cluster.sim;
     if (this.trouble || now - this.#journal.written < millisecond) return;
-    // The journal itself reports a failed write.
+    // Ignore a failed write here, because the journal reports it.
     await this.#journal.append({ t: now }).catch(() => {});
   }
 
@@ -415,7 +416,7 @@ export class LiveCluster implements ClusterControl {
   async close(): Promise<void> {
     await this.resolvers.closeAll();
     const stop = () => this.pacer.close();
-    // A large cluster that was just opened has no changes, so closing needn't wait for its machines.
+    // A large cluster that is still catching up after opening has no changes, so closing needn't wait for it.
     await (this.pacer.isBehind ? this.pacer.ask(stop) : this.pacer.enter(stop));
     this.#past?.close();
     this.#ownIds.stop();
@@ -461,7 +462,7 @@ export class LiveCluster implements ClusterControl {
     const { config } = this.cluster;
     const pace = this.#pace();
     const t = Math.max(to.t, config.start);
-    // Reuses a replica that is already at that moment, or else replays one to it.
+    // Reuse a replica that is already at that moment, or else replay the journal up to it.
     const { run, entries, remember, chapter } = await this.past.take({ ...to, t });
     const { lines, header, origin } = chapter ?? this.#journal;
     this.#retire(why);
@@ -473,7 +474,8 @@ export class LiveCluster implements ClusterControl {
   }
 
   /**
-   * Reads the journal's origin from the sink from now on, because the archive file that it came from may be deleted.
+   * Switches to reading the journal's starting state from the current journal file, because the archive file that it
+   * came from may be deleted.
    */
   async #readFromSink(entries: readonly string[], written: Micros): Promise<void> {
     const there = await this.#options.sink?.read?.();
@@ -495,8 +497,8 @@ export class LiveCluster implements ClusterControl {
   }
 
   /**
-   * Makes the stored state the journal's origin once the replay from the last origin is long. A rewind or a read of the
-   * past then needn't replay the whole run.
+   * Makes the stored state the journal's new starting point, once a replay from the old one has become long. A rewind
+   * or a read of the past then needn't replay everything.
    */
   async #advanceOrigin(): Promise<void> {
     const { executed } = this.cluster.sim;
@@ -533,7 +535,7 @@ export class LiveCluster implements ClusterControl {
     this.#past = this.#createPast(recorder);
   }
 
-  /** Makes a run the current cluster, and disconnects the clients left over from its replay. */
+  /** Makes a `ClusterRun` the current cluster, and disconnects the clients left over from its replay. */
   async #install(
     run: ClusterRun,
     pace: { readonly speed: number; readonly paused: boolean },
@@ -562,7 +564,7 @@ export class LiveCluster implements ClusterControl {
   }
 }
 
-/** Returns true if a sink holds the journal that these lines come from. */
+/** Returns true if the journal that `sink` has stored is the source of these lines. */
 async function sinkHolds(lines: Lines, sink: JournalSink | undefined): Promise<boolean> {
   const there = await sink?.read?.();
   return there !== undefined && (await firstTwoLines(there))[0] === (await firstTwoLines(lines))[0];

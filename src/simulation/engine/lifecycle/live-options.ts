@@ -22,9 +22,12 @@ export interface LiveOptions extends PlayerOptions {
   readonly wallClock?: () => Micros;
   /** The heap limit in bytes, which determines how much of the past can be held at once. */
   readonly memory?: number;
-  /** If true, the past is recorded from the start, so that the timeline opens without a replay. */
+  /** If true, the timeline is recorded from the start, so that it opens without a replay. */
   readonly remembers?: boolean;
-  /** After this many simulation events, a stored state becomes the journal's origin, to keep replays short. */
+  /**
+   * The number of simulation events after which a stored state becomes the journal's starting point, to keep replays
+   * short.
+   */
   readonly longWay?: number;
   /**
    * Called with a restored journal's damage, before its readable part replaces it. `whole` is true if nothing is

@@ -173,7 +173,7 @@ describe('Pacer', () => {
     expect(questions).toBeLessThan(2_000);
   });
 
-  it('the pacer\'s clock stands still while paused, and resumes from the same time', async () => {
+  it("the pacer's clock stands still while paused, and resumes from the same time", async () => {
     const { sim, host, pacer } = setup({ paused: true });
     sim.after(second, () => {});
     pacer.start();
@@ -202,7 +202,7 @@ describe('Pacer', () => {
     expect(host.time).toBe(0);
   });
 
-  it('the pacer yields to the host\'s event loop when a slice of events takes long', async () => {
+  it("the pacer yields to the host's event loop when a slice of events takes long", async () => {
     const { sim, host, pacer } = setup();
     for (let count = 0; count < 100; count++) {
       sim.after(count, () => {

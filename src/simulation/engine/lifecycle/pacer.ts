@@ -24,7 +24,7 @@ const readWaitLimit = 4 * millisecond;
  * the change's effects.
  */
 const eventsBeforeRead = 40;
-/** During a run of reads, events still get a time slice after this long. */
+/** The longest time for which consecutive reads may keep due events from running. */
 const longestStandstill = 4 * sliceTarget;
 /** The largest lag of virtual time that is caught up on. A larger one, as after the host slept, is dropped. */
 const mostLag = 2 * second;
@@ -49,13 +49,13 @@ export class Pacer {
   #queue: Promise<void> = Promise.resolve();
   #waiting = 0;
   /**
-   * A restored clock's earlier position. The clock must reach it again before any change enters, however long that
-   * takes.
+   * The virtual time that a restored cluster had reached before. The clock must reach it again before any change is
+   * accepted, however long that takes.
    */
   #reached: Micros | undefined;
   /** The number of events that had run at the last `enter`. */
   #enteredAfter = 0;
-  /** The wall time at which the last slice ended. */
+  /** The wall time at which the last time slice of events ended. */
   #ranAt: Micros;
   #closed = false;
   /**
@@ -122,8 +122,8 @@ export class Pacer {
   }
 
   /**
-   * Queues a read-only `act`. While the clock runs, it waits only briefly, and may run between two events of one
-   * moment. If the clock is advanced explicitly, it runs between moments like other actions.
+   * Queues a read-only `act`. While the clock runs, `act` waits only briefly, and may run between two events with the
+   * same virtual time. If the clock is advanced explicitly, it waits for all of them, like other actions.
    */
   ask<T>(act: () => T): Promise<T> {
     const asked = this.#host.now();
@@ -173,7 +173,7 @@ export class Pacer {
     this.#scheduleNext();
   }
 
-  /** True while the clock is still catching up to its earlier position. */
+  /** True while a restored cluster's clock is still catching up to the time that it had reached before. */
   get isBehind(): boolean {
     return this.#reached !== undefined && (this.#sim.now < this.#reached || this.#isDue(this.#reached));
   }
@@ -214,8 +214,9 @@ export class Pacer {
   }
 
   /**
-   * Runs the events due by `time` in slices, and sets the clock to it. After `longest` wall microseconds, it stops
-   * early at the end of a moment. Once `mayEnd()` is true, it stops between any two events.
+   * Runs the events due by `time` in time slices, and sets the clock to `time`. After `longest` wall microseconds, it
+   * stops early, once all events of the current virtual time have run. Once `mayEnd()` is true, it stops between any
+   * two events.
    */
   async #advance(time: Micros, longest = Number.POSITIVE_INFINITY, mayEnd = () => false): Promise<void> {
     let until = time;
@@ -272,9 +273,9 @@ export class Pacer {
   async #wake(): Promise<void> {
     const { isBehind } = this;
     if (this.#closed || (this.#paused && !isBehind)) return;
-    // Stop early if another action is queued, since it continues from there.
+    // Stop early if another action is queued, since that action advances the clock further.
     if (this.#speed > 0 || isBehind) return this.#advance(this.#present(), requestWaitLimit, () => this.#waiting > 1);
-    // At unlimited speed, run one slice of whole moments and then yield.
+    // At unlimited speed, run one time slice and then yield. Events with the same virtual time aren't split.
     const began = this.#host.now();
     while (this.#host.now() - began < sliceTarget) {
       const next = this.#sim.next;

@@ -1,7 +1,9 @@
 import type net from 'node:net';
 import type { QueryQueue } from '../dns/query-queue';
 
-/** The timeouts, in milliseconds, for a connection's first query and for each later one, as recorded. */
+/**
+ * The timeouts, in milliseconds, for a connection's first query and for each later one, as recorded from a real engine.
+ */
 const firstWait = 2_000;
 const idleWait = 8_000;
 /** A connection is closed after this many queries. */

@@ -19,8 +19,8 @@ const questions = {
 } as unknown as QueryQueue;
 
 describe.each([
-  ['many datagrams at a time', socketCalls()],
-  ['one after the other', undefined],
+  ['read in batches', socketCalls()],
+  ['read one at a time', undefined],
 ])('DNS queries by UDP, %s', (_, calls) => {
   it.each(loopbacks)('the DNS listener on %s sends both immediate and delayed replies', async (host) => {
     listener = await listenDns(questions, { host, port: 0 }, calls);
@@ -33,7 +33,7 @@ describe.each([
     client.close();
   });
 
-  it('the DNS listener fails with Node\'s EADDRINUSE if its port is taken', async () => {
+  it("the DNS listener fails with Node's EADDRINUSE if its port is taken", async () => {
     listener = await listenDns(questions, { host: '127.0.0.1', port: 0 }, calls);
     const port = Number(listener.address.split(':')[1]);
     await expect(listenDns(questions, { host: '127.0.0.1', port }, calls)).rejects.toThrow('EADDRINUSE');

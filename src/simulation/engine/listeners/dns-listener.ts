@@ -20,8 +20,8 @@ export const dnsOpener: DnsOpener = {
 };
 
 /**
- * Listens for DNS on one port, by UDP and TCP. Rejects if the port is taken. `calls` only makes a flood of queries
- * faster.
+ * Listens for DNS on one port, by UDP and TCP. Rejects if the port is taken. The optional native `calls` only speed up
+ * a flood of queries.
  */
 export async function listenDns(questions: QueryQueue, address: DnsAddress, calls?: SocketCalls): Promise<DnsListener> {
   for (let attempt = 1; ; attempt++) {
@@ -40,7 +40,7 @@ export async function listenDns(questions: QueryQueue, address: DnsAddress, call
   }
 }
 
-/** Answers UDP queries. `waiting` handles in batches the other datagrams that are queued when one arrives. */
+/** Answers UDP queries. Whenever one arrives, `waiting` answers the other queued datagrams in batches. */
 function serve(socket: dgram.Socket, questions: QueryQueue, waiting: Datagrams | undefined): void {
   const answering = {
     quick: (message: Uint8Array) => questions.quick(message),
@@ -52,7 +52,7 @@ function serve(socket: dgram.Socket, questions: QueryQueue, waiting: Datagrams |
   };
   socket.on('message', (message, { port, address }) => {
     const reply = questions.quick(message);
-    // Pass no offset and length, because the socket would slice the reply again.
+    // Send without an offset and length, because the socket would otherwise slice the reply again.
     if (reply) socket.send(reply, port, address);
     else answering.slow(message, port, address);
     waiting?.answer(answering);
@@ -79,7 +79,7 @@ function bindUdp({ host, port }: DnsAddress, calls: SocketCalls | undefined): Pr
     type: six ? 'udp6' : 'udp4',
     recvBufferSize: receiveBuffer,
     sendBufferSize: receiveBuffer,
-    // Peers are always addresses, so the lookup returns at once and doesn't wait for a tick.
+    // Peers are always IP addresses, so this custom lookup returns at once instead of waiting for a tick.
     lookup: (name, _options, found) => found(null, name, six ? 6 : 4),
   });
   const name = writeSocketName(host, port);

@@ -15,12 +15,12 @@ const text = lines.join('\n');
 const windows = `\ufeff${lines.join('\r\n')}\r\n`;
 
 it.each([
-  ['UTF-8', Buffer.from(`${text}\n`), false],
+  ['a UTF-8 file', Buffer.from(`${text}\n`), false],
   ['a file without its last newline', Buffer.from(text), true],
   ['a file with a byte-order mark and the newlines of Windows', Buffer.from(windows), true],
   ['a file with the newlines of old Macs', Buffer.from(`${lines.join('\r')}\r`), true],
-  ['UTF-16', Buffer.from(windows, 'utf16le'), true],
-  ['UTF-16, the other way round', Buffer.from(windows, 'utf16le').swap16(), true],
+  ['a little-endian UTF-16 file', Buffer.from(windows, 'utf16le'), true],
+  ['a big-endian UTF-16 file', Buffer.from(windows, 'utf16le').swap16(), true],
 ])('FileLines reads every line of %s', async (_, bytes, foreign) => {
   const file = new FileLines(path.join(folder, 'file'));
   fs.writeFileSync(file.file, bytes);

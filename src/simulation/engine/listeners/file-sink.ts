@@ -15,7 +15,7 @@ import { linkTarget, rename } from './replace-file';
 export interface FileSinkOptions {
   /** If true, a line counts as written only once it is flushed to disk. */
   readonly sync?: boolean;
-  /** Proves that this process still owns the journal. */
+  /** The fencing token, which proves that this process still owns the journal. */
   readonly fence?: Fence | undefined;
   /** Called when the journal is closed cleanly. */
   readonly closed?: () => void;
@@ -35,16 +35,16 @@ const chunkSize = 2 ** 20;
  */
 export class FileSink implements JournalSink {
   readonly blobs: BlobFiles;
-  /** The archive of the journal's contents that states have replaced. */
+  /** The archive of the journal entries that stored states have replaced. */
   readonly past: PastFiles;
   /**
-   * The file that archives this run once a state has replaced its entries, and the journal offset at which further
-   * entries start.
+   * The archive file for this run's entries that a state has replaced, and the journal offset at which the entries that
+   * aren't archived yet start.
    */
   #part: { readonly file: string; from: number } | undefined;
   /**
-   * This run's initial journal while it has no request, and so no past yet, and the journal offset at which its entries
-   * start.
+   * This run's initial journal text, held back from the archive until the first request, and the journal offset at
+   * which its entries start.
    */
   #unused: { readonly text: string; from: number } | undefined;
   readonly #path: string;
@@ -56,7 +56,7 @@ export class FileSink implements JournalSink {
   #waiting: string[] = [];
   /** True once unused blobs were deleted, which happens once per process. */
   #swept = false;
-  /** The lines written since the state that is now being stored was taken. */
+  /** The lines written since the snapshot was taken for the state that is now being stored. */
   #since: string[] | undefined;
   #found: FileLines | undefined;
   /** The byte length of the file's complete lines. */
@@ -153,7 +153,7 @@ export class FileSink implements JournalSink {
         throw error;
       }
       this.#broken = undefined;
-      // The new file holds everything from this run that is still valid.
+      // The new file holds everything from this run that is still valid, so the run's archive file is obsolete.
       if (this.#found) this.#found.file = this.#path;
       if (this.#part) await fsPromises.rm(this.#part.file, { force: true });
       this.#part = undefined;
@@ -174,7 +174,8 @@ export class FileSink implements JournalSink {
     try {
       await this.#write(fresh, state);
       await begun;
-      // Copy most of the lines that arrived meanwhile before blocking further appends.
+      // Copy most of the lines that arrived while the state was written, so that appends are blocked only briefly
+      // afterwards.
       if (since.length > 0) await this.#write(fresh, linesOf(since.splice(0)), 'a');
       await this.#inOrder(async () => {
         if (this.#since !== since) throw new Error('another history took the place of this one');
@@ -210,7 +211,7 @@ export class FileSink implements JournalSink {
     await this.blobs.sweep([...files.map((entry) => path.join(folder, entry.name)), ...parts.map(({ file }) => file)]);
   }
 
-  /** Archives this run's starting point and entries, before they leave the journal file. */
+  /** Archives this run's starting point and entries, before a stored state replaces them in the journal file. */
   async #keepPast(): Promise<void> {
     if (this.#unused) {
       const { text, from } = this.#unused;

@@ -187,24 +187,27 @@ describe('the HTTP listener', () => {
     ['with the head', '{"a":1}in', ''],
     ['after the head', '', '{"a":1}in'],
     ['in two parts', '{"a"', ':1}in'],
-  ])('API-60: an upgrade request gets its body and the following input when they arrive %s', async (_, first, later) => {
-    await listenUnix();
-    answer = async ({ input, body }) => ({
-      status: 101,
-      headers: {},
-      hijack: true,
-      stream: (sink) => {
-        sink.write(`${Buffer.from(body as Uint8Array)}|`);
-        input!.onData((chunk) => sink.write(chunk));
-        input!.onEnd(() => sink.end());
-      },
-    });
-    const line = net.connect({ path: socketPath() });
-    const head =
-      'POST /exec/1/start HTTP/1.1\r\nHost: docker\r\nConnection: Upgrade\r\nUpgrade: tcp\r\nContent-Length: 7';
-    line.write(`${head}\r\n\r\n${first}`, () => setTimeout(() => line.end(`${later}put`), 10));
-    expect((await line.toArray()).join('')).toBe('HTTP/1.1 101 UPGRADED\r\n\r\n{"a":1}|input');
-  });
+  ])(
+    'API-60: an upgrade request gets its body and the following input when they arrive %s',
+    async (_, first, later) => {
+      await listenUnix();
+      answer = async ({ input, body }) => ({
+        status: 101,
+        headers: {},
+        hijack: true,
+        stream: (sink) => {
+          sink.write(`${Buffer.from(body as Uint8Array)}|`);
+          input!.onData((chunk) => sink.write(chunk));
+          input!.onEnd(() => sink.end());
+        },
+      });
+      const line = net.connect({ path: socketPath() });
+      const head =
+        'POST /exec/1/start HTTP/1.1\r\nHost: docker\r\nConnection: Upgrade\r\nUpgrade: tcp\r\nContent-Length: 7';
+      line.write(`${head}\r\n\r\n${first}`, () => setTimeout(() => line.end(`${later}put`), 10));
+      expect((await line.toArray()).join('')).toBe('HTTP/1.1 101 UPGRADED\r\n\r\n{"a":1}|input');
+    },
+  );
 
   it('a WebSocket opens for a hijacked response, and an error response stays plain HTTP', async () => {
     await listenUnix();
@@ -315,7 +318,7 @@ describe('the HTTP listener', () => {
 });
 
 describe('named pipes', () => {
-  it('named pipe addresses convert between Docker\'s npipe:// form and the Windows path', () => {
+  it("named pipe addresses convert between Docker's npipe:// form and the Windows path", () => {
     const address = parseListenAddress('npipe:////./pipe/docker_engine');
     expect(address).toEqual({ kind: 'npipe', path: '\\\\.\\pipe\\docker_engine' });
     expect(formatListenAddress(address)).toBe('npipe:////./pipe/docker_engine');

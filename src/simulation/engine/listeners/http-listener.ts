@@ -117,7 +117,7 @@ async function listen(server: http.Server, address: ListenAddress): Promise<List
 
 /** Removes a socket file that has no listener. Throws if the socket is still in use. */
 async function removeStaleSocket(path: string): Promise<void> {
-  // Node would report a missing folder as a permission error.
+  // Check for the socket's folder first, because Node would report a missing folder as a permission error.
   if (!fs.existsSync(dirname(path))) {
     throw new Error(`unix://${path}: the folder ${dirname(path)} doesn't exist; create it, or name another socket`);
   }
@@ -265,7 +265,8 @@ function hijackPlain(answer: EngineResponse, response: http.ServerResponse, inpu
   const socket = response.socket;
   if (!socket) return;
   response.detachSocket(socket);
-  // Node's HTTP parser reads the socket until it gets a `data` listener, and would take early input for a request.
+  // Add a `data` listener, because Node's HTTP parser otherwise keeps reading the socket, and treats early input as a
+  // request.
   socket.on('data', () => {});
   socket.removeAllListeners('data');
   socket.pause();
@@ -299,7 +300,8 @@ async function answerUpgrade(
   socket.on('close', () => gone.abort());
   socket.on('error', () => socket.destroy());
   try {
-    // Since version 26, Node reads an upgrade's body like any other. Earlier versions leave it on the socket.
+    // Since version 26, Node reads the body of an upgrade request like any other. Earlier versions leave it on the
+    // socket.
     const { body, rest } =
       request.complete && request.readableLength === 0
         ? await bodyFromSocket(request, socket, head)

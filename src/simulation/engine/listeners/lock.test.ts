@@ -108,7 +108,7 @@ describe('the lock file', () => {
     expect(await lock(file, 0)).toBeDefined();
   });
 
-  it('a writer that lost the lock refuses further lines, and leaves the new owner\'s journal intact', async () => {
+  it("a writer that lost the lock refuses further lines, and leaves the new owner's journal intact", async () => {
     const journal = path.join(folder, 'journal');
     const first = (await lock(file, 0))!;
     const slow = new FileSink(journal, { fence: first.fence });

@@ -8,10 +8,16 @@ import { rename } from './replace-file';
 
 /** The milliseconds to wait for the lock of a process that is exiting, as in a window reload. */
 const DEFAULT_TIMEOUT = 3_000;
-/** The holder's heartbeat interval, and the silence after which it counts as dead, in milliseconds. */
+/**
+ * The lock holder's heartbeat interval, and the time without a heartbeat after which it counts as dead, in
+ * milliseconds.
+ */
 const HEARTBEAT = 2_000;
 const SILENCE = 5 * HEARTBEAT;
-/** The silence limit for locks of old releases, which have no `place` and a heartbeat every 5 seconds. */
+/**
+ * The milliseconds without a heartbeat after which an old release's lock is stale. Such locks have no `place`, and a
+ * heartbeat every 5 seconds.
+ */
 const OLD_SILENCE = 15_000;
 
 /** The tokens of the locks that this process holds. */
@@ -56,7 +62,7 @@ export async function lock(
       await removeStaleLock(file, found.text);
       continue;
     }
-    // A remote holder is known to be alive only once it has written again.
+    // A lock holder on another machine is known to be alive only once it has written another heartbeat.
     const unsure = life === 'unsure' && timeout > 0 && (beat === undefined || beat === found.mtime);
     beat ??= found.mtime;
     if (!unsure && Date.now() >= end) return undefined;
@@ -119,7 +125,8 @@ function holdLock(first: FileHandle, own: string, fence: Fence, lost: () => void
       }
       return;
     }
-    // A write is stamped by the folder's own clock, and through the handle it can't reach another holder's lock.
+    // Writing sets the file's time by the folder's own clock. Using the open handle ensures that another holder's lock
+    // is never overwritten.
     await handle.write(own, 0);
     await handle.datasync();
   };

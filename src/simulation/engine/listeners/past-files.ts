@@ -8,10 +8,10 @@ import { chunksOf } from '../journal/lines';
 import { FileLines } from './file-lines';
 import { makeFolder } from './make-folder';
 
-/** The maximum disk space for a swarm's past, in bytes. The oldest files are deleted first. */
+/** The maximum disk space for a swarm's archived history, in bytes. The oldest files are deleted first. */
 const maxPastBytes = 256 * 2 ** 20;
 
-/** The limits for the timeline files before the current one. The newest of them is kept whatever its size. */
+/** The maximum number and total size of earlier timeline files. The newest of them is kept whatever its size. */
 const earlier = { files: 4, bytes: 2 ** 26 };
 /** The number of characters in one file write. Building a chunk blocks requests, so chunks are small. */
 const chunkSize = 2 ** 16;
@@ -19,7 +19,7 @@ const chunkSize = 2 ** 16;
 /** The archive file of one run of the program: its starting point and its entries. */
 export interface PastFile {
   readonly number: number;
-  /** The behaviour mark of the program that wrote the file. */
+  /** The fingerprint of the simulation (`behaviour`) in the program that wrote the file. */
   readonly behaviour: string;
   readonly file: string;
   readonly size: number;
@@ -140,7 +140,7 @@ export class PastFiles implements PastStorage {
     await fs.rm(part.file, { force: true });
   }
 
-  /** Deletes the whole past. */
+  /** Deletes the swarm's whole archived history. */
   async clear(): Promise<void> {
     this.#seen = undefined;
     await fs.rm(this.folder, { recursive: true, force: true });

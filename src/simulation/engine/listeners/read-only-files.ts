@@ -8,7 +8,7 @@ import { MemoryPast } from '../past/memory-past';
 import { BlobFiles, digestOf } from './blob-files';
 import { PastFiles } from './past-files';
 
-/** A read-only sink for the blobs and past beside a journal that another process owns. */
+/** A read-only `JournalSink` for the blobs and archived history beside a journal that another process owns. */
 export class ReadOnlyFiles implements JournalSink {
   readonly blobs: Blobs;
   readonly past: ReadOnlyPast;
@@ -38,7 +38,7 @@ class ReadOnlyBlobs extends MemoryBlobs {
   }
 }
 
-/** Combines the owning process's past with the events seen here since. */
+/** Combines the timeline that the journal's owner has stored with the events that this process has seen since. */
 class ReadOnlyPast implements PastStorage {
   readonly #files: PastFiles;
   #own = new MemoryPast();

@@ -6,8 +6,8 @@ import { isInput, isRequest } from '../journal/format';
 import { readJournalFile } from './journal-file';
 
 /**
- * The milliseconds that the marker outlives a replay, since the last entry's work may start just after the journal's
- * end.
+ * The milliseconds for which the marker file stays after a replay, since the last entry's work may start just after the
+ * journal's end.
  */
 const afterwards = 2_000;
 
@@ -39,7 +39,7 @@ export class ReplayMarker {
     try {
       if (fs.existsSync(journal)) this.#descriptor = fs.openSync(this.#file, 'w');
     } catch {
-      // A swarm must also open in a read-only folder.
+      // Ignore the error, because a swarm must also open in a read-only folder.
     }
   }
 

@@ -17,10 +17,10 @@ export function useShellLibrary(): void {
 }
 
 export function loadShellFactory(): LibraryFactory {
-  // Bundles that weren't built by build.mjs contain the library.
+  // If the library isn't a separate file, as in bundles that build.mjs didn't make, use the bundled copy.
   if (!existsSync(libraryFile)) return require('../../../../node_modules/.cache/swarmscope/just-bash.cjs');
   try {
-    // The program can require gzipped modules, with V8's code cache.
+    // The standalone program's `require` can load gzipped modules, and uses V8's code cache.
     return withInterpreters(require('./just-bash.js'));
   } catch (error) {
     if ((error as { code?: string }).code !== 'MODULE_NOT_FOUND') throw error;
@@ -36,7 +36,7 @@ function factoryOf(script: Script): LibraryFactory {
   return withInterpreters(module.exports);
 }
 
-/** Adds the interpreters lazily, since few swarms need them. */
+/** Adds the language interpreters to the shell library lazily, since few swarms need them. */
 const withInterpreters = (factory: LibraryFactory): LibraryFactory =>
   Object.assign(factory, {
     interpreters: () => gunzipSync(readFileSync(path.join(__dirname, 'interpreters.js.gz'))).toString('utf8'),
@@ -49,7 +49,7 @@ const withInterpreters = (factory: LibraryFactory): LibraryFactory =>
 export async function loadShellLibrary(file = libraryFile): Promise<void> {
   useShellLibrary();
   const packed = await readFile(file).catch(() => undefined);
-  // If the library isn't a separate file, it is loaded with the first script.
+  // If the shell library isn't a separate file, there is nothing to preload: the first script loads it.
   if (packed === undefined) return;
   const source = sourceOf(await promisify(gunzip)(packed));
   const script = new Script(source, { filename: file, cachedData: await compiled(source) });

@@ -154,7 +154,7 @@ describe('tasks on their nodes', () => {
     expect((await lab.containers()).filter(({ name }) => name.startsWith('web.'))).toHaveLength(1);
   });
 
-  it('ORCH-7: secrets and configs appear as read-only files in a task\'s container', async () => {
+  it("ORCH-7: secrets and configs appear as read-only files in a task's container", async () => {
     const lab = await Lab.create();
     const secret = (await lab.must('POST', '/secrets/create', { Name: 'password', Data: btoa('s3cret') })).ID;
     const config = (await lab.must('POST', '/configs/create', { Name: 'site', Data: btoa('listen 80\n') })).ID;

@@ -8,7 +8,7 @@ export function groupedEngineId(random: Random): string {
   return Array.from({ length: 12 }, () => `${digit()}${digit()}${digit()}${digit()}`).join(':');
 }
 
-/** Generates an engine ID in the format of newer engines: a UUID. */
+/** Generates an engine ID in the format of engines after 20.10: a UUID. */
 export function uuidEngineId(random: Random): string {
   const hex = random.hexId(32);
   const variant = '89ab'[random.integer(0, 3)];

@@ -26,7 +26,7 @@ const hasEngine = ({ definition, extraTools, hostConfig }: Container): boolean =
   contentsOf(definition).tools.has('dockerd') ||
   Boolean(extraTools?.has('dockerd') || (definition.anyTool && hostConfig.Privileged));
 
-/** Returns the ID of the daemon's network whose subnet contains a machine's address. */
+/** Returns the ID of the outer daemon's network whose subnet contains an inner machine's address. */
 const networkContaining = ({ address }: NodeEngine, { networks }: Daemon): string | undefined =>
   networks.list().find(({ subnets }) => subnets.some(({ subnet }) => overlaps(subnet, `${address}/32`)))?.id;
 
@@ -83,7 +83,7 @@ export class InnerEngines {
     if (own && address !== undefined && own.address !== address) {
       const other = cluster.engines.find((engine) => engine.address === address);
       if (other && !isKept(other)) throw new EngineError(409, `there is a node at ${address} already`);
-      // Containers that restart in another order get each other's addresses.
+      // Swap the machines' addresses, because containers that restart in another order get each other's addresses.
       cluster.moveMachines([[own, address], ...(other ? [[other, own.address] as const] : [])]);
     }
     own?.daemon.disk.files.remove(keptMark);
@@ -106,7 +106,8 @@ export class InnerEngines {
       const { hostname, isUp, status } = container;
       const machine = cluster.engines.find((engine) => engine.name === hostname && mayBeWithin(engine, daemon));
       const network = machine && networkContaining(machine, daemon);
-      // A stopped container's network may be missing, because a node drops an overlay with its last container.
+      // A stopped container's network may be missing, because a node removes an overlay together with its last
+      // container.
       if (!machine || !(network ?? (!isUp && machine.power === 'off'))) continue;
       showFolders(machine, container, daemon);
       this.#follow(machine, container, daemon, network);
@@ -169,7 +170,10 @@ export class InnerEngines {
     });
   }
 
-  /** Starts a kept machine when the next container with its name starts. */
+  /**
+   * Waits for the next container with a kept machine's name, and starts the machine with it. A machine is kept if a
+   * volume holds its data.
+   */
   #awaitNext({ name }: NodeEngine, daemon: Daemon): void {
     const stop = daemon.events.subscribe(({ Type, Action, Actor }) => {
       const next = Type === 'container' && Action === 'start' ? daemon.containers.find(Actor.ID) : undefined;

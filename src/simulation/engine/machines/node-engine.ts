@@ -60,7 +60,7 @@ export class NodeEngine {
   readonly cluster: Cluster;
   machine: Machine;
   #daemon: Daemon | undefined;
-  /** Creates and restores the daemon of a stored machine. */
+  /** The function that creates and restores the daemon of a stored machine, until it has been called. */
   #wake: (() => void) | undefined;
   /** The lazy snapshots of the machine that aren't taken yet. */
   #pendingSnapshots: (() => void)[] = [];
@@ -85,7 +85,7 @@ export class NodeEngine {
   moreAddresses: readonly string[];
   /** The machine's current host name. `name` identifies it in the simulation and never changes. */
   hostname: string;
-  /** `on` while both the machine and its engine run. */
+  /** The power state: `on` while both the machine and its engine run. */
   power: 'on' | 'off' = 'on';
   /** The open response streams, which end when their clients disconnect or the engine stops. */
   readonly #streams = new Set<StreamSink>();
@@ -125,7 +125,9 @@ export class NodeEngine {
     daemon.disk.files.live = (path) => (path === raftLogFile ? this.raftLog : undefined);
   }
 
-  /** The raft log that a copy of the machine's folder would get now. Empty unless the node is a manager. */
+  /**
+   * The raft log that a backup of the machine's Docker folder would contain now. Empty unless the node is a manager.
+   */
   get raftLog(): string {
     return this.managedSwarm ? serializeRaftLog(this.managedSwarm, this.membership!.nodeID) : '';
   }
@@ -140,14 +142,14 @@ export class NodeEngine {
     const wake = this.#wake;
     if (!wake) return;
     this.#wake = undefined;
-    // Hold back the pending snapshots until the daemon is fully restored.
+    // Hold back the pending snapshots of the machine until its daemon is fully restored.
     const pending = this.#pendingSnapshots;
     this.#pendingSnapshots = [];
     wake();
     this.#pendingSnapshots = pending;
   }
 
-  /** Takes the pending snapshots. Call it before anything on the machine changes. */
+  /** Takes the pending lazy snapshots of the machine. Call it before anything on the machine changes. */
   touch(): void {
     if (this.#pendingSnapshots.length === 0) return;
     const pending = this.#pendingSnapshots;
@@ -283,7 +285,7 @@ export class NodeEngine {
     }
     const why = swarm.leaderless(nodeID);
     if (!why) return swarm;
-    // The quorum is lost, so there is nothing to wait for.
+    // The quorum is lost, so waiting for a leader is pointless.
     if (why.code === 'Unknown') throw why;
     throw new WaitingError(500, why.message, (done) => swarm.raft.whenWritable(done, nodeID));
   }
@@ -301,8 +303,8 @@ export class NodeEngine {
   }
 
   /**
-   * Returns the result of `look`. If a manager must wait for its leader, it runs when that wait succeeds or fails
-   * (CTRL-4).
+   * Returns the result of `look`. If this manager must wait for its leader, `look` runs when that wait succeeds or
+   * fails (CTRL-4).
    */
   afterWaiting<T>(look: () => T): T | Promise<T> {
     const { membership, managedSwarm: swarm } = this;

@@ -1,4 +1,5 @@
-// A swarm object in a raft log. A manager writes the log when it stops, so a copy of its folder restores the objects.
+// Backs up and restores a swarm's objects. A manager writes its raft log when it stops, so a copy of its folder
+// restores them.
 import { sha256 } from '@noble/hashes/sha2.js';
 import type { ConfigSpec, NetworkSpec, SecretSpec, ServiceSpec } from '../../../api';
 import { second } from '../../runtime';

@@ -84,7 +84,8 @@ export class MembershipManager {
     checkDataPathPort(request);
     checkFreePort(request, engine);
     const swarm = new Swarm(engine.cluster);
-    // A request without pools gets the default pool in its spec. The docker command sends an empty list instead.
+    // A request that omits the address pools gets the default pool in its spec. The docker command sends an empty list
+    // instead.
     const chosen = pools
       ? { DefaultAddrPool: pools }
       : { DefaultAddrPool: defaultAddressPool, SubnetSize: defaultSubnetSize };
@@ -259,7 +260,7 @@ export class MembershipManager {
     );
   }
 
-  /** Resolves a name, if the engine runs in a container that can look it up. */
+  /** Resolves a manager's host name to an address, if the engine runs in a container whose resolver knows the name. */
   #resolved(name: string): string {
     const { cluster, name: own } = this.#engine;
     const container = cluster.engines

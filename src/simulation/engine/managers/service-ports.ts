@@ -30,7 +30,8 @@ export function namesPort(store: Store, serviceID: string, port: number): boolea
   const publishes = (other: StoredService) =>
     other.Spec.EndpointSpec?.Ports?.some(({ TargetPort }) => TargetPort === port) &&
     programOf(other) === programOf(service);
-  // Ignore other services if this one publishes ports: a tutorial may compare a wrong port with a right one.
+  // If this service publishes ports itself, ignore the ports that others publish: a tutorial may compare a wrong port
+  // with a right one.
   const hasOwn = Boolean(service.Spec.EndpointSpec?.Ports?.length);
   for (const other of store.all('service'))
     if (place.test(settingsOf(other)) || (!hasOwn && publishes(other))) return true;

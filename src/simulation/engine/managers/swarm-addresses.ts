@@ -1,5 +1,4 @@
-// Returns true for a network interface's name. This file parses the addresses of `swarm init` and `swarm join`
-// (CTRL-41).
+// Parses and validates the addresses of `swarm init` and `swarm join` (CTRL-41).
 import { IPv6 } from 'ipaddr.js';
 import type { InitRequest, JoinRequest } from '../../../api';
 import { cardName } from '../../../api';
@@ -11,7 +10,8 @@ import { managerPort } from './swarm';
 export const isInterfaceName = (name: string): boolean => cardName.test(name) || name === 'docker0';
 
 /**
- * Splits an address into host and port. An IPv6 host is shortened, and has brackets in the input only before a port.
+ * Splits an address into host and port, and shortens an IPv6 host. In the input, an IPv6 host has brackets only if a
+ * port follows.
  */
 export function parseHostPort(text: string): readonly [host: string, port?: string] {
   const [host, port] = splitHostPort(text);
@@ -24,8 +24,8 @@ export const listensEverywhere = ({ ListenAddr = '' }: InitRequest): boolean =>
   ['', '0.0.0.0', '::'].includes(parseHostPort(ListenAddr)[0]);
 
 /**
- * Throws if a manager advertises a foreign address while its machine has several of its own. An IPv4 address passes, as
- * it may be the author's machine's.
+ * Throws if a manager with several addresses advertises an IPv6 address that isn't its own. Any IPv4 address passes,
+ * since a tutorial may use that of its author's machine.
  */
 export function checkOwnAddress(request: InitRequest, { machine }: NodeEngine): void {
   const [host] = parseHostPort(request.AdvertiseAddr ?? '');
@@ -58,7 +58,9 @@ export function checkFreePort({ ListenAddr = '' }: InitRequest & JoinRequest, { 
     throw new EngineError(500, `${cannotListen} 0.0.0.0:${port}: bind: address already in use`);
 }
 
-/** Validates the data path address. Any name passes, since the author's machine may have such an interface. */
+/**
+ * Validates the data path address. Any interface name passes, since a tutorial may use one from its author's machine.
+ */
 export function checkDataPathAddress({ DataPathAddr = '' }: InitRequest & JoinRequest): void {
   if (DataPathAddr === '0.0.0.0' || /^[^:]*:\d+$/.test(DataPathAddr))
     throw new EngineError(

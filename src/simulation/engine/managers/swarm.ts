@@ -207,7 +207,9 @@ export class Swarm {
     return leaveRefusal(this.raft, nodeID);
   }
 
-  /** Marks a manager as stopped, with its machine or by a forced leave. The swarm ends with its last manager. */
+  /**
+   * Marks a manager as stopped, because its machine stopped or it left by force. The swarm ends with its last manager.
+   */
   managerDown(nodeID: string): void {
     this.raft.setReachable(nodeID, false);
   }
@@ -239,7 +241,7 @@ export class Swarm {
       engine.power === 'on' && !engine.locked && !this.hasExpired(engine.membership!.nodeID);
     const majority = this.#largestPart(managers.filter(works));
     for (const engine of managers) this.raft.setReachable(engine.membership!.nodeID, majority.has(engine));
-    // During an election, any manager of the majority stands in for the next leader.
+    // During an election, any manager of the majority is treated as the next leader.
     const [next] = majority.size * 2 > this.raft.members.length ? majority : [];
     const leader = managers.find((engine) => engine.membership!.nodeID === this.raft.leader) ?? next;
     for (const engine of members) {
@@ -281,7 +283,8 @@ export class Swarm {
     const loops = (): ControlLoop[] => [this.#allocator, this.#scheduler, ...this.#orchestrators];
     for (const loop of loops()) loop.stop();
     return () => {
-      // The original may be a simulation with the same seed, whose IDs must not be drawn again.
+      // Use a new random stream: the copied swarm may be a simulation with the same seed, whose IDs must not be
+      // generated again.
       const random = this.random.stream([...this.store.all('task')].map(({ ID }) => ID).join());
       this.#orchestrators = createOrchestrators({ ...this.#orchestration, random });
       for (const loop of loops()) {
@@ -293,7 +296,7 @@ export class Swarm {
   }
 
   /**
-   * Reallocates the nodes' load balancer addresses around those of the stored services and tasks. Call it during
+   * Reallocates the nodes' load balancer addresses, avoiding those of the stored services and tasks. Call it during
    * `hold`.
    */
   allocateAgain(): void {
@@ -353,7 +356,7 @@ export class Swarm {
     this.#notify('managers');
   }
 
-  /** A swarm created without address pools reports the default pool from its second leader on. */
+  /** Sets the default address pool in a swarm that was created without pools, once the swarm gets its second leader. */
   #completePools(): void {
     const { cluster } = this.store;
     if (this.#hadLeader && cluster && cluster.DefaultAddrPool.length === 0) {

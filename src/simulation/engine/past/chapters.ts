@@ -9,12 +9,14 @@ import { originOf } from '../journal/origin';
 import { EntryReader, firstTwoLines, readHead } from '../journal/read';
 import type { BlobReader } from '../state/state';
 
-/** The journal of one run of the program: its origin, the header line, and one line per entry. */
+/**
+ * A chapter: the journal of one run of the program, with its starting point, the header line, and one line per entry.
+ */
 export interface Chapter {
   readonly header: JournalHeader;
   readonly origin: Origin;
   readonly lines: readonly string[];
-  /** The time from which a later chapter takes over. */
+  /** The virtual time at which the next run's journal takes over. */
   readonly until: Micros;
 }
 
@@ -23,7 +25,8 @@ const elsewhere =
 const gone = 'the records of this moment were deleted: only the newest part of the history is kept';
 
 /**
- * Returns the chapter that covers an earlier time, or the reason why none can show it. `kept` is ordered newest first.
+ * Returns the archived journal that covers an earlier time, or the reason why none can show that time. `kept` is
+ * ordered newest first.
  */
 export async function chapterAt(
   t: Micros,
@@ -39,14 +42,14 @@ export async function chapterAt(
       until = Math.min(until, begin);
       continue;
     }
-    // Only the build that wrote a chapter replays it identically.
+    // Only the build that wrote an archived journal replays it identically.
     if (writer !== behaviour || header.swarmscope !== journalVersion) return elsewhere;
     return { header, origin: originOf(header, lines, blobs), lines: await entriesOf(header, lines), until };
   }
   return gone;
 }
 
-/** Returns a chapter's header, or undefined if it is damaged or from a later release. */
+/** Returns an archived journal's header, or undefined if it is damaged or from a later release. */
 async function headOf(lines: Lines): Promise<JournalHeader | undefined> {
   const [first, second] = await firstTwoLines(lines);
   try {

@@ -16,7 +16,7 @@ const kinds: Readonly<Record<string, LabEventObject['kind']>> = {
   volumes: 'volume',
   faults: 'fault',
 };
-/** The path segments that can take the place of an object's name or ID. */
+/** The path segments that appear where an object's name or ID would be, but name an action. */
 const verbs = new Set(['create', 'prune']);
 /** Matches minor requests: queries, and those that a terminal sends by itself. */
 const minorRequests =

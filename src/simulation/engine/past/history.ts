@@ -93,7 +93,9 @@ export class History {
     return this.#last;
   }
 
-  /** Discards everything after a position, and continues with another cluster that is at that position. */
+  /**
+   * Discards the history after a journal position, and continues recording another cluster that is at that position.
+   */
   continueFrom(cluster: Cluster, place: Place): void {
     this.stop();
     this.#cluster = cluster;
@@ -156,7 +158,7 @@ export class History {
     const span = Math.max(1, until - from);
     let total = 0;
     const chosen: RecordedEvent[] = [];
-    // Up to half of the chosen events come after the time `around`.
+    // Up to half of the selected events come after the time `around`.
     const later = around === undefined ? 0 : Math.floor(limit / 2);
     for (let index = end - 1; index >= first; index--) {
       if ((end - index) % eventsPerSlice === 0) await rest();

@@ -2,15 +2,15 @@
 const usualMemory = 3 * 2 ** 30;
 /** The usable share of the heap. The rest is left for garbage. */
 const usable = 0.75;
-/** The bytes that all replicas may take together, unless a single one needs more. */
+/** The bytes that all replicas of the cluster may take together, unless a single one needs more. */
 const replicaBytes = 2 ** 29;
 /** The maximum number of replicas, however small they are. */
 const mostReplicas = 48;
 /** The estimated bytes of an object, including its state on its node and in the networks, and of a recorded change. */
 const sizes = { object: 8_000, change: 400 };
-/** The number of changes that are kept even if the past isn't read: a base, plus some per object. */
+/** The number of recorded changes that are kept even if no client reads the past: a base, plus some per object. */
 const keptUnread = { always: 20_000, each: 16 };
-/** From this many objects on, a replay is so slow that the recording is always kept. */
+/** The number of objects from which a replay is so slow that the recorded history is always kept. */
 const large = 10_000;
 
 export interface MemoryBudgetOptions {
@@ -46,7 +46,7 @@ export class MemoryBudget {
     return this.#options.size() >= large;
   }
 
-  /** Returns true if this many recorded changes are kept while the past isn't read. */
+  /** Returns true if this many recorded changes may be kept while no client reads the past. */
   keeps(remembered: number): boolean {
     const size = this.#options.size();
     return this.isLarge || remembered <= keptUnread.always + keptUnread.each * size;

@@ -1,7 +1,7 @@
 import type { PastStorage, StoredChapter } from '../journal/format';
 import type { Lines } from '../journal/lines';
 
-/** The number of full parts that are kept before the current one. */
+/** The number of full timeline parts that are kept besides the current part. */
 const mostParts = 4;
 
 /** Keeps a swarm's past in memory, for a swarm without a journal file. */

@@ -4,13 +4,19 @@ import { parseTimestamp, timestamp } from '../../runtime';
 /** The request header that selects an earlier moment. Its value is from `writeMoment`, or any RFC 3339 time. */
 export const momentHeader = 'swarmscope-at';
 
-/** With the value `1`, this header requests a quick answer from recorded lists, if there is one. */
+/**
+ * The request header that, with the value `1`, asks for a fast answer from the recorded lists instead of a replay,
+ * where possible.
+ */
 export const glanceHeader = 'swarmscope-glance';
 
 /** A moment in a history: after all events due by a time, and after a number of journal entries. */
 export interface Moment {
   readonly t: Micros;
-  /** Limits the requests at exactly this time to the first entries. If absent, all are included. */
+  /**
+   * The number of journal entries included, which selects among the requests at exactly this time. If absent, all are
+   * included.
+   */
   readonly entries?: number;
 }
 

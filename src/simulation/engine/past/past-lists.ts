@@ -24,12 +24,12 @@ export class PastLists {
   readonly #apiServer: ApiServer;
   readonly #entries: () => number;
   readonly #noted: () => void;
-  /** The cluster's only swarm. If it had several, no list can be answered without a replay. */
+  /** The cluster's only swarm. If the cluster had several swarms, no list can be answered without a replay. */
   #swarm: Swarm | undefined;
   #log: StoreLog | undefined;
   #several = false;
 
-  /** `noted` is called after each change. */
+  /** `noted` is called after each change of the store. */
   constructor(cluster: Cluster, apiServer: ApiServer, entries: () => number, noted: () => void) {
     this.#cluster = cluster;
     this.#apiServer = apiServer;
@@ -54,7 +54,10 @@ export class PastLists {
     this.#log = log;
   }
 
-  /** Discards everything after a position, and continues with another cluster that is at that position. */
+  /**
+   * Discards the recorded lists after a journal position, and continues recording another cluster that is at that
+   * position.
+   */
   continueFrom(cluster: Cluster, place: Place): void {
     this.#cluster = cluster;
     const swarm = cluster.engines.find(({ membership }) => membership)?.membership?.swarm;

@@ -25,7 +25,7 @@ import type { Recorder } from './recorder';
 import { Replica } from './replica';
 import { ReplicaPool } from './replica-pool';
 
-/** The wall milliseconds without a read after which the past is released. */
+/** The wall milliseconds without a read after which the replicas and the recorded history are released. */
 const idleTimeout = 3 * (minute / 1_000);
 const tooLarge =
   'there is no memory for a second cluster of this size, which an earlier moment needs: only nodes, services and tasks can be shown there. A smaller cluster shows everything';
@@ -39,18 +39,20 @@ const readingTime = 250;
 export interface PastOptions extends MemoryBudgetOptions {
   readonly config: ClusterConfig;
   readonly environment: ClusterEnvironment;
-  /** The journal's origin. */
+  /** The starting point of the journal. */
   readonly origin: Origin;
   /** The journal's lines, which grow in place. */
   readonly lines: readonly string[];
   readonly clusterControl: ClusterControl;
   /** Returns the live cluster's current time. */
   readonly now: () => Micros;
-  /** Returns the archived chapter for a time before the journal's origin, or the reason why there is none. */
+  /** Returns the archived journal for a time before the current journal starts, or the reason why there is none. */
   readonly earlier?: (t: Micros) => Promise<Chapter | string>;
-  /** Loads the stored timeline, including the time before the journal's origin. */
+  /** Loads the stored timeline, including the time before the current journal starts. */
   readonly loadRecorder?: () => Promise<Recorder | undefined>;
-  /** The recorder from the cluster's restore. It keeps recording until the past goes unused for a while. */
+  /**
+   * The recorder that ran while the cluster was restored. It keeps recording until the past goes unread for a while.
+   */
   readonly recorder?: Recorder | undefined;
 }
 
@@ -64,14 +66,14 @@ export class Past {
   readonly #times: EntryTimes;
   readonly #pool: ReplicaPool;
   readonly #room: MemoryBudget;
-  /** Records the live cluster directly, so that no replica needs to follow it. */
+  /** The recorder that observes the live cluster directly, so that no replica needs to follow it. */
   #recorder: Recorder | undefined;
   #follower: Replica | undefined;
   /** The history recorded so far. It outlives its replica if that is dropped to free memory. */
   #history: { readonly history: History; read: Micros } | undefined;
   #reading: Promise<unknown> | undefined;
   #recorderLoaded: Promise<void> | undefined;
-  /** The most recently read chapter from before the journal's origin. */
+  /** The most recently read archived journal, from before the current journal starts. */
   #earlier: (ReplayTrack & Chapter) | undefined;
   #turn: Promise<unknown> = Promise.resolve();
   #asked = 0;
@@ -155,14 +157,14 @@ export class Past {
   }
 
   /**
-   * Hands over a replica at a moment, for a history that continues from there. `remember` returns the recording of the
-   * time before it, if any; after that call, this object must not be used.
+   * Hands over a replica at a moment, so that the cluster can continue from there. `remember` returns the recording of
+   * the time before that moment, if any; after that call, this object must not be used.
    */
   async take(moment: Moment): Promise<{
     readonly run: ClusterRun;
     readonly entries: number;
     readonly remember: () => Recorder | undefined;
-    /** The chapter that contains the moment, if it precedes the current journal. */
+    /** The archived journal that contains the moment, if the moment precedes the current journal. */
     readonly chapter: Chapter | undefined;
   }> {
     const { t } = this.#place(moment);
@@ -235,12 +237,14 @@ export class Past {
     this.#earlier = undefined;
   }
 
-  /** The replay track of the current journal. */
+  /** The entry times and replicas of the current journal. */
   get #present(): ReplayTrack {
     return { times: this.#times, pool: this.#pool };
   }
 
-  /** Returns the chapter that covers a time before the journal's origin, or the reason why there is none. */
+  /**
+   * Returns the archived journal that covers a time before the current journal starts, or the reason why there is none.
+   */
   async #loadChapter(t: Micros): Promise<(ReplayTrack & Chapter) | string> {
     const known = this.#earlier;
     if (known && known.origin.t <= t && t < known.until) return known;
@@ -289,7 +293,7 @@ export class Past {
       if (signal?.aborted) return undefined;
       pool.most = this.#room.replicas(this.#remembered, this.#recorder ? 0 : 1);
       if (this.#room.clusters(this.#remembered) < 2) this.#follower = undefined;
-      // Memory suffices for the replicas of only one chapter.
+      // There is only enough memory for the replicas of one journal, so drop those of the other.
       if (pool === this.#pool) this.#earlier = undefined;
       else this.#pool.clear({ all: false });
       const replica = await pool.bring(place, () => !signal?.aborted, options);
@@ -342,7 +346,7 @@ export class Past {
     return Promise.race([this.#reading, enough]).finally(cancel);
   }
 
-  /** Loads the stored timeline, which covers the time before the journal's origin. */
+  /** Loads the stored timeline, which covers the time before the current journal starts. */
   #loadRecorder(): Promise<void> {
     this.#recorderLoaded ??= (async () => {
       const recorder = await this.#options.loadRecorder?.();
@@ -370,7 +374,7 @@ export class Past {
     await follower.goTo(place, lines, () => {
       const { history } = follower.recorder!;
       this.#pool.milestone(follower);
-      // Keep the known history until the new follower has passed it.
+      // Keep the previously recorded history until the new replica has replayed past its end.
       const { t } = follower.place;
       if (!known || known.history === history || t > known.read) this.#history = { history, read: t };
       return !this.#closed;

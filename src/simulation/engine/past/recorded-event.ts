@@ -4,7 +4,7 @@ import { timestamp } from '../../runtime';
 import { writeMoment } from './moment';
 import type { Step, TaskHistory } from './task-histories';
 
-/** The subject of an event that isn't about a task. */
+/** The object that a timeline event is about, for events that don't concern a task. */
 export interface EventSubject {
   readonly kind: LabEvent['kind'];
   readonly by?: string;

@@ -6,7 +6,10 @@ import { History } from './history';
 import type { Place } from './moment';
 import { PastLists } from './past-lists';
 
-/** The number of simulation events between two milestones. */
+/**
+ * The number of simulation events between two milestones, which record how much replay work precedes a journal
+ * position.
+ */
 const stride = 1_000;
 
 /** A position in a history, and the number of simulation events that precede it. */
@@ -51,7 +54,9 @@ export class Recorder {
     };
   }
 
-  /** Adds a milestone if enough events have run since the last one. */
+  /**
+   * Records the current journal position and event count as a milestone, if enough events have run since the last one.
+   */
   addMilestoneIfDue(): void {
     const { now, executed } = this.#cluster.sim;
     if (executed < this.#last + stride) return;
@@ -60,7 +65,9 @@ export class Recorder {
     this.grown();
   }
 
-  /** Discards everything after a position, and continues with another cluster that is at that position. */
+  /**
+   * Discards the recording after a journal position, and continues recording another cluster that is at that position.
+   */
   continueFrom(cluster: Cluster, place: Place): void {
     this.#cluster = cluster;
     this.#last = cluster.sim.executed;

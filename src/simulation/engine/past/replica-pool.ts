@@ -4,19 +4,23 @@ import { comesBefore } from './moment';
 import type { Milestone } from './recorder';
 import type { Replica } from './replica';
 
-/** The simulation events between two prepared positions: about a tenth of a second on a typical machine. */
+/**
+ * The number of simulation events between two prepared replicas: about a tenth of a second of replay on a typical
+ * machine.
+ */
 const usualGap = 20_000;
-/** The maximum number of replicas prepared just before the viewed position. */
+/** The maximum number of replicas that are prepared just before the moment that the user is viewing. */
 const mostBefore = 4;
 
-/** A position at which a replica is wanted, or slightly after it. */
+/** A range of journal positions in which the pool should keep a replica. */
 interface Slot extends Milestone {
   readonly until: number;
 }
 
 /**
- * A pool of replicas at positions in a history. Replicas can't be copied and only move forward, so one that leaves its
- * position is replaced by its predecessor, and so on back to the origin. Some replica is thus always near.
+ * A pool of cluster replicas at positions in a history. Replicas can't be copied and only move forward, so one that
+ * leaves its position is replaced by its predecessor, and so on back to the journal's start. Every position thus has a
+ * replica nearby.
  */
 export class ReplicaPool {
   /** The maximum number of replicas. */
@@ -28,7 +32,10 @@ export class ReplicaPool {
   #replicas: Replica[] = [];
   /** The most recently requested replica, which stays at its position. */
   #view: Replica | undefined;
-  /** The number of events between the last two reads, if the last stepped back a little. The next may do the same. */
+  /**
+   * The number of events by which the last read stepped back, if it was a small step. The next read may step back as
+   * far.
+   */
   #step: number;
   /** True once the past was read, so that preparing replicas is worthwhile. */
   wanted = false;
@@ -42,7 +49,7 @@ export class ReplicaPool {
     this.#step = gap / 16;
   }
 
-  /** The numbers of events between the origin, the usable replicas and the end. For tests. */
+  /** The numbers of events between the journal's start, the usable replicas and the journal's end. For tests. */
   get gaps(): readonly number[] {
     const works = this.#replicas.filter(({ spoiled }) => !spoiled).map(({ work }) => work);
     const places = [0, ...works, this.#milestones.at(-1)?.work ?? 0].sort((a, b) => a - b);
@@ -56,12 +63,12 @@ export class ReplicaPool {
     return to > from ? Math.min(1, (replica.work - from) / (to - from)) : 1;
   }
 
-  /** Returns the milestones up to a number of events. */
+  /** Returns the known journal positions that have at most this many simulation events before them. */
   milestonesUpTo(work: number): readonly Milestone[] {
     return this.#milestones.filter((milestone) => milestone.work <= work);
   }
 
-  /** Records the number of events that precede a position. */
+  /** Records the number of simulation events that precede a journal position. */
   milestone({ work, place }: Milestone): void {
     const last = this.#milestones.at(-1)?.work ?? 0;
     if (work >= last + this.#gap / 16) this.#milestones.push({ work, place });
@@ -94,7 +101,10 @@ export class ReplicaPool {
     return arrived ? replica : undefined;
   }
 
-  /** Prepares one replica, preferring positions just before the viewed one. Returns false if none is missing. */
+  /**
+   * Prepares one missing replica, preferring positions just before the moment that the user is viewing. Returns false
+   * if none is missing.
+   */
   async tend(mayGoOn: () => boolean): Promise<boolean> {
     if (!this.wanted) return false;
     const before = this.#beforeView();
@@ -121,7 +131,7 @@ export class ReplicaPool {
     if (this.#view === replica) this.#view = undefined;
   }
 
-  /** Drops the replicas and, with `all`, the milestones. */
+  /** Drops the replicas and, with `all`, also the recorded event counts of journal positions. */
   clear({ all }: { readonly all: boolean }): void {
     this.#replicas = [];
     this.#view = undefined;
@@ -135,7 +145,7 @@ export class ReplicaPool {
     );
   }
 
-  /** Returns evenly spaced slots. `others` is the number of replicas needed elsewhere. */
+  /** Returns evenly spaced journal positions for replicas. `others` is the number of replicas needed elsewhere. */
   #evenly(others: number): readonly Slot[] {
     const total = this.#milestones.at(-1)?.work ?? 0;
     const count = Math.min(this.most - 2 - others, Math.floor(total / this.#gap));
@@ -148,8 +158,8 @@ export class ReplicaPool {
   }
 
   /**
-   * Returns slots just before the viewed position, nearest first. A user who steps back usually continues, and each
-   * step uses up a replica.
+   * Returns positions for replicas just before the moment that the user is viewing, nearest first. A user who steps
+   * back usually does so again, and each step uses up a replica.
    */
   #beforeView(): readonly Slot[] {
     const slots: Slot[] = [];
@@ -164,17 +174,19 @@ export class ReplicaPool {
     return slots;
   }
 
-  /** Estimates the number of events that precede a position. */
+  /** Estimates the number of simulation events that precede a journal position. */
   #workAt(wanted: Place): number {
     return this.#milestones.findLast(({ place }) => !comesBefore(wanted, place))?.work ?? 0;
   }
 
-  /** Returns the index of the first milestone with at least `work` events before it. */
+  /** Returns the index of the first known journal position with at least `work` simulation events before it. */
   #firstAt(work: number): number {
     return partitionPoint(this.#milestones, (milestone) => milestone.work < work);
   }
 
-  /** Creates a replica at the origin. If the pool is full, it evicts another, preferably one outside `kept`. */
+  /**
+   * Creates a replica at the journal's start. If the pool is full, it evicts another, preferably one outside `kept`.
+   */
   #fresh(kept: ReadonlySet<Replica | undefined> = new Set()): Replica {
     while (this.#replicas.length >= this.most) {
       const other = this.#replicas.findIndex((candidate) => !kept.has(candidate));
@@ -185,7 +197,10 @@ export class ReplicaPool {
     return replica;
   }
 
-  /** Returns the index of the replica to evict: a spoiled one, or else the one closest to its predecessor. */
+  /**
+   * Returns the index of the replica to evict: one that can no longer advance, or else the one closest to its
+   * predecessor.
+   */
   #leastUseful(): number {
     const spoiled = this.#replicas.findIndex((replica) => replica.spoiled && replica !== this.#view);
     if (spoiled >= 0) return spoiled;

@@ -20,7 +20,7 @@ export class Replica {
   recorder: Recorder | undefined;
   /** True if a request outside the journal changed the replica. It still shows its moment, but must not advance. */
   spoiled = false;
-  /** Undoes the random draws of DNS queries, which aren't in the journal. */
+  /** A function that undoes the random draws of DNS queries, which aren't in the journal. */
   #undoQueries: (() => void) | undefined;
   #asked = false;
   #entries: number;
@@ -44,7 +44,7 @@ export class Replica {
     this.#rested = environment.host.now();
   }
 
-  /** The replica's run. Throws before the first `goTo`. */
+  /** The replica's `ClusterRun`. Throws before the first `goTo`. */
   get run(): ClusterRun {
     if (!this.#run) throw new Error('the replica has not begun');
     return this.#run;
@@ -83,8 +83,8 @@ export class Replica {
   }
 
   /**
-   * Replays a journal's lines, which start at the origin, up to a position. Returns false, part of the way there, if
-   * `mayGoOn` stops it.
+   * Replays a journal's lines, which begin at its starting point, up to a position. Returns false, part of the way
+   * there, if `mayGoOn` stops it.
    */
   async goTo(place: Place, lines: readonly string[], mayGoOn: () => boolean = () => true): Promise<boolean> {
     const run = this.#run ?? (await this.#begin());
@@ -170,7 +170,7 @@ export class Replica {
 }
 
 export interface ReplicaOptions {
-  /** If true, the replica records what happens. */
+  /** If true, the replica records the timeline while it replays. */
   readonly collects?: boolean;
   readonly retiming?: Retiming;
   /** Called with each entry before it is replayed. */

@@ -16,14 +16,14 @@ const objectsPerSlice = 4_000;
 
 interface Step extends Place {
   readonly changes: readonly Change[];
-  /** The number of changes since the log began, including these. */
+  /** The number of changes since the log began, including those of this transaction. */
   readonly total: number;
 }
 
 type Objects = { readonly [K in ObjectKind]: readonly StoredObjects[K][] };
 
 interface Snapshot {
-  /** The number of steps before the snapshot. */
+  /** The number of logged transactions before the snapshot. */
   readonly step: number;
   /** The number of changes between the log's start and the snapshot. */
   readonly total: number;
@@ -33,7 +33,7 @@ interface Snapshot {
 
 interface RebuiltStore {
   readonly store: Store;
-  /** The numbers of steps and of changes that the store includes. */
+  /** The numbers of logged transactions and of changes that the rebuilt store includes. */
   steps: number;
   total: number;
 }
@@ -70,8 +70,8 @@ export class StoreLog {
   }
 
   /**
-   * Discards everything after a position, and continues with another store that matches the log there. With `anew`, it
-   * matches only roughly and gets a new snapshot.
+   * Discards everything after a position, and continues with another store that matches the log there. With `anew`, the
+   * store matches only roughly, so a new snapshot is taken.
    */
   continueFrom(sim: Simulation, store: Store, place: Place, { anew = false }: { readonly anew?: boolean } = {}): void {
     this.stop();
@@ -127,7 +127,7 @@ export class StoreLog {
     if (comesBefore(place, this.#from)) return undefined;
     const end = this.#stepsUpTo(place);
     const picture = this.#snapshots.findLast(({ step }) => step <= end)!;
-    // Hold on to the steps, since the log may be compacted meanwhile.
+    // Keep a reference to the logged transactions, since the log may be compacted while this runs.
     const steps = this.#steps;
     let shown = this.#shown;
     // Reuse the last rebuilt store if advancing it is cheaper than starting from the snapshot.

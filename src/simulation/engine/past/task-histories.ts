@@ -11,7 +11,7 @@ import { slotKey } from '../../swarm/store';
  */
 const mostEnded = 20_000;
 
-/** A state that a task reached. */
+/** A state that a task reached, as recorded in its history. */
 export interface Step {
   readonly t: Micros;
   /** The name of the task state. */
@@ -47,7 +47,7 @@ export class TaskHistories {
     return this.#lives.get(id);
   }
 
-  /** Drops all steps except the `kept` ones, after which another history begins. */
+  /** Drops the task states that `kept` rejects, so that another history can continue after the remaining ones. */
   cut(kept: (step: Step) => boolean): void {
     this.#latest.clear();
     this.#ended.clear();
@@ -56,7 +56,7 @@ export class TaskHistories {
       const last = life.states.at(-1)?.action;
       if (last === undefined) this.#lives.delete(life.id);
       else {
-        // The task was assigned to its node only later.
+        // A task that is new or pending again has no node yet.
         if (last === 'new' || last === 'pending') life.node = undefined;
         this.#latest.set(life.key, life);
         if (isTerminal(last as TaskState)) this.#ended.add(life);

@@ -107,7 +107,7 @@ export class TimelineReader {
     else if (all.length > 0) this.#log?.note(all);
   }
 
-  /** Returns removals for the stored objects that a snapshot no longer has. */
+  /** Returns a removal for each object in the store that a snapshot no longer contains. */
   #gone(_: readonly Change[], changes: readonly ObjectChange[], store: Store): Change[] {
     const ids = new Set(changes.map((change) => ('is' in change ? (change.is as { ID: string }).ID : change.id)));
     const kinds = ['task', 'service', 'volume', 'config', 'secret', 'network', 'node', 'cluster'] as const;

@@ -8,7 +8,7 @@ import { PastLists } from './past-lists';
 import { TimelineReader } from './timeline-reader';
 import { TimelineWriter } from './timeline-writer';
 
-it('the timeline stores only a node\'s added and removed network attachments, not the whole list', async () => {
+it("the timeline stores only a node's added and removed network attachments, not the whole list", async () => {
   const cluster = new Cluster({ ...defaultConfig, nodes: 2 });
   const timelineWriter = new TimelineWriter(cluster, () => 1);
   const { control, store } = cluster.engines[0]!.membership!.swarm;

@@ -74,7 +74,7 @@ export class TimelineWriter {
   readonly #listened = new Set<string>();
   readonly #stops: (() => void)[] = [];
   #notes: Note[] = [];
-  /** The number of buffered notes, counting each change in them. */
+  /** The number of buffered timeline notes, counting each change in them. */
   #kept = 0;
   #numbers = new WeakMap<object, number>();
   #last = 0;
@@ -150,7 +150,7 @@ export class TimelineWriter {
     yield* this.#written(notes);
   }
 
-  /** Returns the pending lines without consuming them. Their shared values get temporary numbers. */
+  /** Returns the pending timeline lines without consuming them. Their shared values get temporary numbers. */
   peek(): string[] {
     const before = this.#last;
     const numbers = this.#numbers;

@@ -59,7 +59,7 @@ function managerNetwork(network: StoredNetwork, profile: Profile): NetworkResour
     Id: network.ID,
     Created: network.CreatedAt,
     Scope: 'swarm',
-    // The driver is empty until the network is allocated.
+    // A swarm network's driver is empty until the network is allocated.
     Driver: DriverState?.Name ?? '',
     ...ipv4(profile),
     EnableIPv6: Spec.IPv6Enabled ?? false,
@@ -91,7 +91,8 @@ export function projectLocalNetwork(
   profile: Profile,
   containers: Readonly<Record<string, EndpointResource>> = {},
 ): NetworkResource {
-  // The older engine omits the gateway of its default bridge, and gateways that it chose itself.
+  // Engine 20.10 omits the gateway of its default bridge. Engines before 29 also omit gateways that they chose
+  // themselves.
   const noGateway = profile.hidesGateways && !profile.checksNetworks && network.name === 'bridge';
   // Subnets that the user requested come before subnets that the engine chose.
   const subnets = [...network.subnets].sort((a, b) => Number(a.subnetChosen ?? 0) - Number(b.subnetChosen ?? 0));

@@ -94,7 +94,10 @@ export function projectPort(port: PortConfig): PortConfig {
   });
 }
 
-/** An endpoint's spec stays empty until the allocator has had work to do for the service, and has copied it. */
+/**
+ * Projects a service's endpoint. Its spec stays empty until the allocator has had work to do for the service, and has
+ * copied the spec.
+ */
 function endpoint(given: Endpoint | undefined): Endpoint {
   return {
     Spec: given?.Spec?.Mode ? endpointSpec(given.Spec) : {},

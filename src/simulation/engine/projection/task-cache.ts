@@ -5,8 +5,8 @@ import type { Store } from '../../swarm/store';
 import { projectTask } from './task';
 
 /**
- * Caches the API form of a store's immutable tasks, indexed by their place number. A WeakMap of 100,000 tasks would
- * pause the garbage collector for most of a second.
+ * Caches the API form of a store's immutable tasks, indexed by their position in the store. A WeakMap of 100,000 tasks
+ * would pause the garbage collector for most of a second.
  */
 class TaskProjectionCache {
   readonly #store: Store;

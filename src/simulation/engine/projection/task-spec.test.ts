@@ -26,7 +26,7 @@ function filled(type: GoType): unknown {
   }
 }
 
-it('taskSpec keeps every field that a request\'s task template can have', () => {
+it("taskSpec keeps every field that a request's task template can have", () => {
   const { TaskTemplate } = filled(bodyType('service', profiles[newestProfile])) as { TaskTemplate: TaskSpec };
   expect(TaskTemplate.ContainerSpec?.Ulimits).toHaveLength(1);
   expect({ ...taskSpec(TaskTemplate), Runtime: 'text' }).toEqual(TaskTemplate);

@@ -7,7 +7,7 @@ type ClientInput = Omit<InputEntry, 't' | 'of'>;
 
 /**
  * Passes a client's input to the cluster. Before the input takes effect, `hold` receives a promise that resolves once
- * it is stored.
+ * the input is journaled.
  */
 export type SendInput = (what: ClientInput, hold: (kept: Promise<void>) => void) => void;
 

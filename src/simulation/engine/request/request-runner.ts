@@ -78,7 +78,7 @@ export class RequestRunner {
     return { number, line, response, atOnce, made: requestIds.made };
   }
 
-  /** Skips the number of a refused request. */
+  /** Skips one request number, for a refused request that isn't replayed. */
   skip(): void {
     this.#next++;
   }
@@ -93,7 +93,9 @@ export class RequestRunner {
     return [...this.#open].some(([number, { takesInput }]) => takesInput && number >= from);
   }
 
-  /** Returns the connection of an open request, and marks its machine as changed, since input may change it. */
+  /**
+   * Returns the connection of an open request, and marks its machine as changed, since input may change the machine.
+   */
   line(number: number): ClientConnection | undefined {
     const open = this.#open.get(number);
     open?.engine.touch();

@@ -60,7 +60,7 @@ export function readJson<T>(request: EngineRequest, profile: Profile, kind?: Bod
     const { namesWholePaths } = profile.build;
     const value = parseJson(text, strict, namesWholePaths);
     if (kind === undefined) return value as T;
-    // Docker decodes these bodies into an unnamed type, so errors have no type name.
+    // Docker decodes container and login bodies into an unnamed type, so their errors have no type name.
     const root = kind === 'container' || isAccount ? '' : undefined;
     return (decodeGo(value, bodyType(kind, profile), namesWholePaths, root) ?? {}) as T;
   } catch (error) {

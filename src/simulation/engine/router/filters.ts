@@ -23,13 +23,13 @@ export function parseFilters(query: URLSearchParams, { oldWords }: Profile, stat
   const refuse = (reason: string) =>
     oldWords ? new EngineError(status, reason) : new EngineError(400, 'invalid filter');
   const parsed = parseWith(text, refuse);
-  // Detects the older form first, since falling back after a decoding error is slow.
+  // Detect the older filter form first, since falling back after a decoding error is slow.
   const isOlder = Object.values(parsed ?? {}).some(Array.isArray);
   const older = isOlder && attempt(() => decodeGo(parsed, lists) as Record<string, readonly string[] | null>);
   if (older) return new Map(Object.entries(older).map(([key, values]) => [key, values ?? []]));
   try {
     const found = decodeGo(parsed, sets) as Record<string, Record<string, boolean> | null> | null;
-    // A value counts whether it maps to true or false.
+    // A filter value applies whether it maps to true or to false.
     return new Map(Object.entries(found ?? {}).map(([key, values]) => [key, Object.keys(values ?? {})]));
   } catch (error) {
     throw refuse((error as Error).message);

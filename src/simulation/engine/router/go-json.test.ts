@@ -43,11 +43,11 @@ describe('decoding JSON as Go does', () => {
       { EndpointSpec: { Ports: [{ TargetPort: 'http' }] } },
       'json: cannot unmarshal string into Go struct field PortConfig.EndpointSpec.Ports.TargetPort of type uint32',
     ],
-  ])('API-10: the service spec %j is refused with Go\'s unmarshal error', (value, message) => {
+  ])("API-10: the service spec %j is refused with Go's unmarshal error", (value, message) => {
     expect(faultOf(value)).toBe(message);
   });
 
-  it('API-10: secret data that is not valid base64 is refused with Go\'s error', () => {
+  it("API-10: secret data that is not valid base64 is refused with Go's error", () => {
     const secret = bodyType('secret', profiles['20.10']);
     expect(faultOf({ Data: 'not base64!' }, secret)).toBe('illegal base64 data at input byte 3');
     expect(faultOf({ Data: 'aGk' }, secret)).toBe('illegal base64 data at input byte 0');
@@ -65,14 +65,14 @@ describe('decoding JSON as Go does', () => {
     expect(faultOf({ Name: 1, Labels: 2 })).toContain('ServiceSpec.Name');
   });
 
-  it('API-40: a container\'s HostPort must be a string, not a number', () => {
+  it("API-40: a container's HostPort must be a string, not a number", () => {
     const body = { HostConfig: { PortBindings: { '80/tcp': [{ HostPort: 8080 }] } } };
     expect(faultOf(body, bodyType('container', profiles['28']))).toBe(
       'json: cannot unmarshal number into Go struct field PortBinding.HostConfig.PortBindings.HostPort of type string',
     );
   });
 
-  it('API-40: a single string is accepted as a container\'s Cmd, and becomes an array of one argument', () => {
+  it("API-40: a single string is accepted as a container's Cmd, and becomes an array of one argument", () => {
     const container = bodyType('container', profiles['28']);
     expect(decodeGo({ Cmd: 'ls', Volumes: { '/x': {} } }, container)).toEqual({ Cmd: ['ls'], Volumes: { '/x': {} } });
     expect(faultOf({ Cmd: 5 }, container)).toBe(

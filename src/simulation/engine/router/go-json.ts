@@ -95,7 +95,7 @@ class Decoder {
     if (Array.isArray(value) && value.every((member) => member === null || typeof member === 'string')) {
       return value.map((member) => member ?? '');
     }
-    // This type has its own unmarshaller, to whose errors Go 1.27 adds no path.
+    // Go's string-or-list type has its own unmarshaller, to whose errors Go 1.27 adds no path.
     return this.#mismatch(value, { kind: 'string', name: 'string' }, this.wholePaths ? undefined : place);
   }
 

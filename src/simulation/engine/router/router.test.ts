@@ -89,7 +89,7 @@ describe('request bodies', () => {
     return 'nothing was thrown';
   };
 
-  it('API-10: malformed JSON is refused with Go\'s error messages', () => {
+  it("API-10: malformed JSON is refused with Go's error messages", () => {
     expect(messageOf(() => readJson(bytes('{bad'), profiles['28']))).toBe(
       "invalid JSON: invalid character 'b' looking for beginning of object key string",
     );
@@ -130,7 +130,7 @@ describe('request bodies', () => {
     expect(parseJson('{"UnknownField":1}')).toEqual({ UnknownField: 1 });
   });
 
-  it('API-10: wrongly typed fields are refused, and 20.10\'s swarm routes accept any Content-Type', () => {
+  it("API-10: wrongly typed fields are refused, and 20.10's swarm routes accept any Content-Type", () => {
     expect(messageOf(() => readJson(bytes('{"Name":5}'), profiles['20.10'], 'service'))).toBe(
       'json: cannot unmarshal number into Go struct field ServiceSpec.Name of type string',
     );
@@ -154,7 +154,7 @@ describe('query filters', () => {
     expect(() => parseFilters(new URLSearchParams({ filters: '{' }), profiles['28'])).toThrow(EngineError);
   });
 
-  it('API-11: a malformed filter is refused, in 20.10 with Go\'s message and the route\'s status code', () => {
+  it("API-11: a malformed filter is refused, in 20.10 with Go's message and the route's status code", () => {
     const refused = (value: unknown, profile: '20.10' | '28', status?: number): unknown => {
       try {
         return parseFilters(query(value), profiles[profile], status);

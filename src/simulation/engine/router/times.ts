@@ -19,7 +19,7 @@ export function unixTime(text: string | null): Micros | undefined {
   throw new EngineError(500, unreadable('ParseInt', wrong));
 }
 
-/** Like `unixTime`, but newer engines reject an invalid time with 400 and their own messages. */
+/** Parses a time like `unixTime`, but for engine 29 throws 400 with that engine's messages if the time is invalid. */
 export function timeOf(text: string | null, key: string, { namesQueryFaults }: Profile): Micros | undefined {
   if (!namesQueryFaults || !text) return unixTime(text);
   const [seconds = '', fraction = ''] = text.split(/\.(.*)/s);

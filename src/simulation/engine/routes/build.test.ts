@@ -46,7 +46,7 @@ describe('docker build', () => {
     expect(cached(await build(files, 't=mine&nocache=1'))).toBe(0);
   });
 
-  it('an image\'s history shows each instruction and its values as a real engine does (recorded)', async () => {
+  it("an image's history shows each instruction and its values as a real engine does (recorded)", async () => {
     const instructions = [
       ...['FROM alpine', 'ARG A="x y"', 'ARG B', 'RUN echo a \\\n && echo b', 'RUN ["echo","q w"]'],
       ...['ENTRYPOINT ["echo"]', 'CMD x "y"', 'VOLUME /v /w', 'VOLUME ["/z"]', 'EXPOSE 80/udp 70', 'STOPSIGNAL INT'],
@@ -277,7 +277,7 @@ CMD ["sh", "/run.sh"]
     expect(json.message).toContain('docker buildx use default');
   });
 
-  it('a build from the docker command\'s built-in BuildKit client gets the advice to install buildx', async () => {
+  it("a build from the docker command's built-in BuildKit client gets the advice to install buildx", async () => {
     lab = await Lab.create({ nodes: 1 });
     expect(await build({}, 'version=2&remote=client-session')).toContain('install the buildx plugin');
   });

@@ -104,7 +104,7 @@ function parseStringMap(query: URLSearchParams, name: string): Readonly<Record<s
         Object.entries(value).map(([key, item]) => [key, item === null || item === undefined ? null : String(item)]),
       );
   } catch {
-    // Invalid JSON gets the error below.
+    // Invalid JSON falls through to the error below.
   }
   throw new EngineError(400, `error reading ${name}: ${JSON.stringify(text)} isn't a JSON object`);
 }

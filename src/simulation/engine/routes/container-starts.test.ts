@@ -67,7 +67,7 @@ it('API-41: 20.10 ignores volume subpaths, checks IpcMode only at start, and has
   });
 });
 
-it('TALK-3: a container\'s first process gets the environment variables of its links', async () => {
+it("TALK-3: a container's first process gets the environment variables of its links", async () => {
   await engine('28');
   const run = async (name: string, body: object) => {
     const { Id } = await lab.must('POST', `/containers/create?name=${name}`, { Image: 'alpine', ...body });

@@ -54,7 +54,7 @@ describe('archives of containers, as docker cp gets and sends them', () => {
     expect(await names('./')).toContain('./bar/quux/baz');
   });
 
-  it('copying into a container\'s /dev or /proc changes nothing, and new links are listed as changes', async () => {
+  it("copying into a container's /dev or /proc changes nothing, and new links are listed as changes", async () => {
     const { ask, id } = await withLinks('28');
     const file = { name: 'null', kind: 'file', mode: 0o644, time: 0, data: new Uint8Array(3) } as const;
     for (const folder of ['/dev', '/proc']) expect((await ask('PUT', folder, writeTar([file]))).status).toBe(200);
@@ -86,7 +86,7 @@ describe('archives of containers, as docker cp gets and sends them', () => {
     expect(await names('/bar/quux')).toEqual(['quux', 'quux/baz']);
   });
 
-  it('with copyUIDGID, files copied into a container belong to the container\'s user', async () => {
+  it("with copyUIDGID, files copied into a container belong to the container's user", async () => {
     lab = await Lab.create({ profile: '20.10', registry: 'offline' });
     await lab.must('POST', '/containers/create?name=own', { Image: 'alpine', Cmd: ['true'], User: '405:100' });
     const ask = (method: string, query: string, body?: Uint8Array) =>

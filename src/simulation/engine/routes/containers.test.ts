@@ -172,7 +172,7 @@ describe('container routes', () => {
     });
   });
 
-  it('API-42: container start, stop, restart, kill, pause, rename and remove return Docker\'s status codes', async () => {
+  it("API-42: container start, stop, restart, kill, pause, rename and remove return Docker's status codes", async () => {
     const { call, daemon } = client();
     await started(call, 'web', { Image: 'nginx' });
     expect((await call('POST', '/containers/web/start')).status).toBe(304);

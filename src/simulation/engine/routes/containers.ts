@@ -71,7 +71,7 @@ function create({ engine, query, json, apiVersion, request }: ContainerContext):
       'invalid',
       `Container cannot be ${old ? 'connected to' : 'created with multiple'} network endpoints: ${Object.keys(networks).join(', ')}`,
     );
-  // The older engine only parses addresses here, and rejects invalid network settings at the container's start.
+  // Engine 20.10 only parses addresses at create time, and rejects invalid network settings when the container starts.
   const errors = checksNetworks
     ? networkingErrors(networking?.EndpointsConfig ?? {}, (name) => daemon.networks.find(name), daemon.profile)
     : unreadableAddress(networks);
@@ -129,7 +129,7 @@ function wait(context: ContainerContext): EngineResponse {
   const container = containerOf(context);
   const condition = context.query.get('condition') || 'not-running';
   const known = ['not-running', 'next-exit', 'removed'].includes(condition);
-  // The older engine treats an unknown condition as `not-running`.
+  // Engine 20.10 treats an unknown wait condition as `not-running`.
   if (!known && engine.daemon.profile.checksQueries)
     throw new DaemonError('invalid', `invalid condition: ${goQuote(condition)}`);
   return {
@@ -165,9 +165,7 @@ export function notRunning({ engine }: ContainerContext, { id }: Container): str
   return `${engine.daemon.profile.oldWords ? 'Container' : 'container'} ${id} is not running`;
 }
 
-/**
- * Parses a terminal's rows and columns. Throws 400 for non-numbers, and on newer engines for values outside 32 bits.
- */
+/** Parses a terminal's rows and columns. Throws 400 for non-numbers, and since engine 28 for values outside 32 bits. */
 export function terminalSize({ query, engine }: ContainerContext): readonly [number, number] {
   const size = (key: 'h' | 'w') => {
     const text = query.get(key) ?? '';
@@ -252,7 +250,8 @@ export const containerRoutes: Route<ContainerEngine>[] = [
     return jsonAnswer({ Warnings: null });
   }),
   route('POST', '/containers/{id}/start', true, (context) => {
-    // Some clients send `{}` or `null`, which is allowed. A configuration in this body was removed in API 1.24.
+    // Some clients send `{}` or `null` as the body, which is allowed. API 1.24 removed support for a configuration
+    // there.
     if ((bodyText(context.request.body)?.length ?? 0) > 7 && atLeast(context.apiVersion, 24))
       throw new DaemonError(
         'invalid',

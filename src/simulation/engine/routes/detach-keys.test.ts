@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { DetachKeys, parseDetachKeys } from './detach-keys';
 
 describe('detach keys (API-62)', () => {
-  it('detach keys are parsed from Docker\'s key names, and invalid names are refused', () => {
+  it("detach keys are parsed from Docker's key names, and invalid names are refused", () => {
     expect(parseDetachKeys(undefined)).toEqual([16, 17]);
     expect(parseDetachKeys('ctrl-a,x')).toEqual([1, 120]);
     expect(parseDetachKeys('ctrl-@,ctrl-_,DEL')).toEqual([0, 31, 127]);

@@ -22,7 +22,7 @@ function kindsOf({ query, apiVersion }: RouteContext<NodeEngine>): ReadonlySet<s
   return new Set(wanted.length > 0 ? wanted : kinds);
 }
 
-/** Builds the summary of one kind, which exists since API 1.52. Zero fields are omitted. */
+/** Builds the disk usage summary for one kind of object, which exists since API 1.52. Zero fields are omitted. */
 function usage<T>(
   items: readonly T[],
   isActive: (item: T) => boolean,
@@ -48,7 +48,7 @@ async function diskUsage(context: RouteContext<NodeEngine>) {
   const containers = wanted.has('container') ? await containersOf(context) : [];
   const volumes = wanted.has('volume') ? await volumesOf(context) : [];
   const { emptyFields } = profile;
-  // Newer engines omit the kinds that weren't requested.
+  // Engine 29 omits the kinds of objects that weren't requested.
   const unasked = profile.leanAnswers
     ? {}
     : { LayersSize: 0, Images: null, Containers: null, Volumes: null, BuildCache: null };
@@ -104,9 +104,7 @@ async function imagesOf(
   }));
 }
 
-/**
- * Lists the containers for disk usage, without their manifests. Newer engines add their health in every API version.
- */
+/** Lists the containers for disk usage, without their manifests. Engine 29 adds their health in every API version. */
 async function containersOf(context: RouteContext<NodeEngine>): Promise<ContainerSummary[]> {
   const { daemon } = context.engine;
   const query = new URLSearchParams({ all: '1', size: '1' });

@@ -21,18 +21,21 @@ describe('Docker Engine 29', () => {
     ['1.40', 'plain', ['EndpointID', 'Gateway', 'IPAddress'], 'GraphDriver'],
     ['1.51', 'other', [], 'GraphDriver'],
     ['1.52', 'plain', [], 'Storage'],
-  ])('API-41: on engine 29, inspect with API %s shows that version\'s fields for the container %s', async (version, name, old, storage) => {
-    const { json } = await ask(`GET /v${version}/containers/${name}/json`);
-    expect(Object.keys(json.NetworkSettings)).toEqual(
-      expect.arrayContaining(['SandboxID', 'SandboxKey', 'Ports', 'Networks', ...old]),
-    );
-    expect('IPAddress' in json.NetworkSettings).toBe(old.length > 0);
-    expect('HairpinMode' in json.NetworkSettings).toBe(false);
-    expect(json).toHaveProperty(storage);
-    expect('ImageManifestDescriptor' in json).toBe(version !== '1.40');
-  });
+  ])(
+    "API-41: on engine 29, inspect with API %s shows that version's fields for the container %s",
+    async (version, name, old, storage) => {
+      const { json } = await ask(`GET /v${version}/containers/${name}/json`);
+      expect(Object.keys(json.NetworkSettings)).toEqual(
+        expect.arrayContaining(['SandboxID', 'SandboxKey', 'Ports', 'Networks', ...old]),
+      );
+      expect('IPAddress' in json.NetworkSettings).toBe(old.length > 0);
+      expect('HairpinMode' in json.NetworkSettings).toBe(false);
+      expect(json).toHaveProperty(storage);
+      expect('ImageManifestDescriptor' in json).toBe(version !== '1.40');
+    },
+  );
 
-  it('API-63: on engine 29, an image\'s ID is its repo digest, and its listed size includes unpacked data', async () => {
+  it("API-63: on engine 29, an image's ID is its repo digest, and its listed size includes unpacked data", async () => {
     const [{ Id, Size, RepoDigests, Containers }] = (await ask('GET /images/json?filters={"reference":["alpine"]}'))
       .json;
     expect(RepoDigests).toEqual([`alpine@${Id}`]);
@@ -77,12 +80,15 @@ describe('Docker Engine 29', () => {
       { Name: 'x', EndpointSpec: { Ports: [{ TargetPort: 'a' }] } },
       'json: cannot unmarshal string into Go struct field PortConfig.ServiceSpec.EndpointSpec.Ports.TargetPort of type uint32',
     ],
-  ])('API-10: engine 29 refuses a create request for %s with an invalid address or port as invalid JSON', async (kind, body, why) => {
-    expect(await ask(`POST /v1.44/${kind}/create`, body)).toEqual({
-      status: 400,
-      json: { message: `invalid JSON: ${why}` },
-    });
-  });
+  ])(
+    'API-10: engine 29 refuses a create request for %s with an invalid address or port as invalid JSON',
+    async (kind, body, why) => {
+      expect(await ask(`POST /v1.44/${kind}/create`, body)).toEqual({
+        status: 400,
+        json: { message: `invalid JSON: ${why}` },
+      });
+    },
+  );
 
   it('API-41: engine 29 warns about deprecated container settings, and refuses removed ones', async () => {
     const create = (version: string, more: object) =>
@@ -253,14 +259,14 @@ describe('Docker Engine 29', () => {
     );
   });
 
-  it('API-42: engine 29 looks for GPUs through CDI, and fails the container\'s start if there is none', async () => {
+  it("API-42: engine 29 looks for GPUs through CDI, and fails the container's start if there is none", async () => {
     const DeviceRequests = [{ Count: -1, Capabilities: [['gpu']] }];
     await ask('POST /containers/create?name=card', { Image: 'nginx', HostConfig: { DeviceRequests } });
     const { json } = await lab.askFor(1, 'POST', '/containers/card/start');
     expect(json.message).toBe('failed to discover GPU vendor from CDI: no known GPU vendor found');
   });
 
-  it('API-42: a container\'s per-device I/O limits can be updated since API 1.55', async () => {
+  it("API-42: a container's per-device I/O limits can be updated since API 1.55", async () => {
     await ask('POST /containers/create?name=limited', { Image: 'nginx' });
     const limits = [{ Path: '/dev/sda', Rate: 1_048_576 }];
     const changed = async (version: string) => {

@@ -54,7 +54,7 @@ export function pull(context: ContainerContext): EngineResponse | Promise<Engine
         (result) => {
           if ('error' in result) {
             reject(result.error);
-            // After the first tag the response has already begun, so the error goes into the stream too.
+            // After the first tag the response has already begun, so a later error is sent in the stream.
             progress.say({ errorDetail: { message: result.error.message }, error: result.error.message });
             progress.end();
             return;
@@ -62,7 +62,7 @@ export function pull(context: ContainerContext): EngineResponse | Promise<Engine
           const layer = shortLayer(result.image.id);
           begin();
           const { size } = result.image.definition;
-          // Without a terminal, clients leave out the messages that have a bar.
+          // Without a terminal, clients omit the messages that have a progress bar.
           const whole = { progressDetail: { current: size, total: size }, progress: bar(size, size) };
           if (result.fresh)
             for (const status of ['Verifying Checksum', 'Download complete', 'Extracting', 'Pull complete'])

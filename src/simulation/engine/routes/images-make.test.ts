@@ -92,24 +92,27 @@ describe('committed, saved and loaded images (API-63)', () => {
   it.each([
     ['28', ['index.json', 'manifest.json', 'oci-layout', 'repositories']],
     ['29', ['index.json', 'manifest.json', 'oci-layout']],
-  ] as const)('engine %s saves images in the OCI layout, and loads them with the same IDs', async (profile, besides) => {
-    lab = await Lab.create({ profile });
-    await lab.askFor(9, 'POST', '/images/create?fromImage=alpine&tag=3');
-    const { Id } = await lab.get('/images/alpine:3/json');
-    const { bytes } = await lab.live.request('swarm-1', { method: 'GET', path: '/images/alpine:3/get' });
-    const entries = readTar(bytes!);
-    expect(entries.map(({ name }) => name).filter((name) => !name.startsWith('blobs'))).toEqual(besides);
-    const index = JSON.parse(
-      new TextDecoder().decode(entries.find(({ name }) => name === 'index.json')!.data as Uint8Array),
-    );
-    const annotations = { 'io.containerd.image.name': 'docker.io/library/alpine:3' };
-    expect(index).toMatchObject({ schemaVersion: 2, manifests: [{ annotations }] });
-    await lab.must('DELETE', '/images/alpine:3');
-    await load(bytes!);
-    expect((await lab.get('/images/alpine:3/json')).Id).toBe(Id);
-  });
+  ] as const)(
+    'engine %s saves images in the OCI layout, and loads them with the same IDs',
+    async (profile, besides) => {
+      lab = await Lab.create({ profile });
+      await lab.askFor(9, 'POST', '/images/create?fromImage=alpine&tag=3');
+      const { Id } = await lab.get('/images/alpine:3/json');
+      const { bytes } = await lab.live.request('swarm-1', { method: 'GET', path: '/images/alpine:3/get' });
+      const entries = readTar(bytes!);
+      expect(entries.map(({ name }) => name).filter((name) => !name.startsWith('blobs'))).toEqual(besides);
+      const index = JSON.parse(
+        new TextDecoder().decode(entries.find(({ name }) => name === 'index.json')!.data as Uint8Array),
+      );
+      const annotations = { 'io.containerd.image.name': 'docker.io/library/alpine:3' };
+      expect(index).toMatchObject({ schemaVersion: 2, manifests: [{ annotations }] });
+      await lab.must('DELETE', '/images/alpine:3');
+      await load(bytes!);
+      expect((await lab.get('/images/alpine:3/json')).Id).toBe(Id);
+    },
+  );
 
-  it('a container for another platform can be created only after that platform\'s image is pulled', async () => {
+  it("a container for another platform can be created only after that platform's image is pulled", async () => {
     lab = await Lab.create();
     const pull = (more = '') => lab.askFor(9, 'POST', `/images/create?fromImage=alpine&tag=3${more}`);
     const create = () => lab.ask('POST', '/containers/create?platform=linux/arm64', { Image: 'alpine:3' });

@@ -35,7 +35,7 @@ import { Progress } from './progress';
 const type = { 'content-type': 'application/json' };
 
 function jsonLinesResponse(...said: readonly object[]): EngineResponse {
-  // The response is streamed without a length, which is how clients recognize a sequence of JSON objects.
+  // Stream the response without a length, because clients recognize a sequence of JSON objects that way.
   const stream = (sink: StreamSink) => {
     for (const line of said) sink.write(`${JSON.stringify(line)}\r\n`);
     sink.end();
@@ -49,7 +49,7 @@ function nameOf(query: URLSearchParams): string {
   return repository === '' ? '' : withTag(repository, query.get('tag') ?? '');
 }
 
-/** Runs `read`, and turns its error into a 500 on the older engine, which reports invalid names that way. */
+/** Runs `read`, and turns its error into a 500 on engine 20.10, which reports invalid names that way. */
 export function asServerError<T>({ profile }: Daemon, read: () => T): T {
   try {
     return read();
@@ -245,7 +245,7 @@ function existingLayerStatuses(images: Daemon['images'], repository: string): Re
   return fates;
 }
 
-/** Pushes an image. Without an account the push is denied, but only after its usual first line. */
+/** Pushes an image. Without credentials the push is denied, but only after the usual first line of output. */
 function push({ engine: { daemon }, params, query, request }: ContainerContext): EngineResponse {
   if (daemon.profile.pushNeedsAccount && !request.headers?.['x-registry-auth'] && bodyText(request.body) === '')
     throw new DaemonError('invalid', 'Bad parameters and missing X-Registry-Auth: EOF');

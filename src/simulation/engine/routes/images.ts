@@ -143,7 +143,7 @@ function prune({ engine: { daemon }, query }: ContainerContext): EngineResponse 
     const labels = image.definition.labels ?? {};
     if (!matchLabels(filters, 'label', labels)) continue;
     if (filters.has('label!') && matchLabels(filters, 'label!', labels)) continue;
-    // A parent image only loses its tags here, and is deleted with its last child.
+    // An image that has child images only loses its tags here, and is deleted with its last child.
     for (const name of daemon.images.isParent(image) ? image.tags : [image.id])
       if (daemon.images.find(name)) deleted.push(...daemon.images.remove(name, true, users(daemon)));
   }
@@ -155,8 +155,7 @@ function prune({ engine: { daemon }, query }: ContainerContext): EngineResponse 
 function tag({ engine: { daemon }, params, query }: ContainerContext): EngineResponse {
   const find = () => daemon.images.get(params.name ?? '');
   const repository = query.get('repo') ?? '';
-  // The older engine looks up the image first. Newer engines report success for an empty name, and do nothing
-  // (recorded).
+  // Engine 20.10 looks up the image first. Later engines report success for an empty name, and do nothing (recorded).
   if (daemon.profile.oldWords) find();
   else if (repository === '') return { status: 200, headers: {} };
   const name = asServerError(daemon, () => withTag(repository, query.get('tag') ?? ''));

@@ -36,7 +36,7 @@ function byName<K extends ObjectKind>(store: Store, kind: K, name: string): Stor
     case 'network':
     case 'volume': {
       const object = store.named(kind, name);
-      // The store ignores case, but the managers then compare a service's name exactly.
+      // The store looks names up without regard to case, but the managers then compare a service's name exactly.
       const fits = kind !== 'service' || object?.Spec.Name === name;
       return object && fits ? [object as StoredObjects[K]] : [];
     }

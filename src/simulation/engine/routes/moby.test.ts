@@ -10,7 +10,7 @@ const create = async (hostConfig: object, query = '') => {
   return [status, (json as { message?: string }).message];
 };
 
-describe('behaviour that Moby\'s integration tests expect', () => {
+describe("behaviour that Moby's integration tests expect", () => {
   it('container create refuses invalid namespace modes, CPU shares and annotations', async () => {
     lab = await Lab.create({ profile: '28', registry: 'offline' });
     for (const [hostConfig, message] of [

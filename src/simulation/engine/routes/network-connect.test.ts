@@ -5,7 +5,7 @@ const subnetOf = async (lab: Lab, name: string) => (await lab.get(`/networks/${n
 
 // Real engines' responses to connect requests are recorded in test/conformance/recordings/connections.json.
 describe('incompatible networks', () => {
-  it('a task on both the host network and an overlay is rejected with Docker\'s message (recorded)', async () => {
+  it("a task on both the host network and an overlay is rejected with Docker's message (recorded)", async () => {
     const lab = await Lab.create({ profile: '20.10', registry: 'any' });
     await lab.run(10);
     await lab.network('ov');
@@ -20,7 +20,7 @@ describe('incompatible networks', () => {
 });
 
 describe('subnets of bridges', () => {
-  it('ALLOC-13: docker_gwbridge\'s subnet is reserved from the start, and a refused bridge uses one up (recorded)', async () => {
+  it("ALLOC-13: docker_gwbridge's subnet is reserved from the start, and a refused bridge uses one up (recorded)", async () => {
     const lab = await Lab.create({ profile: '20.10', registry: 'any' });
     const create = (Name: string) =>
       lab.ask('POST', '/networks/create', { Name, Options: { 'com.docker.network.bridge.name': 'mine' } });

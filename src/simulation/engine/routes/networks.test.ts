@@ -65,7 +65,7 @@ describe('network routes', () => {
     expect(left.sort()).toEqual(['bridge', 'docker_gwbridge', 'host', 'ingress', 'none', 'used']);
   });
 
-  it('ALLOC-12: the swarm\'s own host network is found with scope=swarm, and services may use it', async () => {
+  it("ALLOC-12: the swarm's own host network is found with scope=swarm, and services may use it", async () => {
     await open('20.10');
     const here = await ask('GET', '/networks/host');
     const there = await ask('GET', '/networks/host?scope=swarm');
@@ -86,7 +86,7 @@ describe('network routes', () => {
 });
 
 describe('endpoints of services', () => {
-  it('ALLOC-30: a service\'s EndpointSpec is copied to Endpoint.Spec only if the allocator had work to do', async () => {
+  it("ALLOC-30: a service's EndpointSpec is copied to Endpoint.Spec only if the allocator had work to do", async () => {
     await open('20.10');
     await ask('POST', '/networks/create', { Name: 'net', Driver: 'overlay' });
     await ask('POST', '/services/create', service('plain'));

@@ -55,7 +55,7 @@ function showLocal(engine: NodeEngine, network: LocalNetwork, detail?: { readonl
   const base = projectLocalNetwork(network, engine.profile, containers);
   if (network.scope !== 'swarm') return base;
   const { Peers, ...others } = engine.network.overlayDetails(network.id, detail?.verbose ?? false);
-  // Peers are listed with their advertised addresses.
+  // A network's peers are listed with their advertised addresses.
   const advertised = new Map(
     engine.cluster.engines.flatMap((machine) => (machine.advertised ? [[machine.address, machine.swarmAddress]] : [])),
   );
@@ -117,8 +117,8 @@ function fits(engine: NodeEngine, filters: FilterArgs, network: NetworkResource)
 }
 
 /**
- * Returns true if no local container uses a network that isn't built in. Older engines filter before they look at
- * containers, so all such networks count.
+ * Returns true if a network isn't built in and no local container uses it. Engines before 29 filter before they look at
+ * containers, so there every network that isn't built in is dangling.
  */
 function isDangling(engine: NodeEngine, network: NetworkResource): boolean {
   if (builtIn.has(network.Name)) return false;
@@ -143,8 +143,8 @@ function inspect({ engine, params, query, apiVersion }: RouteContext<NodeEngine>
 
 /**
  * Returns the address usage of a network's subnets: the managers' count for the whole swarm, or this node's own count
- * for a full ID, on a worker, or as a fallback. Undefined hides the network: a lookup by name requests the state of all
- * networks, and fails silently if one is unallocated.
+ * for a full ID, on a worker, or as a fallback. Returns undefined if the network must be reported as not found: a
+ * lookup by name requests the state of all networks, and fails silently if one is unallocated.
  */
 function subnetsOf(engine: NodeEngine, { Id, Scope }: NetworkResource, term: string, scope: string) {
   const own = engine.network.findNetwork(Id) ? engine.network.usage(Id) : undefined;
@@ -260,7 +260,7 @@ function create({ engine, json, apiVersion }: RouteContext<NodeEngine>) {
   if (local) checkLocal(request, engine.profile, find);
   else checkConfiguration(request, find);
   if (!checksNetworks) checkIpam(request, engine.profile);
-  // The older engine allows two local networks with the same name, with a warning.
+  // Engine 20.10 allows two local networks with the same name, with a warning.
   const other =
     local && allowsDuplicateNames(request, engine)
       ? engine.network.list().find((network) => network.name === name)
@@ -289,7 +289,7 @@ function create({ engine, json, apiVersion }: RouteContext<NodeEngine>) {
     return created({ Id: network.ID, Warning: '' });
   }
   if (request.Scope && asked === undefined && engine.profile.unknownScopeNeedsStore) {
-    // The engine would store the network in a key-value store, which swarm mode doesn't have.
+    // With an unknown scope, a real engine would use a key-value store, which swarm mode doesn't have.
     throw new EngineError(500, initOrJoin);
   }
   const from = engine.network.find(request.ConfigFrom?.Network ?? '');
@@ -318,7 +318,7 @@ function withConfiguration(request: NetworkCreateRequest, from: LocalNetwork): N
   };
 }
 
-/** Like `findNetwork`, but with the older engine's message for an ambiguous name on removal. */
+/** Like `findNetwork`, but with the message of engine 20.10 for an ambiguous name on removal. */
 function findOnly(engine: NodeEngine, term: string): NetworkResource {
   try {
     return findNetwork(engine, term);

@@ -53,7 +53,7 @@ describe('behaviour that the test suites of other Docker clients expect', () => 
     expect((await lab.get('/swarm', 'swarm-3')).DefaultAddrPool).toEqual(['10.0.0.0/8']);
   });
 
-  it('a container\'s hosts, hostname and resolv.conf are empty before it starts, and remain after it exits', async () => {
+  it("a container's hosts, hostname and resolv.conf are empty before it starts, and remain after it exits", async () => {
     lab = await Lab.create({ profile: '20.10', registry: 'offline' });
     await lab.must('POST', '/networks/create', { Name: 'own' });
     const texts = async (id: string) => {

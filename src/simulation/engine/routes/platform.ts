@@ -26,7 +26,8 @@ export const aliases: Readonly<Record<string, readonly [architecture: string, va
 };
 
 /**
- * Returns the architecture of a foreign platform if the image was built for it. The machine emulates that architecture.
+ * Returns the architecture of a requested platform other than the machine's, if the image was built for it. The machine
+ * emulates that architecture.
  */
 export function variantFor(
   platform: string,

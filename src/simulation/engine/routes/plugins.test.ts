@@ -17,7 +17,7 @@ async function install(): Promise<void> {
 }
 
 describe('plugins', () => {
-  it('an enabled plugin provides a volume driver, which also appears in the node\'s description', async () => {
+  it("an enabled plugin provides a volume driver, which also appears in the node's description", async () => {
     lab = await Lab.create({ nodes: 1 });
     const volume = { Name: 'far', Driver: 'vieux/sshfs:latest' };
     await install();

@@ -35,7 +35,7 @@ function readNumber(query: URLSearchParams, key: string): number {
   throw new EngineError(500, unreadable('Atoi', text));
 }
 
-/** Parses the reference of the requested plugin. The older engine reports an invalid name as 500. */
+/** Parses the reference of the requested plugin. Engine 20.10 reports an invalid name as 500. */
 function remoteOf(context: Context): Reference {
   const remote = context.query.get('remote') ?? '';
   try {
@@ -151,7 +151,7 @@ export const pluginRoutes: readonly NodeRoute[] = [
     const { images, profile } = context.engine.daemon;
     const { down } = images.registry;
     if (down === undefined) return ok(privilegesOf(assumedPluginConfig(remote.repository)));
-    // The older engine doesn't contact the registry before the pull.
+    // Engine 20.10 doesn't contact the registry before the pull.
     if (profile.oldWords) return ok([]);
     throw new EngineError(500, pluginPullError(down, remote));
   }),

@@ -188,7 +188,7 @@ function sourceOf(engine: NodeEngine, swarm: Swarm, task: StoredTask): Source | 
   );
   if (!id || !node || node.power === 'off' || !swarm.store.get('node', task.NodeID!)) return undefined;
   const container = node.daemon.containers.find(id);
-  // With the log driver `none` there is nothing to send; the older engine reports no error for that.
+  // With the log driver `none` there is nothing to send; engine 20.10 reports no error for that.
   if (!container || logDriverOf(container) === 'none') return undefined;
   return { task, daemon: node.daemon, container };
 }

@@ -35,7 +35,7 @@ export const systemRoutes: readonly NodeRoute[] = [
   ),
   reads('GET', '/info', ({ engine, apiVersion }) => engine.afterWaiting(() => ok(systemInfo(engine, apiVersion)))),
   reads('GET', '/events', events),
-  // A login at a registry in the swarm advances its balancer, and appears in its log.
+  // A login is journaled, because at a registry in the swarm it advances the load balancer and appears in the log.
   writes('POST', '/auth', logIn),
   ...pluginRoutes,
   ...buildRoutes,
@@ -67,7 +67,7 @@ function logIn(context: RouteContext<NodeEngine>): EngineResponse {
   return ok({ Status: 'Login Succeeded', IdentityToken: '' });
 }
 
-/** Reads the credentials in a body. Newer engines report invalid JSON as an error of the `X-Registry-Auth` header. */
+/** Reads the credentials in a body. Engine 29 reports invalid JSON as an error of the `X-Registry-Auth` header. */
 function accountOf({ engine, json }: RouteContext<NodeEngine>): Readonly<Record<string, string>> {
   try {
     return json('auth');
@@ -77,7 +77,7 @@ function accountOf({ engine, json }: RouteContext<NodeEngine>): Readonly<Record<
   }
 }
 
-/** Answers a ping. Only newer engines include the swarm's state in a header. */
+/** Answers a ping. Engines since 28 include the swarm's state in a header, and 20.10 doesn't. */
 function ping(engine: NodeEngine, head: boolean): EngineResponse {
   return {
     status: 200,
@@ -97,7 +97,7 @@ function withoutOldFields({ status: _, id: __, from: ___, ...event }: EventMessa
   return event;
 }
 
-/** Adds the legacy event fields for older clients of a newer engine, which also sorts the keys alphabetically. */
+/** Adds the legacy event fields for older clients of engine 29, which also sorts the keys alphabetically. */
 function withOldFields({ Type, Action, Actor, scope, time, timeNano, status, id, from }: EventMessage): object {
   const { ID, Attributes } = Actor;
   return { Action, Actor: { Attributes, ID }, Type, from, id, scope, status, time, timeNano };

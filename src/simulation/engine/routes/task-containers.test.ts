@@ -7,7 +7,7 @@ afterEach(() => lab.live.close());
 const old = { profile: '20.10', registry: 'offline' } as const;
 
 describe('containers of tasks, as an engine of 20.10 showed them', () => {
-  it('ORCH-121: a task\'s container gets the service\'s capabilities, limits, hosts, log options and ports', async () => {
+  it("ORCH-121: a task's container gets the service's capabilities, limits, hosts, log options and ports", async () => {
     lab = await Lab.create(old);
     const container = {
       Image: 'alpine',
@@ -41,7 +41,7 @@ describe('containers of tasks, as an engine of 20.10 showed them', () => {
     expect(Config.StopTimeout).toBeUndefined();
   });
 
-  it('API-41: inspecting a task\'s stopped container still shows its networks and sandbox ID', async () => {
+  it("API-41: inspecting a task's stopped container still shows its networks and sandbox ID", async () => {
     lab = await Lab.create(old);
     const network = await lab.network('net');
     const none = { RestartPolicy: { Condition: 'none' } };
@@ -110,17 +110,20 @@ describe('execs that cannot start', () => {
     [{ WorkingDir: 'rel' }, 500, 'OCI runtime exec failed: exec failed: Cwd must be an absolute path: unknown'],
     [{ User: 'nosuch' }, 500, 'unable to find user nosuch: no matching entries in passwd file'],
     [{ Cmd: ['nosuch'] }, 400, expect.stringMatching(/exec: "nosuch": executable file not found in \$PATH: unknown$/)],
-  ])('API-60: starting a detached exec with %j fails, and the exec reports exit code 126', async (more, status, message) => {
-    lab = await Lab.create(old);
-    const { Id } = await lab.must('POST', '/containers/create', { Image: 'alpine' });
-    await lab.askFor(2, 'POST', `/containers/${Id}/start`);
-    const exec = await lab.must('POST', `/containers/${Id}/exec`, { Cmd: ['true'], ...more });
-    const answer = lab.ask('POST', `/exec/${exec.Id}/start`, { Detach: true });
-    await lab.run(0);
-    await lab.run(1);
-    expect(await answer).toEqual({ status, json: { message } });
-    expect(await lab.get(`/exec/${exec.Id}/json`)).toMatchObject({ Running: false, ExitCode: 126, Pid: 0 });
-  });
+  ])(
+    'API-60: starting a detached exec with %j fails, and the exec reports exit code 126',
+    async (more, status, message) => {
+      lab = await Lab.create(old);
+      const { Id } = await lab.must('POST', '/containers/create', { Image: 'alpine' });
+      await lab.askFor(2, 'POST', `/containers/${Id}/start`);
+      const exec = await lab.must('POST', `/containers/${Id}/exec`, { Cmd: ['true'], ...more });
+      const answer = lab.ask('POST', `/exec/${exec.Id}/start`, { Detach: true });
+      await lab.run(0);
+      await lab.run(1);
+      expect(await answer).toEqual({ status, json: { message } });
+      expect(await lab.get(`/exec/${exec.Id}/json`)).toMatchObject({ Running: false, ExitCode: 126, Pid: 0 });
+    },
+  );
 });
 
 describe('after a container ends', () => {
@@ -130,7 +133,7 @@ describe('after a container ends', () => {
     return Id as string;
   };
 
-  it('API-60: an exec\'s exit code can still be inspected after the exec has killed its container', async () => {
+  it("API-60: an exec's exit code can still be inspected after the exec has killed its container", async () => {
     lab = await Lab.create(old);
     const id = await run({});
     const exec = await lab.must('POST', `/containers/${id}/exec`, { Cmd: ['kill', '1'] });

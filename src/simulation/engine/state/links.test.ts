@@ -20,49 +20,52 @@ async function create(lab: Lab, name: string, Image: string, HostConfig: object)
   await lab.must('POST', `/containers/create?name=${name}`, body);
 }
 
-it.each([undefined, 0])('after a restore, Docker-in-Docker engines still follow their containers\' state (most %s)', async (most) => {
-  const lab = await Lab.create({ nodes: 1, init: false });
-  const live = lab.live.cluster;
-  const outer = (cluster: Cluster) => cluster.machine('swarm-1').daemon.containers;
-  const dind = (name: string, ...Binds: string[]) => create(lab, name, 'docker', { Privileged: true, Binds });
-  for (const name of ['paused', 'removed', 'kept', 'missed']) {
-    await dind(name, name === 'kept' ? 'data:/var/lib/docker' : 'files:/files');
-    await lab.askFor(5, 'POST', `/containers/${name}/start`);
-    live.wire.engineWithin(outer(live).get(name), 'swarm-1');
-  }
-  outer(live).filesOf(outer(live).get('paused')).write('/files/a', 'text');
-  await lab.askFor(1, 'POST', '/containers/paused/pause');
-  await lab.askFor(15, 'POST', '/containers/missed/stop');
-  await lab.askFor(1, 'DELETE', '/containers/kept?force=1');
-  await dind('kept', 'data:/var/lib/docker');
-  // Earlier releases left a stopped container's machine running.
-  live.powerOn('missed');
-  // A container may have the same name as an outer machine.
-  await dind('outside');
-  await lab.askFor(5, 'POST', '/containers/outside/start');
-  outer(live).filesOf(outer(live).get('outside')).write('/a', 'text');
-  await lab.askFor(15, 'POST', '/containers/outside/stop');
-  live.addMachine({ name: 'outside', join: false });
-  live.powerOff('outside');
+it.each([undefined, 0])(
+  "after a restore, Docker-in-Docker engines still follow their containers' state (most %s)",
+  async (most) => {
+    const lab = await Lab.create({ nodes: 1, init: false });
+    const live = lab.live.cluster;
+    const outer = (cluster: Cluster) => cluster.machine('swarm-1').daemon.containers;
+    const dind = (name: string, ...Binds: string[]) => create(lab, name, 'docker', { Privileged: true, Binds });
+    for (const name of ['paused', 'removed', 'kept', 'missed']) {
+      await dind(name, name === 'kept' ? 'data:/var/lib/docker' : 'files:/files');
+      await lab.askFor(5, 'POST', `/containers/${name}/start`);
+      live.wire.engineWithin(outer(live).get(name), 'swarm-1');
+    }
+    outer(live).filesOf(outer(live).get('paused')).write('/files/a', 'text');
+    await lab.askFor(1, 'POST', '/containers/paused/pause');
+    await lab.askFor(15, 'POST', '/containers/missed/stop');
+    await lab.askFor(1, 'DELETE', '/containers/kept?force=1');
+    await dind('kept', 'data:/var/lib/docker');
+    // Earlier releases left a stopped container's machine running.
+    live.powerOn('missed');
+    // A container may have the same name as an outer machine.
+    await dind('outside');
+    await lab.askFor(5, 'POST', '/containers/outside/start');
+    outer(live).filesOf(outer(live).get('outside')).write('/a', 'text');
+    await lab.askFor(15, 'POST', '/containers/outside/stop');
+    live.addMachine({ name: 'outside', join: false });
+    live.powerOff('outside');
 
-  const cluster = await stored(live, most);
-  cluster.sim.runFor(minute);
-  expect(cluster.machine('paused').daemon.disk.files.read('/files/a')).toBe('text');
-  const containers = outer(cluster);
-  containers.unpause(containers.get('paused'));
-  containers.start(containers.get('kept'), () => {});
-  cluster.sim.runFor(minute);
-  for (const name of ['removed', 'outside'])
-    containers.remove(containers.get(name), { force: true, volumes: true }, () => {});
-  cluster.sim.runFor(minute);
-  expect(cluster.faults.list()).toEqual([]);
-  expect(cluster.engines.map(({ name, power }) => `${name} ${power}`).join()).toBe(
-    'swarm-1 on,paused on,kept on,missed off,outside off',
-  );
-  cluster.removeMachine('missed');
-  containers.remove(containers.get('missed'), { force: true, volumes: true }, () => {});
-  expect(containers.find('missed')).toBeUndefined();
-});
+    const cluster = await stored(live, most);
+    cluster.sim.runFor(minute);
+    expect(cluster.machine('paused').daemon.disk.files.read('/files/a')).toBe('text');
+    const containers = outer(cluster);
+    containers.unpause(containers.get('paused'));
+    containers.start(containers.get('kept'), () => {});
+    cluster.sim.runFor(minute);
+    for (const name of ['removed', 'outside'])
+      containers.remove(containers.get(name), { force: true, volumes: true }, () => {});
+    cluster.sim.runFor(minute);
+    expect(cluster.faults.list()).toEqual([]);
+    expect(cluster.engines.map(({ name, power }) => `${name} ${power}`).join()).toBe(
+      'swarm-1 on,paused on,kept on,missed off,outside off',
+    );
+    cluster.removeMachine('missed');
+    containers.remove(containers.get('missed'), { force: true, volumes: true }, () => {});
+    expect(containers.find('missed')).toBeUndefined();
+  },
+);
 
 it('imitated servers keep their in-memory data when the cluster is stored and restored twice', async () => {
   const lab = await Lab.create({ nodes: 1, init: false });

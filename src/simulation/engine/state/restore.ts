@@ -31,13 +31,13 @@ interface MachineFields {
   readonly network: StoredController;
 }
 
-/** A record with its position in the state. */
+/** A record with its position in the stored state. */
 interface Numbered {
   readonly number: number;
   readonly record: StateRecord | string;
 }
 
-/** Matches the lines of records that are parsed lazily, with their network or machine. */
+/** Matches the start of a record line that is parsed lazily, and captures its network or machine. */
 const lazyRecordPrefix =
   /^\{"kind":(?:"names","id":"([^"\\]+)"|"(?:image|local volume|container|agent task)","machine":"([^"\\]+)")/;
 
@@ -99,7 +99,7 @@ export class Restorer {
     }
     const record = typeof given === 'string' ? (JSON.parse(given) as StateRecord) : given;
     const { kind } = record;
-    // These records are numerous, so they are cast rather than copied.
+    // Cast the record instead of copying its fields, because there are very many records.
     const fields: unknown = record;
     switch (kind) {
       case 'head':
@@ -248,7 +248,7 @@ export class Restorer {
   }
 
   #endpoint({ service, serviceDisabled = false, ...own }: EndpointFields): EndpointRecord {
-    // Early files of this format have the service's fields in each record.
+    // Early files in this format have the service's fields inline in each record, instead of as a shared value.
     const shared =
       service === undefined ? (own as unknown as ServiceFields) : this.#shared.value<ServiceFields>(service);
     const { serviceName, serviceID, virtualIP, aliases, ingressPorts } = shared;

@@ -56,7 +56,10 @@ export function salvage(records: readonly StateRecord[], blobs: BlobWriter): rea
   return [...kept, ...added];
 }
 
-/** Returns records of fresh machines for those that the head record names but the state lacks. */
+/**
+ * Returns records of empty machines, to replace those that the state's first record lists but whose own records are
+ * lost.
+ */
 function emptyMachines(
   { config, fabric }: StoredCluster,
   present: ReadonlySet<unknown>,

@@ -10,7 +10,7 @@ export interface SharedRecord extends StateRecord {
   readonly value: unknown;
 }
 
-/** Longer contents are stored as blobs. */
+/** The maximum length of a text that is stored inline. Longer texts are stored as blobs. */
 const maxInlineText = 64 * 1024;
 
 /** A reference to the blob that holds a long text. */
@@ -23,7 +23,7 @@ export class SharedValueWriter {
   readonly #numbers = new Map<unknown, number>();
   readonly #blobs: BlobWriter;
   #count: number;
-  /** The new shared records, which must precede the record being built. */
+  /** The new records of shared values, which must be written before the record being built. */
   #fresh: SharedRecord[] = [];
 
   constructor(blobs: BlobWriter, firstNumber = 0) {
@@ -31,7 +31,7 @@ export class SharedValueWriter {
     this.#blobs = blobs;
   }
 
-  /** Returns the number of an immutable value. Equal values share a number. */
+  /** Returns the reference number of an immutable shared value. Equal values get the same number. */
   number(value: object | string): number {
     const known = this.#numbers.get(value);
     if (known !== undefined) return known;
@@ -41,13 +41,13 @@ export class SharedValueWriter {
     return number;
   }
 
-  /** Returns the number of a small value, compared by its JSON. */
+  /** Returns the reference number of a small shared value, which is compared by its JSON. */
   equal(value: object): number {
     const text = `= ${JSON.stringify(value)}`;
     return this.#numbers.get(text) ?? this.#add(text, value);
   }
 
-  /** Returns the number of an image definition, or of another object whose files may be long. */
+  /** Returns the reference number of an image definition, or of another object whose files may be long. */
   withFiles<T extends { readonly files?: Readonly<Record<string, Content>> }>(value: T): number {
     const known = this.#numbers.get(value);
     if (known !== undefined) return known;

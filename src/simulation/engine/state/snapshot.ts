@@ -91,7 +91,7 @@ export function snapshotOf(cluster: Cluster): ClusterSnapshot {
   return { machines, swarms, cluster: cluster.state };
 }
 
-/** Returns a lookup by ID for the store's tasks as they are now, which `all` lists. */
+/** Returns a function that finds a task by ID among the store's current tasks, which `all` lists. */
 function tasksOf(store: Store, all: readonly StoredTask[]): (id: string) => StoredTask | undefined {
   const { index } = store;
   let byID: Map<string, StoredTask> | undefined;
@@ -136,7 +136,7 @@ function followsFrom(task: StoredTask, { task: plan, updated, mounts, name }: Co
   return !updated && mounts.length === 0 && !plan?.files && plan?.unreadable === undefined && name === taskName(task);
 }
 
-/** Returns a node's agent tasks that differ from `usualTask`. */
+/** Returns the tasks of a node's agent whose state differs from the default that `usualTask` derives. */
 function agentTasks(daemon: Daemon, taskOf: (id: string) => StoredTask | undefined): StoredAgentTask[] {
   const tasks: StoredAgentTask[] = [];
   for (const { task, status, container, state } of daemon.agent.tasks.values()) {
@@ -153,7 +153,7 @@ export function usualTask(ID: string, { State }: TaskStatus, ContainerID: string
   return { ID, ContainerID, ...(!isTerminal(State) && { UsesNetworks: true }), ...(isUp && { Started: true }) };
 }
 
-/** Returns true if a task with a container matches `usualTask`. */
+/** Returns true if the agent's state for a task with a container is the default that `usualTask` derives. */
 function isUsual(task: Omit<StoredAgentTask, 'ID'>, { State }: TaskStatus, isUp: boolean): boolean {
   const { UsesNetworks = false, Started = false, Unhealthy, Untold } = task;
   return UsesNetworks === !isTerminal(State) && Started === isUp && !Unhealthy && Untold === undefined;

@@ -53,7 +53,7 @@ describe('a stored cluster', () => {
     expect(await new ClusterReader(cluster).everything()).toEqual(await new ClusterReader(live).everything());
   });
 
-  it('a restored cluster keeps an engine\'s custom address pools and docker_gwbridge', async () => {
+  it("a restored cluster keeps an engine's custom address pools and docker_gwbridge", async () => {
     const lab = await Lab.create({ nodes: 1 });
     await lab.run(5);
     await lab.must('POST', '/networks/docker_gwbridge/disconnect', { Container: 'gateway_ingress-sbox', Force: true });
@@ -85,7 +85,7 @@ describe('a stored cluster', () => {
     expect(nodes.map(({ Description }) => Description.Hostname).sort()).toEqual(['swarm-1', 'worker']);
   });
 
-  it('a restored cluster keeps a machine\'s NAT interface, and a waiting server keeps retrying', async () => {
+  it("a restored cluster keeps a machine's NAT interface, and a waiting server keeps retrying", async () => {
     const lab = await Lab.create({ nodes: [{ hasNat: true }] });
     await lab.service('worker', { Image: 'dockersamples/examplevotingapp_worker' });
     await lab.run(60);

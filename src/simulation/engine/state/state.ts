@@ -35,7 +35,7 @@ export interface TakenState {
   readonly t: Micros;
   /** The approximate number of records, for a progress bar. */
   readonly count: number;
-  /** Yields the records lazily, so that a caller can pause between them. The first is the head record. */
+  /** Yields the state's records lazily, so that a caller can pause between them. The first has the kind `head`. */
   records(blobs: BlobWriter): Iterable<StateRecord>;
 }
 
@@ -62,7 +62,9 @@ export function takeState(cluster: Cluster): TakenState {
   };
 }
 
-/** The records processed between two pauses: when they are added, and when they are restored, which is more work. */
+/**
+ * The number of records processed between two pauses: while adding them, and while restoring them, which is more work.
+ */
 const recordsPerSlice = { taken: 500, looked: 50 };
 
 /**

@@ -35,7 +35,7 @@ function* plainRecords(
   yield { kind: 'head', ...cluster, fabric };
   for (const swarm of swarms) yield* swarmRecords(swarm, sharing);
   const events = Math.floor(mostEvents / machines.length);
-  // The names come first, because the machines' endpoints refer to them.
+  // The DNS name records come first, because the machines' endpoints refer to them.
   for (const network of networks) yield* namesRecords(network, sharing);
   for (const machine of machines) yield* machineRecords(machine(), events, sharing);
 }
@@ -194,7 +194,7 @@ function containerFields(container: StoredContainer, sharing: SharedValueWriter)
   };
 }
 
-/** Shares medium-sized log texts, because servers print the same lines when they start. */
+/** Deduplicates medium-sized log texts, because servers print the same lines when they start. */
 function logText(text: string, sharing: SharedValueWriter): unknown {
   return text.length > 40 && text.length < 4_096 ? sharing.number(text) : sharing.text(text);
 }

@@ -14,7 +14,7 @@ it('API-80: before API 1.25, /info lists only the names of the security options'
   expect(info).not.toHaveProperty('ExecutionDriver');
 });
 
-it('API-41: Docker 28 validates a health check\'s StartInterval, and 20.10 ignores it', async () => {
+it("API-41: Docker 28 validates a health check's StartInterval, and 20.10 ignores it", async () => {
   const Healthcheck = { Test: ['CMD', 'true'], StartInterval: 1 };
   for (const [profile, answer] of [
     ['20.10', { status: 201 }],

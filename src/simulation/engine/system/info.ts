@@ -80,7 +80,7 @@ function storageDriver({ containerdStore, oldInfo: old }: Profile) {
   };
 }
 
-/** Returns the fields of `GET /info` that depend on the API version. The older engine always has its own fixed set. */
+/** Returns the fields of `GET /info` that depend on the API version. Engine 20.10 always has its own fixed set. */
 function byVersion({ profile }: NodeEngine, version: ApiVersion) {
   const { oldInfo: old, leanAnswers: lean, host } = profile;
   const since = (text: string, fields: object) => (!old && atLeast(version, text) ? fields : {});

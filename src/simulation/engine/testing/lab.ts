@@ -41,7 +41,7 @@ export class Lab {
   /** Sends a request, and advances the virtual time by `seconds` while it waits. */
   async askFor(seconds: number, method: string, path: string, node?: string): Promise<{ status: number; json: Json }> {
     const answer = this.ask(method, path, undefined, node);
-    // The request enters one turn after it is sent.
+    // The cluster handles a request only one turn of the event loop after it is sent.
     await this.run(0);
     await this.run(seconds);
     return answer;

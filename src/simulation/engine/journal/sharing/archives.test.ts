@@ -4,7 +4,7 @@ import { readTar, writeTar } from '../../../unix/archive/tar';
 import { redactBuildContext } from './archives';
 import { Redactor } from './redactor';
 
-it('a redacted build context keeps the files that the base image\'s ONBUILD copies', () => {
+it("a redacted build context keeps the files that the base image's ONBUILD copies", () => {
   const triggers = new Map<string, readonly string[]>();
   const kept = (Dockerfile: string, query = '') => {
     const files = Object.entries({ Dockerfile, a: '', b: '' });

@@ -8,7 +8,7 @@ import type { Redactor } from './redactor';
 /** The position of a string in a request body or state record. A list's elements have the list's name. */
 export interface Field {
   readonly name: string;
-  /** The object that contains the field, and that object's name. */
+  /** The object that contains the field, and the key under which that object is stored. */
   readonly owner: Readonly<Record<string, unknown>>;
   readonly above: string;
   /** True for free text from a person or a program, which the engine doesn't interpret. */

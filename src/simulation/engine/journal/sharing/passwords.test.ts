@@ -12,7 +12,7 @@ it.each([
   expect(redactFile(new Redactor(), path, filled('hunter2'))).toBe(filled('left-out-1'));
 });
 
-it('redaction removes registry logins from a container\'s Docker config.json', () => {
+it("redaction removes registry logins from a container's Docker config.json", () => {
   expect(redactFile(new Redactor(), '/root/.docker/config.json', '{"auths":{"r":{"auth":"YTpi"}}}')).toBe('{}');
 });
 
@@ -24,13 +24,16 @@ it.each([
   ['Hunter22', `${btoa('Hunter22')} ${btoa('Hunter22\n')}`, `${btoa('left-out-1')} ${btoa('left-out-1\n')}`],
   ['Hunter22', '\0Hunter22\0', '\0xxxxxxxx\0'],
   ['k'.repeat(300), `<${'k'.repeat(300)}>`, '<left-out-1>'],
-])('redaction replaces a known password in other text, but not inside longer words or names: case %#', (password, text, shown) => {
-  const left = new Redactor();
-  left.secret(password);
-  left.name('shop_web');
-  left.close();
-  expect(left.within(text)).toBe(shown);
-});
+])(
+  'redaction replaces a known password in other text, but not inside longer words or names: case %#',
+  (password, text, shown) => {
+    const left = new Redactor();
+    left.secret(password);
+    left.name('shop_web');
+    left.close();
+    expect(left.within(text)).toBe(shown);
+  },
+);
 
 it('a secret that is too large for the engine is still too large after redaction', () => {
   expect(new Redactor().secret('é'.repeat(300_000)).length).toBe(600_000);

@@ -20,14 +20,14 @@ const rare = /^(?!SWM(?:TKN|KEY)-|\d{4}-\d\d-)(?=.*[a-zA-Z]{2})(?=.+[^a-z./:_ -]
 const longest = 200;
 
 /**
- * The stand-in for a secret above this many bytes keeps the secret's size, so that the engine's size limit still
+ * The placeholder for a secret above this many bytes keeps the secret's size, so that the engine's size limit still
  * applies.
  */
 const large = 100_000;
 
 /**
- * Maps a journal's secrets to stand-ins. Equal secrets get equal stand-ins, so that a client can still log in to its
- * server. A first pass over the journal collects the secrets. After `close`, `within` replaces them in other texts.
+ * Maps a journal's secrets to placeholders. Equal secrets get equal placeholders, so that a client can still log in to
+ * its server. A first pass over the journal collects the secrets. After `close`, `within` replaces them in other texts.
  */
 export class Redactor {
   readonly #standIns = new Map<string, string>();
@@ -36,10 +36,10 @@ export class Redactor {
   #short: RegExp | undefined;
   #long: readonly string[] = [];
 
-  /** Returns a secret's stand-in, and keeps the surrounding white space. */
+  /** Returns the placeholder for a secret, and keeps the surrounding white space. */
   secret(text: string): string {
     const secret = text.trim();
-    // A swarm that came from a shared file keeps its stand-ins.
+    // A secret that is already a placeholder, from an earlier sharing, stays unchanged.
     const [earlier, number = 0] = /^left-out-(\d{1,9})-*$/.exec(secret) ?? [];
     this.#count = Math.max(this.#count, Number(number));
     if (secret === '' || earlier) return text;
@@ -60,8 +60,8 @@ export class Redactor {
     /^SWM(?:TKN|KEY)-/.test(credential) ? credential : this.secret(isInUrl ? percentDecoded(credential) : credential);
 
   /**
-   * Registers a name. A password that is a word of the name stays in it, because the swarm would break without the
-   * name.
+   * Registers a name. A password that is part of the name isn't replaced there, because the swarm would break without
+   * the name.
    */
   name(text: string): void {
     if (this.#names.has(text)) return;

@@ -95,7 +95,7 @@ describe.each([
     'state',
     'any argument commit compose dotenv file flag git image label log login old own removed swarm url volume word',
   ],
-])('a shared journal that holds the swarm\'s %s', (form, secrets) => {
+])("a shared journal that holds the swarm's %s", (form, secrets) => {
   it('a shared journal contains none of the original secrets', () => {
     expect(secretsIn(journals[form]!).join(' ')).toBe(secrets);
     expect(secretsIn(withoutSecrets(journals[form]!))).toEqual([]);

@@ -49,7 +49,10 @@ export function* leaveOutSecrets([head, ...lines]: readonly string[]): Generator
   return shown;
 }
 
-/** Processes each line twice: before `close` it collects the secrets, and afterwards its results are final. */
+/**
+ * Removes the secrets from journal lines in two passes. The first collects the secrets; the second, after `close`,
+ * produces the final lines.
+ */
 class Cleaner {
   readonly #redactor = new Redactor();
   readonly #configs = new Set<unknown>();
@@ -84,7 +87,7 @@ class Cleaner {
     const change = (text: string, field: Field): string => {
       if (field.name === 'content' && field.above.startsWith('/'))
         return this.#configs.has(field.owner.id) ? left.within(text) : left.secret(text);
-      // A shared record whose value is a string holds a log line.
+      // In a stored state, a `shared` record whose value is a string holds a log line.
       return text === record.value ? left.within(text) : this.#field(text, field, !this.#configs.has(ID));
     };
     const apart = (digest: string, field: Field): string => {
@@ -109,7 +112,8 @@ class Cleaner {
   }
 
   /**
-   * Empties a machine's file. A secret's file gets a stand-in, because a database won't start with an empty password.
+   * Empties a machine's file. A secret's file gets a placeholder, because a database won't start with an empty
+   * password.
    */
   #machineFile(path: string, text: string): string {
     if (!this.#isClosed) this.#files.push([path, text]);
@@ -145,7 +149,8 @@ class Cleaner {
   /** Returns a request's path with the secrets removed from its query, or undefined if nothing changes. */
   #path(start: string, query: URLSearchParams): string | undefined {
     const left = this.#redactor;
-    // Drop the fingerprints, so that the recipient's own files at the same paths don't count as the swarm's.
+    // Drop the file fingerprints from the query, so that the recipient's own files at the same paths aren't treated as
+    // the swarm's.
     if (start.endsWith('/files') && query.has('copies')) return start;
     const argument = (value: string, { name }: Field) => left.within(redactValue(left, name, value));
     const shown = new URLSearchParams();

@@ -5,7 +5,7 @@ import type { Message } from './protobuf';
 /** The options of a frontend, such as `target` or `build-arg:NAME`. */
 export type Options = ReadonlyMap<string, string>;
 
-/** The destination of the built image. */
+/** The destination of a built image. */
 export interface Output {
   readonly keep: boolean;
   readonly names: readonly string[];
@@ -33,7 +33,7 @@ export function outputOf(request: Message): Output {
 
 const listOf = (text = ''): string[] => text.split(',').filter((item) => item !== '');
 
-/** Throws unless a frontend image is one that reads Dockerfiles. */
+/** Throws unless a BuildKit frontend image is one that reads Dockerfiles. */
 export function checkSyntax(image: string): void {
   if (!/(?:^|\/)docker\/dockerfile(?:-upstream)?(?:[:@]|$)/.test(image))
     throw refusal(`the frontend ${image}`, 'use a Dockerfile with the syntax docker/dockerfile');

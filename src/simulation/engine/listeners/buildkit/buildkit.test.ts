@@ -107,7 +107,7 @@ describe('a BuildKit build', () => {
     expect(buildx.shown).toContain('3000000\n');
   });
 
-  it('an engine with containerd\'s image store pushes a BuildKit build with the client\'s credentials', async () => {
+  it("an engine with containerd's image store pushes a BuildKit build with the client's credentials", async () => {
     await start('29');
     const files = offering({ Dockerfile: 'FROM alpine\nCMD true' });
     let account = {};

@@ -6,7 +6,7 @@ import { Spool } from '../spool';
 import { call, codes, frame, GrpcError } from './grpc';
 import type { Message } from './protobuf';
 
-/** The packet types of BuildKit's folder transfer. */
+/** The packet types of the protocol with which a BuildKit client transfers a folder. */
 export const packets = { stat: 0, request: 1, data: 2, finish: 3, error: 4 } as const;
 
 /** The bits of Go's file modes. `special` covers pipes, sockets and devices. */
@@ -38,8 +38,8 @@ function entryOf(stat: Message): Omit<TarEntry, 'data'> | undefined {
 }
 
 /**
- * The connection on which a client offers its files and credentials to one build. On it, the engine calls and the
- * client responds.
+ * The connection on which a BuildKit client offers its files and credentials to one build. Here the engine makes the
+ * gRPC calls, and the client responds.
  */
 export class ClientSession {
   constructor(
@@ -101,7 +101,7 @@ export class ClientSession {
       } else if (kind !== packets.data || !awaited?.has(id)) throw new Error('invalid packet in the build context');
       else if (data.length === 0) awaited.delete(id);
       else {
-        // Each chunk takes some memory besides its bytes.
+        // Count a minimum size per chunk, because each chunk takes some memory besides its bytes.
         size += Math.max(data.length, entryHead);
         checkSize(size);
         listed[id]!.parts.push([spool.length, spool.length + data.length]);

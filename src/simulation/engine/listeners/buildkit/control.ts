@@ -21,7 +21,7 @@ import { Status } from './status';
 /** The state that the calls of one build share. */
 interface Build {
   readonly status: Status;
-  /** Aborts when the client has called the gateway's `Return`. */
+  /** A controller that is aborted when the client calls `Return` on BuildKit's gateway. */
   readonly returned: AbortController;
   readonly ended: AbortController;
   isBegun?: true;
@@ -40,8 +40,8 @@ const builderAbilities = ['exporter.multiple', 'gc.freespacefilter'];
 const enabled = (names: readonly string[]): Fields[] => names.map((name) => ({ 1: name, 2: 1 }));
 
 /**
- * Returns a placeholder result in LLB: a source, the last operation and metadata. A client reads it when another build
- * uses this one as its context.
+ * Returns a placeholder result in BuildKit's LLB format: a source, the last operation and metadata. A client reads it
+ * when another build uses this one as its context.
  */
 function placeholder(): Fields {
   const source = encode({ 3: { 1: 'local://result' } });
@@ -60,7 +60,10 @@ export function controlMethods(
   sessions: Sessions,
 ): ReadonlyMap<string, Method> {
   const builds = new Map<string, Build>();
-  /** Finds or creates a build, since its calls may come in any order, even after its end. */
+  /**
+   * Finds or creates a build by its reference, since its gRPC calls may come in any order, even after the build has
+   * ended.
+   */
   const buildOf = (ref: string): Build => {
     const known = builds.get(ref);
     if (known) return known;

@@ -25,7 +25,10 @@ export class EngineCaller {
     await this.#ask({ method: 'DELETE', path: `/images/${image}` }).catch(() => {});
   }
 
-  /** Posts a request and yields its progress lines. Aborting the signal ends them, and the engine sees a disconnect. */
+  /**
+   * Posts a request and yields its progress lines. When the signal aborts, the iteration ends and the engine sees a
+   * disconnect.
+   */
   async *progress(request: Omit<EngineRequest, 'method'> & { signal: AbortSignal }): AsyncGenerator<AnswerLine> {
     const { signal } = request;
     signal.throwIfAborted();

@@ -1,4 +1,4 @@
-/** The gRPC status codes in use. This file implements gRPC on HTTP/2 streams, for both client and server. */
+/** Implements gRPC on HTTP/2 streams, for both client and server. */
 import type http2 from 'node:http2';
 import querystring from 'node:querystring';
 import { messageOf } from '../../../../api/errors';

@@ -14,9 +14,12 @@ it('the protobuf reader reads negative numbers, and skips fixed-size fields', ()
   expect(new Message(Buffer.from('150000000008ffffffffffffffffff01', 'hex')).number(1)).toBe(-1);
 });
 
-it.each(['08', '0880', '1205ab', '0b', '0000', `08${'80'.repeat(10)}01`])('the protobuf reader refuses the malformed bytes %s', (hex) => {
-  expect(() => new Message(Buffer.from(hex, 'hex'))).toThrow('invalid wire-format');
-});
+it.each(['08', '0880', '1205ab', '0b', '0000', `08${'80'.repeat(10)}01`])(
+  'the protobuf reader refuses the malformed bytes %s',
+  (hex) => {
+    expect(() => new Message(Buffer.from(hex, 'hex'))).toThrow('invalid wire-format');
+  },
+);
 
 it('the protobuf reader either parses random bytes or throws "invalid wire-format"', () => {
   fc.assert(

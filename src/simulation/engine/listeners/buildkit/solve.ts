@@ -1,4 +1,4 @@
-/** One build for a BuildKit client. Its files are sent as one `POST /build`, and the response becomes its progress. */
+/** Runs one build for a BuildKit client: sends the files as one `POST /build`, and reports the response as progress. */
 import { messageOf } from '../../../../api/errors';
 import type { Profile } from '../../../../api/profile';
 import { StepFailure, showBuildProgress, showExportStep } from '../../../daemon/build/buildkit-progress';

@@ -19,7 +19,10 @@ export interface Sources {
   readonly text: string;
   /** The Dockerfile's name in the archive. */
   readonly dockerfile: string;
-  /** Fetches the context. With `isShown`, for a Dockerfile that copies from it, the client shows that as a step. */
+  /**
+   * Fetches the build context. With `isShown`, used if the Dockerfile copies from the context, the transfer is shown as
+   * a step.
+   */
   archive(isShown: boolean, secrets?: Secrets): Promise<Uint8Array | LazyBytes>;
 }
 

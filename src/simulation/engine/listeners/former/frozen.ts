@@ -1,16 +1,22 @@
 import type { LibraryFactory, provideShellLibrary } from '../../../unix';
 import type { FormerOpener } from '../../journal/former';
 
-/** An earlier release's simulation, packed by `scripts/build/former` as the body of a CommonJS module. */
+/**
+ * The frozen module: an earlier release's simulation, packed by `scripts/build/former` as the body of a CommonJS
+ * module.
+ */
 export type FrozenModule = (module: { exports: unknown }, exports: unknown, require: (name: string) => unknown) => void;
 
-/** Loads the frozen module in a browser, where the editor or the page sets it. Node finds the module by itself. */
+/**
+ * The loader for the earlier release's simulation in a browser, which the editor or the web page sets. Node finds the
+ * module by itself.
+ */
 export const packed: { load?: () => FrozenModule | Promise<FrozenModule> } = {};
 
-/** The exports of the frozen module. */
+/** The exports of the earlier release's packed simulation. */
 interface Frozen {
   provideShellLibrary: typeof provideShellLibrary;
-  /** The shell library of the frozen release. */
+  /** Returns the shell library of the earlier release. */
   shellLibrary: () => LibraryFactory;
   convert: FormerOpener;
 }

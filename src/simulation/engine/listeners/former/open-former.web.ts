@@ -1,7 +1,7 @@
 import { Buffer } from 'node:buffer';
 import { formerOpener, packed } from './frozen';
 
-/** The Node modules that the frozen simulation requires. */
+/** The Node modules that the earlier release's packed simulation requires. */
 const modules: Readonly<Record<string, unknown>> = {
   buffer: { Buffer },
   process: { env: {} },

@@ -66,7 +66,7 @@ export class Datagrams {
         slow(Uint8Array.from(message), port, address);
         continue;
       }
-      // Replies are packed into the first slots, whose messages were already read.
+      // Replies are written to the first buffer slots, whose messages were already read.
       this.#messages.set(reply, replies * slotSize);
       this.#pieces.setSize(replies, reply.length);
       if (replies < index) this.#names.copyWithin(replies * nameSize, name, name + nameSize);
