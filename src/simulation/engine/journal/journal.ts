@@ -147,7 +147,8 @@ export class Journal {
   shorten(header: JournalHeader, origin: Origin): boolean {
     if (this.#trouble || this.#outdated || this.#storedCount < this.#lines.length) return false;
     const entries = this.#lines.slice(1 + origin.entries - this.#origin.entries);
-    // Without remaining entries, use the state's time: a time-only entry may have replaced one from before the state.
+    // If no entries remain, the journal's last time is the state's. Otherwise it is unchanged, as a time-only entry may
+    // have replaced one from before the state.
     this.continueFrom(header, origin, entries, entries.length > 0 ? this.#written : origin.t);
     return true;
   }

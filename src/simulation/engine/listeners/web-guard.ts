@@ -9,7 +9,8 @@ const refusedPage = 'requests of web pages are refused';
  * else undefined. Browsers send a page's origin, while programs have no reason to.
  */
 export function refusalReason(headers: IncomingHttpHeaders): string | undefined {
-  // Some clients send the engine itself as their origin. That is safe, because it serves no pages.
+  // Some clients send the engine's own address as their Origin header. That is safe, because the engine serves no web
+  // pages.
   if (headers.origin !== undefined && headers.origin !== `http://${headers.host}`) return refusedPage;
   const site = headers['sec-fetch-site'];
   if (site !== undefined && site !== 'none') return refusedPage;

@@ -49,7 +49,7 @@ export class PastLists {
     }
   }
 
-  /** Adopts a store log that was read from disk. It is undefined if there were several swarms. */
+  /** Adopts a store log that was read from disk. `log` is undefined if the cluster had several swarms. */
   adoptLog(log: StoreLog | undefined): void {
     this.#log = log;
   }

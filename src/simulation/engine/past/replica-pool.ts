@@ -56,7 +56,7 @@ export class ReplicaPool {
     return places.slice(1).map((work, index) => work - places[index]!);
   }
 
-  /** The progress, from 0 to 1, of the replica that a caller waits for. Undefined if no caller waits. */
+  /** The replay progress, from 0 to 1, of the replica that a caller waits for. Undefined if no caller waits. */
   get way(): number | undefined {
     if (!this.#way) return undefined;
     const { replica, from, to } = this.#way;

@@ -73,7 +73,9 @@ export async function solve(job: Job): Promise<Record<string, string>> {
   }
 }
 
-/** Fetches the secrets that the instructions mount from the client. Returns undefined if they mount none. */
+/**
+ * Fetches from the client the secrets that the Dockerfile's instructions mount. Returns undefined if they mount none.
+ */
 async function secretsFor({ options, sessionFor }: Job, instructions: readonly Instruction[]) {
   const args = new Map(Object.entries(withPrefix(options, 'build-arg:')));
   const ids = new Set(

@@ -19,7 +19,7 @@ export interface SocketCalls {
   send(socket: number, headers: Uint8Array, count: number): number;
 }
 
-/** Linux's constants on x64 and arm64. */
+/** The values of Linux's socket constants on x64 and arm64. */
 const datagramSocket = 0o2_004_002; // SOCK_DGRAM | SOCK_NONBLOCK | SOCK_CLOEXEC
 const doNotWait = 0x40;
 const processors = ['x64', 'arm64'];
