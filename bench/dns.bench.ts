@@ -1,9 +1,9 @@
-// Containers' resolvers: questions a second over UDP on loopback, asked by dnsperf in the same run as a bare Node echo,
-// dnsmasq, unbound and dns2 where they are installed; and look-ups inside of the process.
-//
-// A question takes 2.2 microseconds of processor time, 1.6 of them the kernel's, as many datagrams are taken and sent with
-// one call of the system (`src/simulation/engine/listeners/udp`). Node's own way, which a plain echo goes, takes 2.4 more for each;
-// it is ours as well where those calls do not exist (macOS, Windows) or the optional package for them is not installed.
+// Benchmarks containers' DNS resolvers: queries per second over UDP on loopback, and lookups inside the process. In the
+// same run, dnsperf also measures a bare Node echo server, and dnsmasq, unbound and dns2 if they are installed.
+// A query takes 2.2 microseconds of processor time, 1.6 of them in the kernel, because one system call receives or
+// sends many datagrams (`src/simulation/engine/listeners/udp`). Node's own UDP sockets, which the echo server uses,
+// take 2.4 more per query. Swarmscope falls back to those on macOS and Windows, which lack the batched calls, or if the
+// optional package for the calls isn't installed.
 import type { ChildProcess } from 'node:child_process';
 import { spawn, spawnSync } from 'node:child_process';
 import dgram from 'node:dgram';
@@ -24,7 +24,7 @@ const rounds = 5;
 const secondsEach = 2;
 const services = 20;
 
-/** A cluster with named services, each of three tasks, and a container that asks. */
+/** Creates a cluster with services of three tasks each, and a client container that sends the queries. */
 async function cluster(): Promise<{ live: LiveCluster; names: string[] }> {
   const live = await LiveCluster.create({ config: defaultConfig, host: nodeTimers, openDns: dnsOpener, paused: true });
   const { control } = live.cluster.engines[0]!.membership!.swarm;
@@ -49,7 +49,7 @@ interface Server {
   readonly stop: () => Promise<void>;
 }
 
-/** Runs a server's code in a process of its own, as dnsperf's other partners do; it prints its port. */
+/** Starts a server script in its own process, like the other measured servers. The script must print its port. */
 async function inProcess(name: string, file: string, args: readonly string[] = []): Promise<Server> {
   const child = spawn(process.execPath, [file, ...args], { stdio: ['ignore', 'pipe', 'inherit'] });
   const port = await new Promise<number>((resolve, reject) => {
@@ -75,7 +75,7 @@ socket.on('message', (message, from) => {
 });
 socket.bind(0, '127.0.0.1', () => console.log(socket.address().port));`;
 
-/** The same without a look-up of each address, as ours. */
+/** The echo server without Node's lookup of each reply address, which Swarmscope's server skips too. */
 const quickEcho = echo.replace("('udp4')", "({ type: 'udp4', lookup: (name, _, found) => found(null, name, 4) })");
 
 const dns2 = (folder: string) => `
@@ -109,7 +109,7 @@ async function started(name: string, command: string, args: readonly string[], p
   return { name, port, stop: () => stop(child) };
 }
 
-/** The servers to compare with, as far as they are installed; a line tells of those that are not. */
+/** Starts the installed DNS servers to compare with, and prints a line for each missing server. */
 async function anchors(folder: string, names: readonly string[]): Promise<Server[]> {
   const write = (name: string, text: string) => {
     const file = path.join(folder, name);
@@ -163,7 +163,7 @@ async function anchors(folder: string, names: readonly string[]): Promise<Server
   return servers;
 }
 
-/** Questions answered a second, with a hundred under way at once. */
+/** Measures the queries answered per second, with 100 in flight. */
 async function rate(port: number, questions: string): Promise<number> {
   const args = [
     '-s',
@@ -192,7 +192,9 @@ async function rate(port: number, questions: string): Promise<number> {
 
 const median = (values: readonly number[]): number => [...values].sort((a, b) => a - b)[values.length >> 1]!;
 
-/** Our own server, as a process of its own like the others: this very file, told so by its argument. */
+/**
+ * Runs Swarmscope's DNS server. The benchmark starts this file with the argument `serve` to give it its own process.
+ */
 async function serve(): Promise<void> {
   const { live } = await cluster();
   const { address } = await live.resolvers.open({ container: 'client' });
@@ -214,7 +216,7 @@ async function wire(): Promise<Result[]> {
     servers.unshift(await inProcess('swarmscope', __filename, ['serve']));
     const rates = new Map<string, number[]>(servers.map(({ name }) => [name, []]));
     for (const { port } of servers) await rate(port, questions);
-    // In turns, so that what else the machine does hits all alike.
+    // The servers take turns, so that other load on the machine affects them all equally.
     for (let round = 0; round < rounds; round++) {
       for (const { name, port } of servers) rates.get(name)!.push(await rate(port, questions));
     }
@@ -240,7 +242,7 @@ async function wire(): Promise<Result[]> {
 
 const goal = 500_000;
 
-/** Times one kind of look-up by processor time, which other programs do not take from. */
+/** Measures one kind of lookup in processor time, which other programs don't affect. */
 function timed(name: string, ask: (index: number) => void): Result {
   const count = 200_000;
   let best = 0;

@@ -1,6 +1,6 @@
 /**
- * The door over its unix socket, as clients meet it. Goals: the 99th percentile of GET /services and GET /tasks at 10,000
- * tasks under 150 ms, and 1,000 services created a second; also what an idle connection costs.
+ * Benchmarks the Engine API over its unix socket. Goals: GET /services and GET /tasks under 150 ms (99th percentile)
+ * with 10,000 tasks, and 1,000 services created per second. Also measures the memory of an idle connection.
  */
 import fs from 'node:fs';
 import http from 'node:http';
@@ -39,7 +39,7 @@ const spec = (name: string, replicas: number) => ({
   Mode: { Replicated: { Replicas: replicas } },
 });
 
-/** Milliseconds: the 99th percentile of some requests, one after another. */
+/** Returns the 99th percentile of the latency of sequential requests, in milliseconds. */
 async function p99(socket: string, route: string, times: number): Promise<number> {
   await ask(socket, 'GET', route);
   const took: number[] = [];
@@ -52,7 +52,7 @@ async function p99(socket: string, route: string, times: number): Promise<number
   return took[Math.ceil(times * 0.99) - 1]!;
 }
 
-/** Created services a second, over eight connections. */
+/** Measures the services created per second over eight connections. */
 async function creates(socket: string, count: number): Promise<number> {
   let next = 0;
   const began = performance.now();
@@ -64,7 +64,7 @@ async function creates(socket: string, count: number): Promise<number> {
   return count / ((performance.now() - began) / 1_000);
 }
 
-/** Bytes of memory for each of many connections that say nothing. */
+/** Measures the bytes of memory per idle connection. */
 async function idle(socket: string, count: number): Promise<number> {
   const memory = () => {
     (globalThis as { gc?: () => void }).gc?.();
@@ -72,7 +72,7 @@ async function idle(socket: string, count: number): Promise<number> {
   };
   const before = memory();
   const lines: net.Socket[] = [];
-  // One after another: the system lets only so many wait to be let in.
+  // Connects sequentially, because the socket's backlog is limited.
   for (let index = 0; index < count; index++) {
     lines.push(
       await new Promise<net.Socket>((resolve, reject) => {
@@ -112,7 +112,7 @@ export default async function benchmark(): Promise<Result[]> {
     }
     const rate = await creates(socket, 3_000);
     results.push({ name: 'door: services created', value: rate, unit: '1/s', anchor: 'goal', anchorValue: 1_000 });
-    // Both ends of the line are in this process: a connection costs about half of it.
+    // Both ends of each connection are in this process, so the server's cost is about half of the result.
     results.push({
       name: 'door: an idle connection, both ends',
       value: (await idle(socket, 1_000)) / 1_024,

@@ -1,6 +1,6 @@
 /**
- * This checkout beside an earlier one, in turns: `EARLIER=FOLDER npm run bench -- earlier`. Run `npm run package` in both first.
- * Nothing is written into that folder.
+ * Compares this checkout with an earlier one in alternating runs: `EARLIER=FOLDER npm run bench -- earlier`. Run `npm
+ * run package` in both first. Nothing is written into that folder.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -22,7 +22,10 @@ function row(name: string, unit: string, [value = 0, anchorValue = 0]: readonly 
   return { name, unit, value, anchor: 'earlier', anchorValue };
 }
 
-/** The median time of a command in each checkout, in times of a peer. The first round fills the caches and doesn't count. */
+/**
+ * Returns a command's median time in each checkout, as a multiple of the time of the command `peer`. The first round
+ * fills the caches and doesn't count.
+ */
 function timesOf(peer: readonly string[], args: readonly string[], rounds: number): number[] {
   const commands = [peer, ...checkouts.map((one) => [process.execPath, path.join(one, 'dist/swarmscope.js'), ...args])];
   const times = commands.map((): number[] => []);
@@ -55,7 +58,7 @@ function plan(): Result {
   return row('plan of a small stack', 'times node -e 0', times);
 }
 
-/** Goal: at most 1.3 times a release that tries no connections. */
+/** Times `plan` for 500 services. Goal: at most 1.3 times as long as a release that doesn't check connections. */
 function largePlan(): Result {
   const file = scratch('connected.yml');
   fs.writeFileSync(file, connectedStack(500));
@@ -63,13 +66,16 @@ function largePlan(): Result {
   return row('plan of 500 services with 1,000 connections', 'times node -e 0', times);
 }
 
-/** Examines a snapshot of 40 stacks, because a served swarm would add its own time. The goal is that of the plan. */
+/**
+ * Times `doctor` on a snapshot of 40 stacks, because a served swarm would add its own time. The goal is that of
+ * `largePlan`.
+ */
 async function largeDoctor(): Promise<Result> {
   const file = scratch('swarm.json');
   const trial = await TrialCluster.open({ host: nodeTimers, nodes: 20 });
   const silent = { read: () => Promise.reject(new Error('no file')), out() {}, err() {} };
   for (let index = 0; index < 40; index++) {
-    // The ingress network has addresses for the ports of ten stacks.
+    // Only ten stacks publish ports, because the ingress network has no addresses for more.
     const files = [{ name: 'stack.yml', text: connectedStack(50, index < 10 ? 10_000 + index * 50 : 0) }];
     await deployStack(trial.client, loadStack({ files, folder: '/', env: {} }).config, { stack: `s${index}` }, silent);
   }
@@ -87,7 +93,7 @@ function check(): Result {
   return row('check of 1,000 services', 'times docker stack config', times);
 }
 
-/** Runs each checkout's own `life` benchmark, for its largest swarm alone. */
+/** Runs each checkout's own `life` benchmark, only for the largest swarm. */
 function life(): Result[] {
   const esbuild = createRequire(__filename)('esbuild') as typeof import('esbuild');
   const shape = JSON.stringify({ kind: 'usual', nodes: 1_000, tasks: 100_000 });

@@ -1,9 +1,10 @@
 /**
- * All that the extension host does, as it does it: the simulation at its usual speed in a thread of its own, its journal in a
- * file, the trees and the picture that follow it. 1,000 nodes, 100,000 tasks, 1,000 of them replaced a second. Goals: an event loop
- * that is never late by more than 16 ms (99th percentile), trees within 100 ms of the click, the picture within a second. They are
- * opened at many moments, for the simulation may do anything at that of a click: the worst one counts.
- * Another program on the machine makes all of it late; how late it makes a process that does nothing is told first.
+ * Benchmarks the whole extension host: the simulation at normal speed in its own thread, its journal file, and the tree
+ * views and topology that follow it. The cluster has 1,000 nodes and 100,000 tasks, and replaces 1,000 tasks per
+ * second.
+ * Goals: an event loop delay of at most 16 ms (99th percentile), trees within 100 ms of a click, and the topology
+ * within a second. The views are opened many times, because the simulation may be busy at any click; the worst time
+ * counts. Other load on the machine delays everything, so the delay of an idle process is reported first.
  */
 import fs from 'node:fs';
 import os from 'node:os';
@@ -24,7 +25,7 @@ import { Keys } from '../src/views/topology/model/keys';
 import type { Result } from './result';
 
 const size = { nodes: 1_000, tasks: 100_000, replicas: 250 };
-/** Tasks that end by themselves, and seconds from the start of one to that of the next in its slot. */
+/** The tasks that exit by themselves: their number, and their run time and restart delay in seconds. */
 const restless = { tasks: 25_000, life: 20, delay: 5 };
 const seconds = 10;
 const late = 16;
@@ -36,12 +37,12 @@ function treesOf(model: ClusterModel): readonly RowTree[] {
   return [new NodeRows(model), new ServiceRows(model)].map((source) => new RowTree(source));
 }
 
-/** Gives a page all that is there, slice by slice. */
+/** Drains the topology's feed in slices, as the panel does for its page. */
 async function handOut(feed: Feed): Promise<void> {
   while (feed.next(800)) await new Promise((done) => setImmediate(done));
 }
 
-/** The faces of an editor: trees that are compared as they change, and the topology's feed, taken slice by slice. */
+/** The editor's views: trees that refresh on each change, and the topology's feed, which is read in slices. */
 class Faces {
   readonly model: ClusterModel;
   readonly trees: readonly RowTree[];
@@ -49,7 +50,7 @@ class Faces {
   readonly #stop: () => void;
   #tree: ReturnType<typeof setTimeout> | undefined;
   #picture: ReturnType<typeof setTimeout> | undefined;
-  /** Tasks that changed so far, each time that one did. */
+  /** The number of task changes so far. */
   changes = 0;
 
   constructor(client: EngineClient) {
@@ -67,7 +68,7 @@ class Faces {
     });
   }
 
-  /** Opens the picture: a page that knows nothing gets everything. */
+  /** Opens the topology, which sends the whole cluster to a new page. */
   async draw(): Promise<void> {
     this.#feed.begin();
     await this.deliver();
@@ -78,7 +79,7 @@ class Faces {
     this.#picture = undefined;
   }
 
-  /** Whether the picture has everything that is known. */
+  /** True if the topology has received all changes. */
   get drawn(): boolean {
     return this.#feed.isEmpty;
   }
@@ -92,8 +93,8 @@ class Faces {
 }
 
 /**
- * Milliseconds that this thread has worked, where the system tells it, else all of the process. Unlike the clock it does not
- * count what other programs do.
+ * Returns this thread's processor time in milliseconds, or the whole process's if the system doesn't report threads.
+ * Unlike wall time, it doesn't depend on other programs.
  */
 const processor = ((): (() => number) => {
   try {
@@ -111,7 +112,7 @@ const processor = ((): (() => number) => {
 class Meter {
   readonly results: Result[] = [];
 
-  /** How late the event loop is while something is done, and how much was worked between two of its turns. */
+  /** Records the event loop's delay during an action, and the processor time between two turns of the loop. */
   async watch(name: string, act: () => Promise<unknown>): Promise<void> {
     const delay = monitorEventLoopDelay({ resolution: 1 });
     const pieces: number[] = [];
@@ -133,7 +134,7 @@ class Meter {
     this.#add(`${name}: work`, (processor() - began) / 1_000, 's');
   }
 
-  /** Tells the median and the worst of several times. */
+  /** Records the median and the worst of several times. */
   times(name: string, goal: number, times: readonly number[]): void {
     const sorted = times.toSorted((one, other) => one - other);
     this.#add(`${name}, median of ${sorted.length}`, sorted[sorted.length >> 1]!, 'ms', goal);
@@ -158,8 +159,8 @@ const services = size.tasks / size.replicas;
 const lasting = services - restless.tasks / size.replicas;
 
 /**
- * Services of 250 replicas, each on a network of its own; the last ones have tasks that end again and again. These come one after
- * another, so that as many tasks end in one second as in the next.
+ * Creates services of 250 replicas, each on its own network. The last services have tasks that exit repeatedly, and are
+ * created at intervals so that the exits are spread evenly.
  */
 async function create(client: EngineClient, from: number, to: number): Promise<void> {
   for (let index = from; index < to; index++) {
@@ -183,7 +184,7 @@ async function create(client: EngineClient, from: number, to: number): Promise<v
   }
 }
 
-/** Waits until the faces show so many tasks that run. */
+/** Waits until the views show this many running tasks. */
 async function settled({ model }: Faces, tasks: number): Promise<void> {
   const running = () =>
     model.objects.services.values().reduce((sum, { ServiceStatus }) => sum + (ServiceStatus?.RunningTasks ?? 0), 0);
@@ -195,8 +196,8 @@ async function known({ model }: Faces): Promise<void> {
 }
 
 /**
- * Clicks again and again on the running cluster, while tasks are replaced: the editor's model lives as long as the cluster, so
- * trees and picture are made of what is there.
+ * Opens the views repeatedly while tasks are replaced. The editor's model lives as long as the cluster, so the views
+ * are built from data that is already loaded.
  */
 async function click(client: EngineClient, meter: Meter): Promise<void> {
   const [views, pictures]: number[][] = [[], []];
@@ -216,7 +217,7 @@ async function click(client: EngineClient, meter: Meter): Promise<void> {
   meter.times('picture handed out', 1_000, pictures!);
 }
 
-/** Faces that know all tasks. */
+/** Opens the views, and waits until their model has all tasks. */
 async function standing(client: EngineClient): Promise<{ readonly model: ClusterModel; readonly close: () => void }> {
   const faces = new Faces(client);
   await faces.model.start();
@@ -224,7 +225,7 @@ async function standing(client: EngineClient): Promise<{ readonly model: Cluster
   return { model: faces.model, close: () => faces.close() };
 }
 
-/** The same for a model that knows nothing yet, as of a window that is opened beside a running cluster. */
+/** Opens the views repeatedly with an empty model, as a new window on a running cluster does. */
 async function open(client: EngineClient, meter: Meter): Promise<void> {
   const [trees, work, tasks, pictures]: number[][] = [[], [], [], []];
   for (let click = 0; click < clicks; click++) {
@@ -246,7 +247,7 @@ async function open(client: EngineClient, meter: Meter): Promise<void> {
     faces.close();
   }
   meter.times('trees of a new model', 100, trees!);
-  // What the simulation does meanwhile is in it as well. It says more on a machine that does other work.
+  // Processor time includes the simulation's thread, but is more reliable than wall time on a busy machine.
   meter.times('trees of a new model: processor time of all threads', 100, work!);
   meter.times('all tasks known', 1_000, tasks!);
   meter.times('whole picture handed out', 1_000, pictures!);
@@ -273,7 +274,7 @@ export default async function extensionHost(): Promise<Result[]> {
   await meter.watch('creating 100,000 tasks', async () => {
     await create(client, 0, lasting);
     await settled(faces, size.tasks - restless.tasks);
-    // The first ones that end by themselves have ended when the last ones come, and so it goes on.
+    // The first short-lived tasks exit by the time the last ones are created, so replacement is continuous.
     await create(client, lasting, services);
   });
   faces.changes = 0;
@@ -287,7 +288,7 @@ export default async function extensionHost(): Promise<Result[]> {
   await known(faces);
   await meter.watch('10,000 more tasks', async () => {
     await scale(client, 10_000);
-    // Of those that end, some always do.
+    // Some of the short-lived tasks are always between two runs.
     await settled(faces, size.tasks + 10_000 - restless.tasks / 2);
   });
   await meter.watch('10,000 fewer tasks', async () => {

@@ -1,4 +1,4 @@
-// The gossip against the theory of SWIM and memberlist, over 1,000 seeded clusters, and what random histories cost.
+// Compares gossip with the theory of SWIM and memberlist over 1,000 seeded clusters, and times random fault histories.
 import { probePosition, suspicionTimeout } from '../src/simulation/network/gossip/suspicion';
 import { overlay, Testbed } from '../src/simulation/network/testing/testbed';
 import { Random, second } from '../src/simulation/runtime';
@@ -10,7 +10,9 @@ const sizes = [5, 25, 100] as const;
 const mean = (values: readonly number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
 const range = (count: number) => Array.from({ length: count }, (_, index) => index);
 
-/** SWIM: periods until some member probes one that failed, e/(e-1) = 1.58 in a large cluster. */
+/**
+ * Measures the probe periods until some member probes a failed node. SWIM predicts e/(e-1) = 1.58 in a large cluster.
+ */
 function firstDetection(): Result {
   const nodes = 100;
   const periods = range(seeds).map(
@@ -27,7 +29,10 @@ function firstDetection(): Result {
   };
 }
 
-/** From the power cut of a node until another takes it for dead, against probe and suspicion timeouts by formula. */
+/**
+ * Measures the time from a node's power cut until another node declares it dead, against the probe and suspicion
+ * timeouts.
+ */
 function declaredDead(nodes: number): Result {
   const times = range(Math.max(20, Math.floor(seeds / nodes))).map((seed) => {
     const bed = new Testbed({ nodes, seed: seed + 1 });
@@ -39,7 +44,8 @@ function declaredDead(nodes: number): Result {
     while (!dead() && bed.sim.now - start < 300 * second) bed.sim.runFor(second / 10);
     return (bed.sim.now - start) / second;
   });
-  // One period on average to the first probe, one in which it fails; two more confirm in a large cluster.
+  // The first probe comes after one period on average, and fails in another. In a large cluster, two more nodes
+  // confirm.
   const expected = 1 + 1 + suspicionTimeout(nodes, Math.min(2, nodes - 2)) / second;
   return {
     name: `gossip: ${nodes} nodes, until a dead one is known`,
@@ -50,7 +56,7 @@ function declaredDead(nodes: number): Result {
   };
 }
 
-/** Rounds of gossip until the last of all nodes has a name, against the logarithm of their number. */
+/** Measures the gossip rounds until all nodes know a service name, against the logarithm of the node count. */
 function spread(nodes: number): Result {
   const network = overlay('net');
   const times = range(Math.max(20, Math.floor(seeds / nodes))).map((seed) => {
@@ -75,7 +81,10 @@ function spread(nodes: number): Result {
   };
 }
 
-/** 100 random histories of 2 to 25 nodes: joins, names, cuts, deaths and returns, each ended by a settled cluster. */
+/**
+ * Times 100 random histories of new tasks, cuts, partitions and reconnects on 2 to 25 nodes. Each must end with all
+ * nodes in agreement.
+ */
 function histories(): Result {
   const begin = process.cpuUsage();
   for (let seed = 1; seed <= 100; seed++) {
@@ -124,7 +133,7 @@ function histories(): Result {
 export const benchmarks = [
   firstDetection,
   ...sizes.map((nodes) => () => declaredDead(nodes)),
-  // With five nodes one round reaches four of four: the formula is of large clusters.
+  // Skips five nodes, where one round reaches all four peers: the formula only holds for large clusters.
   ...sizes.slice(1).map((nodes) => () => spread(nodes)),
   histories,
 ];

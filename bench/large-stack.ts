@@ -38,15 +38,15 @@ const service = (index: number, count: number): string => `  service-${index}:
         condition: on-failure
 `;
 
-/** A stack file with so many services, of 39 lines each. */
+/** Generates a stack file with `count` services of 39 lines each. */
 export function largeStack(count: number): string {
   const services = Array.from({ length: count }, (_, index) => service(index, count));
   return `version: "3.8"\nservices:\n${services.join('')}networks:\n  back: {}\n  front: {}\nvolumes:\n  data: {}\n`;
 }
 
 /**
- * A stack file with two connections for each service. Ten services share a network: a cache, and nine applications that
- * name the cache and a neighbour. Two of them publish a port, counted from `firstPort`, unless that is 0.
+ * Generates a stack file with two connections per service. Ten services share a network: a cache, and nine applications
+ * that refer to the cache and a neighbour. Two of them publish a port, counted from `firstPort`, unless that is 0.
  */
 export function connectedStack(count: number, firstPort = 10_000): string {
   const services = Array.from({ length: count }, (_, index) => {

@@ -1,9 +1,8 @@
 /**
- * The whole life of services: from the request to create them to every task RUNNING, with addresses, virtual IPs and
- * names, on a cluster whose parts are all at work. Goals: 100,000 tasks on 1,000 nodes in 30 s of wall time and 1.5 GB;
- * 10,000 on 1,000 in 3 s. Each run has a process of its own, so nothing is compiled yet and memory is its own. Wall time
- * is what a person waits for; processor time counts all threads, those that collect garbage too, and says more on a
- * machine that does other work.
+ * Benchmarks services on a complete cluster, from their creation until every task is RUNNING with its addresses,
+ * virtual IPs and DNS names. Goals on 1,000 nodes: 100,000 tasks in 30 s of wall time and 1.5 GB; 10,000 tasks in 3 s.
+ * Each run has its own process, so it starts without compiled code and its memory is measured alone. Processor time
+ * counts all threads, including the garbage collector's, and is more reliable than wall time on a busy machine.
  */
 import { execFileSync } from 'node:child_process';
 import type { PerformanceEntry } from 'node:perf_hooks';
@@ -22,20 +21,23 @@ interface Shape {
   readonly tasks: number;
 }
 
-/** Seconds, but for what says otherwise. */
+/** The results of one run. Times are in seconds. */
 interface Measure {
   readonly forming: number;
   readonly wall: number;
   readonly cpu: number;
   readonly gc: number;
-  /** Most memory that the process had, in MB. */
+  /** The process's peak memory, in MB. */
   readonly memory: number;
   readonly virtual: number;
   readonly events: number;
-  /** Of a virtual hour after it. */
+  /** The number of events in an idle virtual hour after the run. */
   readonly idleEvents: number;
   readonly idleCpu: number;
-  /** MB of the heap in use: after forming, with all tasks, and an hour after each removal of all of them. */
+  /**
+   * The used heap in MB: after the cluster has formed, with all tasks running, and an hour after each removal of all
+   * tasks.
+   */
   readonly heaps: readonly number[];
 }
 
@@ -51,7 +53,7 @@ const heap = (): number => {
   return process.memoryUsage().heapUsed / 2 ** 20;
 };
 
-/** A cluster of equal nodes, and what can be done with it. */
+/** A cluster of identical nodes, with the operations that the benchmark needs. */
 class Bed {
   readonly cluster: Cluster;
 
@@ -82,7 +84,7 @@ class Bed {
     });
   }
 
-  /** Runs until as many tasks as wanted run, all of them with the image. */
+  /** Runs the simulation until this many tasks are running with the wanted image. */
   await(tasks: number, wanted = image): void {
     const { sim } = this.cluster;
     const { store } = this.swarm;
@@ -100,7 +102,10 @@ class Bed {
     }
   }
 
-  /** Services of 250 replicas, each on a network of its own: a /16, as every node's load balancer has an address there. */
+  /**
+   * Creates services of 250 replicas, each on its own network. The subnet is a /16, because every node's load balancer
+   * needs an address in it.
+   */
   usual(tasks: number): void {
     const replicas = 250;
     for (let index = 0; index < Math.ceil(tasks / replicas); index++) {
@@ -112,7 +117,7 @@ class Bed {
     }
   }
 
-  /** Creates the services of a shape. */
+  /** Creates the services for one kind of workload. */
   create(kind: Kind, nodes: number, tasks: number): void {
     if (kind === 'one overlay') {
       const network = this.network('net', '20.0.0.0/8');
@@ -120,7 +125,7 @@ class Bed {
         this.service(`service-${index}`, [network], { Mode: { Replicated: { Replicas: 25 } } });
       }
     } else if (kind === 'ports') {
-      // The usual ingress network has no room for so many nodes.
+      // The default ingress network is too small for this many nodes.
       const { control, store } = this.swarm;
       control.removeNetwork(store.named('network', 'ingress')!.ID);
       this.cluster.sim.runFor(minute);
@@ -174,7 +179,7 @@ async function run({ kind, nodes, tasks }: Shape): Promise<Measure> {
   const events = sim.executed - start.events;
   const virtual = (sim.now - start.now) / second;
   const memory = process.resourceUsage().maxRSS / 1_024;
-  // What the observer saw comes with the next turn of the event loop.
+  // The PerformanceObserver delivers its entries in the next turn of the event loop.
   await new Promise((resolve) => setTimeout(resolve, 10));
   const gc = collections
     .filter(({ startTime }) => startTime >= start.wall && startTime < ended)
@@ -211,7 +216,7 @@ if (process.argv[2] === childRun) {
   void run(JSON.parse(process.argv[3]!) as Shape).then((measure) => process.stdout.write(JSON.stringify(measure)));
 }
 
-/** A run in a process of its own. */
+/** Runs one measurement in its own process. */
 function apart(shape: Shape): Measure {
   const flags = ['--max-old-space-size=4096', '--expose-gc'];
   const text = execFileSync(process.execPath, [...flags, __filename, childRun, JSON.stringify(shape)], {
@@ -222,7 +227,9 @@ function apart(shape: Shape): Measure {
 
 const goals: Readonly<Record<number, number>> = { 10000: 3, 100000: 30 };
 
-/** Cost per task from 1,000 to 100,000 on 1,000 nodes, and what the cluster costs once all of them run. */
+/**
+ * Measures the cost per task for 1,000 to 100,000 tasks on 1,000 nodes, and the cost of the idle cluster afterwards.
+ */
 function curve(): Result[] {
   const nodes = 1_000;
   return [1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000].flatMap((tasks): Result[] => {
@@ -250,7 +257,7 @@ function curve(): Result[] {
   });
 }
 
-/** 10,000 tasks in other shapes. An update replaces all of them, ten at a time in each of 40 services. */
+/** Measures 10,000 tasks in other workloads. The update replaces all tasks, ten at a time in each of 40 services. */
 function shapes(): Result[] {
   const [nodes, tasks] = [1_000, 10_000];
   return (['one overlay', 'ports', 'global', 'update'] as const).flatMap((kind): Result[] => {
@@ -265,8 +272,8 @@ function shapes(): Result[] {
 }
 
 /**
- * What is left of tasks that are gone. After the first removal that is what engines keep to tell: the last 256 events of
- * each. The second time should add nothing.
+ * Measures the memory that removed tasks leave behind. After the first removal, each engine keeps its last 256 events.
+ * The second removal should add nothing.
  */
 function leak(): Result[] {
   const [nodes, tasks] = [100, 10_000];

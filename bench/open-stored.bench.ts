@@ -1,6 +1,7 @@
 /**
- * Opening a stored swarm: its cost grows with what exists, not with what happened. First the same swarm after 100, 1,000 and 10,000
- * requests; then 1,000 nodes with 100,000 tasks, whose goal is 2 s. Each is opened by a process of its own, up to the first answer.
+ * Benchmarks opening a stored swarm, whose cost should depend on its size and not on its history. Measures the same
+ * swarm after 100, 1,000 and 10,000 requests, then 1,000 nodes with 100,000 tasks (goal: 2 s). Each is opened in its
+ * own process, and timed up to the first response.
  */
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -28,7 +29,7 @@ async function open(journal: string): Promise<Opened> {
   return { seconds: (performance.now() - began) / 1_000, memory: process.memoryUsage().rss / 2 ** 20 };
 }
 
-/** Makes a stored swarm, opens it in another process, and measures that. */
+/** Stores a swarm, and measures how another process opens it. */
 async function measure(nodes: number, live: (one: LiveCluster) => Promise<void>): Promise<Opened> {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'open-'));
   const journal = path.join(folder, 'journal');

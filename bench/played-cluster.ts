@@ -6,7 +6,7 @@ import type { EngineRequest, EngineResponse } from '../src/simulation/engine/htt
 const at = '2026-01-01T00:00:00.000000000Z';
 const id = (kind: string, index: number): string => `${kind}${String(index).padStart(24, '0')}`;
 
-/** A large cluster that answers listings as the simulation does, and in which tasks are replaced on demand. */
+/** A large fake cluster that answers list requests as the simulation does, and replaces tasks on demand. */
 export class PlayedCluster {
   readonly client = new EngineClient(new InProcessTransport('played', (request) => this.#answer(request)));
   readonly #nodes: object[];
@@ -45,7 +45,7 @@ export class PlayedCluster {
     );
   }
 
-  /** Replaces so many tasks, each of another service than the one before. */
+  /** Replaces `count` tasks, taking the services in turn. */
   change(count: number): void {
     const changed = new Set<string>();
     for (let index = 0; index < count; index++) {

@@ -1,4 +1,7 @@
-/** One line of a benchmark's report; `ratio` says how many times better than the anchor. */
+/**
+ * One line of a benchmark's report. `anchor` names the reference for comparison; `ratio` defaults to `value /
+ * anchorValue`.
+ */
 export interface Result {
   readonly name: string;
   readonly value: number;

@@ -1,4 +1,4 @@
-// The scheduler at SwarmKit's own benchmark shapes: one pending task per service, the store's writes included.
+// Benchmarks the scheduler with SwarmKit's own workloads: one pending task per service, including the store's writes.
 import { execFileSync } from 'node:child_process';
 import type { PerformanceEntry } from 'node:perf_hooks';
 import { PerformanceObserver } from 'node:perf_hooks';
@@ -13,7 +13,10 @@ import type { Result } from './result';
 
 const driver = 'network';
 
-/** A cluster with pending tasks, each of a service of its own; with a plugin, one node in three has it. */
+/**
+ * Builds a cluster with pending tasks, each in its own service. With `plugin`, they need a network plugin that every
+ * third node has.
+ */
 function build(
   nodes: number,
   tasks: number,
@@ -67,7 +70,7 @@ function build(
 interface Measure {
   /** Wall time until every task is assigned. */
   readonly seconds: number;
-  /** Part of it in which the collector of garbage held the program up. */
+  /** The seconds of the wall time that were spent in garbage collection pauses. */
   readonly gc: number;
 }
 
@@ -76,7 +79,7 @@ new PerformanceObserver((list) => {
   collections.push(...list.getEntries());
 }).observe({ entryTypes: ['gc'] });
 
-/** What the observer saw comes with the next turn of the event loop. */
+/** Waits for the PerformanceObserver, which delivers its entries in the next turn of the event loop. */
 const collected = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 10));
 
 type Built = ReturnType<typeof build>;
@@ -92,14 +95,17 @@ async function assignAll({ sim, store, scheduler }: Built): Promise<Measure> {
     if (task.Status.State !== 'assigned') throw new Error(`${task.ID} was not assigned`);
   }
   scheduler.stop();
-  // Of a collection that began before or ended after, only what lies between counts.
+  // Only the part of a garbage collection that overlaps the measured interval counts.
   const within = ({ startTime, duration }: PerformanceEntry): number =>
     Math.max(0, Math.min(startTime + duration, ended) - Math.max(startTime, started));
   const gc = collections.reduce((sum, entry) => sum + within(entry), 0);
   return { seconds: (ended - started) / 1000, gc: gc / 1000 };
 }
 
-/** The fastest of some runs after two to warm up. The cluster before is alive until the next is there, as one always is. */
+/**
+ * Returns the fastest of several runs, after two warm-up runs. Each cluster stays in memory until the next is built, as
+ * real use always has a live cluster.
+ */
 async function warm(nodes: number, tasks: number, plugin: boolean, runs: number): Promise<Measure> {
   let best: Measure = { seconds: Number.POSITIVE_INFINITY, gc: 0 };
   let built = build(nodes, tasks, plugin);
@@ -112,13 +118,13 @@ async function warm(nodes: number, tasks: number, plugin: boolean, runs: number)
   return best;
 }
 
-/** One run in a process of its own, in which nothing is compiled yet. */
+/** Times one run in a new process, in which no code is compiled yet. */
 function cold(nodes: number, tasks: number, plugin: boolean): number {
   const argument = JSON.stringify({ nodes, tasks, plugin });
   return Number(execFileSync(process.execPath, [__filename, coldRun, argument], { encoding: 'utf8' }));
 }
 
-/** Bytes that are in use once all garbage is gone. */
+/** Returns the bytes in use after a full garbage collection. */
 function used(): number {
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc') as () => void;
@@ -128,23 +134,23 @@ function used(): number {
   return heapUsed + arrayBuffers;
 }
 
-/** What `make` leaves in memory. */
+/** Returns the bytes that the result of `make` keeps in memory. */
 function weigh(make: () => Built): number {
   const before = used();
   const built = make();
   built.sim.runUntilQuiet();
   const after = used();
-  // Alive until here.
+  // This call keeps the cluster from being garbage-collected before the measurement.
   built.scheduler.stop();
   return after - before;
 }
 
 /**
- * Memory per task: all that store and scheduler keep of it, and the part that is there for explanations only, the
- * steps by which the nodes are taken back to the moment of a decision.
+ * Measures the memory per task in the store and the scheduler, and the part that only explanations need: the undo steps
+ * that restore the nodes' state at the time of a decision.
  */
 function memory(tasks: number): Result[] {
-  weigh(() => build(1_000, tasks, false)); // What is compiled on the way stays.
+  weigh(() => build(1_000, tasks, false)); // Warms up, as compiled code stays in memory.
   const empty = weigh(() => build(1_000, 0, false));
   const all = weigh(() => build(1_000, tasks, false)) - empty;
   const unexplained = weigh(() => build(1_000, tasks, false, 2)) - empty;
@@ -163,8 +169,8 @@ if (process.argv[2] === coldRun) {
 }
 
 /**
- * Seconds that SwarmKit needs for one of its own benchmarks on this machine, in its best run of three: with Go, and a
- * checkout of moby/swarmkit at the path in SWARMKIT. Undefined without them.
+ * Returns the seconds that one of SwarmKit's own benchmarks takes on this machine, as the best of three runs. Needs Go
+ * and a checkout of moby/swarmkit at the path in SWARMKIT; returns undefined if that variable isn't set.
  */
 function ofSwarmKit(name: string): number | undefined {
   const { SWARMKIT } = process.env;

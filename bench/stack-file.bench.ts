@@ -1,11 +1,11 @@
-// A stack file of 1,000 lines, read and checked as after each pause of somebody who types.
+// Benchmarks loading and checking a stack file of 1,000 lines, as the editor does after each pause in typing.
 import { loadStack } from '../src/stack';
 import { checkStacks } from '../src/stack/checks';
 import type { Result } from './result';
 
 const rounds = 40;
 
-/** Fifty services that name each other, on five networks. */
+/** Generates a stack file with fifty services that refer to each other, on five networks. */
 function stackFile(): string {
   const services = Array.from({ length: 50 }, (_, index) => [
     `  service-${index}:`,
@@ -41,7 +41,7 @@ export default function bench(): Result[] {
     checkStacks([{ stack }]);
     return performance.now() - began;
   });
-  // The best run: the first ones warm up, and others may be at work on the machine.
+  // The fastest run counts, because the first runs warm up and other programs may load the machine.
   const value = Math.min(...times);
   const name = `check a stack file of ${text.split('\n').length - 1} lines`;
   return [{ name, value, unit: 'ms', anchor: 'the aim while typing', anchorValue: 50, ratio: value / 50 }];

@@ -1,6 +1,7 @@
 /**
- * How long the program takes to start, as a whole process, next to bare Node. Goals on a machine where Node takes 109 ms:
- * --version 150 ms, `check` 200 ms and `plan` 350 ms for a small stack; `check` of 1,000 services as fast as `docker stack config`.
+ * Benchmarks the start of the program as a whole process, against bare Node. Goals on a machine where Node takes 109
+ * ms: --version 150 ms, `check` 200 ms and `plan` 350 ms for a small stack; `check` of 1,000 services as fast as
+ * `docker stack config`.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -12,10 +13,10 @@ import type { Result } from './result';
 const root = process.cwd();
 const program = path.join(root, 'dist/swarmscope.js');
 
-/** Nothing that is measured needs an engine: the docker command looks for none. */
+/** DOCKER_HOST names a missing socket, because none of the measured commands needs an engine. */
 const env = { ...process.env, DOCKER_HOST: `unix://${os.tmpdir()}/swarmscope-no-engine.sock` };
 
-/** The median of some runs, in milliseconds; the first one fills the cache and doesn't count. */
+/** Returns a command's median time in milliseconds. An extra first run fills the cache and doesn't count. */
 function time(command: string, args: readonly string[], runs: number): number {
   const times = Array.from({ length: runs + 1 }, () => {
     const began = performance.now();

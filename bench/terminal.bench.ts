@@ -1,4 +1,5 @@
-// The Swarm terminal: from a key to the screen, a Tab, a loop beside bash's, and `docker service ls` beside the real command.
+// Benchmarks the Swarm terminal: key echo, Tab completion, a loop against bash, and `docker service ls` against the
+// real command.
 import { spawn, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -48,7 +49,7 @@ async function machineWithServices(): Promise<{ simulation: OpenSimulation; mach
 
 const median = (values: readonly number[]): number => [...values].sort((a, b) => a - b)[values.length >> 1]!;
 
-/** Milliseconds of each of some runs. */
+/** Returns the median time of several runs, in milliseconds. */
 async function timed(runs: number, act: () => Promise<unknown> | unknown): Promise<number> {
   const times: number[] = [];
   for (let run = 0; run < runs; run++) {
@@ -66,7 +67,7 @@ function script(machine: ShellMachine, text: string): Promise<number> {
   });
 }
 
-/** A key, in a command of four rows: from the terminal's message to the text for its screen. */
+/** Measures the time from a key press to the terminal's output, in a command line that spans four rows. */
 async function keys(machine: ShellMachine): Promise<Result> {
   let written = 0;
   const session = new Session(machine, {

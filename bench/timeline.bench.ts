@@ -1,9 +1,9 @@
 /**
- * Looking back, and living long. A cluster of five nodes with a history of 100,000 events that the timeline can show: how
- * long it takes to read it for the first time, and from the choice of a moment to the lists that the trees are made of and
- * the answer to a question of DNS there. Goal: 500 ms, for any of the events. Then the memory of such a cluster over 24
- * hours in which services are scaled and others fail without end: it should stay the same, but for the journal. Last a
- * cluster of 1,000 nodes with 100,000 tasks in 5,000 services, into which somebody looks back for the first time.
+ * Benchmarks the timeline and long runs:
+ * 1. Five nodes with a history of 100,000 events: the first read of the history, and the time from choosing a moment to
+ * its lists and a DNS answer. Goal: 500 ms for any event.
+ * 2. The memory of such a cluster over 24 hours of scaling and failing services. Only the journal should grow.
+ * 3. The first look at the past of 1,000 nodes with 100,000 tasks in 5,000 services.
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
@@ -25,7 +25,7 @@ type Headers = Readonly<Record<string, string>>;
 class Bed {
   constructor(readonly live: LiveCluster) {}
 
-  /** As the extension opens its cluster. */
+  /** Creates a cluster with the same options as the extension uses. */
   static async create(nodes: LiveOptions['config']['nodes'] = 5): Promise<Bed> {
     const config = { ...defaultConfig, nodes };
     const memory = memoryLimit();
@@ -58,7 +58,7 @@ class Bed {
     });
   }
 
-  /** Scales a service, and lets the rest go on failing and restarting. */
+  /** Scales one service, then advances the clock while other tasks keep exiting and restarting. */
   async churn(index: number, time = 20 * second): Promise<void> {
     const { ID, Version, Spec } = (await this.ask('GET', `/services/web-${index % 10}`)) as Service;
     const Mode = { Replicated: { Replicas: 3 + ((index * 7) % 10) } };
@@ -67,7 +67,7 @@ class Bed {
   }
 }
 
-/** Wall milliseconds of an action. */
+/** Returns the wall time of an action, in milliseconds. */
 async function timed(act: () => Promise<unknown>): Promise<number> {
   const began = performance.now();
   await act();
@@ -91,12 +91,12 @@ async function lookingBack(): Promise<Result[]> {
   }
   const { now } = bed.live.cluster.sim;
   const lines = bed.live.journal;
-  // As after a start: nobody looked back yet.
+  // Reloads the journal, so that the history is unread, as after a start.
   await bed.live.load(lines);
   const first = await timed(() => bed.live.past.service('web-0'));
   const { past } = bed.live;
   const preparing = await timed(() => past.prepared());
-  // Processor time between two turns of the host: on a machine that does other work, wall time says little.
+  // Records the processor time between two turns of the event loop, because wall time is unreliable on a busy machine.
   const turns: number[] = [];
   let last = process.cpuUsage();
   const ticks = setInterval(() => {
@@ -104,7 +104,9 @@ async function lookingBack(): Promise<Result[]> {
     turns.push((user + system) / 1_000);
     last = process.cpuUsage();
   }, 1);
-  /** Wall milliseconds to the lists of a moment, and to everything that there was, with an answer of DNS. */
+  /**
+   * Measures the wall milliseconds to get a past moment's recorded lists, and to get its full state with a DNS answer.
+   */
   const look = async (moment: number) => {
     const at = { [momentHeader]: new Date(moment / 1_000).toISOString() };
     const lists = (headers: Headers) =>
@@ -173,7 +175,7 @@ async function lookingBack(): Promise<Result[]> {
   ];
 }
 
-/** Milliseconds since the beginning, as a header that asks about that moment. */
+/** Returns the header that selects the moment this many milliseconds after the cluster's start. */
 const at = (milliseconds: number): Headers => ({
   [momentHeader]: new Date(defaultConfig.start / 1_000 + milliseconds).toISOString(),
 });
@@ -206,7 +208,7 @@ async function largeCluster(): Promise<Result[]> {
   };
   const first = await timed(() => bed.ask('GET', '/lab/timeline?parts=500'));
   const glances = [];
-  // Most happens in the first seconds.
+  // Most events happen in the first seconds.
   for (const moment of [1_000, 2_500, 3_000, 4_000, 30_000, 70_000])
     glances.push(await timed(() => lists({ ...at(moment), [glanceHeader]: '1' })));
   const known = heap();
@@ -253,7 +255,7 @@ async function largeCluster(): Promise<Result[]> {
   ];
 }
 
-/** MB of objects that are in use. */
+/** Returns the used heap in MB, after a garbage collection. */
 function heap(): number {
   setFlagsFromString('--expose-gc');
   (runInNewContext('gc') as () => void)();

@@ -1,8 +1,8 @@
 /**
- * A cluster of 1,000 nodes and 100,000 tasks in front of the editor's faces. Goals: trees within 100 ms of the click, the
- * picture within a second, 30 frames a second or more while 1,000 tasks a second change, and an event loop that is never
- * late by more than 16 ms (99th percentile). The engine is played, so that only the faces are measured. Another program on
- * the machine makes all of them late, which is why the processor's time is told as well.
+ * Benchmarks the editor's views with 1,000 nodes and 100,000 tasks. Goals: trees within 100 ms of a click, the topology
+ * within a second, at least 30 frames per second while 1,000 tasks change per second, and an event loop delay of at
+ * most 16 ms (99th percentile). The engine is a fake, so that only the views are measured. Other load on the machine
+ * delays everything, so processor time is reported too.
  */
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
@@ -31,7 +31,7 @@ const processor = (): number => {
   return (user + system) / 1_000;
 };
 
-/** By how much the event loop is late meanwhile, in milliseconds: the 99th percentile. */
+/** Returns the 99th percentile of the event loop's delay during an action, in milliseconds. */
 async function lateness(act: () => Promise<void>): Promise<number> {
   const delay = monitorEventLoopDelay({ resolution: 1 });
   delay.enable();
@@ -55,7 +55,7 @@ export default async function topology(): Promise<Result[]> {
   add('topology: all tasks known', performance.now() - began, 'ms');
   add('topology: processor time for that', processor() - worked, 'ms');
 
-  // What VS Code asks for when a tree is opened.
+  // Times the top-level rows, which VS Code requests when a tree is opened.
   for (const [name, source] of [
     ['nodes', new NodeRows(model)],
     ['services', new ServiceRows(model)],
@@ -69,7 +69,7 @@ export default async function topology(): Promise<Result[]> {
   const feed = new Feed(model, new Keys(), new ColorSchemes());
   model.onDidChange((change) => feed.changed(change));
   const messages: ToPage[] = [{ kind: 'begin', strings: pageStrings(), real: '', traces: true }];
-  /** As the panel does: slices, one after another. */
+  /** Sends the feed in slices, as the topology panel does. */
   const deliver = async () => {
     for (let message = feed.next(800); message; message = feed.next(800)) {
       messages.push(message);
@@ -100,7 +100,9 @@ export default async function topology(): Promise<Result[]> {
   return [...results, ...(await inBrowser(messages, first))];
 }
 
-/** The page itself in Chromium: the first messages are the cluster, the others what changed. */
+/**
+ * Measures the topology page in Chromium. The first `first` messages describe the cluster, and the rest are changes.
+ */
 async function inBrowser(messages: readonly ToPage[], first: number): Promise<Result[]> {
   const root = process.cwd();
   const bundle = path.join(root, 'dist/webview/topology');
@@ -152,7 +154,7 @@ async function inBrowser(messages: readonly ToPage[], first: number): Promise<Re
   }
 }
 
-/** Messages as bytes: a line of JSON each, with the places of its numbers after the end of the text. */
+/** Packs messages into bytes: a header, the JSON text, then the Int32Arrays, to which the JSON refers by offsets. */
 function pack(messages: readonly ToPage[]): Buffer {
   const numbers: Int32Array[] = [];
   let at = 0;
@@ -173,7 +175,7 @@ function pack(messages: readonly ToPage[]): Buffer {
   ]);
 }
 
-/** Runs in the page: plays the messages, and counts frames. */
+/** Replays the messages and counts the frames. Runs inside the page. */
 async function play({
   first,
   seconds,
@@ -193,7 +195,7 @@ async function play({
     value?.numbers ? numbers.slice(value.numbers[0], value.numbers[1]) : value,
   ) as unknown[];
   const give = (message: unknown) => page.dispatchEvent(new page.MessageEvent('message', { data: message }));
-  /** Lets the page go on, as between two messages of the editor. */
+  /** Yields to the page's event loop, as happens between two messages from the editor. */
   const turn = () =>
     new Promise((done) => {
       const { port1, port2 } = new MessageChannel();

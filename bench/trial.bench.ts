@@ -1,6 +1,6 @@
-// Plans by the program, as people start it. Goals from the command to the report: 1.5 s for an ordinary stack, and 3 s for one of 500
-// services that runs on 50 nodes, which are read first. On that swarm `doctor` takes no longer than the plan, and `--what-if`
-// at most ten times as long.
+// Benchmarks `swarmscope plan` from the command's start to its report. Goals: 1.5 s for an ordinary stack, and 3 s for
+// a stack of 500 services that runs on 50 nodes, including reading that swarm. On that swarm `doctor` should take no
+// longer than the plan, and `--what-if` at most ten times as long.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -22,7 +22,7 @@ services:
 networks: {edge: {external: true}, back: {}}
 `;
 
-/** The fastest of some runs of the program, in seconds. */
+/** Returns the fastest time of several runs of the program, in seconds. */
 function fastest(args: readonly string[], length = rounds): number {
   const times = Array.from({ length }, () => {
     const began = performance.now();
@@ -37,7 +37,7 @@ function run(args: readonly string[]): void {
   if (status !== 0) throw new Error(`${args.join(' ')} ends with ${status}: ${stderr}`);
 }
 
-/** Services on 20 networks, each with one to three tasks. */
+/** Generates a stack file with 500 services on 20 networks, each with one to three tasks. */
 function largeStack(image: string): string {
   const services = Array.from({ length: 500 }, (_, index) => {
     const deploy = `{replicas: ${1 + (index % 3)}}`;

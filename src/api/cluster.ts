@@ -2,11 +2,11 @@ import type { Driver, Labels, Meta, Nanoseconds } from './common';
 
 /** A certificate authority outside of the swarm. */
 export interface ExternalCA {
-  /** Docker supports only `cfssl`. */
+  /** The signing protocol. Docker supports only `cfssl`. */
   readonly Protocol?: string;
   readonly URL?: string;
   readonly Options?: Readonly<Record<string, string>> | null;
-  /** The authority's certificate, in PEM. */
+  /** The certificate authority's own certificate, in PEM. */
   readonly CACert?: string;
 }
 
@@ -26,7 +26,7 @@ export interface ClusterSpec {
     readonly NodeCertExpiry?: Nanoseconds;
     readonly ForceRotate?: number;
     readonly ExternalCAs?: readonly ExternalCA[] | null;
-    /** The certificate and its key are both in PEM. */
+    /** The certificate of the swarm's signing CA. Like its key, it is in PEM. */
     readonly SigningCACert?: string;
     readonly SigningCAKey?: string;
   };
@@ -57,7 +57,7 @@ export interface Swarm extends ClusterInfo {
 export interface SecretSpec {
   readonly Name: string;
   readonly Labels?: Labels;
-  /** The contents in base64. The API never returns them (ORCH-7). */
+  /** The secret's contents in base64. The API never returns them (ORCH-7). */
   readonly Data?: string;
   readonly Driver?: Driver;
   readonly Templating?: Driver;
@@ -70,7 +70,7 @@ export interface Secret extends Meta {
 export interface ConfigSpec {
   readonly Name: string;
   readonly Labels?: Labels;
-  /** The contents in base64. */
+  /** The config's contents in base64. */
   readonly Data?: string;
   readonly Templating?: Driver;
 }

@@ -58,7 +58,7 @@ export interface ConfigReference {
 export interface ContainerSpec {
   readonly Image?: string;
   readonly Labels?: Labels;
-  /** Replaces the image's entrypoint. */
+  /** The command that replaces the image's entrypoint. */
   readonly Command?: readonly string[];
   readonly Args?: readonly string[];
   readonly Hostname?: string;

@@ -13,8 +13,8 @@ export type LabFile = string | true | LabText | LabLink;
 export type LabText = { readonly text: string; readonly mode: number; readonly age?: number };
 
 /**
- * A file, or a folder if `text` is absent, with its mode, owner and time in microseconds. A folder keeps its files
- * unless the flag to recreate it is set.
+ * A file, or a folder if `text` is absent, with its mode, owner and time in microseconds. An existing folder keeps its
+ * files unless `anew` is set.
  */
 export interface LabFileWithOwner {
   readonly text?: string;
@@ -25,8 +25,8 @@ export const isOwned = (file: LabFiles[string]): file is LabFileWithOwner =>
   typeof file === 'object' && file !== null && 'facts' in file;
 
 /**
- * A file to which the sender has only appended since it had `known` characters. The machine appends the rest to its own
- * text, which containers may have changed, unless that text is shorter.
+ * A file to which the sender has only appended since it was `known` characters long. The machine appends the new part
+ * to its own copy, which containers may have changed, unless that copy is shorter than `known`.
  */
 export type LabAppendedFile = {
   readonly text: string;
@@ -68,8 +68,8 @@ export interface LabWrittenFiles {
 }
 
 /**
- * Response of `GET /lab/nodes/{id}/files/mark?offer=TEXT`. A disk keeps the first offered text as its mark. The mark
- * isn't journaled, so it differs in each history.
+ * Response of `GET /lab/nodes/{id}/files/mark?offer=TEXT`. A disk keeps the first offered text as its ID, so clients
+ * can detect a replaced disk. The ID isn't journaled, so it differs in each history.
  */
 export interface LabDiskMark {
   readonly mark: string;
@@ -84,7 +84,7 @@ export interface LabDiskMark {
  */
 export type LabFingerprints = Readonly<Record<string, string>>;
 
-/** The header that identifies a shell when it writes or reads a machine's files. It isn't journaled. */
+/** The header that identifies a shell when it writes or reads a machine's files. The header isn't journaled. */
 export const shellHeader = 'swarmscope-shell';
 
 /** The state of a path on a machine's disk. `other` is a link, a pipe or a large file. */
@@ -107,7 +107,7 @@ export interface LabMountChange {
  * last call.
  */
 export interface LabMountChanges {
-  /** True if tracking of changes starts with this call, because the cluster is new or has another history. */
+  /** True if change tracking starts with this call, because the cluster is new or has switched to another history. */
   readonly isFirst: boolean;
   readonly changes: readonly LabMountChange[];
 }

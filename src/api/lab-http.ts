@@ -66,7 +66,7 @@ export interface LabDelayingContainer {
 }
 
 export interface LabHttpResponse {
-  /** `unresolved` means that the host name has no address. */
+  /** The request's outcome. `unresolved` means that the host name has no address. */
   readonly outcome: 'answer' | 'refused' | 'unreachable' | 'unresolved';
   /** Status, headers and body are present only if the outcome is `answer`. */
   readonly status?: number;
@@ -78,7 +78,7 @@ export interface LabHttpResponse {
   readonly address?: string;
   /** The trace of the host name's DNS lookup, if a container sent the request. */
   readonly dns?: readonly DnsHop[];
-  /** The hops of the request and its response, as far as packets got. */
+  /** The network hops of the request and its response, up to the point where packets were lost. */
   readonly hops: readonly string[];
   /** The causes of problems on the request's path, including those behind proxies. */
   readonly troubles?: readonly Trouble[];
@@ -87,14 +87,14 @@ export interface LabHttpResponse {
   /** Microseconds that the server's program would have waited before responding. */
   readonly took?: number;
   readonly held?: LabDelayingContainer;
-  /** The node whose engine the request targets. The client must send it there itself. */
+  /** The node whose Docker engine the request targets. The client must forward the request to that engine itself. */
   readonly engine?: string;
   readonly secure?: boolean;
   readonly tls?: TlsAnswer;
   /** The reason the address was unreachable. Absent if packets are simply lost. */
   readonly cause?: UnreachableCause;
   readonly broken?: ConnectionFailure;
-  /** The address of the task that a virtual server chose. */
+  /** The address of the task that the IPVS load balancer chose. */
   readonly backend?: string;
   /** True if a container refused the connection at a port that it publishes on its node, outside the routing mesh. */
   readonly isProxied?: boolean;

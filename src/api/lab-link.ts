@@ -18,7 +18,7 @@ export interface LabPacketLimit {
 /** The settings that a user gave a machine's network card. */
 export interface NetworkCard {
   readonly mtu?: number;
-  /** The card computes the checksums of outgoing packets, unless this is false. */
+  /** False if checksum offloading is off. By default, the network card computes the checksums of outgoing packets. */
   readonly offloads?: boolean;
 }
 
@@ -53,7 +53,7 @@ export function readIpvsTimeouts(
   return [tcp || ipvsTimeout, tcpfin || 120, udp || 300];
 }
 
-/** An open connection through a virtual server. */
+/** An open connection through an IPVS virtual server. */
 export interface KeptConnection {
   /** The address of the task that the connection leads to. */
   readonly backend?: string;

@@ -19,6 +19,9 @@ export interface LabPacket {
   readonly took?: number;
   /** The packet encapsulated in VXLAN. */
   readonly inner?: LabPacket;
-  /** The encapsulated packet and its overlay's VXLAN ID, even if the network card doesn't show it. */
+  /**
+   * The encapsulated packet and its overlay's VXLAN ID. Set even if a capture on the network card can't show that
+   * packet.
+   */
   readonly carried?: { readonly vni: string; readonly packet: LabPacket };
 }

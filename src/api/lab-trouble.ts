@@ -4,7 +4,7 @@ interface NodePair {
   readonly to: string;
 }
 
-/** The name of the proxy that causes a problem, and its `setting` that fixes the problem. */
+/** The name of the proxy that causes a problem, and the proxy's `setting` that fixes it. */
 interface ProxyCause {
   readonly proxy: string;
   readonly setting: string;

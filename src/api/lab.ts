@@ -21,8 +21,8 @@ export const descriptionLabel = 'swarmscope.image';
 export const assumedText = '#assumed';
 
 /**
- * The base64 placeholder for secrets and configs whose contents a swarm's copy doesn't know. A deployment to the copy
- * supplies them.
+ * The base64 placeholder for unknown contents of secrets and configs in a simulated copy of a swarm. A deployment to
+ * the copy supplies the real contents.
  */
 export const unknownContents = btoa(assumedText);
 
@@ -180,8 +180,8 @@ export type DnsHop =
       readonly tookMilliseconds?: number;
     }
   /**
-   * A lookup in the container's hosts file, which programs read before querying DNS. Reported only in eras before swarm
-   * mode (TALK-3).
+   * A lookup in the container's hosts file, which programs read before querying DNS. Reported only for Docker versions
+   * before swarm mode (TALK-3).
    */
   | {
       readonly hop: 'hosts-file';
@@ -199,27 +199,33 @@ export type DnsHop =
       /** The container and network for which the hosts file's line was written. */
       readonly container?: string;
       readonly network?: string;
-      /** True if the line's container is gone: its engine ended before it could remove the line. */
+      /**
+       * True if the hosts file's line is stale: its container is gone, but the engine ended before it could remove the
+       * line.
+       */
       readonly stale: boolean;
       /** The time at which the stale line's container ended. */
       readonly ended?: Timestamp;
-      /** The era that determines how the engine resolves names: `1.9` or `1.10`. */
+      /** The emulated Docker version, which determines how the engine resolves names: `1.9` or `1.10`. */
       readonly era: string;
       readonly why: string;
     }
-  /** The external store that multi-host networks need before swarm mode (TALK-4). */
+  /** The external key-value store that multi-host networks needed before swarm mode (TALK-4). */
   | {
       readonly hop: 'key-value store';
-      /** The store's URL, as `consul://ADDRESS:PORT`. */
+      /** The key-value store's URL, as `consul://ADDRESS:PORT`. */
       readonly store: string;
       readonly network: string;
       readonly name: string;
       readonly running: boolean;
-      /** The time at which the store last started or stopped. */
+      /** The time at which the key-value store last started or stopped. */
       readonly since: Timestamp;
       readonly reachable: boolean;
       readonly stored: boolean;
-      /** The node that has the name but couldn't write it to the store, and since when. */
+      /**
+       * The node that has the queried name but couldn't write it to the key-value store, and the time since which it
+       * has waited.
+       */
       readonly waiting?: { readonly node: string; readonly since: Timestamp };
       readonly why: string;
     }
@@ -260,8 +266,8 @@ export interface LabDnsLookup {
   readonly answers: readonly DnsRecord[];
   readonly now: Timestamp;
   /**
-   * The time until which the answer stays the same, barring requests and faults. Now or earlier while gossip is under
-   * way; absent if the answer won't change.
+   * The time until which the DNS answer stays the same, unless a request or fault intervenes. Not in the future while
+   * gossip is spreading; absent if the answer won't change.
    */
   readonly steadyUntil?: Timestamp;
   /** The causes of a wrong or missing answer, if the request has `explain=true`. */
@@ -387,18 +393,19 @@ export interface LabCut {
   readonly kind: 'cut';
   readonly node: string;
   readonly plane?: LabPlane;
-  /** Limits the cut to the paths to these machines. Gossip routes around such a cut. */
+  /** Limits the network cut to the paths to these machines. Gossip routes around such a cut. */
   readonly from?: readonly string[];
   /**
-   * The program on the machine that made the cut. Such a cut ends when the machine loses power, unless `lasts` is set.
+   * The program on the machine that made the network cut. Such a cut ends when the machine loses power, unless `lasts`
+   * is set.
    */
   readonly by?: string;
   readonly lasts?: boolean;
-  /** Limits the cut to this UDP port, so a swarm with another `DataPathPort` is unaffected. */
+  /** Limits the network cut to this UDP port, so a swarm with another `DataPathPort` is unaffected. */
   readonly port?: number;
 }
 
-/** Returns true if a cut separates the two machines. */
+/** Returns true if a network cut separates the two machines. */
 export const isBetween = ({ node, from }: Pick<LabCut, 'node' | 'from'>, a: string, b: string): boolean =>
   a !== b && (node === a || node === b) && (from?.includes(node === a ? b : a) ?? true);
 
@@ -409,7 +416,7 @@ export const filterFile = '/run/iptables/filter';
 export type LabFaultRequest =
   /**
    * The machine has no power. With `engine`, only its engine was stopped or killed; its containers are stopped
-   * gracefully, either then or when the engine returns.
+   * gracefully, either at that time or when the engine restarts.
    */
   | { readonly kind: 'node down'; readonly node: string; readonly engine?: 'stopped' | 'killed' }
   | LabCut
@@ -446,7 +453,7 @@ export type LabFaultRequest =
   | { readonly kind: 'upstream dns down' }
   /** No registry answers. */
   | { readonly kind: 'registry down' }
-  /** The external key-value store of an era before swarm mode is stopped (TALK-4). */
+  /** The external key-value store, which Docker used before swarm mode, is stopped (TALK-4). */
   | { readonly kind: 'key-value store down' };
 
 /** An active fault. `DELETE /lab/faults/{id}` heals it. */
@@ -461,8 +468,8 @@ export interface LabContainer {
   readonly state: string;
   readonly networks: readonly string[];
   /**
-   * The time at which the container started an unsimulated program besides its image's own. Absent if the container
-   * publishes a port.
+   * The time at which the container started an unsimulated program in addition to its image's program. Absent if the
+   * container publishes a port.
    */
   readonly unknownSince?: Timestamp;
   /** True if the container runs but its server doesn't listen yet. */
@@ -493,7 +500,7 @@ export interface LabNode {
   readonly isManager?: boolean;
   /** The `DataPathPort` of the machine's swarm, unless that is the default. */
   readonly dataPathPort?: number;
-  /** True if the simulation began with this machine and its current swarm. */
+  /** True if this machine and its current swarm have existed since the simulation started. */
   readonly isInitial?: boolean;
   /** True for a VirtualBox machine with a NAT interface; see `LabAddNode`. */
   readonly hasNat?: boolean;
@@ -539,7 +546,7 @@ export interface LabProcess {
   readonly load?: { readonly wanted: number; readonly got: number };
 }
 
-/** Matches Linux names of network cards. A simulated machine has whichever card a script names. */
+/** Matches Linux names of network cards. A simulated machine accepts any such name that a script uses. */
 export const cardName = /^(?:lo|eth\d+|en[opsx]\w+|wl\w+|(?:bond|br|tailscale|tun|wg)\d+)$/;
 
 /** The address of every VirtualBox machine's outbound NAT interface. */
@@ -551,12 +558,15 @@ export interface LabAddNode {
   readonly role?: 'worker' | 'manager';
   /** If false, the machine stays outside the swarm until a user runs `docker swarm join` on it. */
   readonly join?: boolean;
-  /** The node ID and the address are generated if absent. */
+  /** The new node's ID. If absent, it is generated, as is `address`. */
   readonly nodeID?: string;
   readonly address?: string;
-  /** True for a VirtualBox machine: `eth0` leads out with `natAddress`, and `eth1` has the machine's own address. */
+  /**
+   * True for a VirtualBox machine: `eth0` is the NAT interface with `natAddress`, and `eth1` has the machine's own
+   * address.
+   */
   readonly hasNat?: boolean;
-  /** The default architecture is `amd64`. */
+  /** The machine's architecture; `amd64` by default. */
   readonly architecture?: Architecture;
   readonly cpus?: number;
   readonly memoryBytes?: number;

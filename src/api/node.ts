@@ -10,7 +10,7 @@ export type Reachability = 'unknown' | 'unreachable' | 'reachable';
 export interface NodeSpec {
   readonly Name?: string;
   readonly Labels?: Labels;
-  /** The desired role (ORCH-2). */
+  /** The node's desired role (ORCH-2). */
   readonly Role: NodeRole;
   readonly Availability: NodeAvailability;
 }

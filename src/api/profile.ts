@@ -6,7 +6,7 @@ export interface Build {
   readonly platform: string;
   readonly gitCommit: string;
   readonly goVersion: string;
-  /** Go 1.27 names the full path of a JSON value that has the wrong type (recorded). */
+  /** True if errors name the full path of a JSON value with the wrong type, as Go 1.27 does (recorded). */
   readonly namesWholePaths?: true;
   readonly buildTime: string;
   readonly containerd: readonly [version: string, commit: string];
@@ -33,8 +33,8 @@ export interface Host {
 }
 
 /**
- * The differences between the imitated engines, one per field. Each names its rule, or "recorded" if it was observed on
- * a real engine.
+ * The differences between the imitated engine versions, one per field. Each field's comment names its rule, or says
+ * "recorded" if the difference was observed on a real engine.
  */
 export interface Profile {
   readonly name: ProfileName;
@@ -54,7 +54,10 @@ export interface Profile {
   readonly subnetChoice: 'lowest' | 'next-fit';
   /** The error message when no subnet is left (ALLOC-14). */
   readonly poolsExhausted: string;
-  /** Addresses of /31 and /32 subnets can be allocated; older engines reserve both (ALLOC-16, ALLOC-21). */
+  /**
+   * True if addresses in /31 and /32 subnets can be allocated. Older engines reserve the first and last address
+   * (ALLOC-16, ALLOC-21).
+   */
   readonly usesSmallSubnets: boolean;
   /** The resolver's reply when no upstream server answers (DISC-20). */
   readonly noUpstreamAnswer: 'silence' | 'SERVFAIL';
@@ -66,13 +69,13 @@ export interface Profile {
    */
   readonly overflow: 'next server' | 'wait';
   /**
-   * A query for an address family that a known name lacks gets an empty answer: always (28), or except on IPv6
-   * networks, where it is forwarded (DISC-13).
+   * The reply to a query for an address family that a known name lacks: always empty (engine 28), or empty except on
+   * IPv6 networks, where the query is forwarded (DISC-13).
    */
   readonly emptyForMissingFamily: 'always' | 'unless-ipv6-network';
   /**
-   * A sandbox with only internal networks forwards queries to servers on them. Otherwise it gets SERVFAIL or silence at
-   * once (DISC-29).
+   * True if a container with only internal networks forwards queries to DNS servers on those networks. Otherwise it
+   * gets SERVFAIL or no reply (DISC-29).
    */
   readonly internalOnlyForwards: boolean;
   /** resolv.conf ends with comments about its origin (DISC-3). */
@@ -86,13 +89,13 @@ export interface Profile {
   /** Nodes gossip their own ingress endpoints, so a verbose network inspection shows them (recorded). */
   readonly announcesIngress: boolean;
   /**
-   * Managers allocate IPv6 subnets for overlays. Newer engines accept such a network, but it never becomes ready
-   * (recorded).
+   * True if managers allocate IPv6 subnets for overlays. Newer engines accept such a network, but it never becomes
+   * ready (recorded).
    */
   readonly overlaysHaveIPv6: boolean;
   /**
-   * A container that leaves a network loses all /etc/hosts lines that end in a name known there, whatever their address
-   * (recorded).
+   * True if a container that leaves a network loses all /etc/hosts lines that end in a name from that network, whatever
+   * their address (recorded).
    */
   readonly losesHostsByName: boolean;
   /** The engine's BuildKit version, or empty if BuildKit can't report it. */
@@ -114,7 +117,7 @@ export interface Profile {
   readonly jobsOutliveServices: boolean;
   /** Health checks support a start interval (ORCH-119). */
   readonly healthStartInterval: boolean;
-  /** Messages have their older wording: many are capitalized, and some have less detail (recorded). */
+  /** True if error messages have their older wording: many are capitalized, and some have less detail (recorded). */
   readonly oldWords: boolean;
   /** The engine accepts the storage option `overlay2.override_kernel_check`, which version 24 removed. */
   readonly overridesKernelCheck: boolean;
@@ -158,8 +161,8 @@ export interface Profile {
   /** Anonymous volumes carry a label that marks them (TALK-20). */
   readonly marksAnonymousVolumes: boolean;
   /**
-   * Volumes are mounted before networks are joined. The event of a container's exit comes after it released both, and
-   * has its run time (API-72).
+   * True if a container mounts volumes before it joins networks, and its exit event comes after it released both and
+   * includes its run time (API-72).
    */
   readonly endIsToldLast: boolean;
   /**
@@ -167,11 +170,11 @@ export interface Profile {
    * paths; tasks show their volumes (recorded).
    */
   readonly showsMore: boolean;
-  /** Responses include empty fields, such as `Error: null` after a wait (recorded). */
+  /** True if responses include empty fields, such as `Error: null` after waiting for a container (recorded). */
   readonly emptyFields: boolean;
   /** Log responses have a content type (API-61). */
   readonly namesLogStreams: boolean;
-  /** `/info` has the fields of Debian's 20.10 (API-80). */
+  /** True if `/info` has the fields of Debian's build of Docker 20.10 (API-80). */
   readonly oldInfo: boolean;
   /** Images are in containerd's store, which changes their IDs, digests, sizes and some errors (API-63). */
   readonly containerdStore: boolean;
@@ -179,14 +182,14 @@ export interface Profile {
   readonly savesBlobs: boolean;
   /** A link on the default bridge sets environment variables (TALK-3). Newer engines warn about such links instead. */
   readonly linksSetVariables: boolean;
-  /** All routes report invalid query parameters as client errors, with specific messages (recorded). */
+  /** True if all routes report invalid query parameters as client errors, with specific messages (recorded). */
   readonly namesQueryFaults: boolean;
   /**
    * A service's top-level networks move to its task template for clients before API 1.44, and are ignored for newer
    * clients (API-26).
    */
   readonly movesServiceNetworks: boolean;
-  /** Responses omit long-unused fields, whatever API version is requested (recorded). */
+  /** True if responses omit obsolete fields, whatever API version is requested (recorded). */
   readonly leanAnswers: boolean;
   /** The image list supports the filter `until` (API-63). */
   readonly imagesUntil: boolean;
@@ -208,8 +211,8 @@ export interface Profile {
    */
   readonly checksNetworks: boolean;
   /**
-   * Interfaces are numbered in the arbitrary order of joining, with docker_gwbridge second. Older engines order them by
-   * network name (ALLOC-47).
+   * True if a container's interfaces are numbered in the arbitrary order in which it joined its networks, with
+   * docker_gwbridge second. Older engines order them by network name (ALLOC-47).
    */
   readonly interfacesAsJoined: boolean;
   /** Networks show whether IPv4 is enabled (API-36). */
@@ -218,7 +221,7 @@ export interface Profile {
   readonly hidesGateways: boolean;
   /** A local network without subnets shows `null` in place of an empty list (API-36). */
   readonly nullWithoutSubnets: boolean;
-  /** Each IPAM configuration needs a subnet, and IPv6 needs a user-defined one (API-37). */
+  /** True if each IPAM configuration needs a subnet, and IPv6 needs a user-defined subnet (API-37). */
   readonly needsSubnets: boolean;
   /** The engine refuses a bridge name that is too long for an interface (API-37). */
   readonly checksBridgeNames: boolean;
@@ -232,7 +235,7 @@ export interface Profile {
   readonly aliasesBeforeStart: boolean;
   /** A service's VIP keeps the aliases of its first task, even if an update changes them (DISC-54). */
   readonly keepsFirstAliases: boolean;
-  /** A route refuses API versions older than the route itself. Other engines accept all versions. */
+  /** True if a route refuses API versions from before the route was introduced. Other engines accept all versions. */
   readonly refusesVersionsBeforeRoute: boolean;
   /** A container can request a static address even on a network whose subnet the engine chose. */
   readonly givesAddressesAnywhere: boolean;
@@ -252,7 +255,7 @@ const installed: Host = {
   dummyInterfaces: true,
 };
 
-/** The machines of the recorded swarms, which are containers themselves. */
+/** The host of the real engines that were recorded, which ran inside containers. */
 const contained: Host = {
   cgroups: 1,
   system: 'Debian GNU/Linux forky/sid (containerized)',
@@ -510,8 +513,8 @@ const recordedParts = {
 } as const;
 
 /**
- * Profiles of the recorded engines, whose machines reach no registry. They differ from the usual installations in their
- * build and host information.
+ * Profiles of the real engines that were recorded, whose machines reach no registry. They differ from the usual
+ * installations in their build and host information.
  */
 export const recordedProfiles: Readonly<Record<ProfileName, Profile>> = {
   '20.10': engine20,
@@ -540,7 +543,7 @@ export const recordedProfiles: Readonly<Record<ProfileName, Profile>> = {
   },
 };
 
-/** The profile used unless the user chooses another. Scripts rely on it. */
+/** The engine profile used unless the user chooses another. Scripts rely on this default. */
 export const defaultProfile: ProfileName = '28';
 
 /** The names of all profiles, the newest first. */

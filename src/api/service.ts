@@ -15,7 +15,7 @@ export interface UpdateConfig {
   readonly Order?: UpdateOrder;
 }
 
-/** Exactly one member is set; none means replicated (ORCH-4). */
+/** A service's mode. At most one member is set; none means replicated (ORCH-4). */
 export interface ServiceMode {
   readonly Replicated?: { readonly Replicas?: number };
   readonly Global?: Readonly<Record<string, never>>;

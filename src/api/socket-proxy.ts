@@ -1,7 +1,10 @@
 /** A TCP port that leads to a node's engine, directly or through a proxy for its socket. */
 export interface SocketProxy {
   readonly node: string;
-  /** The proxy's enabled variables, such as `CONTAINERS` and `POST`. Without this list, all requests pass. */
+  /**
+   * The socket proxy's enabled variables, such as `CONTAINERS` and `POST`. Without this list, the proxy forwards all
+   * requests.
+   */
   readonly switches?: readonly string[];
 }
 
@@ -9,7 +12,7 @@ export interface SocketProxy {
 export const proxyRefusal =
   '<html><body><h1>403 Forbidden</h1>\nRequest forbidden by administrative rules.\n</body></html>\n';
 
-/** The proxy switches that allow each action on containers. */
+/** The socket proxy's variables that allow each action on containers. */
 const switchesByAction: Readonly<Record<string, readonly string[]>> = {
   kill: ['ALLOW_RESTARTS'],
   restart: ['ALLOW_RESTARTS'],
@@ -17,7 +20,9 @@ const switchesByAction: Readonly<Record<string, readonly string[]>> = {
   stop: ['ALLOW_RESTARTS', 'ALLOW_STOP'],
 };
 
-/** Returns true if a socket proxy forwards a request. The path's first segment names the required switch. */
+/**
+ * Returns true if a socket proxy forwards a request. The path's first segment names the variable that must be enabled.
+ */
 export function proxyPasses({ switches }: SocketProxy, method: string, path: string): boolean {
   if (!switches) return true;
   if (method !== 'GET' && method !== 'HEAD' && !switches.includes('POST')) return false;

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { compareTaskStates, isTerminal, taskStateOrder } from './task';
 
 describe('task states', () => {
-  it('ORCH-10: have the numbers of SwarmKit', () => {
+  it('ORCH-10: task states have the same numbers as in SwarmKit', () => {
     expect(taskStateOrder).toMatchObject({
       new: 0,
       pending: 64,
@@ -21,7 +21,7 @@ describe('task states', () => {
     });
   });
 
-  it('ORCH-11: are compared by number, and terminal after RUNNING', () => {
+  it('ORCH-11: task states compare by number, and those after RUNNING are terminal', () => {
     expect(compareTaskStates('failed', 'shutdown')).toBeGreaterThan(0);
     expect(compareTaskStates('new', 'new')).toBe(0);
     expect(['starting', 'running', 'complete', 'orphaned'].map((state) => isTerminal(state as 'running'))).toEqual([

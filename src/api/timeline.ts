@@ -28,7 +28,7 @@ export interface LabEvent {
   /** The moment just after the event, in the form that the header `Swarmscope-At`, a fork and a rewind accept. */
   readonly moment: string;
   readonly kind: 'request' | 'task' | 'service' | 'node' | 'container';
-  /** The name that the requesting program gave. Absent for the simulation's own actions. */
+  /** The name of the program that sent the request. Absent for the simulation's own actions. */
   readonly by?: string;
   /** A request's method and route, such as `POST /services/{id}/update`. For other events, the state reached. */
   readonly action: string;
@@ -45,7 +45,7 @@ export interface LabEvent {
 
 export interface LabEventObject {
   readonly kind: 'service' | 'task' | 'node' | 'network' | 'container' | 'secret' | 'config' | 'fault' | 'volume';
-  /** Absent for an object that a request was about to create. */
+  /** The object's ID. Absent for an object that a request was about to create. */
   readonly id?: string;
   readonly name: string;
 }
@@ -65,9 +65,9 @@ export interface LabDensity {
 export interface LabTimeline {
   readonly start: Timestamp;
   readonly now: Timestamp;
-  /** The time up to which the history has been read. If it is before `now`, reading is in progress: poll again. */
+  /** The time up to which the history has been read. If this is before `now`, the client should poll again. */
   readonly read: Timestamp;
-  /** The progress, from 0 to 1, towards an earlier moment that a client waits for. */
+  /** The progress, from 0 to 1, of the replay to an earlier moment that a client has requested. */
   readonly way?: number;
   /** The number of events between `since` and `until`. */
   readonly total: number;

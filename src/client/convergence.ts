@@ -30,7 +30,7 @@ export function countTasks(service: Service, tasks: readonly Task[], active: Rea
   const found = newest(tasks, Global ? byNode : bySlot, (task) => Global !== undefined || isActive(task));
   const counted = new Map([...found].filter(([, task]) => isActive(task)));
   const done = [...counted.values()].filter(isRunning).length;
-  // The service list has the number of eligible nodes; without it, the nodes with a task are counted.
+  // The service's status has the number of eligible nodes. If the status is absent, the nodes with a task are counted.
   const nodes = Math.max(found.size, service.ServiceStatus?.DesiredTasks ?? 0);
   return { tasks: counted, done, wanted: Global ? nodes : (Replicated?.Replicas ?? 1) };
 }

@@ -35,7 +35,7 @@ describe('a request over a connection', () => {
     ['request', 'POST', '/containers/a/stop'],
     ['open', 'GET', '/events'],
     ['hijack', 'POST', '/exec/a/start'],
-  ] as const)('ends within 30 s when the engine is silent: %s %s %s', async (call, method, path) => {
+  ] as const)('a request times out within 30 s when the engine is silent: %s %s %s', async (call, method, path) => {
     const { transport, isDropped } = engine(() => never);
     expect(await outcome(transport[call]({ method, path: `${path}?a=1` }), 29)).toContain(
       `tcp://there:2375 did not answer ${method} ${path} within`,
@@ -47,25 +47,25 @@ describe('a request over a connection', () => {
   it.each([
     [() => never, 'did not answer GET /tasks'],
     [() => Promise.reject(new Error('reset')), 'broke off its answer: reset'],
-  ])('names the address and the cause when half of the answer comes', async (end, cause) => {
+  ])('the error for an incomplete response names the address and the cause', async (end, cause) => {
     const { transport } = engine(async () => answer(end));
     expect(await outcome(transport.request({ method: 'GET', path: '/tasks' }), 29)).toContain(`there:2375 ${cause}`);
   });
 
-  it('waits for a container to stop while the engine answers pings', async () => {
+  it("a request to stop a container doesn't time out while the engine answers pings", async () => {
     const { transport } = engine(({ path }) => after(path === '/_ping' ? 0 : 100).then(() => answer()));
     const stop = transport.request({ method: 'POST', path: '/v1.50/containers/a/stop?t=100' });
     expect(await outcome(stop, 101)).toMatchObject({ status: 200 });
     expect(vi.getTimerCount()).toBe(0);
   });
 
-  it('leaves a quiet stream open', async () => {
+  it('an idle event stream stays open without a timeout', async () => {
     const { transport, isDropped } = engine(async () => answer(() => never));
     expect(await outcome(transport.open({ method: 'GET', path: '/events' }), 600)).toMatchObject({ status: 200 });
     expect(isDropped()).toBe(false);
   });
 
-  it('ends when the transport is closed', async () => {
+  it('a pending request fails when the transport is closed', async () => {
     const { transport } = engine(() => never);
     const request = transport.request({ method: 'GET', path: '/info' });
     transport.close();

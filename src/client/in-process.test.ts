@@ -3,7 +3,7 @@ import { RemoteSimulation } from './background/remote-simulation';
 import { InProcessTransport } from './in-process';
 import { isRefusal } from './transport';
 
-it('who goes away while an engine is busy waits for no answer', async () => {
+it('an aborted in-process request fails without waiting for a busy engine', async () => {
   const transport = new InProcessTransport('busy', () => new Promise(() => {}));
   const gone = new AbortController();
   const asked = { method: 'GET', path: '/tasks', signal: gone.signal } as const;
@@ -12,7 +12,7 @@ it('who goes away while an engine is busy waits for no answer', async () => {
   await Promise.all(answers);
 });
 
-it('who is woken does not wait for the thread of the simulation', async () => {
+it("an aborted sleep() returns without waiting for the simulation's thread", async () => {
   const silent = { on: () => {}, postMessage: () => {} };
   const open = { kind: 'open', names: ['swarm-1'], reading: { now: 0, speed: 1, paused: false } };
   const simulation = new RemoteSimulation(silent as never, open as never, { end: async () => {} } as never);
@@ -22,7 +22,7 @@ it('who is woken does not wait for the thread of the simulation', async () => {
   await slept;
 });
 
-it('a refusal is known whichever bundle of ours made it', () => {
+it('isRefusal recognizes an EngineApiError from another bundle', () => {
   const refusal = Object.assign(new Error('service x not found'), { name: 'EngineApiError', status: 404 });
   expect([isRefusal(refusal), isRefusal(new Error('no connection'))]).toEqual([true, false]);
 });

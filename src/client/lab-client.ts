@@ -148,7 +148,7 @@ export class LabClient {
     });
   }
 
-  /** Puts files on a machine's disk. With a `shell`, the machine's other shells get them, too. */
+  /** Puts files on a machine's disk. If `shell` names the sender, the machine's other shells get the files too. */
   storeFiles(node: string, files: LabFiles, shell?: string): Promise<void> {
     const path = `/lab/nodes/${encodeURIComponent(node)}/files`;
     return this.#call({ method: 'PUT', path, body: files, ...shellHeaders(shell) });

@@ -2,10 +2,7 @@ import type { RawConnection, StreamedAnswer, Transport, TransportRequest, Transp
 
 /** A transport that passes only read requests, so that its users can't change a real swarm. */
 export class ReadOnlyTransport implements Transport {
-  /**
-   * `refuse` is called for each write request, and throws. It may return instead if the connection has been switched to
-   * writable.
-   */
+  /** `refuse` is called for each write request, and throws unless the connection has been switched to writable. */
   constructor(
     private readonly inner: Transport,
     private readonly refuse: (request: TransportRequest) => void = refuseAlways,
@@ -24,8 +21,8 @@ export class ReadOnlyTransport implements Transport {
   }
 
   /**
-   * Raw connections count as writes. After a switch to read-only, the next input closes an open connection with the
-   * error.
+   * Opens a raw connection, which counts as a write. After a switch to read-only, the next input closes the connection
+   * with an error.
    */
   async hijack(request: TransportRequest): Promise<RawConnection> {
     this.refuse(request);

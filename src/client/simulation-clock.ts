@@ -8,7 +8,9 @@ export interface SimulationClock {
   sleep(milliseconds: number, signal?: AbortSignal): Promise<void>;
 }
 
-/** The wall milliseconds between a sleep's checks for a replaced cluster, since a reset discards its timer. */
+/**
+ * The wall milliseconds between checks for a replaced cluster during a sleep, since a reset discards the sleep's timer.
+ */
 const pollInterval = 500;
 
 export function simulationClock(live: LiveCluster): SimulationClock {

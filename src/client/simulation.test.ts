@@ -18,7 +18,7 @@ const web = {
 };
 
 describe('openSimulation', () => {
-  it('serves the whole Engine API in the same process, and /lab beside it', async () => {
+  it('an in-process simulation serves the Engine API and the /lab routes', async () => {
     const { simulation, client, run } = await open();
     expect(await client.lab.available()).toBe(true);
     const { Id } = await client.networks.create({ Name: 'net', Driver: 'overlay' });
@@ -38,7 +38,7 @@ describe('openSimulation', () => {
     await simulation.close();
   });
 
-  it('CTRL-30, ORCH-101: a node without power goes down, its tasks move, and healing brings it back', async () => {
+  it('CTRL-30, ORCH-101: a node without power goes down, its tasks move, and it returns with the power', async () => {
     const { simulation, client, run } = await open();
     await client.services.create(web);
     await run(30);
@@ -56,7 +56,7 @@ describe('openSimulation', () => {
     await simulation.close();
   });
 
-  it('a node that is cut off goes down and comes back when the cable is mended', async () => {
+  it('a node that is cut off from the network goes down, and is ready again once the fault is removed', async () => {
     const { simulation, client, run } = await open();
     const fault = await client.lab.addFault({ kind: 'cut', node: 'swarm-2' });
     await run(40);
@@ -68,7 +68,7 @@ describe('openSimulation', () => {
     await simulation.close();
   });
 
-  it('adds nodes, and steps and reads the clock', async () => {
+  it('the lab API adds a node, steps the clock, and refuses a negative speed', async () => {
     const { simulation, client, run } = await open();
     expect((await client.lab.addNode()).Hostname).toBe('swarm-4');
     await run(5);
@@ -80,7 +80,7 @@ describe('openSimulation', () => {
     await simulation.close();
   });
 
-  it('a step goes to what happens next, but not through the years of a container that sleeps', async () => {
+  it('a clock step advances to the next event, but by an hour at most while a container sleeps', async () => {
     const { simulation, client, run } = await open();
     await run(5);
     await client.services.create({
@@ -98,7 +98,7 @@ describe('openSimulation', () => {
     await simulation.close();
   });
 
-  it('a machine is switched on again although all of them are off', async () => {
+  it('the lab API can switch a machine on while all machines are off', async () => {
     const { simulation, client } = await open();
     for (const name of ['swarm-1', 'swarm-2', 'swarm-3']) await client.lab.power(name, 'off');
     await expect(client.system.info()).rejects.toThrow('Cannot connect');
@@ -109,7 +109,7 @@ describe('openSimulation', () => {
     await simulation.close();
   });
 
-  it('CTRL-5: two of three managers gone leave no leader', async () => {
+  it('CTRL-5: the swarm has no leader when two of three managers are down', async () => {
     const { simulation, client, run } = await open();
     await client.lab.reset('managers3');
     await run(5);

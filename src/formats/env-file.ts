@@ -1,10 +1,16 @@
 import { isUtf16, strayOctet } from './text';
 
-/** Returns true for words in one case, such as `DB_PASSWORD`. Other text before `=` may be a line of an encoded key. */
+/**
+ * Returns true for a name whose parts are each in upper or lower case, such as `DB_PASSWORD`. Other text before `=` may
+ * be a line of an encoded key.
+ */
 export const isSureName = (name: string): boolean =>
   name.split('_').every((word) => /^(?:[A-Z]*|[a-z]*)\d{0,2}$/.test(word)) && name !== '';
 
-/** Returns a hint for a line such as `DB_PASSWORD secret`, or nothing if its first word may be a part of a value. */
+/**
+ * Returns a hint about the missing `=` in a line such as `DB_PASSWORD secret`, or an empty string if the first word may
+ * be part of a value.
+ */
 export function missingEquals(line: string): string {
   const [name = ''] = /^[A-Z\d]+_[A-Z\d_]+(?=[ \t]+\S)/.exec(line) ?? [];
   return isSureName(name) ? `; is "=" missing after ${name}?` : '';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { addressParseError, macParseError, portParseError, prefixParseError } from './go-addresses';
 
-describe("addresses as Go's netip reads them", () => {
+describe("parsing addresses like Go's netip", () => {
   it.each(['10.0.0.1', '0.0.0.0', '::', '::1', 'fd00::', 'fe80::1%eth0', '1:2:3:4:5:6:7:8', '::ffff:1.2.3.4'])(
-    '%s is one',
+    'accepts the IP address %s',
     (text) => expect(addressParseError(text)).toBeUndefined(),
   );
 
@@ -20,7 +20,7 @@ describe("addresses as Go's netip reads them", () => {
     ['1:2:3', 'ParseAddr("1:2:3"): address string too short'],
     ['1:2:3:4:5:6:7:8:9', 'ParseAddr("1:2:3:4:5:6:7:8:9"): trailing garbage after address (at "9")'],
     ['fd00:zz::', 'ParseAddr("fd00:zz::"): each colon-separated field must have at least one digit (at "zz::")'],
-  ])('%j: %s', (text, fault) => expect(addressParseError(text)).toBe(fault));
+  ])("rejects the IP address %j with Go's message: %s", (text, fault) => expect(addressParseError(text)).toBe(fault));
 
   it.each([
     ['10.0.0.0/24', undefined],
@@ -29,9 +29,11 @@ describe("addresses as Go's netip reads them", () => {
     ['10.0/8', 'netip.ParsePrefix("10.0/8"): ParseAddr("10.0"): IPv4 address too short'],
     ['10.0.0.0/033', 'netip.ParsePrefix("10.0.0.0/033"): bad bits after slash: "033"'],
     ['10.0.0.0/33', 'netip.ParsePrefix("10.0.0.0/33"): prefix length out of range'],
-  ])('%s as a subnet: %s', (text, fault) => expect(prefixParseError(text)).toBe(fault));
+  ])('parsing the subnet %s returns the same error as Go: %s', (text, fault) =>
+    expect(prefixParseError(text)).toBe(fault),
+  );
 
-  it('hardware addresses and ports', () => {
+  it("accepts valid MAC addresses and ports, and rejects invalid ones with Go's messages", () => {
     expect(['02:42:ac:11:00:02', '02-42-ac-11-00-02', '0242.ac11.0002'].map(macParseError)).toEqual(
       Array(3).fill(undefined),
     );

@@ -3,7 +3,7 @@ import { IgnoreList } from './ignore-list';
 
 const left = (text: string, ...paths: string[]) => paths.filter((path) => new IgnoreList(text).ignores(path));
 
-it('leaves out what .dockerignore names, and what stands in it', () => {
+it('.dockerignore excludes matching files and everything inside matching folders', () => {
   expect(left('# notes\nnode_modules\n*.log\n', 'node_modules/a/b.js', 'x.log', 'a/x.log', 'src/a.ts')).toEqual([
     'node_modules/a/b.js',
     'x.log',
@@ -16,6 +16,6 @@ it('leaves out what .dockerignore names, and what stands in it', () => {
   ]);
 });
 
-it('takes in again what a later line wants', () => {
+it('a ! line in .dockerignore includes files again, and the last matching line wins', () => {
   expect(left('*\n!src\nsrc/secret', 'a', 'src/a', 'src/secret')).toEqual(['a', 'src/secret']);
 });

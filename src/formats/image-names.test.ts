@@ -9,12 +9,12 @@ it.each([
   ['nginx:1.27-alpin', 'nginx:1.27-alpine'],
   ['host:5000/app:lastest', 'host:5000/app:latest'],
   ['acme/shpo:2', 'acme/shop:2'],
-])('takes %s for a typo of %s', (image, meant) => {
+])('treats the image %s as a typo of %s', (image, meant) => {
   expect(meantImage(image, ['acme/shop:2'])).toBe(meant);
 });
 
 it.each(['jruby', 'nginx:1.27', 'acme/shop:3', 'acme/ngnix', 'node1', 'code', 'api', 'host:5000/ngnix'])(
-  'suggests nothing for %s',
+  'suggests no correction for the image %s',
   (image) => {
     expect(meantImage(image, ['acme/shop:2'])).toBeUndefined();
   },

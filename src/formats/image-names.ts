@@ -18,7 +18,7 @@ export const officialImages: ReadonlySet<string> = new Set(
   websphere-liberty wordpress xwiki yourls znc zookeeper`.split(/\s+/),
 );
 
-/** Images of other accounts that many swarms run. */
+/** Popular images that aren't official Docker Hub images. */
 const popularImages = `containrrr/watchtower dockersamples/visualizer grafana/grafana grafana/loki grafana/promtail
   hashicorp/consul hashicorp/vault jenkins/jenkins keycloak/keycloak minio/minio portainer/agent portainer/portainer
   portainer/portainer-ce prom/alertmanager prom/node-exporter prom/prometheus swarmpit/swarmpit traefik/whoami`.split(
@@ -32,7 +32,7 @@ export function meantImage(image: string, others: readonly string[] = []): strin
   const [, name = '', tag = ''] = /^(.*?)(:[^:/]*)?$/s.exec(image) ?? [];
   const names = knownNames.has(name) ? [] : [...knownNames].filter((known) => name.length > 4 || known[0] === name[0]);
   const tags = tag ? ['latest', 'alpine', 'stable'].map((word) => name + tag.replace(/[a-z]+$/, word)) : [];
-  // Another digit is another version, and not a typo.
+  // Names that differ in a digit are different versions, not typos.
   const digitsOf = (text: string) => text.replace(/\D/g, '');
   const candidates = [...others, ...(name.length > 3 ? names : []).map((known) => known + tag), ...tags];
   return closest(

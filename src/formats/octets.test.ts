@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { bytesOf, contentOf } from './octets';
 
-it('bytes come back as they were, also joined to text', () => {
+it('arbitrary bytes survive conversion to a string and back, even when joined with text', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 40 }), fc.string({ unit: 'grapheme' }), (bytes, text) => {
       const before = new TextEncoder().encode(text);
@@ -12,7 +12,7 @@ it('bytes come back as they were, also joined to text', () => {
   );
 });
 
-it('an archive of some megabytes becomes bytes in a moment, for an image may hold larger ones', () => {
+it('bytesOf converts 6 MB of binary content in under three seconds', () => {
   const bytes = Uint8Array.from({ length: 6e6 }, (_, index) => Math.imul(index, 2_654_435_761) >>> 24);
   const content = contentOf(bytes);
   const began = performance.now();

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { oneLine, oneLineIn, withoutCommands } from './one-line';
 
-it('shows what would break or hide a line, and leaves all else', () => {
+it('oneLine escapes line breaks and control characters, and keeps all other text', () => {
   expect(oneLine('a\nb\r\x1b[2J\u202e\u009b')).toBe('a\\nb\\r\\u001b[2J\\u202e\\u009b');
   expect(oneLine('naïve 工 😀\t"x"')).toBe('naïve 工 😀\t"x"');
   expect(oneLineIn({ a: ['x\ny', 1], b: undefined })).toEqual({ a: ['x\\ny', 1], b: undefined });
 });
 
-it('gives no commands to build servers', () => {
+it('withoutCommands escapes text that a CI server would run as a command', () => {
   const report = 'web: fine\n  ::stop-commands::x\n::error::y\n a::b ##vso[task.complete]';
   expect(withoutCommands(report)).toBe(
     'web: fine\n  \\u003a:stop-commands::x\n\\u003a:error::y\n a::b #\\u0023vso[task.complete]',

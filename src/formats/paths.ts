@@ -59,7 +59,7 @@ export const bootMark = '/run/systemd/booted';
 /** The file in which `docker-machine` and `multipass` keep their notes about a machine, as a URL query string. */
 export const notesFile = '/var/lib/systemd/machine-notes';
 
-/** A marker file of a new machine, whose home folders don't show the folder of a login. */
+/** A marker file for a new machine, whose home folders don't show the user's local folder after a login. */
 export const freshMark = '/var/lib/systemd/fresh';
 
 /** The file with a machine's name in its Vagrantfile. The project's `.vagrant` folder is left to the real Vagrant. */
@@ -71,5 +71,5 @@ export const syncedFile = '/var/lib/systemd/synced-folders';
 /** The file with the addresses that `netplan apply` gave a machine, one per line. */
 export const addressesFile = '/run/systemd/addresses';
 
-/** An engine reloads its labels when this file is written. */
+/** The marker file that makes an engine reload its labels when it is written. */
 export const reloadMark = '/run/docker/reloaded';

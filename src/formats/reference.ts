@@ -18,7 +18,7 @@ function isDomain(part: string): boolean {
   return part === 'localhost' || /[.:]/.test(part) || part !== part.toLowerCase();
 }
 
-/** A cache of parsed references, since all tasks use the same few. */
+/** A cache of parsed image references, since all tasks use the same few images. */
 const referenceCache = new Map<string, Reference>();
 const maxCached = 1_000;
 

@@ -10,8 +10,8 @@ const utf16 = (text: string, mark: readonly number[], big: boolean) => {
   ]);
 };
 
-describe('texts of files', () => {
-  it('are the same whether saved as UTF-8 or UTF-16, with a mark or without', () => {
+describe('decoding text files', () => {
+  it('a file decodes to the same text from UTF-8, UTF-8 with a BOM and UTF-16 with a BOM', () => {
     const text = 'naïve 工 😀\r\nend';
     const plain = new TextEncoder().encode(text);
     expect(textOf(plain)).toBe(text);
@@ -21,19 +21,22 @@ describe('texts of files', () => {
     expect(strayOctet(text)).toBeUndefined();
   });
 
-  it('lines of a file of ours end in any way', () => {
+  it('decoding a file turns a lone CR into LF, and keeps CRLF', () => {
     expect(plainTextOf(new TextEncoder().encode('# a\rb: 1\r\nc: 2\n'))).toBe('# a\nb: 1\r\nc: 2\n');
   });
 
-  it('a file that is no UTF-8 is refused with the place and what to do', () => {
+  it('a file with invalid UTF-8 is refused with the line, the column and advice', () => {
     expect(() => plainTextOf(Uint8Array.from([97, 13, 10, 98, 0xe9, 99]))).toThrow(
       "line 2, column 2: the byte E9 isn't UTF-8 text; save the file as UTF-8",
     );
   });
 
-  it.each([true, false])('UTF-16 without a mark is refused by its name, also in files that Docker reads', (big) => {
-    const bytes = utf16('A=1\n', [], big);
-    expect(() => plainTextOf(bytes)).toThrow('the file is UTF-16 text without a byte-order mark; save it as UTF-8');
-    expect(() => parseEnvFile(textOf(bytes), 'a')).toThrow('line 1 is UTF-16 text');
-  });
+  it.each([true, false])(
+    'UTF-16 without a BOM is refused with an error that names the encoding, in env files too',
+    (big) => {
+      const bytes = utf16('A=1\n', [], big);
+      expect(() => plainTextOf(bytes)).toThrow('the file is UTF-16 text without a byte-order mark; save it as UTF-8');
+      expect(() => parseEnvFile(textOf(bytes), 'a')).toThrow('line 1 is UTF-16 text');
+    },
+  );
 });

@@ -6,16 +6,16 @@ it.each([
   ['D:\\', '/d'],
   ['\\\\wsl$\\Ubuntu\\home', '/unc/wsl$/Ubuntu/home'],
   ['html\\a', 'html/a'],
-])('%s is %s in the simulation', (native, shown) => {
+])('the Windows path %s converts to %s and back', (native, shown) => {
   expect([fromWindows(native), toWindows(shown)]).toEqual([shown, native]);
 });
 
-it('converts long paths and those of URIs, but no other word', () => {
+it('withoutDrive converts Windows long paths and URI paths, and leaves other strings unchanged', () => {
   const words = ['\\\\?\\C:\\a', '\\\\?\\UNC\\s\\a', '/c:/a', '/srv/a\\b', 'a:1'];
   expect(words.map(withoutDrive)).toEqual(['/c/a', '/unc/s/a', '/c/a', '/srv/a\\b', 'a:1']);
 });
 
-it('gives a shell paths that it understands', () => {
+it("Windows paths in a shell's arguments and HOME are converted to Unix paths", () => {
   expect(shellWords(['sh', '-e', 'bin\\up.sh', 'C:\\a', '.\\b', 'x\\y']).join(' ')).toBe(
     'sh -e bin/up.sh /c/a ./b x\\y',
   );

@@ -18,7 +18,7 @@ export const toWindows = (path: string): string =>
     .replace(/^\/unc\//, '//')
     .replaceAll('/', '\\');
 
-/** Converts a word if it is an absolute Windows path, and returns any other word unchanged. */
+/** Converts an argument if it is an absolute Windows path, and returns any other argument unchanged. */
 export const withoutDrive = (word: string): string => (isWindowsPath(word) ? fromWindows(word) : word);
 
 /** Converts the script's path and the path arguments of a shell that is started on Windows. */

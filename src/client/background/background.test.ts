@@ -38,7 +38,7 @@ const web = (Replicas: number) => ({
 });
 
 describe('a simulation in another thread', () => {
-  it('answers as one in this thread does, short lists and long ones', async () => {
+  it('a simulation in another thread returns the same short and long lists as one in this thread', async () => {
     const { direct, remote, client } = await open();
     const here = new EngineClient(direct.transportFor('swarm-1'));
     await client.services.create(web(450));
@@ -56,7 +56,7 @@ describe('a simulation in another thread', () => {
     expect(remote.nodeNames).toEqual(['swarm-1', 'swarm-2', 'swarm-3']);
   });
 
-  it('takes a body that the listener keeps in a file', async () => {
+  it('a remote simulation accepts a request body that is read lazily, as from a file', async () => {
     const { remote } = await open();
     const data = writeTar([
       { name: 'Dockerfile', kind: 'file', mode: 0o644, time: 0, data: Buffer.from('FROM alpine') },
@@ -66,7 +66,7 @@ describe('a simulation in another thread', () => {
     );
   });
 
-  it('sends tasks once, and nobody can change those that all get', async () => {
+  it('a remote simulation sends each task once, and all lists share the frozen copy', async () => {
     const { direct, client } = await open();
     await client.services.create(web(300));
     await direct.live.pacer.advanceTo(direct.cluster.sim.now + 60 * second);
@@ -76,7 +76,7 @@ describe('a simulation in another thread', () => {
     expect(() => Object.assign(one[0]!.Status, { State: 'failed' })).toThrow(TypeError);
   });
 
-  it('refuses in the same words, and says which engine does not answer', async () => {
+  it('a remote simulation passes on error messages, and names the engine that is unreachable', async () => {
     const { client, remote } = await open();
     await expect(client.services.inspect('none')).rejects.toThrow('service none not found');
     await client.lab.power('swarm-2', 'off');
@@ -85,13 +85,13 @@ describe('a simulation in another thread', () => {
     );
   });
 
-  it('knows machines that were added', async () => {
+  it('a remote simulation lists the name of a node that was added', async () => {
     const { client, remote } = await open();
     await client.lab.addNode();
     expect(remote.nodeNames).toHaveLength(4);
   });
 
-  it('passes streams on until one side ends them', async () => {
+  it('a remote simulation forwards a stream until the client or the engine ends it', async () => {
     const { direct, server, client } = await open();
     const abort = new AbortController();
     const { signal } = abort;
@@ -111,7 +111,7 @@ describe('a simulation in another thread', () => {
     expect(server.open).toBe(0);
   });
 
-  it('carries what is typed into a container, and what that answers', async () => {
+  it('a remote simulation forwards the input and output of an exec', async () => {
     const { direct, client } = await open();
     await client.services.create({ ...web(1), Mode: { Global: {} } });
     await direct.live.pacer.advanceTo(direct.cluster.sim.now + 30 * second);
@@ -126,7 +126,7 @@ describe('a simulation in another thread', () => {
     expect(Buffer.concat(chunks).toString()).toContain('hello');
   });
 
-  it('tells the time, and lets sleep as long as virtual time takes', async () => {
+  it("a remote simulation's clock returns virtual time, and sleep() waits for virtual time", async () => {
     const { direct, remote, client } = await open();
     const { now } = direct.cluster.sim;
     expect(remote.clock.now()).toBe(now / 1_000);
@@ -141,7 +141,7 @@ describe('a simulation in another thread', () => {
     expect(remote.clock.now()).toBe(now / 1_000 + 5_000);
   });
 
-  it('a program that relays gets the bytes that a socket would', async () => {
+  it('relay() returns the same bytes and headers that a socket would carry', async () => {
     const { direct, remote } = await open();
     const request = { method: 'GET', path: '/services' };
     const { bytes, headers } = await remote.relay('swarm-1', request);
@@ -149,7 +149,7 @@ describe('a simulation in another thread', () => {
     expect(headers).toEqual((await direct.live.request('swarm-1', request)).headers);
   });
 
-  it('when the thread ends, whoever waits is told', async () => {
+  it("pending requests fail and streams end when the simulation's thread ends", async () => {
     const { remote, client } = await open();
     const abort = new AbortController();
     const events = client.system.events({ signal: abort.signal })[Symbol.asyncIterator]();

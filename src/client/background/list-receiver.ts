@@ -3,7 +3,7 @@ import type { ListPart } from './messages';
 import { batchSize } from './messages';
 
 export class ListReceiver {
-  /** Cached items that later lists may refer to, by batch. */
+  /** The cached list items that later lists may refer to, by batch number. */
   readonly #known = new Map<number, object[]>();
   readonly #lists = new Map<number, unknown[]>();
 

@@ -9,7 +9,7 @@ const turn = () => new Promise((done) => setImmediate(done));
 const members = Array.from({ length: 450 }, (_, index) => ({ index }));
 const texts = Array.from({ length: 120 }, (_, index) => ({ index, text: 'x'.repeat(1_000) }));
 
-it('sends lists in parts, those of several lists in turn, and members that never change once', async () => {
+it('the list sender splits lists into parts, interleaves them, and sends immutable items only once', async () => {
   const sent: FromSimulation[] = [];
   const sender = new ListSender({ send: (message) => sent.push(message), room: async () => {} });
   await Promise.all([sender.send(1, members, true), sender.send(2, texts, false), sender.send(3, members, true)]);
@@ -30,7 +30,7 @@ it('sends lists in parts, those of several lists in turn, and members that never
   expect(taker.size).toBe(450);
 });
 
-it('sends no part before there is room', async () => {
+it('the list sender waits for room in the channel before it sends each part', async () => {
   const sent: FromSimulation[] = [];
   let free = (): void => {};
   const room = () =>
@@ -47,7 +47,7 @@ it('sends no part before there is room', async () => {
   expect(sent).toHaveLength(3);
 });
 
-it('members are forgotten together with those that were sent with them, when none is left', async () => {
+it('the list receiver drops a batch of items once the sender has garbage-collected all of them', async () => {
   const sent: FromSimulation[] = [];
   const sender = new ListSender({ send: (message) => sent.push(message), room: async () => {} });
   const taker = new ListReceiver();
@@ -77,7 +77,7 @@ it('members are forgotten together with those that were sent with them, when non
       return taker.size;
     })
     .toBe(450);
-  // The surviving items are still referred to by number.
+  // The items that weren't collected are still sent by number, not in full.
   await sender.send(3, members, true);
   expect(
     sent.flatMap((message) => (message.kind === 'part' && 'fresh' in message.part ? message.part.fresh : [])),

@@ -1,10 +1,12 @@
 import type { FromSimulation, ListPart } from './messages';
 import { batchSize } from './messages';
 
-/** A part's limits for JSON characters and for new items, so that it is read in a millisecond or two. */
+/**
+ * The most JSON characters and new items in one part of a list, so that reading the part takes a millisecond or two.
+ */
 const maxPartCharacters = 50_000;
 const maxNewItems = 200;
-/** A part's limit for items that the receiver already has. */
+/** The most items in one part of a list that the receiver already has. */
 const maxKnownItems = 10_000;
 
 export interface PartChannel {
@@ -13,7 +15,9 @@ export interface PartChannel {
   room(): Promise<void>;
 }
 
-/** The items first sent in one part. A batch stays in memory as long as any of its items does. */
+/**
+ * The list items that were first sent together in one part. A batch stays in memory as long as any of its items does.
+ */
 interface Batch {
   readonly number: number;
 }
@@ -82,7 +86,7 @@ export class ListSender {
   #forget(batch: number): void {
     if (this.#forgotten.push(batch) > 1) return;
     setImmediate(() => {
-      // Uses the side channel to stay behind queued parts that still refer to these batches.
+      // Uses the side channel, so that this message arrives after the queued parts that still refer to these batches.
       this.#lane.send({ kind: 'forget', batches: this.#forgotten });
       this.#forgotten = [];
     });

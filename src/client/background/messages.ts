@@ -85,9 +85,11 @@ export type FromSimulation =
   | { readonly kind: 'done'; readonly id: number; readonly reading: ClockReading; readonly names: readonly string[] }
   /** The request failed. `node` is set if that node's engine is unreachable. */
   | { readonly kind: 'refused'; readonly id: number; readonly message: string; readonly node?: string }
-  /** `message` is the reason why the journal can't be written; without it, writing works again. */
+  /** `message` is the reason why the journal can't be written. An absent message means that writing works again. */
   | { readonly kind: 'trouble'; readonly message?: string }
-  /** The journal file was damaged, and is saved under the name `aside`. `whole` is true if nothing could be read. */
+  /**
+   * The journal file was damaged, and was saved under the name in `aside`. `whole` is true if nothing could be read.
+   */
   | { readonly kind: 'damaged'; readonly aside: string; readonly whole: boolean }
   | { readonly kind: 'unrepeated'; readonly requests: readonly string[] }
   | { readonly kind: 'progress'; readonly share: number }

@@ -29,7 +29,7 @@ const clientOf = (simulation: HostedSimulation) =>
   new EngineClient(new InProcessTransport('', (request) => simulation.request('swarm-1', request)));
 
 describe('a simulation in a thread of its own', () => {
-  it('has in its file what it answered, whenever its thread dies', async () => {
+  it("the journal file has every acknowledged change, whenever the simulation's thread dies", async () => {
     const file = path.join(folder, 'cluster.jsonl');
     const made: string[] = [];
     for (const wait of [0, 1, 5, 20]) {
@@ -55,13 +55,13 @@ describe('a simulation in a thread of its own', () => {
     expect(made.length).toBeGreaterThan(8);
   });
 
-  it('tells that a journal cannot be read', async () => {
+  it("opening a simulation in a thread reports the line of a journal that can't be read", async () => {
     await expect(open({ journal: ['{"swarmscope":1,"config":{}}'], paused: true })).resolves.toMatchObject({
       damage: expect.stringContaining('line 1'),
     });
   });
 
-  it('has the memory that it was given, else by the machine', async () => {
+  it("the simulation's thread gets the given memory limit, or the machine's default", async () => {
     const file = path.join(folder, 'limits.js');
     const telling = `{ kind: 'closed', message: String(resourceLimits.maxOldGenerationSizeMb) }`;
     fs.writeFileSync(
@@ -72,7 +72,7 @@ describe('a simulation in a thread of its own', () => {
     await expect(openInBackground({ memory: 200 }, {}, file)).rejects.toThrow('200');
   });
 
-  it('ends alone when it needs more memory, and says so to all who wait', async () => {
+  it('a simulation that runs out of memory ends only its own thread, and fails all pending requests', async () => {
     const file = path.join(folder, 'greedy.js');
     fs.writeFileSync(
       file,
@@ -93,7 +93,7 @@ describe('a simulation in a thread of its own', () => {
     await expect.poll(() => ends).toMatchObject([[end, ['POST /configs/create']]]);
   });
 
-  it('is given up while it comes back', async () => {
+  it('opening a simulation can be aborted while its journal is being replayed', async () => {
     const first = await open({ file: path.join(folder, 'long.jsonl'), paused: true });
     const client = clientOf(first);
     await client.services.create({

@@ -19,9 +19,9 @@ export interface BackgroundOptions {
   readonly reopen?: boolean;
   /** A journal file to restore from, which is never written. */
   readonly from?: string;
-  /** The file that `journal` was read from, if another program owns it. Its companion files are read too. */
+  /** The file that `journal` was read from, if another program owns that file. Its companion files are read too. */
   readonly beside?: string;
-  /** Proves that this process owns the file. Without a fence, another program may write to it too. */
+  /** The proof that this process owns the journal file. Without it, another program may write to the file too. */
   readonly fence?: Fence;
   readonly speed?: number;
   readonly paused?: boolean;

@@ -1,6 +1,9 @@
 import type { ClockReading } from './messages';
 
-/** A clock that is ahead by up to this many wall milliseconds waits; a larger lead counts as a jump in time. */
+/**
+ * If the extrapolated time is ahead by up to this many wall milliseconds, the clock holds still. A larger lead counts
+ * as a jump back in time.
+ */
 const maxClockLead = 1_000;
 
 /** The clock of a simulation in another thread. It is synchronized by each response, and extrapolated in between. */

@@ -21,7 +21,7 @@ function lane(milliseconds = 0) {
   return { writer, taken, send: (number: number) => writer.send({ kind: 'forget', batches: [number] }) };
 }
 
-it('whoever reads has turns of its event loop between messages that take long', async () => {
+it("the side channel's reader yields to the event loop between slow messages", async () => {
   const { taken, send } = lane(2);
   for (let number = 0; number < 10; number++) send(number);
   const seen: number[] = [];
@@ -35,7 +35,7 @@ it('whoever reads has turns of its event loop between messages that take long', 
   await expect.poll(() => taken.at(-1)).toBe(10);
 });
 
-it('whoever writes is not far ahead of the reader, and comes to the end', async () => {
+it("the side channel's writer stays at most 256 messages ahead, and all messages arrive", async () => {
   const { writer, taken, send } = lane();
   let most = 0;
   for (let number = 0; number < 2_000; number++) {

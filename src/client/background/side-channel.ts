@@ -17,7 +17,7 @@ export class SideChannelWriter {
   #inFlight = 0;
   readonly #waiting: (() => void)[] = [];
 
-  /** `notify` announces each message on the main channel. */
+  /** `notify` is called for each message, to announce it on the main channel. */
   constructor(port: Pick<MessagePort, 'postMessage'>, notify: () => void) {
     this.#port = port;
     this.#notify = notify;
@@ -47,7 +47,7 @@ export class SideChannelReader {
   readonly #taken: (count: number) => void;
   #reading = false;
 
-  /** `acknowledge` acknowledges processed messages to the writer. */
+  /** `take` handles each message, and `taken` acknowledges the handled messages to the writer. */
   constructor(port: MessagePort, take: (message: FromSimulation) => void, taken: (count: number) => void) {
     this.#port = port;
     this.#take = take;

@@ -103,7 +103,7 @@ export class SimulationServer {
     }
   }
 
-  /** Asks the client's thread for its input only when the engine first subscribes to it. */
+  /** Asks the client's thread for a request's input only when the engine first subscribes to that input. */
   #inputOf(id: number, line: ClientConnection): NonNullable<EngineRequest['input']> {
     let asked = false;
     return {
@@ -138,7 +138,7 @@ export class SimulationServer {
       ...(hijack && { hijack }),
       ...(bare && { bare }),
     } as const;
-    // The response must follow the parts of its list, so it uses the same channel.
+    // The response must arrive after the parts of its list, so it uses the same channel.
     if (list) this.#lane.send(told);
     else this.#send(told, own && [own.buffer]);
   }

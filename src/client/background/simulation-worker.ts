@@ -67,5 +67,5 @@ function setDamagedAside(file: string): string {
   }
 }
 
-// A thread without options loads this bundle for another job.
+// Without options, the thread has loaded this bundle for another purpose than running a simulation.
 if (workerData) void main(workerData as BackgroundOptions);

@@ -48,7 +48,7 @@ function fromResponse(response: http.IncomingMessage): DialResponse {
 /** Wraps a hijacked connection. `head` holds the bytes that arrived with the response headers. */
 function fromUpgrade(socket: Duplex, head: Buffer): DialResponse {
   if (head.length > 0) socket.unshift(head);
-  socket.on('error', () => {}); // the output stream reports it
+  socket.on('error', () => {}); // the output stream reports the error
   return {
     status: 101,
     headers: {},

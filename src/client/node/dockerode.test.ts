@@ -51,8 +51,8 @@ async function containerHere(name: string): Promise<Docker.Container> {
   return docker.getContainer(await running(name));
 }
 
-describe('dockerode on the in-process door', () => {
-  it('creates, lists, changes and removes services', async () => {
+describe('dockerode over the in-process transport', () => {
+  it('dockerode creates, lists, updates and removes services', async () => {
     const created = await docker.createService(spec('web', 2));
     const services = await docker.listServices({ filters: { name: ['web'] } });
     expect(services.map((service) => service.ID)).toEqual([created.id]);
@@ -69,7 +69,7 @@ describe('dockerode on the in-process door', () => {
     expect(await docker.listServices()).toEqual([]);
   });
 
-  it('gets refusals with the status and the words of the engine', async () => {
+  it("dockerode gets errors with the engine's status code and message", async () => {
     await expect(docker.getService('nosuch').inspect()).rejects.toMatchObject({
       statusCode: 404,
       json: { message: 'service nosuch not found' },
@@ -78,7 +78,7 @@ describe('dockerode on the in-process door', () => {
     await expect(docker.createService(spec('web'))).rejects.toThrow('name conflicts with an existing object');
   });
 
-  it('follows events', async () => {
+  it('dockerode receives the event for a new service', async () => {
     const events = (await docker.getEvents({ filters: { type: ['service'] } })) as NodeJS.ReadableStream;
     const seen = new Promise<string>((resolve) => events.once('data', (chunk) => resolve(String(chunk))));
     const { id } = await docker.createService(spec('web'));
@@ -86,7 +86,7 @@ describe('dockerode on the in-process door', () => {
     (events as NodeJS.ReadableStream & { destroy(): void }).destroy();
   });
 
-  it('API-60: runs a command in a container, with its output apart and its exit status', async () => {
+  it('API-60: dockerode runs a command in a container, and gets its stdout and exit code', async () => {
     const container = await containerHere('web');
     const exec = await container.exec({ Cmd: ['hostname'], AttachStdout: true, AttachStderr: true });
     const stream = await exec.start({ hijack: true, stdin: false });
@@ -102,7 +102,7 @@ describe('dockerode on the in-process door', () => {
     expect((await exec.inspect()).ExitCode).toBe(0);
   });
 
-  it('API-60: types into a shell on a TTY', async () => {
+  it('API-60: dockerode sends input to a shell on a TTY', async () => {
     const container = await containerHere('web');
     const exec = await container.exec({ Cmd: ['sh'], Tty: true, AttachStdin: true, AttachStdout: true });
     const stream = await exec.start({ hijack: true, stdin: true, Tty: true });

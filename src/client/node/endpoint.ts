@@ -22,7 +22,7 @@ export interface EngineTls {
 
 export type ParsedHost =
   | { readonly kind: 'socket'; readonly path: string }
-  /** `base` is the prefix of each request's path; it is empty or begins with a slash. */
+  /** `base` is the prefix of each request's path, and is empty or begins with a slash. */
   | {
       readonly kind: 'tcp';
       readonly host: string;

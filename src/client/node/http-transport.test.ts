@@ -29,8 +29,8 @@ async function start(handle: (request: EngineRequest) => EngineResponse): Promis
   return socket;
 }
 
-describe('addresses', () => {
-  it('takes unix sockets and loopback ports, and refuses what others could reach', () => {
+describe('listen addresses', () => {
+  it('parseListenAddress accepts unix sockets and loopback ports, and refuses other addresses', () => {
     expect(parseListenAddress('unix:///run/a.sock')).toEqual({ kind: 'unix', path: '/run/a.sock' });
     expect(parseListenAddress('tcp://127.0.0.1:2375')).toEqual({ kind: 'tcp', host: '127.0.0.1', port: 2375 });
     expect(() => parseListenAddress('tcp://0.0.0.0:2375')).toThrow('only loopback addresses');
@@ -41,7 +41,7 @@ describe('addresses', () => {
 });
 
 describe('listenHttp', () => {
-  it('serves JSON with a newline, on a socket that only its owner can open', async () => {
+  it('the HTTP listener serves JSON on a socket that only its owner can open', async () => {
     const socket = await start(({ method, path: where }) => ({
       status: 201,
       headers: { 'X-A': 'b', 'Content-Type': 'application/json' },
@@ -55,7 +55,7 @@ describe('listenHttp', () => {
     transport.close();
   });
 
-  it('streams chunks as they come, and tells when the client left', async () => {
+  it('the HTTP listener streams chunks at once, and reports when the client disconnects', async () => {
     let write: (text: string) => void = () => {};
     let left = false;
     const socket = await start(() => ({
@@ -82,7 +82,7 @@ describe('listenHttp', () => {
     transport.close();
   });
 
-  it('API-60: an upgrade turns the line raw both ways, and half-closing ends the input', async () => {
+  it('API-60: an upgraded connection is raw in both directions, and a half-close ends the input', async () => {
     const socket = await start((request) => ({
       status: 101,
       headers: { 'Content-Type': 'application/vnd.docker.raw-stream', Connection: 'Upgrade', Upgrade: 'tcp' },
@@ -113,14 +113,14 @@ describe('listenHttp', () => {
     expect(text.endsWith('bye')).toBe(true);
   });
 
-  it('refuses a place where another engine listens, and takes over a dead socket', async () => {
+  it('the HTTP listener refuses a socket on which another engine listens', async () => {
     const socket = await start(() => ({ status: 200, headers: {} }));
     await expect(
       listenHttp({ kind: 'unix', path: socket }, async () => ({ status: 200, headers: {} })),
     ).rejects.toThrow('another engine listens there');
   });
 
-  it('HEAD gets no body', async () => {
+  it('the HTTP listener answers a HEAD request with Content-Length 0', async () => {
     const socket = await start(() => ({ status: 200, headers: { 'Content-Length': '0' } }));
     const length = await new Promise((resolve) => {
       http
@@ -135,7 +135,7 @@ describe('listenHttp', () => {
 });
 
 describe('FileSink', () => {
-  it('appends lines, and replaces all of them at once', async () => {
+  it('FileSink appends lines to a private file, and replaces all of them at once', async () => {
     const file = path.join(folder, 'a.journal');
     const sink = new FileSink(file, { sync: true });
     expect(readJournalFile(file)).toBeUndefined();

@@ -65,7 +65,7 @@ async function speaks(transport: DialTransport): Promise<void> {
 }
 
 describe('real engines', () => {
-  it('are found by what Docker takes for an address', () => {
+  it("parseHost fills in Docker's defaults for an incomplete address", () => {
     const at = (host: string) => parseHost({ host });
     const tcp = { kind: 'tcp', host: 'localhost', port: 2375, secure: false, base: '' };
     expect(at('tcp://:2375')).toEqual(tcp);
@@ -75,7 +75,7 @@ describe('real engines', () => {
     expect(at('unix://')).toEqual({ kind: 'socket', path: '/var/run/docker.sock' });
   });
 
-  it('are asked below the path of their address', async () => {
+  it('requests to a real engine are prefixed with the path of its address', async () => {
     listener = await listenHttp({ kind: 'tcp', host: '127.0.0.1', port: 0 }, async ({ path: asked }) => ({
       status: 200,
       headers: { 'Content-Type': 'application/json' },
@@ -88,7 +88,7 @@ describe('real engines', () => {
     }
   });
 
-  it('are never spoken with in plain text where the environment asks for TLS', async () => {
+  it('a connection never falls back to plain text when the environment asks for TLS', async () => {
     for (const name of ['DOCKER_TLS_VERIFY', 'DOCKER_TLS']) {
       const env = { [name]: '1', DOCKER_HOST: await listen(), DOCKER_CERT_PATH: folder };
       const [context] = await listDockerContexts({ env, home: folder });
@@ -99,11 +99,11 @@ describe('real engines', () => {
     }
   });
 
-  it('are spoken with over a unix socket: values, refusals, raw connections', async () => {
+  it('requests, errors and raw connections work over a unix socket', async () => {
     await speaks(new DialTransport('x', realEngine({ host: await listen() })));
   });
 
-  it('are spoken with over SSH, by the ssh program and `docker system dial-stdio`', async () => {
+  it('a real engine is reached over SSH with the ssh program and `docker system dial-stdio`', async () => {
     const host = await listen();
     const ssh = path.join(folder, 'ssh');
     const log = path.join(folder, 'args');
@@ -129,16 +129,16 @@ describe('real engines', () => {
     ['ssh://bob@there:22', 'ssh://bob@there:22'],
     ['ssh://bob@corp@there', 'ssh://bob@corp@there'],
     ['unix:///run/a:b@c.sock', 'unix:///run/a:b@c.sock'],
-  ])('are named without a password: %s', (host, shown) => expect(redactedHost(host)).toBe(shown));
+  ])("an engine's address is shown without credentials: %s", (host, shown) => expect(redactedHost(host)).toBe(shown));
 
-  it('that do not answer are told in the words of the command line', async () => {
+  it("an unreachable engine is reported with the Docker CLI's message", async () => {
     const gone = new DialTransport('x', realEngine({ host: `unix://${folder}/none.sock` }));
     await expect(gone.request({ method: 'GET', path: '/info' })).rejects.toThrow(
       `Cannot connect to the Docker daemon at unix://${folder}/none.sock. Is the docker daemon running?`,
     );
   });
 
-  it('have addresses as DOCKER_HOST has them', () => {
+  it('parseHost parses TCP, TLS and named-pipe addresses, and rejects invalid ones', () => {
     expect(parseHost({ host: 'tcp://a.b' })).toMatchObject({ kind: 'tcp', host: 'a.b', port: 2375, secure: false });
     expect(parseHost({ host: 'tcp://a.b', tls: {} })).toMatchObject({ port: 2376, secure: true });
     expect(parseHost({ host: 'https://[::1]:1' })).toMatchObject({ host: '[::1]', port: 1, secure: true });
@@ -155,7 +155,7 @@ describe('docker contexts', () => {
     platform: 'linux' as const,
   });
 
-  it('are written, found and removed; others and the settings stay untouched', async () => {
+  it('a Docker context is written, listed and removed without a change to config.json', async () => {
     const config = path.join(folder, 'config.json');
     await fs.writeFile(config, '{"currentContext":"swarmscope"}');
     await writeContext('swarmscope', 'unix:///a.sock', 'ours', place());
@@ -169,7 +169,7 @@ describe('docker contexts', () => {
     expect(await fs.readFile(config, 'utf8')).toBe('{"currentContext":"swarmscope"}');
   });
 
-  it('of other people are neither written over nor removed', async () => {
+  it("a Docker context that Swarmscope didn't create is neither overwritten nor removed", async () => {
     await writeContext('swarmscope', 'unix:///a.sock', 'x', place());
     const [id] = await fs.readdir(path.join(folder, 'contexts/meta'));
     const meta = path.join(folder, 'contexts/meta', id ?? '', 'meta.json');
@@ -181,7 +181,7 @@ describe('docker contexts', () => {
     expect(await fs.readFile(meta, 'utf8')).toBe(theirs);
   });
 
-  it('DOCKER_HOST comes before DOCKER_CONTEXT, and that before the settings', async () => {
+  it('DOCKER_HOST takes precedence over DOCKER_CONTEXT when the current context is chosen', async () => {
     const current = async (env: Record<string, string>) =>
       (await listDockerContexts(place(env))).find((context) => context.current);
     await writeContext('swarmscope', 'unix:///a.sock', 'x', place());

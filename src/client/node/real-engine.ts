@@ -42,7 +42,7 @@ function agentFor({ tls }: EngineEndpoint, to: Exclude<ParsedHost, { kind: 'ssh'
   });
 }
 
-/** Words a connection error as the docker command does. */
+/** Returns a connection error with the docker command's wording. */
 function connectionError(host: string, error: NodeJS.ErrnoException): Error {
   if (error.name === 'AbortError') return error;
   const why = error.message || error.code || 'unknown';

@@ -73,7 +73,7 @@ Set-Cookie: b=2
 `);
 });
 
-it('the certificate of a real server is checked, unless the user says otherwise', async () => {
+it("curl and wget verify a real server's certificate, unless the user turns that off", async () => {
   expect(
     await run(`shop="--resolve shop.test:$secure:127.0.0.1 https://shop.test:$secure"
       curl -sS $shop; curl -sSk $shop; curl -sS --cacert cert.pem $shop; curl -sS --cacert none.pem $shop
@@ -90,7 +90,7 @@ curl: (60) SSL: the certificate doesn't match target host name 'localhost'
 `);
 });
 
-it('a real request that fails or takes too long ends with its cause, and closes its connection', async () => {
+it('curl and wget report why a real request failed or timed out, and close its connection', async () => {
   expect(
     await run(`for page in close cut; do curl -sS localhost:$plain/$page; done; curl -sS a..b
       for page in never stream; do curl -sS -m 0.5 localhost:$plain/$page; done

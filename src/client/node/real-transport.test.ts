@@ -41,13 +41,16 @@ it.each([
   ['1.47', '/v1.47'],
   ['1.99', '/v1.55'],
   ['', ''],
-])('asks an engine of API %j below %j, with the headers of config.json', async (version, prefix) => {
-  fs.writeFileSync(path.join(folder, 'config.json'), '\ufeff{"HttpHeaders": {"X-Key": "made-up"}}');
-  await engine(task(['A=1']), { version });
-  expect(await Promise.all([client.tasks.list(), client.tasks.list()])).toMatchObject([[{ ID: 'a' }], [{ ID: 'a' }]]);
-  expect(asked.map(({ url }) => url)).toEqual(['/_ping', `${prefix}/tasks`, `${prefix}/tasks`]);
-  expect(asked.map(({ headers }) => headers['x-key'])).toEqual(Array(3).fill('made-up'));
-});
+])(
+  'requests to an engine of API version %j have the prefix %j and the headers of config.json',
+  async (version, prefix) => {
+    fs.writeFileSync(path.join(folder, 'config.json'), '\ufeff{"HttpHeaders": {"X-Key": "made-up"}}');
+    await engine(task(['A=1']), { version });
+    expect(await Promise.all([client.tasks.list(), client.tasks.list()])).toMatchObject([[{ ID: 'a' }], [{ ID: 'a' }]]);
+    expect(asked.map(({ url }) => url)).toEqual(['/_ping', `${prefix}/tasks`, `${prefix}/tasks`]);
+    expect(asked.map(({ headers }) => headers['x-key'])).toEqual(Array(3).fill('made-up'));
+  },
+);
 
 it.each([
   ['cut off', task(['A=hunter2']).slice(0, -9), {}],
@@ -56,14 +59,14 @@ it.each([
   ['a web page', '<html>hunter2</html>', { type: 'text/html' }],
   ['a redirect', 'hunter2', { status: 302 }],
   ['HTTP 401', '<html>hunter2</html>', { status: 401, type: 'text/html' }],
-])('names the route, and quotes nothing of a broken answer: %s', async (why, body, options) => {
+])("the error for a broken response names the route and doesn't quote the body: %s", async (why, body, options) => {
   await engine(body, options);
   const message = await client.tasks.list().catch((error: Error) => error.message);
   expect(message).toMatch(new RegExp(`GET /tasks\\b.*${why}`));
   expect(message).not.toContain('hunter2');
 });
 
-it("doesn't take a login page for a log", async () => {
+it('a request for logs fails when the response is an HTML login page', async () => {
   await engine('<html>Sign in</html>', { type: 'text/html' });
   await expect(client.tasks.logs('a')[Symbol.asyncIterator]().next()).rejects.toThrow(/GET \/tasks\/a\/logs.*web page/);
 });

@@ -14,7 +14,7 @@ const maxStderrLength = 2_000;
 
 let outlivesSignals = false;
 
-/** Lets later connections outlive Ctrl-C, for a command that must clean up on the swarm after it. */
+/** Makes SSH connections opened from now on survive Ctrl-C, for a command that must then clean up on the swarm. */
 export function keepSshThroughSignals(): void {
   outlivesSignals = true;
 }
@@ -25,12 +25,13 @@ function hasTerminal(): boolean {
   return terminal !== undefined;
 }
 
-/** Starts ssh. A terminal signals its whole process group, which ssh leaves unless it may need that terminal. */
+/** Starts ssh. To survive Ctrl-C, ssh gets its own process group, or ignores the signal if it may need the terminal. */
 function startSsh(program: string, args: readonly string[]): ChildProcessWithoutNullStreams {
-  // On Windows, the hidden console keeps Ctrl-C away.
+  // On Windows, the hidden console shields ssh from Ctrl-C.
   if (!outlivesSignals || process.platform === 'win32') return spawn(program, args, { windowsHide: true });
   if (!hasTerminal()) return spawn(program, args, { detached: true });
-  // A jump host or a security key may prompt despite batch mode. OpenSSH leaves ignored signals ignored.
+  // ssh keeps the terminal, as a jump host or security key may prompt despite batch mode. It inherits the ignored
+  // signals.
   return spawn('/bin/sh', ['-c', `trap '' INT HUP; exec "$0" "$@"`, program, ...args]);
 }
 
@@ -46,7 +47,7 @@ export class SshAgent extends http.Agent {
     super({ keepAlive: true, maxFreeSockets: 8 });
     this.#program = program;
     this.#args = [
-      // Batch mode, because there may be no terminal for prompts. The log level hides the server's banner.
+      // ssh runs in batch mode, because there may be no terminal for prompts. The log level hides the server's banner.
       ...['-o', 'BatchMode=yes', '-o', 'ConnectTimeout=30', '-o', 'LogLevel=ERROR', '-T'],
       ...(host.user === undefined ? [] : ['-l', host.user]),
       ...(host.port === undefined ? [] : ['-p', String(host.port)]),
@@ -84,7 +85,7 @@ class ProcessStream extends Duplex {
     child.stdout.on('data', (chunk: Buffer) => {
       if (!this.push(chunk)) child.stdout.pause();
     });
-    child.stdin.on('error', () => {}); // reported when the process exits
+    child.stdin.on('error', () => {}); // the process's exit reports the error
     child.on('error', (error) => this.destroy(new Error(`${program} cannot be run: ${error.message}`)));
     child.on('close', (code, signal) => {
       if (code === 0 || this.destroyed) this.push(null);

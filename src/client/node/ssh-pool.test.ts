@@ -14,8 +14,8 @@ afterEach(() => {
 });
 
 /**
- * Connects through a fake ssh that logs its logins, and refuses those above `limit`. The path says how it answers:
- * never, late, without an end, or by exiting.
+ * Connects through a fake ssh that logs its logins, and refuses those above `limit`. A request's path selects how the
+ * fake answers: never, late, with an unfinished body, or by exiting.
  */
 function fakeSsh({ limit = 99, header = '' } = {}) {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'ssh-'));
@@ -45,7 +45,7 @@ function fakeSsh({ limit = 99, header = '' } = {}) {
 
 const times = <T>(count: number, act: () => Promise<T>) => Promise.all(Array.from({ length: count }, act));
 
-it('logs in once for requests that hardly wait, also for the tail of a log', async () => {
+it('the SSH pool logs in only once for quick requests, including those for the tail of a log', async () => {
   vi.spyOn(performance, 'now').mockReturnValue(0);
   const { transport, get, logins } = fakeSsh();
   const tail = () => transport.open({ method: 'GET', path: '/tasks/a/logs?tail=50' });
@@ -54,7 +54,7 @@ it('logs in once for requests that hardly wait, also for the tail of a log', asy
   expect(logins()).toEqual([expect.stringContaining('-- ::1 docker')]);
 });
 
-it('opens up to three connections for requests that wait, also behind a cancelled one', async () => {
+it('the SSH pool opens up to three connections for slow requests, even after a cancelled one', async () => {
   const { get, logins } = fakeSsh();
   await get('/info');
   await expect(get('/silent', AbortSignal.timeout(30))).rejects.toThrow();
@@ -62,7 +62,7 @@ it('opens up to three connections for requests that wait, also behind a cancelle
   expect(logins()).toHaveLength(3);
 });
 
-it('goes on with the open connection when a further login fails, and tries no other', async () => {
+it('the SSH pool keeps using its open connection when a second login fails, and tries no third', async () => {
   const { transport, get, logins } = fakeSsh({ limit: 1 });
   const [answers, stream] = await Promise.all([
     Promise.all([get('/late'), get('/info')]),
@@ -72,18 +72,18 @@ it('goes on with the open connection when a further login fails, and tries no ot
   expect(logins()).toHaveLength(2);
 });
 
-it('answers while many streams are open', async () => {
+it('the SSH pool serves a request while many streams are open', async () => {
   const { transport, get } = fakeSsh();
   await times(8, () => transport.open({ method: 'GET', path: '/logs' }));
   expect(await get('/info')).toBe('OK');
 });
 
-it('works with a proxy that closes each connection', async () => {
+it('the SSH pool works with a proxy that closes each connection', async () => {
   const { get } = fakeSsh({ header: String.raw`Connection: close\r\n` });
   expect(await times(2, () => get('/info'))).toEqual(['OK', 'OK']);
 });
 
-it('keeps a login for the next transport', async () => {
+it("the SSH pool reuses a closed transport's login for the next transport", async () => {
   const { transport, connect, get, logins } = fakeSsh();
   await get('/info');
   transport.close();
@@ -93,20 +93,20 @@ it('keeps a login for the next transport', async () => {
   next.close();
 });
 
-it('pauses after three refused logins, for streams too', async () => {
+it('the SSH pool pauses after three refused logins, for streams too', async () => {
   const { transport, get, logins } = fakeSsh({ limit: 0 });
   for (let count = 0; count < 3; count++) await expect(times(4, () => get('/info'))).rejects.toThrow(/refused$/);
   await expect(transport.open({ method: 'GET', path: '/logs' })).rejects.toThrow('refused (SSH logins pause');
   expect(logins()).toHaveLength(3);
 });
 
-it('pauses after three lost connections, and names the cause without the banner', async () => {
+it('the SSH pool pauses after three lost connections, and reports the cause without the banner', async () => {
   const { get, logins } = fakeSsh();
   for (let count = 0; count < 5; count++) await expect(get('/drop')).rejects.toThrow('[::1]: Broken pipe');
   expect(logins()).toHaveLength(3);
 });
 
-it('logs in again after a signal has ended all three connections', async () => {
+it('the SSH pool logs in again after a signal has ended all three connections', async () => {
   const { get, logins, processes } = fakeSsh();
   while ((await times(3, () => get('/late'))) && logins().length < 3);
   const lost = times(3, () => get('/silent').catch(String));
@@ -116,17 +116,20 @@ it('logs in again after a signal has ended all three connections', async () => {
   expect(await get('/info')).toBe('OK');
 });
 
-it.each([true, false])('keeps a connection through Ctrl-C when asked to (on a terminal: %s)', async (hasTerminal) => {
-  const { get, logins, processes } = fakeSsh();
-  const open = fs.openSync;
-  vi.spyOn(fs, 'openSync').mockImplementation((file, ...rest) =>
-    open(file === '/dev/tty' ? (hasTerminal ? os.devNull : '/no/terminal') : file, ...rest),
-  );
-  keepSshThroughSignals();
-  await get('/info');
-  const [id = 0] = processes();
-  // On a terminal, ssh stays in our process group so that it can prompt, and ignores the signal.
-  expect(attempt(() => process.kill(-id, 0)) ?? false).toBe(!hasTerminal);
-  if (hasTerminal) process.kill(id, 'SIGINT');
-  expect([await get('/info'), logins().length]).toEqual(['OK', 1]);
-});
+it.each([true, false])(
+  'keepSshThroughSignals keeps an SSH connection open through Ctrl-C (on a terminal: %s)',
+  async (hasTerminal) => {
+    const { get, logins, processes } = fakeSsh();
+    const open = fs.openSync;
+    vi.spyOn(fs, 'openSync').mockImplementation((file, ...rest) =>
+      open(file === '/dev/tty' ? (hasTerminal ? os.devNull : '/no/terminal') : file, ...rest),
+    );
+    keepSshThroughSignals();
+    await get('/info');
+    const [id = 0] = processes();
+    // On a terminal, ssh stays in our process group so that it can prompt, and ignores the signal.
+    expect(attempt(() => process.kill(-id, 0)) ?? false).toBe(!hasTerminal);
+    if (hasTerminal) process.kill(id, 'SIGINT');
+    expect([await get('/info'), logins().length]).toEqual(['OK', 1]);
+  },
+);

@@ -3,11 +3,14 @@ import { dial } from './dial';
 import type { SshHost } from './ssh-agent';
 import { SshAgent } from './ssh-agent';
 
-/** The most connections that short requests share. `ufw limit ssh` refuses the sixth login in 30 seconds. */
+/**
+ * The maximum number of SSH connections that short requests share. `ufw limit ssh` refuses the sixth login in 30
+ * seconds.
+ */
 const connections = 3;
 /** The milliseconds that a request waits for a busy connection before the pool opens another. */
 const patience = 500;
-/** The milliseconds for which a failure counts, and that a login or a cancelled request may take. */
+/** The milliseconds for which the pool remembers a failure. Also the timeout of a login or a cancelled request. */
 const loginPause = 30_000;
 /** Unused connections close after this many milliseconds. */
 const idleTimeout = 60_000;
@@ -18,7 +21,7 @@ type Connections = Pick<Dialler, 'dial' | 'close'>;
 const isShort = ({ lasting, path }: DialRequest): boolean =>
   !lasting || (/\/tasks\/[^/]+\/logs\?.*\btail=\d/.test(path) && !/\bfollow=(?:1|true)/.test(path));
 
-/** A login sends this request, so that no caller's request is lost or delayed with it. */
+/** The pool logs in with this request, so that a failed or slow login doesn't lose or delay a caller's request. */
 const ping: DialRequest = { method: 'GET', path: '/_ping', headers: {}, hijack: false, lasting: false };
 
 interface QueuedRequest {
@@ -28,8 +31,9 @@ interface QueuedRequest {
 }
 
 /**
- * Limits the SSH logins to a host. Requests queue for an idle connection, and a stream keeps the one that it gets. The
- * pool logs in once at a time. After a failure it logs in only if it has no connection, and after three it pauses.
+ * Limits the SSH logins to a host. Requests queue for an idle connection, and a stream keeps its connection. Only one
+ * login runs at a time. After a failure the pool logs in only if it has no connection, and after three failures it
+ * pauses.
  */
 class SshPool {
   readonly #agent: SshAgent;
@@ -54,8 +58,8 @@ class SshPool {
   }
 
   /**
-   * Returns a handle to the pool; closing it ends its streams. Without open handles, the connections don't keep the
-   * process alive, and time out.
+   * Returns a handle to the pool. Closing a handle ends its streams. Without open handles, the connections time out and
+   * don't keep the process alive.
    */
   share(): Connections {
     const closed = new AbortController();
@@ -93,7 +97,10 @@ class SshPool {
     });
   }
 
-  /** Hands idle connections to the queue, and logs in if the rest needs it. `isOpen` counts as one such connection. */
+  /**
+   * Starts queued requests on idle connections, and logs in if the others need a connection. `isOpen` counts as one
+   * more idle connection.
+   */
   #advance(isOpen = false): void {
     clearTimeout(this.#nextLook);
     for (const waiting of this.#queue) {
@@ -132,7 +139,7 @@ class SshPool {
       this.#noteFailure(error);
       if (this.#busy === 0 && !this.#agent.hasIdleConnection) this.#failQueue(error);
     }
-    // Each login starts a request, even if a proxy has closed the connection after its answer.
+    // Each successful login starts a queued request, even if a proxy has closed the connection after the ping.
     this.#advance(!failure && this.#started === started);
   }
 
@@ -149,7 +156,7 @@ class SshPool {
     this.#busy--;
     request.signal?.removeEventListener('abort', dropLater);
     clearTimeout(timer);
-    // Connections that break together count once, so that a new login can follow.
+    // Connections that break together count as one failure, so that the pool may still log in again.
     if (failure && !drop.signal.aborted && this.#busy === 0) this.#noteFailure(failure);
     this.#advance();
     if (!answer) throw failure;
@@ -170,7 +177,7 @@ class SshPool {
     } catch (error) {
       failure = error as Error;
     }
-    // The agent takes the connection back in a later tick.
+    // The HTTP agent marks the connection as idle only in a later tick.
     await new Promise(setImmediate);
     return { answer, parts, failure };
   }

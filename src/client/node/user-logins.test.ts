@@ -16,7 +16,7 @@ async function sent(settings: object | string, image: string, env: object = {}):
   return login && JSON.parse(Buffer.from(login.auth, 'base64url').toString());
 }
 
-it('gives a login of config.json for images of that registry alone', async () => {
+it('a login in config.json is used only for images of its own registry', async () => {
   const settings = { auths: { 'https://r.example/v1/': { auth: btoa('me:a:b') } } };
   expect(await sent(settings, 'r.example/app')).toEqual({
     username: 'me',
@@ -29,7 +29,7 @@ it('gives a login of config.json for images of that registry alone', async () =>
   );
 });
 
-it('takes DOCKER_AUTH_CONFIG first, and the settings for other registries or an invalid value', async () => {
+it('DOCKER_AUTH_CONFIG takes precedence over config.json, unless it is invalid or lacks the registry', async () => {
   const settings = { auths: { 'r.example': { registrytoken: 'r' }, 's.example': { registrytoken: 's' } } };
   const env = { DOCKER_AUTH_CONFIG: JSON.stringify({ auths: { 'r.example': { auth: btoa('ci:pw') } } }) };
   expect(await sent(settings, 'r.example/app', env)).toMatchObject({ username: 'ci', password: 'pw' });
@@ -37,11 +37,14 @@ it('takes DOCKER_AUTH_CONFIG first, and the settings for other registries or an 
   expect(await sent(settings, 'r.example/app', { DOCKER_AUTH_CONFIG: '{' })).toMatchObject({ registrytoken: 'r' });
 });
 
-it.skipIf(process.platform === 'win32')('asks the helper of a registry before the general one', async () => {
-  const script = `#!/bin/sh\nread server\n[ $server = r.example ] || { echo credentials not found in native keychain; exit 1; }\necho '{"Username":"<token>","Secret":"t"}'`;
-  fs.writeFileSync(path.join(folder, 'docker-credential-own'), script, { mode: 0o755 });
-  const settings = { credsStore: 'gone', credHelpers: { 'r.example': 'own', 's.example': 'own' } };
-  expect(await sent(settings, 'r.example/app')).toMatchObject({ identitytoken: 't' });
-  expect(await sent(settings, 's.example/app')).toBeUndefined();
-  await expect(sent(settings, 'nginx')).rejects.toThrow(/docker-credential-gone .* isn't on the PATH/);
-});
+it.skipIf(process.platform === 'win32')(
+  "a registry's own credential helper takes precedence over credsStore",
+  async () => {
+    const script = `#!/bin/sh\nread server\n[ $server = r.example ] || { echo credentials not found in native keychain; exit 1; }\necho '{"Username":"<token>","Secret":"t"}'`;
+    fs.writeFileSync(path.join(folder, 'docker-credential-own'), script, { mode: 0o755 });
+    const settings = { credsStore: 'gone', credHelpers: { 'r.example': 'own', 's.example': 'own' } };
+    expect(await sent(settings, 'r.example/app')).toMatchObject({ identitytoken: 't' });
+    expect(await sent(settings, 's.example/app')).toBeUndefined();
+    await expect(sent(settings, 'nginx')).rejects.toThrow(/docker-credential-gone .* isn't on the PATH/);
+  },
+);

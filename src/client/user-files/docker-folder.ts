@@ -76,10 +76,10 @@ export class DockerFolder {
     const before = this.#synced;
     this.#synced = there;
     const here = this.#entries();
-    // Sorting puts folders before their files.
+    // Sorting the paths puts each folder before its files.
     for (const path of [...new Set([...Object.keys(before), ...Object.keys(there)])].sort()) {
       const [expected, file] = [path in changes ? changes[path] : before[path], there[path]];
-      // Local changes made during the request are newer, and win.
+      // Local changes made during the request are newer, so they take precedence.
       if (!isSame(here.get(path) ?? null, expected ?? null) || isSame(file, expected)) continue;
       this.#put(`${root}/${path}`, file ?? null);
     }

@@ -9,12 +9,12 @@ const tasks = [1, 2, 3].map((Slot) => ({
   Volumes: null,
 }));
 
-describe('copies of what lasts', () => {
-  it('say the same as JSON', async () => {
+describe('frozenCopies', () => {
+  it('frozen copies equal the result of a round trip through JSON', async () => {
     expect(await frozenCopies(tasks)).toStrictEqual(JSON.parse(JSON.stringify(tasks)));
   });
 
-  it('are no way to what was copied, and cannot be changed for others', async () => {
+  it("frozen copies are separate from their originals, and can't be modified", async () => {
     const [copy] = (await frozenCopies(tasks)) as typeof tasks;
     expect(copy).not.toBe(tasks[0]);
     expect(copy!.Spec.Env).not.toBe(spec.Env);
@@ -22,13 +22,13 @@ describe('copies of what lasts', () => {
     expect(() => Object.assign(copy!.Status, { State: 'failed' })).toThrow();
   });
 
-  it('are made once', async () => {
+  it('frozenCopies copies each object only once', async () => {
     const before = await frozenCopies(tasks);
     const after = await frozenCopies([...tasks].reverse());
     expect(after[2]).toBe(before[0]);
   });
 
-  it('let others go on while a long list is copied', async () => {
+  it('frozenCopies yields to the event loop while it copies a long list', async () => {
     const many = Array.from({ length: 60_000 }, (_, Slot) => ({ Slot, Status: { Message: `message ${Slot}` } }));
     let turns = 0;
     const turn = () => {

@@ -18,8 +18,8 @@ import { fileOf } from './user-files';
 const maxSyncedSize = 32 * 2 ** 20;
 
 /**
- * When not empty, these files represent one shell's processes. Another shell would run their jobs twice, or kill a
- * process of its own.
+ * Matches files that, unless empty, describe one shell's processes. If they were shared, another shell would run the
+ * same jobs again, or kill one of its own processes.
  */
 const perShellFiles = /^\/(?:run\/systemd\/[^/]+\.(?:active|pid)$|var\/spool\/cron\/)/;
 
@@ -59,7 +59,8 @@ export class MachineDisk {
   written(): LabFiles {
     for (const path of this.#unsentGrants) {
       const { kind, size, mode = 0, modified = 0 } = this.below.stat(path, true) ?? {};
-      // Only mounts copy contents to the machine. A file that arrives later gets the owner of its folder.
+      // Only mounts copy file contents to the machine, so only folders and empty files are sent here. A file that is
+      // copied later gets the owner of its folder.
       const isBare = !this.isClaimed(path) && (kind === 'folder' || (kind === 'file' && size === 0));
       const file =
         isBare && withWriteAccess({ mode, modified, ...this.#granted.get(path) }, kind === 'file' ? '' : undefined);
@@ -73,8 +74,8 @@ export class MachineDisk {
   }
 
   /**
-   * Applies the changes that the machine reports. With `isAnother`, the disk was replaced, and the report covers all of
-   * it.
+   * Applies the changes that the machine reports. With `isAnother`, the disk was replaced, and the report covers the
+   * whole disk.
    */
   update(
     { files, others = {}, isAnother }: LabWrittenFiles & { readonly isAnother?: boolean },
@@ -93,8 +94,8 @@ export class MachineDisk {
   }
 
   /**
-   * Drops all files, and returns a function that restores the files that are unchanged in `all`: only this shell knows
-   * their modes and its crontab.
+   * Drops all files, and returns a function that restores those that are unchanged in `all`, because only this shell
+   * knows their modes and its own crontab.
    */
   #clear(all: LabFiles): () => void {
     const own = this.#own;
@@ -236,7 +237,10 @@ export class MachineDisk {
     return false;
   }
 
-  /** Sets up a user's home folder for a login, and returns its path. The local folder `from` shows through it. */
+  /**
+   * Sets up a user's home folder for a login, and returns its path. The files of the local folder `from` are visible in
+   * it.
+   */
   home(user: string, from: string): string {
     const home = homeOf(user);
     this.#homes.add(home);
@@ -245,7 +249,7 @@ export class MachineDisk {
     return home;
   }
 
-  /** Maps a path on the machine to the local path that shows through there. */
+  /** Maps a path on the simulated machine to the local path whose files are visible there. */
   #localPath(path: string): string {
     if (this.hasOwnBashrc && isBashrc(path)) return '/nonexistent';
     for (const home of this.#homes) {
@@ -257,7 +261,7 @@ export class MachineDisk {
     return path;
   }
 
-  /** Returns true if the machine has written or deleted the path, so that the user's files don't show through. */
+  /** Returns true if the simulated machine has written or deleted the path, which hides the user's files there. */
   #isOwn(path: string): boolean {
     if (this.#own.exists(path) || this.#own.readLink(path) !== undefined) return true;
     for (let at = path; at !== ''; at = at.slice(0, at.lastIndexOf('/'))) if (this.#hidden.has(at)) return true;
@@ -272,8 +276,8 @@ export class MachineDisk {
       return this.#isOwn(place) ? ask(own, place) : ask(below, this.#localPath(place));
     };
     /**
-     * Volumes keep owners and modes. Elsewhere the machine doesn't know the writing user, and accepts only those that
-     * grant more access.
+     * Queues a written file for the machine. Files in volumes keep their owner and mode. Elsewhere these are sent only
+     * if they grant more access, because the machine doesn't know which user wrote the file.
      */
     const note = (path: string): void => {
       const { mode, uid, gid, modified } = own.stat(path)!;
@@ -306,7 +310,7 @@ export class MachineDisk {
         const place = own.resolve(path);
         const [old = '', untold] = [read(path), this.#written[place]];
         if (text !== '' && old.length + text.length > maxSyncedSize) throw new Error('No space left on device');
-        // The machine may lack the content of a file that only shows through from the user's disk.
+        // The machine may lack the content of a file that exists only on the user's disk.
         const isKnown = untold === undefined && (old === '' || own.exists(place)) && !this.#oversized.has(place);
         write(path, old + text);
         if (isKnown || isAppended(untold))
@@ -331,7 +335,7 @@ export class MachineDisk {
       remove: (path) => {
         const isThere = at(path, (files, place) => files.exists(place) || files.readLink(place) !== undefined, false);
         if (isThere) checkWritable(path);
-        // The folder may be recreated before its removal is sent to the machine.
+        // Records the removal of each entry too, because the folder may be recreated before its own removal is sent.
         if (own.stat(path, true)?.kind === 'folder')
           for (const name of own.list(path)) this.#written[`${path}/${name}`] = null;
         own.remove(path);
@@ -415,7 +419,7 @@ export function withMachineDisk(
   const isFixed = (path: string): boolean =>
     kept !== undefined && isOwn(path) && !isMade(path) && files.stat(path, true) !== undefined && kept.has(path);
   let isInLogin = false;
-  /** The user's paths of which a login session made a separate version on the machine. */
+  /** The user's paths for which a login session created a separate version on the simulated machine. */
   const ofLogins = new Set<string>();
   const isSpared = (path: string): boolean =>
     isInLogin && isOwn(path) && !isSimulated(path) && !/^\/dev\/(?:null|zero)$/.test(path);
@@ -428,7 +432,7 @@ export function withMachineDisk(
     write(changing(path, appends));
     if (real) disk.change(path, { mode: real.mode });
   };
-  /** Records a write or removal at a path, and returns the file system that receives it. */
+  /** Records a write or removal at a path, and returns the file system in which to make it. */
   const changing = (path: string, appends = false): Files => {
     if (isSpared(path)) {
       machine.claim(firstMissing(path));

@@ -3,7 +3,7 @@ import { FileSystem } from '../../simulation/unix/files/file-system';
 import { bringFiles } from '../../simulation/unix/programs/packages/package-files';
 import { MachineDisk, withMachineDisk } from './machine-disk';
 
-it("a machine's package leaves the user's real files as they are, also in folders that the user owns", () => {
+it("installing a package on a simulated machine doesn't change real files, even in the user's folders", () => {
   const real = new FileSystem();
   real.write('/etc/nginx/nginx.conf', 'mine');
   real.makeFolder('/var/www');

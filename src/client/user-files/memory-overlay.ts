@@ -91,7 +91,10 @@ export class MemoryOverlay {
     list: (path) => this.#names(this.#find(path)),
   };
 
-  /** Returns the differences from the underlying files. A new or deleted folder is listed only if no entry in it is. */
+  /**
+   * Returns the differences from the underlying files. A new or deleted folder is listed only if none of its entries is
+   * listed.
+   */
   changes(): readonly OverlayChange[] {
     const compare = (path: string, old: Entry | undefined, now: Entry | undefined): OverlayChange[] => {
       const names = new Set(

@@ -72,7 +72,7 @@ const lab = () => new EngineClient(swarm.transportFor('swarm-1')).lab;
 
 const untouched = 'deleted:old. edited:old. log:old.its. out:(made:its.) theirs:its.';
 
-it("the user's changes reach the mounts of an earlier client, but for files that containers have changed", async () => {
+it("the user's edits reach mounts that an earlier client made, except in files that containers changed", async () => {
   await begin();
   await reopen();
   await Promise.all([client().look(), client().look()]);
@@ -92,7 +92,7 @@ it("the user's changes reach the mounts of an earlier client, but for files that
   expect(onMachine()).toBe('edited:new. log:old.its. out:(made:its.) theirs:its.');
 });
 
-it("a later client's new container keeps containers' changes at files that the user hasn't written", async () => {
+it("a later client's new container keeps containers' changes to files that the user hasn't written", async () => {
   await begin();
   await reopen();
   real.write('/me/d/log', 'new\n');
@@ -108,7 +108,7 @@ it("a later client's new container keeps containers' changes at files that the u
   expect(onMachine()).toContain('theirs:old.');
 });
 
-it('lines that two clients bring are there once', async () => {
+it('lines appended to a mounted file appear only once when two clients copy it', async () => {
   const [first, other] = [await begin(), client()];
   await other.look();
   real.write('/me/d/edited', 'old\na\n');
@@ -124,13 +124,13 @@ it('lines that two clients bring are there once', async () => {
   expect(onMachine()).toContain('edited:old.a.b.fixed. ');
 });
 
-it("a mount that has grown too large doesn't hinder a request", async () => {
+it('a request still succeeds when a mounted folder has grown too large to copy', async () => {
   await begin();
   real.write('/me/d/large', 'x'.repeat(17 * 2 ** 20));
   expect((await client().look()).status).toBe(201);
 });
 
-it('a shared swarm has no prints', async () => {
+it("a journal exported for sharing has no fingerprints of the user's files", async () => {
   await begin();
   const shared = async () => withoutSecrets((await lab().journal()).trim().split('\n')).join();
   expect(await lab().journal()).toContain('?copies');

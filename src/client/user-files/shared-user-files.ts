@@ -9,14 +9,18 @@ import { routeOf, startedBy, TooManyFiles, touchesRunningContainer, UserFiles } 
 type Entry = readonly [path: string, file: LabFiles[string]];
 
 /**
- * The user's files for a swarm that outlives its clients or has several. Changes below the first folder also reach
- * other clients' mounts, except for files that a container has changed: this client can't know which change is newer.
+ * Copies the user's files to a swarm that outlives its clients or has several clients. Changes below the first folder
+ * also reach other clients' mounts. Files that a container has changed are skipped, because this client can't know
+ * which change is newer.
  */
 export class SharedUserFiles extends UserFiles {
   readonly #ask: SendRequest;
   /** Reads the sources of other clients' mounts, and sends the copies through `#put`. */
   readonly #reader: UserFiles;
-  /** The fingerprints of the machine's copies. Each is dropped once the real file has been compared with it. */
+  /**
+   * The fingerprints of the files that were copied to the machine. Each is dropped after its comparison with the real
+   * file.
+   */
   readonly #fingerprints = new Map<string, string>();
   readonly #knownSources = new Set<string>();
   readonly #tooLarge = new Set<string>();
@@ -41,7 +45,8 @@ export class SharedUserFiles extends UserFiles {
 
   override async before(method: string, path: string, body: unknown): Promise<void> {
     const route = routeOf(path);
-    // Syncs first: a new container may turn a mount into this client's own, and must not see deleted files.
+    // Syncs other clients' mounts first: the new container may make one of them this client's own, and must not see
+    // deleted files.
     if (route === '/containers/create') await this.#syncOtherMounts();
     await super.before(method, path, body);
     if (touchesRunningContainer(route) || startedBy(route)) await this.#syncOtherMounts(startedBy(route));
@@ -77,8 +82,8 @@ export class SharedUserFiles extends UserFiles {
   }
 
   async #syncOtherMounts(started?: string, isChosen = (_: string) => true): Promise<void> {
-    // A swarm from another person may name any folder, so sources are restricted. Files that containers write back have
-    // no fingerprints.
+    // Mount sources are restricted, because a swarm from another person may name any folder. Files that containers
+    // write back have no fingerprints.
     const isWanted = (source: string): boolean =>
       isAtOrBelow(normalizePath(source), this.folders[0]!) &&
       !this.options.writeBack?.allows(source) &&

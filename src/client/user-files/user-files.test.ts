@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest';
 import { FileSystem } from '../../simulation/unix/files/file-system';
 import { UserFiles } from './user-files';
 
-it('a mount of /tmp brings its files, and not the folders of other programs', async () => {
+it("a bind mount of /tmp copies its small files, but not other programs' folders", async () => {
   const shared = '/tmp';
   const files = new FileSystem();
   files.write(`${shared}/a`, 'mine');
@@ -17,7 +17,7 @@ it('a mount of /tmp brings its files, and not the folders of other programs', as
   expect(sent).toEqual({ [shared]: { facts: { mode: 0o1777, uid: 0, gid: 0, modified: 0 } }, [`${shared}/a`]: 'mine' });
 });
 
-it('programs stay programs on the simulated machine, and what stays as it is is copied once', async () => {
+it('a mounted file keeps its executable bit, and an unchanged file is copied only once', async () => {
   const files = new FileSystem();
   files.write('/home/run.sh', 'echo hi');
   files.change('/home/run.sh', { mode: 0o755 });
@@ -38,7 +38,7 @@ it('programs stay programs on the simulated machine, and what stays as it is is 
   ]);
 });
 
-it('only files that have changed are read again, and those that were just written', async () => {
+it('a mounted file is read again only if it has changed or was written very recently', async () => {
   const files = new FileSystem();
   let now = 100_000_000;
   const write = (path: string, text: string) => {

@@ -24,7 +24,7 @@ function isSame(copied: LabFile | undefined, other: LabFile): boolean {
 const textOf = (file: LabFile | undefined): string | undefined =>
   typeof file === 'string' ? file : typeof file === 'object' && !isLink(file) ? file.text : undefined;
 
-/** The limits of one mount. A larger mount is a mistake, and would be copied at each start. */
+/** The limits on the files of one mount. A larger mount is probably a mistake, and would be copied at each start. */
 const maxFiles = 5_000;
 const maxCharacters = 16 * 1024 ** 2;
 /** A mount of this folder, which all programs share, copies only the newest small files and no subfolders. */
@@ -34,7 +34,7 @@ const maxSharedFiles = 500;
 /** After this many microseconds, another change gives a file a new modification time on any file system. */
 const timestampGranularity = 2_000_000;
 
-/** Without a clock, a file above this many bytes is read again only if its size or time has changed. */
+/** Without the option `now`, a file above this many bytes is read again only if its size or time has changed. */
 const largeFileSize = 50_000;
 
 /** Writes containers' changes back to the real files, where the user allows it. */
@@ -51,9 +51,9 @@ export interface MountWriter {
 export interface UserFilesOptions {
   readonly writeBack?: MountWriter | undefined;
   readonly machine?: string;
-  /** Returns the time of the files' clock in microseconds. With it, only changed files are read again. */
+  /** Returns the file system's current time in microseconds. If this is set, only changed files are read again. */
   readonly now?: () => number;
-  /** Awaited between files, to yield to the event loop. */
+  /** A callback that is awaited between files, to yield to the event loop. */
   readonly rest?: () => Promise<void> | undefined;
 }
 
@@ -143,7 +143,7 @@ export class UserFiles {
       }
     }
     for (const source of this.#missing) if (this.files.exists(source)) await this.copy(source);
-    // Skips the wait of `docker run`, which has a condition: its mounts are already copied.
+    // Skips the wait request of `docker run`, recognized by its `condition`, because the mounts are already copied.
     const route = routeOf(path);
     if ((method !== 'POST' && !touchesRunningContainer(route)) || path.includes('/wait?condition=')) return;
     const sources = (await this.#neededSources(route, body)).map((source) => this.#links.resolve(source));
@@ -163,7 +163,7 @@ export class UserFiles {
     for (const path of removed) this.#removed.add(path);
     for (const source of [...this.#mounted]) {
       const within = [...changes].filter(([path]) => isAtOrBelow(path, source));
-      // Without the copy, a container can't overwrite the real file that the shell has just rewritten.
+      // With write-back, a rewritten file isn't copied, so that a container can't overwrite the shell's new version.
       const isGuarded = this.options.writeBack?.writes(source) && within.some(([, isAppended]) => !isAppended);
       if (within.length === 0 || isGuarded || !this.files.exists(source)) continue;
       const paths = within.map(([path]) => path);
@@ -201,8 +201,8 @@ export class UserFiles {
   }
 
   /**
-   * Records that a shell wrote the machine's own version of a file. The user's file replaces it only after it changes
-   * again.
+   * Records that a shell wrote the machine's own version of a file. The user's file replaces that version only after
+   * the user's file changes again.
    */
   #markAsCopied(path: string): void {
     const stat = this.folders.some((folder) => isAtOrBelow(path, folder)) ? this.files.stat(path) : undefined;
@@ -297,7 +297,9 @@ export class UserFiles {
     return hasGrown ? asAppended(file, old.length) : file;
   }
 
-  /** A world-writable folder keeps its mode, which servers with their own users need. */
+  /**
+   * Converts a folder for the machine. A world-writable folder keeps its mode, for servers that run as their own users.
+   */
   #folder(path: string): LabFiles[string] {
     const { mode = 0 } = this.files.stat(path) ?? {};
     return mode & 0o002 ? { facts: { mode, uid: 0, gid: 0, modified: 0 } } : true;

@@ -10,14 +10,16 @@ A=10.0.0.1 A=tasks.shop_db A=k1:9092,k2:9092 A=https://api.example.com/v1/items 
 DB_HOST=db1 DB_PASSWORD_FILE=/run/secrets/db ALLOW_EMPTY_PASSWORD=yes TOKEN_TTL=15m TLS_KEY=/certs/site.key
 POSTGRES_HOST_AUTH_METHOD=trust KEYCLOAK_URL=http://keycloak:8080 UNSET
 JAVA_OPTS=-Xmx512m LOG_FORMAT=JSON STORAGE=s3 SCHEDULE=@daily`.split(/\s/),
-)('shows the variable %s', (variable) => expect(shownVariable(variable)).toBe(variable));
+)('redaction keeps the harmless variable %s', (variable) => expect(shownVariable(variable)).toBe(variable));
 
 it.each(
   `A=hunter2 A=Summer A=0f3a9c1b77de A=4111111111111111 A=correct-horse-battery-staple A=/k7Md3NgbPx+Rf1CY A=admin:letmein
 A=postgres://me:pw@db/x A=https://me@example.com A=https://example.com/?k=v A=https://example.com/hooks/Zx81kQp0Lm3vB7aa
 A={"a":"b"} A=123e4567-e89b-42d3-a456-426614174000 DB_PASSWORD=example DBPASS=1234 smtpPw=word STRIPE_KEY=word PIN=1234
 ERLANG_COOKIE=word PASSWORD_FILE=Zx81kQp0 DB_USER=Zx81kQp0`.split(/\s/),
-)('hides the variable %s', (variable) => expect(shownVariable(variable)).toBe(variable.replace(/=.*/, '=(hidden)')));
+)('redaction hides the value of the variable %s', (variable) =>
+  expect(shownVariable(variable)).toBe(variable.replace(/=.*/, '=(hidden)')),
+);
 
 it.each(
   lines(`
@@ -37,17 +39,19 @@ can't reach amqp://me:§@queue:5672/ or me:§@tcp(db)/shop
 CREATE USER me IDENTIFIED BY '§'
 FATAL: password authentication failed for user "me"
 mongod --auth --keyFile /keys/a --password-file /a --token $TOKEN --password "$(cat /run/secrets/a)"`),
-)('hides only the credentials of %s', (text) => {
+)('redaction hides only the credentials in %s', (text) => {
   for (const password of ['word', 'p@ssW0rd!', '(hidden)'])
     expect(shownText(filled(text, password))).toBe(filled(text, '(hidden)'));
 });
 
-it.each(['A=*/5 * * * *', 'A=0 0 3 ? * MON-FRI', 'A=-Xms256m -Xmx1g -XX:+UseG1GC'])('shows %s', (variable) =>
-  expect(shownVariable(variable)).toBe(variable),
+it.each(['A=*/5 * * * *', 'A=0 0 3 ? * MON-FRI', 'A=-Xms256m -Xmx1g -XX:+UseG1GC'])(
+  'redaction keeps a harmless value with spaces: %s',
+  (variable) => expect(shownVariable(variable)).toBe(variable),
 );
 
-it.each(['DB_PASSWORD:§', 'DB_PASSWORD §', 'DB_PASSWORD =§'])('hides the mistyped variable %s', (text) =>
-  expect(shownVariable(filled(text, 'word='))).toBe(filled(text, '(hidden)')),
+it.each(['DB_PASSWORD:§', 'DB_PASSWORD §', 'DB_PASSWORD =§'])(
+  'redaction hides the value of the mistyped variable %s',
+  (text) => expect(shownVariable(filled(text, 'word='))).toBe(filled(text, '(hidden)')),
 );
 
 it.each(
@@ -62,20 +66,20 @@ password: §, retrying
 Login failed, password: §
 pwd=§ was refused
 DB_PASSWORD := §`),
-)('hides any value behind a name in %s', (text) => {
+)("redaction hides any value that follows a credential's name in %s", (text) => {
   for (const password of ['swordfish', 'p@ssW0rd!'])
     expect(shownText(filled(text, password))).toBe(filled(text, '(hidden)'));
 });
 
 it.each(['bad password § for me', 'the token is §', 'set aws_secret_access_key §', 'password: § was refused'])(
-  'hides a word with digits in %s',
+  "redaction hides a word with digits after a credential's name in %s",
   (text) => expect(shownText(filled(text, 'hunter2'))).toBe(filled(text, '(hidden)')),
 );
 
 it.each(
   `Zq7xKv9w S3cr3tP4ss k3j5h2g8d9 aB3$dE6&gH9 Zq7x-Kv9w 9f86d081884c7d659a2feaa0c55ad015 123e4567-e89b-42d3-a456-426614174000
 dXNlcjpodW50ZXIyMg== qPzRtWxKbNmVcLdF mK3jalrXUtnFE/K7MD/bPx9fiCYq2`.split(/\s/),
-)('hides the generated word %s', (word) => {
+)('redaction hides the random-looking word %s', (word) => {
   for (const text of ['echo § | login', 'me:§:1001', "can't use '§'."])
     expect(shownText(filled(text, word))).toBe(filled(text, '(hidden)'));
 });
@@ -103,7 +107,7 @@ ECDHE-RSA-AES128-GCM-SHA256 TLS_AES_256_GCM_SHA384 utf8mb4_0900_ai_ci SQLSTATE[H
 /usr/lib/python3.11/site-packages/psycopg2/_psycopg.cpython-311-x86_64-linux-gnu.so libssl.so.1.1 -Xmx2048m
 web.1.k3j5h2g8d9k3j5h2g8d9k3j5h on 3f2a9c1b77de, veth1a2b3c4, gateway_3f2a9c1b77de, vx-001001-k3j5h
 nginx@sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08`),
-)('shows %s', (text) => expect(shownText(text)).toBe(text));
+)('redaction keeps the harmless text %s', (text) => expect(shownText(text)).toBe(text));
 
 const unescaped = [
   'sun@shine/rain',
@@ -116,13 +120,13 @@ const unescaped = [
   'sun,shine',
 ];
 
-it.each(unescaped)('hides the whole password %s of a URL, and in a log its user too', (password) => {
+it.each(unescaped)('redaction hides the whole password %s in a URL, and in a log the user name too', (password) => {
   const text = 'no way to mysql://app:§@db/app, amqp://bob@corp:§@mq:5672/x?to=a@b or {"u":"redis://:§@c","m":"a@b"}';
   expect(shownText(filled(text, password))).toBe(filled(text, '(hidden)'));
   expect(shownOutput(filled(text, password))).toBe(text.replace(/(?:app|bob@corp|):§/g, '(hidden)'));
 });
 
-it('hides a user without a password in a log', () => {
+it("log redaction hides a URL's user name even if it has no password", () => {
   expect(shownOutput('clone https://sesame@git/a')).toBe('clone https://(hidden)@git/a');
 });
 
@@ -134,7 +138,7 @@ can't open "Server=db; Pwd=§" now
 Server=db;UID=sa;PWD=§
 jdbc:postgresql://db/shop?password=§&ssl=true
 cache:6379,password=§,ssl=True`),
-)('hides a value up to its separator in %s', (text) => {
+)('redaction hides a password with spaces up to the next separator in %s', (text) => {
   for (const password of ['sun shine7', "it's a|b", 'a+ b c'])
     expect(shownText(filled(text, password))).toBe(filled(text, '(hidden)'));
 });
@@ -147,11 +151,11 @@ it.each([
   ['smbclient -U me%§ //files/a', 'sesame'],
   ["create user me identified by '§'", '3f9a2c1b7d4e'],
   ['PGPASSWORD=§ psql shop; A=1', 'sesame'],
-])('hides only the credential of %s', (text, password) =>
+])('redaction hides only the credential in %s', (text, password) =>
   expect(shownText(filled(text, password))).toBe(filled(text, '(hidden)')),
 );
 
-it('hides the token of influx in a command without a shell', () => {
+it('redaction hides the token after `influx -t` in an array of arguments', () => {
   expect(shownWords(['influx', 'ping', '-t', 'sesame'])).toEqual(['influx', 'ping', '-t', '(hidden)']);
 });
 
@@ -165,9 +169,9 @@ http://api.example.com:8080/users/bob@example.com
 http://db:5432 refused the user bob@example.com
 http://db: no route for bob@example.com
 influx write -p ns`),
-)('shows the log line %s', (text) => expect(shownOutput(text)).toBe(text));
+)('redaction keeps the harmless log line %s', (text) => expect(shownOutput(text)).toBe(text));
 
-it('drops colours before it looks for names', () => {
+it('log redaction strips colour codes before it looks for credentials', () => {
   expect(shownOutput('\x1b[31mpassword\x1b[0m=word \\u001b[1;32mok')).toBe('password=(hidden) ok');
 });
 
@@ -180,7 +184,7 @@ const template = {
   },
 };
 
-it("hides a spec's own values in any text, and shows its names", () => {
+it("redaction hides a spec's passwords in any text, but keeps its image and secret names", () => {
   const shown = (text: string) => shownOutput(text, knownFrom(template));
   expect(shown('tried open sesame/1, open%20sesame%2F1, s@fe and pass')).toBe(
     filled('tried §, §, § and §', '(hidden)'),
@@ -190,7 +194,7 @@ it("hides a spec's own values in any text, and shows its names", () => {
   expect(shown('password=postgres')).toBe('password=(hidden)');
 });
 
-it("hides a service's values in its other members, and not in another service", () => {
+it("redaction hides a service's passwords in its other fields, but not in another service", () => {
   const other = { ContainerSpec: { Args: ['open sesame/1'] } };
   const task = { Spec: template, Status: { Err: 'exec: open sesame/1' } };
   const shown = withoutCredentials({ Spec: { Labels: { note: 'open sesame/1' }, TaskTemplate: template }, task });
@@ -199,7 +203,7 @@ it("hides a service's values in its other members, and not in another service", 
   expect(withoutCredentials([template, other])[1]).toEqual(other);
 });
 
-it('hides a whole word of a command that has no shell', () => {
+it('redaction hides a whole password argument, even with spaces and quotes in it', () => {
   const words = ['app', '--password', '§', '--token=§', '--port', '80'];
   expect(shownWords(words.map((one) => filled(one, 'a b;"c')))).toEqual(words.map((one) => filled(one, '(hidden)')));
 });
@@ -210,11 +214,11 @@ it.each([
   ['splunk-token', '§', 'word'],
   ['notify', 'https://example.com/hooks/§', 'Zx81kQp0Lm3vB7aa'],
   ['traefik.http.routers.secret-shop.rule', 'Host(`shop.example.com`)', ''],
-])('hides only the credentials of the label %s', (name, value, secret) =>
+])('redaction hides only the credentials in the label %s', (name, value, secret) =>
   expect(shownOption(name, filled(value, secret))).toBe(filled(value, '(hidden)')),
 );
 
-it("hides credentials all over a service, and keeps the nodes' labels", () => {
+it("redaction hides credentials in all parts of a service, and keeps the nodes' labels", () => {
   const json = JSON.stringify({
     node: { Availability: 'active', Labels: { secrets: 'vault' } },
     ContainerSpec: {

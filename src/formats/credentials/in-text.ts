@@ -1,4 +1,5 @@
-// Finds credentials in commands, labels, options and log lines. NUL separates the words of a command that has no shell.
+// Finds credentials in commands, labels, options and log lines. NUL separates the arguments of a command that has no
+// shell.
 
 import { generatedWords } from './generated';
 import { isHarmless } from './harmless';
@@ -60,7 +61,7 @@ const wholeWord = /[^\0]*/y;
 const listMember = /[^\s\0"',]*/y;
 const bare = /(?:(?![,;&|](?:[\s\0&|"']|$|[\w .-]{1,40}=))[^\s\0"'`])*/y;
 
-/** Match a value with blanks in a connection string, up to the next setting. `{}` quotes a value in ODBC. */
+/** Patterns for a value with spaces in a connection string, up to the next setting. `{}` quotes a value in ODBC. */
 const separated = {
   ';': /(?:\{[^}\n\0]{0,200}\}|[^;\n\0]{1,200})(?=; ?[a-z][\w ]{0,40}=)/iy,
   '&': /[^&\n\0"]{1,200}(?=&\w{1,40}=)/y,
@@ -68,9 +69,9 @@ const separated = {
 };
 const lastSetting = /(?:\{[^}\n\0]{0,200}\}|(?:(?!["'`](?!\w))[^;\n\0])*)/y;
 
-/** Returns the form of the value at `start`, if the name at `index` is a setting of a connection string. */
+/** Returns the pattern for the value at `start`, if the name at `index` is a setting of a connection string. */
 function settingForm(text: string, index: number, start: number): RegExp | undefined {
-  // The variables of a shell end at a blank, although a semicolon may follow.
+  // The value of a shell variable or an option ends at a space, even if a semicolon follows later.
   if (/^(?!PWD=|PASSWORD=)[A-Z\d_]+=$|^-/.test(text.slice(index, start))) return undefined;
   const form = text[index - 1] === ',' ? separated[','] : separated[/[?&]/.test(text[index - 1] ?? '') ? '&' : ';'];
   form.lastIndex = start;
@@ -104,7 +105,7 @@ export const isComputed = (value: string): boolean =>
 /** Matches the prose that follows a credential's name in error messages. */
 const prose = new RegExp(
   [
-    // A word followed by text that isn't another name-value pair: `permission denied`, `rpc error: code`.
+    // Matches a word followed by text that isn't another name-value pair: `permission denied`, `rpc error: code`.
     /(?:[A-Z]?[a-z]+(?:n't)?|E[A-Z]{3,}|oauth2|x509):? (?:(?:error|fail\w*|denied|refused|status|found|set|required|tcp|udp)\b|(?![\w.-]+[=:])[\w"'/])/,
     /(?:required|missing|expired|malformed|invalid(?:_[a-z]+)?|empty|unset|undefined|denied|[Uu]nauthorized|[Ff]orbidden)(?![^\s.,:)])/,
     /(?:null|<?nil>?|[Nn]one|EOF|[A-Z][A-Za-z]*(?:Error|Exception))(?![^\s.,:)])/,

@@ -88,7 +88,10 @@ const userPart = /(?<=:\/\/)(?:[^\s/:]{0,200}:\(hidden\)|[^\s/:?#"',@]{1,200})(?
 export const shownOutput = (text: string, known = nothingKnown): string =>
   shownText(text.replace(colours, ''), hidden, known).replace(userPart, hiddenValue);
 
-/** Returns a command's words with credentials hidden. `program` holds the preceding words, such as an entrypoint. */
+/**
+ * Returns a command's arguments with credentials hidden. `program` holds the preceding arguments, such as an
+ * entrypoint.
+ */
 export function shownWords(
   words: readonly string[],
   hide = hidden,
@@ -181,7 +184,7 @@ export function knownFrom(specs: unknown, others = nothingKnown): CredentialCont
  * Copies Engine API objects, hiding the credentials in variables, commands, health checks, labels, options and errors.
  */
 export const withoutCredentials = <T>(data: T, hide = hidden): T =>
-  // Task specs and service templates each get their own context, so that equal specs stay equal.
+  // Each task spec and service template is redacted with its own context, so that equal specs stay equal.
   hideInData(data, hide, nothingKnown, (owner) =>
     'ContainerSpec' in owner || 'TaskTemplate' in owner || (owner.Status as Owner | undefined)?.Err
       ? knownFrom(owner)

@@ -1,6 +1,6 @@
 import type { Span } from './span';
 
-/** The facts about a service that decide which parts of a text about it are hidden. */
+/** The known values and names of a service, which decide what to hide in texts about that service. */
 export interface CredentialContext {
   /** The hidden values of the service's spec. */
   readonly values: ReadonlySet<string>;

@@ -1,4 +1,4 @@
-// Finds credentials in URLs. People paste passwords into them unescaped, so these may contain `@`, `/` and blanks.
+// Finds credentials in URLs. People paste passwords into URLs unescaped, so a password may contain `@`, `/` and spaces.
 
 import { isWordy } from './harmless';
 import type { Span } from './span';
@@ -9,7 +9,7 @@ const afterUser = /:\/\/([^\s\0/:[]{0,200}):(?=((?:(?!:\/\/)[^\n\0]){1,500}))/g;
 /** Matches a port and a path in which `@` belongs to a package's scope, an image's digest or a query. */
 const portAndPath = /^\d{1,5}(?:,|\/(?:[^\s@]*\/)?@|\/[^\s@]*(?:@sha256:|\?[\w-]+=))/;
 
-/** Matches the place behind a host at which no later `@` can end a password. */
+/** Matches text that marks the end of a URL's host, after which an `@` can't be the end of a password. */
 const afterAddress = /["'`](?![\w@])|[?&][\w-]+=|\/@|@sha256:|\.git@|:\d{1,5}\//;
 
 /** Returns the length of the password at the start of `rest`, or -1 if `user` is a host. */
@@ -18,7 +18,7 @@ function passwordLength(user: string, rest: string): number {
   if (portAndPath.test(rest) || (/^\d{1,5}\//.test(rest) && /^[^@]*\.[^@]*$|^localhost$/.test(user))) return -1;
   const first = (mayBePort ? /^(?:\d+ )?[^\s@]*@/ : /^(?! )[^\s@]*(?: +[^\s@]+){0,5} ?@/).exec(rest)?.[0].length;
   if (first === undefined) return -1;
-  // A bare word after the first `@` may be more of the password, and so may the next word.
+  // A bare word after the first `@` may still be part of the password, and so may the next word.
   const [tail] = /^(?:[\w-]* (?=[^\s@]+@))?\S*/.exec(rest.slice(first))!;
   return first + tail.split(afterAddress, 1)[0]!.lastIndexOf('@');
 }

@@ -2,20 +2,20 @@ import { GoBytes, GoDuration, GoNil, GoNumber, GoPointer, listType, valueOfMissi
 import { printf } from './printf';
 import { isMap, isTrue, show, toJson, typeName } from './values';
 
-/** Go's name of the type that a parameter must have. */
+/** The Go type that a template function's parameter must have. */
 export type ParameterType = 'any' | 'string' | 'int' | '[]string';
 
-/** A function of templates. What it throws is told with its name. */
+/** A function that templates can call. Its errors are reported with its name. */
 export interface TemplateFunction {
   readonly parameters: readonly ParameterType[];
-  /** It takes more values than its parameters. */
+  /** True if the function is variadic. */
   readonly more: boolean;
-  /** What those more must be; anything when it is not said. */
+  /** The type of the variadic arguments; `any` by default. */
   readonly moreOf?: ParameterType;
   readonly run: (...values: unknown[]) => unknown;
 }
 
-/** Whether a value can be given for a parameter. */
+/** Returns true if a value is a valid argument for a parameter of this type. */
 export function fits(type: ParameterType, value: unknown): boolean {
   switch (type) {
     case 'any':
@@ -60,7 +60,7 @@ function less(a: unknown, b: unknown): boolean {
   return left < right;
 }
 
-/** A nil slice is an empty one to `index` and `slice`. */
+/** `index` and `slice` treat a nil slice as an empty one. */
 const withoutNil = (value: unknown): unknown => (value instanceof GoNil && value.typeName.startsWith('[') ? [] : value);
 
 function index(value: unknown, ...keys: unknown[]): unknown {
@@ -77,7 +77,7 @@ function index(value: unknown, ...keys: unknown[]): unknown {
     at = withoutNil(at);
     if (!Array.isArray(at) && typeof at !== 'string') throw new Error(`can't index item of type ${typeName(at)}`);
     if (typeof key !== 'number') throw new Error(`cannot index slice/array with type ${typeName(key)}`);
-    // Go's own check lets the first index behind the end pass.
+    // Go's own bounds check misses the first index past the end, so `reflect` reports that one.
     if (key === at.length) throw new Error(`reflect: ${Array.isArray(at) ? 'slice' : 'string'} index out of range`);
     if (key < 0 || key > at.length) throw new Error(`index out of range: ${key}`);
     at = typeof at === 'string' ? new TextEncoder().encode(at)[key] : at[key];
@@ -107,7 +107,7 @@ function length(value: unknown): number {
   throw new Error(`len of type ${typeName(value)}`);
 }
 
-/** fmt.Sprint: blanks only between two values that are no texts. */
+/** Formats values like fmt.Sprint, with a space only between two values that aren't strings. */
 function print(...values: unknown[]): string {
   return values
     .map((value, place) => {
@@ -145,7 +145,10 @@ function escapeScript(text: string): string {
   );
 }
 
-/** Words begin after what is no letter, digit, underscore or apostrophe, as strings.Title has it. */
+/**
+ * Capitalizes words like strings.Title. A word starts after any character but a letter, digit, underscore or
+ * apostrophe.
+ */
 function title(text: string): string {
   return text.replace(
     /(^|[^\p{L}\p{N}_'])(\p{L})/gu,
@@ -153,7 +156,7 @@ function title(text: string): string {
   );
 }
 
-/** The functions that Go's templates have by themselves. `and` and `or` are not here: they stop early. */
+/** The built-in functions of Go templates, except `and` and `or`, which short-circuit. */
 export const goFunctions: Readonly<Record<string, TemplateFunction>> = {
   not: define(['any'], (value) => !isTrue(value)),
   eq: define(['any'], equal, 'more'),
@@ -177,7 +180,7 @@ function listOf(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
 }
 
-/** The functions that the docker command adds. */
+/** The template functions that the docker command adds. */
 export const dockerFunctions: Readonly<Record<string, TemplateFunction>> = {
   json: define(['any'], (value) => toJson(value)),
   split: define(['string', 'string'], (text, separator) => (text as string).split(separator as string)),

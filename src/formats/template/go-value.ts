@@ -1,17 +1,20 @@
 /**
- * Values of Go programs that are more than JSON: templates can tell them from maps and texts. Structs know their fields,
- * pointers may be nil with a type, and times and durations print in their own way.
+ * A Go value that JSON can't represent, and that templates distinguish from maps and strings. Structs have fields, nil
+ * pointers have a type, and times and durations have their own format.
  */
 export abstract class GoValue {
-  /** What a plain action prints. */
+  /** Returns the text that an action such as `{{.}}` prints. */
   abstract show(print: (value: unknown) => string): string;
-  /** What the `json` function and `--format json` make of it. */
+  /** Returns the value that the `json` function and `--format json` serialize. */
   abstract toJSON(): unknown;
-  /** What it counts as in `if` and `and`. */
+  /** The value's truth in `if` and `and`. */
   abstract readonly isTrue: boolean;
   abstract readonly typeName: string;
 
-  /** Its method of a name. That gets its arguments as they are, and throws for a wrong one. */
+  /**
+   * Returns the value's method with this name, if any. The method gets unchecked arguments, and throws for an invalid
+   * one.
+   */
   method(_name: string): GoMethod | undefined {
     return undefined;
   }
@@ -21,15 +24,15 @@ export type GoMethod = (...values: readonly unknown[]) => unknown;
 
 export interface GoField {
   readonly name: string;
-  /** Its name in JSON. */
+  /** The field's name in JSON. */
   readonly json: string;
-  /** Left out of JSON when it is empty; `nil`: only when it is a nil pointer. */
+  /** True if JSON omits the field when it is empty; `nil` omits it only when it is a nil pointer. */
   readonly optional: boolean | 'nil';
-  /** Its own fields can be named without it. */
+  /** True for an embedded struct, whose fields can be accessed directly. */
   readonly embedded: boolean;
 }
 
-/** A struct, or a pointer to one. */
+/** A Go struct, or a pointer to a struct. */
 export class GoStruct extends GoValue {
   readonly isTrue = true;
 
@@ -41,7 +44,9 @@ export class GoStruct extends GoValue {
     super();
   }
 
-  /** A field, its own or of what it embeds, alone in a list; an empty list when there is none. */
+  /**
+   * Returns the value of an own or embedded field in a one-element array, or an empty array if there is no such field.
+   */
   get(name: string): readonly unknown[] {
     const own = this.fields.findIndex((field) => field.name === name);
     if (own >= 0) return [this.values[own]];
@@ -70,7 +75,9 @@ export class GoStruct extends GoValue {
 
 const address = '0xc000010000';
 
-/** Go prints where a pointer inside a struct or list points to, which is another place every time. */
+/**
+ * Formats a member of a struct or slice. Go prints a nested pointer as its address, which differs in every real run.
+ */
 export const shownInside = (value: unknown, print: (value: unknown) => string): string =>
   value instanceof GoStruct && value.typeName.startsWith('*') ? address : print(value);
 
@@ -82,7 +89,7 @@ function isEmpty(value: unknown): boolean {
   return !value;
 }
 
-/** A nil pointer, map or list. */
+/** A nil pointer, map or slice. */
 export class GoNil extends GoValue {
   readonly isTrue = false;
 
@@ -100,7 +107,7 @@ export class GoNil extends GoValue {
   }
 }
 
-/** A pointer to a number, a text or a truth value. Only a plain action, `json` and parameters of a fixed type follow it. */
+/** A pointer to a number, string or boolean. Only a plain action, `json` and typed parameters dereference it. */
 export class GoPointer extends GoValue {
   readonly isTrue = true;
 
@@ -122,7 +129,7 @@ export class GoPointer extends GoValue {
 
 export const followed = (value: unknown): unknown => (value instanceof GoPointer ? value.target : value);
 
-/** A number of JSON that was read without a type. It counts as a text. */
+/** A JSON number that Go decoded without a type. Templates compare it as a string. */
 export class GoNumber extends GoValue {
   readonly typeName = 'json.Number';
   readonly isTrue = true;
@@ -140,7 +147,7 @@ export class GoNumber extends GoValue {
   }
 }
 
-/** A moment, as RFC 3339 has it. */
+/** A Go time, stored as RFC 3339 text. */
 export class GoTime extends GoValue {
   readonly typeName = 'time.Time';
   readonly isTrue = true;
@@ -184,7 +191,7 @@ export class GoDuration extends GoValue {
   }
 }
 
-/** Bytes, in base 64 as JSON has them. */
+/** A Go byte slice, stored in base64 as in JSON. */
 export class GoBytes extends GoValue {
   readonly typeName = '[]uint8';
 
@@ -200,7 +207,7 @@ export class GoBytes extends GoValue {
     return Array.from(atob(this.text), (one) => one.charCodeAt(0));
   }
 
-  /** What the bytes say, as `printf "%s"` has it. */
+  /** The bytes decoded as text, as `printf "%s"` prints them. */
   get said(): string {
     return new TextDecoder().decode(Uint8Array.from(this.bytes));
   }
@@ -214,15 +221,17 @@ export class GoBytes extends GoValue {
   }
 }
 
-/** An object whose fields are methods, as the docker command's lists have them: some take words. */
+/**
+ * An object whose fields are Go methods, like a row in the docker command's lists. Some methods take string arguments.
+ */
 export class GoObject extends GoValue {
   readonly isTrue = true;
 
   constructor(
     readonly typeName: string,
-    /** Values by names; a function is asked when its value is wanted. */
+    /** The field values by name. A function is called when its value is needed. */
     private readonly fields: Readonly<Record<string, unknown>>,
-    /** What can only be called: `.Label "name"`. */
+    /** The methods that need arguments, such as `.Label "name"`. */
     readonly methods: Readonly<Record<string, (...words: readonly string[]) => unknown>> = {},
   ) {
     super();
@@ -246,12 +255,12 @@ export class GoObject extends GoValue {
   }
 }
 
-/** What a typed map gives for keys that it does not have; other maps give nothing. */
+/** The key under which a typed map stores the value for missing keys. Other maps return undefined for them. */
 export const valueOfMissing = Symbol('value of missing keys');
 
 const listTypes = new WeakMap<readonly unknown[], string>();
 
-/** Gives a list its type in Go. */
+/** Records the Go type of an array, and returns the array. */
 export function typedList<T>(list: T[], type: string): T[] {
   listTypes.set(list, type);
   return list;

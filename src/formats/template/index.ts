@@ -1,4 +1,4 @@
-/** Go templates, as service specs and the docker command's `--format` have them. */
+/** Go templates, as used in service specs and in the docker command's `--format`. */
 export type { TemplateFunction } from './functions';
 export * from './go-value';
 export { TemplateError } from './lexer';

@@ -1,10 +1,10 @@
-/** What is wrong with a template, in the words of Go's text/template. */
+/** A template error, with the message of Go's text/template. */
 export class TemplateError extends Error {
-  /** What the template had made before it failed. */
+  /** The output that the template produced before it failed. */
   written = '';
 }
 
-/** One word of a template. `at` is its offset in the text. */
+/** One token of a template. `at` is its offset in the text. */
 export interface Token {
   readonly kind:
     | 'text'
@@ -47,7 +47,7 @@ const words: readonly (readonly [Token['kind'], RegExp])[] = [
   ['other', /[!#%&*/;<>?@[\\\]^{}~]/y],
 ];
 
-/** The line of an offset, from 1, and its column in bytes of UTF-8, from 0, as Go counts them. */
+/** Returns an offset's line (from 1) and column (in UTF-8 bytes, from 0), as Go counts them. */
 export function placeOf(text: string, at: number): { readonly line: number; readonly column: number } {
   const before = text.slice(0, at);
   const start = before.lastIndexOf('\n') + 1;
@@ -55,8 +55,8 @@ export function placeOf(text: string, at: number): { readonly line: number; read
 }
 
 /**
- * Takes a template apart. Blanks inside of actions are words, since `.A .B` and `.A.B` differ. A mistake is the last
- * word, with the reason as its text: Go reports it only if the parser finds no earlier one.
+ * Splits a template into tokens. Spaces inside actions are tokens, since `.A .B` and `.A.B` differ. A lexical error
+ * becomes the last token, with the reason as its text: Go reports it only if the parser finds no earlier error.
  */
 export function tokenize(text: string): Token[] {
   const tokens: Token[] = [];

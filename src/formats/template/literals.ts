@@ -8,7 +8,7 @@ const escapes: Readonly<Record<string, string>> = {
   v: '\v',
 };
 
-/** The text of a Go string literal, quoted or raw. */
+/** Returns the value of a Go string literal, quoted or raw. */
 export function stringOf(literal: string): string {
   const inside = literal.slice(1, -1);
   if (literal.startsWith('`')) return inside;
@@ -21,19 +21,19 @@ export function stringOf(literal: string): string {
   );
 }
 
-/** The number of a character constant. */
+/** Returns the code point of a Go character constant. */
 export function characterOf(literal: string): number {
   return stringOf(literal).codePointAt(0) ?? 0;
 }
 
-/** A text as Go's %q prints it. */
+/** Quotes a string as Go's %q does. */
 export function goQuote(text: string): string {
   return JSON.stringify(text)
     .replace(/\\u00([0-9a-f]{2})/g, '\\x$1')
     .replaceAll('\x7f', '\\x7f');
 }
 
-/** What Go's strconv says of a text that it cannot read; `reader` is its function, as `Atoi`. */
+/** Returns the error message of Go's strconv for invalid text. `reader` is the function's name, such as `Atoi`. */
 export function unreadable(reader: string, text: string, why = 'invalid syntax'): string {
   return `strconv.${reader}: parsing ${goQuote(text)}: ${why}`;
 }

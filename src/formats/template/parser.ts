@@ -5,7 +5,7 @@ import type { Command, Definitions, Node, Operand, Pipeline } from './syntax';
 
 const keywords = new Set(['if', 'else', 'end', 'range', 'with', 'template', 'block', 'define', 'break', 'continue']);
 
-/** Reads a template. Throws TemplateError with Go's text. */
+/** Parses a template. Throws TemplateError with Go's message. */
 export function parseTemplate(name: string, text: string, isFunction: (name: string) => boolean): Definitions {
   return new Parser(name, text, isFunction).whole();
 }
@@ -31,7 +31,7 @@ class Parser {
     return { main: nodes, named: this.#named };
   }
 
-  /** Nodes up to the end of the text, an `end` or an `else`, which is taken. */
+  /** Parses nodes up to the end of the text, or up to and including an `end` or `else`. */
   #list(): { readonly nodes: Node[]; readonly end: 'eof' | 'end' | 'else' } {
     const nodes: Node[] = [];
     for (;;) {
@@ -107,7 +107,7 @@ class Parser {
     this.#blanks();
     const word = this.#peek();
     if (kind !== 'range' && word.kind === 'identifier' && word.text === kind) {
-      // `else if` has no end of its own.
+      // `else if` shares the `end` of the outer `if`.
       this.#next();
       return [this.#branch(kind)];
     }
@@ -134,7 +134,7 @@ class Parser {
     return stringOf(token.text);
   }
 
-  /** Up to and with the closing braces, or the closing parenthesis. */
+  /** Parses a pipeline, including its closing braces or parenthesis. */
   #pipeline(context: string, closing: 'close' | ')' = 'close'): Pipeline {
     this.#blanks();
     const { at } = this.#peek();
@@ -155,7 +155,7 @@ class Parser {
     }
   }
 
-  /** `$x :=`, `$x =`, and in a range `$i, $x :=`. */
+  /** Parses `$x :=`, `$x =` or, in a range, `$i, $x :=`. */
   #declarations(context: string): { readonly declares: readonly string[]; readonly assigns: boolean } {
     const start = this.#place;
     const names: string[] = [];
@@ -247,7 +247,7 @@ class Parser {
     if (!this.isFunction(text)) return this.#fail(`function "${text}" not defined`);
     const call: Operand = { kind: 'function', name: text, source: text, at };
     if (this.#peek().kind !== 'field') return call;
-    // `json.Spec` asks for a field of what the function gives without arguments.
+    // `json.Spec` calls the function without arguments, and reads a field of the result.
     const pipeline = { declares: [], assigns: false, commands: [{ operands: [call], at }], at };
     return this.#chain({ pipeline }, [], text, at);
   }
@@ -255,7 +255,7 @@ class Parser {
   #chain(of: Extract<Operand, { kind: 'chain' }>['of'], first: string[], source: string, at: number): Operand {
     const fields = first;
     let whole = source;
-    // Go counts a chain from its second link.
+    // Go reports the position of a field chain at its second element.
     const place = this.#peek().kind === 'field' ? this.#peek().at : at;
     while (this.#peek().kind === 'field') {
       const { text } = this.#next();

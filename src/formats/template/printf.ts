@@ -4,7 +4,7 @@ import { isMap, show, sortedKeys, typeName } from './values';
 
 const directive = /%([-+# 0]*)(\*|\d+)?(?:\.(\*|\d+)?)?([a-zA-Z%])/g;
 
-/** Go's fmt.Sprintf, for the values that templates have. */
+/** Formats template values like Go's fmt.Sprintf. */
 export function printf(format: string, values: readonly unknown[]): string {
   let next = 0;
   const take = () => values[next++];
@@ -118,7 +118,7 @@ function padded(text: string, width: number, left: boolean, zeros: boolean): str
   return sign + '0'.repeat(missing) + text.slice(sign.length);
 }
 
-/** A value as it would stand in Go's source. */
+/** Formats a value in Go syntax, for `%#v`. */
 function sourceForm(value: unknown): string {
   if (typeof value === 'string') return goQuote(value);
   if (Array.isArray(value)) return `[]interface {}{${value.map(sourceForm).join(', ')}}`;

@@ -1,4 +1,6 @@
-/** The parts of a template. `at` is the offset in its text; `source` is what Go prints of an operand. */
+/**
+ * A node of a template's syntax tree. `at` is the offset in the text; `source` is an operand as Go prints it in errors.
+ */
 export type Node =
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'action'; readonly pipeline: Pipeline }
@@ -11,10 +13,10 @@ export type Node =
   | { readonly kind: 'template'; readonly name: string; readonly pipeline: Pipeline | undefined; readonly at: number }
   | { readonly kind: 'break' | 'continue' };
 
-/** Commands, each of which gets the result of the one before as its last argument. */
+/** A sequence of commands, each of which gets the previous result as its last argument. */
 export interface Pipeline {
   readonly declares: readonly string[];
-  /** The variables are there already, and get another value. */
+  /** True if the pipeline assigns to existing variables (`=`) instead of declaring them (`:=`). */
   readonly assigns: boolean;
   readonly commands: readonly Command[];
   readonly at: number;
@@ -32,14 +34,14 @@ export type Operand =
   | { readonly kind: 'function'; readonly name: string; readonly source: string; readonly at: number }
   | {
       readonly kind: 'chain';
-      /** What the fields are of: the dot, a variable, or what is in parentheses. */
+      /** The value whose fields are read: the dot, a variable, or a pipeline in parentheses. */
       readonly of: 'dot' | { readonly variable: string } | { readonly pipeline: Pipeline };
       readonly fields: readonly string[];
       readonly source: string;
       readonly at: number;
     };
 
-/** A template with the ones that it defines, by name. */
+/** A parsed template, with the named templates that it defines. */
 export interface Definitions {
   readonly main: readonly Node[];
   readonly named: ReadonlyMap<string, readonly Node[]>;

@@ -13,7 +13,7 @@ const data = {
   },
 };
 
-/** Templates, and what the docker command made of them on a real engine; after `!` its message. */
+/** Pairs of a template and the docker command's output for it on a real engine. `!` marks an error message. */
 const real: readonly (readonly [string, string])[] = [
   ['{{.ID}}', 'h1n'],
   ['{{.Spec.Name}}', 'tpl-web'],
@@ -132,40 +132,40 @@ function made(template: string, values: unknown, missing: 'no value' | 'error' =
   }
 }
 
-describe('templates of --format', () => {
-  it.each(real)('%s', (template, expected) => {
+describe('Go templates for --format', () => {
+  it.each(real)('the template %s prints the same as in the docker command', (template, expected) => {
     expect(made(template, data)).toBe(expected);
   });
 
-  it('fields that are not there are no value, or an error that names them', () => {
+  it('a missing field in a template prints <no value>, or fails with an error that names it', () => {
     expect(made('{{.Spec.Labels.zz}}', data, 'no value')).toBe('<no value>');
     expect(made('{{.Foo}}', data)).toBe('! template: :1:2: executing "" at <.Foo>: map has no entry for key "Foo"');
     expect(made('{{with .Spec.Nope}}a{{else}}b{{end}}', data, 'no value')).toBe('b');
   });
 
-  it('a field of a missing key has no value either', () => {
+  it('a field of a missing map key prints <no value>, but fails after `index`', () => {
     expect(made('{{.Spec.Labels.zz.IPAddress}}', data, 'no value')).toBe('<no value>');
     expect(made('{{(index .Spec.Labels "zz").IPAddress}}', data)).toContain('nil data; no entry for key "IPAddress"');
   });
 
-  it('a name ends at a blank or a mark of the language', () => {
+  it('a template rejects a field name that is followed by - or a single }', () => {
     expect(made('{{.Networks.my-net.IPAddress}}', data)).toContain("bad character U+002D '-'");
     expect(made('{{.Names}', data)).toContain("bad character U+007D '}'");
   });
 
-  it('a template that calls itself ends with an error', () => {
+  it('a template that calls itself fails at the maximum depth', () => {
     expect(made('{{define "x"}}{{template "x"}}{{end}}{{template "x"}}', data)).toContain(
       'exceeded maximum template depth',
     );
   });
 
-  it('variables end with their block, and can be given another value in it', () => {
+  it('a template variable is scoped to its block, and an inner block can assign to it', () => {
     expect(made('{{$x := 1}}{{if true}}{{$x = 2}}{{$y := 3}}{{$y}}{{end}}{{$x}}', data)).toBe('32');
     expect(made('{{if true}}{{$y := 3}}{{end}}{{$y}}', data)).toBe('! template: :1: undefined variable "$y"');
   });
 });
 
-it('takes a nil slice as an empty one', () => {
+it('a template treats a nil slice as an empty one', () => {
   const filled = (text: string) => new Template(text).execute({ Ports: new GoNil('[]swarm.PortConfig') });
   expect(() => filled('{{index .Ports 0}}')).toThrow('error calling index: reflect: slice index out of range');
   expect(filled('{{slice .Ports 0}}')).toBe('[]');

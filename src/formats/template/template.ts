@@ -8,30 +8,30 @@ import type { Command, Definitions, Node, Operand, Pipeline } from './syntax';
 import { isMap, isTrue, show, sortedKeys, typeName } from './values';
 
 export interface TemplateOptions {
-  /** What messages call the template; most have no name. */
+  /** The template's name in error messages. Most templates have none. */
   readonly name?: string;
-  /** More functions than Go's and docker's. */
+  /** Functions in addition to those of Go and the docker command. */
   readonly functions?: Readonly<Record<string, TemplateFunction>>;
-  /** Without docker's functions: those of the command line are not known to the engine. */
+  /** True to omit the docker command's functions, which the engine doesn't have. */
   readonly withoutDocker?: boolean;
-  /** Fields that are not there: `<no value>`, or an error, as `docker inspect` has it. */
+  /** The result of a missing field: `<no value>`, or an error as in `docker inspect`. */
   readonly missing?: 'no value' | 'error';
-  /** Name of the type of the data in messages, where it is no map: `*formatter.serviceContext`. */
+  /** The data's Go type in error messages if it isn't a map, such as `*formatter.serviceContext`. */
   readonly typeName?: string;
 }
 
 class Break extends Error {}
 class Continue extends Error {}
 
-/** What a template may write at most, so that one that calls itself ends. */
+/** The maximum depth of template calls, so that a recursive template ends. */
 const deepest = 1_000;
 
-/** A Go template as `--format` of the docker command takes it. Objects are maps, with keys in the order of Go. */
+/** A Go template, as the docker command's `--format` accepts it. Objects act as maps, with keys sorted as in Go. */
 export class Template {
   readonly #definitions: Definitions;
   readonly #functions: Readonly<Record<string, TemplateFunction>>;
 
-  /** Throws TemplateError with Go's text. */
+  /** Parses the template. Throws TemplateError with Go's message. */
   constructor(
     private readonly text: string,
     private readonly options: TemplateOptions = {},
@@ -45,7 +45,7 @@ export class Template {
     );
   }
 
-  /** What the template makes of some data. Throws TemplateError with Go's text. */
+  /** Renders the template with the data. Throws TemplateError with Go's message. */
   execute(data: unknown): string {
     return new Run(this.text, this.#definitions, this.#functions, this.options, data).whole();
   }
@@ -186,7 +186,7 @@ class Run {
     return value;
   }
 
-  /** `last`: what the command before gives, as the last argument. */
+  /** Evaluates a command. `last` holds the previous command's result, which becomes the last argument. */
   #command({ operands }: Command, dot: unknown, last: readonly unknown[]): unknown {
     const [first, ...rest] = operands as [Operand, ...Operand[]];
     if (first.kind === 'function') return this.#apply(first, rest, dot, last);
@@ -194,7 +194,7 @@ class Run {
       const called = first.kind === 'chain' ? this.#method(first, rest, dot, last) : [];
       if (called.length > 0) return called[0];
       if (first.kind === 'nil') this.#fail(first, first.source, 'nil is not a command');
-      // A field that isn't there fails first.
+      // The error for a missing field takes precedence.
       if (first.kind === 'chain') this.#operand(first, dot);
       const why =
         first.kind === 'chain' && first.fields.length > 0
@@ -206,7 +206,7 @@ class Run {
     return this.#operand(first, dot);
   }
 
-  /** What a method gives, alone in a list; an empty list when there is none of that name. */
+  /** Calls a method and returns its result in a one-element array, or an empty array if there is no such method. */
   #method(
     chain: Extract<Operand, { kind: 'chain' }>,
     rest: readonly Operand[],

@@ -1,6 +1,6 @@
 import { GoObject, GoStruct, GoValue, listType, shownInside } from './go-value';
 
-/** What a value counts as in `if`, `with`, `and`, `or`, `not`: empty ones are false. */
+/** Returns a value's truth in `if`, `with`, `and`, `or` and `not`. Empty values are false. */
 export function isTrue(value: unknown): boolean {
   if (value instanceof GoValue) return value.isTrue;
   if (Array.isArray(value)) return value.length > 0;
@@ -8,17 +8,17 @@ export function isTrue(value: unknown): boolean {
   return Boolean(value);
 }
 
-/** A map of Go, as opposed to lists and single values. */
+/** Returns true if a value represents a Go map. */
 export function isMap(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof GoValue);
 }
 
-/** Keys in the order in which Go goes through a map. */
+/** Returns a map's keys in the order in which Go templates iterate over them. */
 export function sortedKeys(map: Readonly<Record<string, unknown>>): string[] {
   return Object.keys(map).sort();
 }
 
-/** Go's name for the type of a value, as its messages have it. */
+/** Returns a value's Go type, as error messages name it. */
 export function typeName(value: unknown): string {
   if (value === null || value === undefined) return 'nil';
   if (value instanceof GoValue) return value.typeName;
@@ -28,7 +28,7 @@ export function typeName(value: unknown): string {
   return typeof value === 'boolean' ? 'bool' : 'string';
 }
 
-/** A value as `print` and a plain action show it. */
+/** Formats a value as `print` and an action such as `{{.}}` do. */
 export function show(value: unknown): string {
   if (value === undefined || value === null) return '<nil>';
   if (value instanceof GoValue) return value.show(show);
@@ -41,7 +41,7 @@ export function show(value: unknown): string {
   return String(value);
 }
 
-/** Whole numbers as they are, others as %v prints a float64. */
+/** Formats an integer in full, and any other number as %v prints a float64. */
 function showNumber(value: number): string {
   if (Number.isInteger(value) && Math.abs(value) < 1e21) return String(value);
   const exponent = Math.floor(Math.log10(Math.abs(value)));
@@ -49,12 +49,12 @@ function showNumber(value: number): string {
   return value.toExponential().replace(/e([+-])(\d)$/, 'e$10$2');
 }
 
-/** A value in JSON as Go writes it: maps sorted by their keys, structs as they are declared. */
+/** Serializes a value to JSON as Go does: map keys are sorted, and struct fields keep their declared order. */
 export function toJson(value: unknown, html = false): string {
   if (value === null || value === undefined) return 'null';
   if (typeof value === 'string') return jsonText(value, html);
   if (Array.isArray(value)) return `[${value.map((one) => toJson(one, html)).join(',')}]`;
-  // Objects with methods are written by themselves, with HTML escaped.
+  // Objects with methods serialize themselves in Go, which escapes HTML characters.
   if (value instanceof GoObject) return toJson(value.toJSON(), true);
   if (value instanceof GoStruct) return members(value.toJSON(), html);
   if (value instanceof GoValue) return toJson(value.toJSON(), html);
@@ -68,7 +68,7 @@ function members(object: Readonly<Record<string, unknown>>, html: boolean): stri
     .join(',')}}`;
 }
 
-/** A text in JSON; with `html` what could end a script is escaped. */
+/** Quotes a string for JSON. With `html`, also escapes `<`, `>` and `&`. */
 function jsonText(text: string, html: boolean): string {
   return JSON.stringify(text).replace(
     html ? /[<>&\u2028\u2029]/g : /[\u2028\u2029]/g,

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Files } from '../../../simulation/unix/files';
 import { withBufferedAppends } from './buffered-appends';
 
-it('appends go together, show to the next reader, and end at the limit', async () => {
+it('buffered appends are written in batches, are visible to the next read, and fail at the size limit', async () => {
   const written: string[] = [];
   const disk = {
     append: (_: string, text: string) => written.push(text),

@@ -17,8 +17,8 @@ END
   expect(lines).toEqual(Array(3).fill(['s0 s1 c1 s2 c2', '20 c 4 s']).flat());
 });
 
-it("programs replace the user's own read-only file", async () => {
-  // The denial is mocked, because root may write any file.
+it("cp, install, sed, perl and mv can replace the user's own read-only file", async () => {
+  // The permission error is mocked, because root may write any file.
   const spy = vi.spyOn(disk, 'denies').mockImplementation((path, bit) => bit === 2 && disk.stat(path)?.mode === 0o444);
   onTestFinished(() => spy.mockRestore());
   const lines =
@@ -28,7 +28,7 @@ it("programs replace the user's own read-only file", async () => {
   expect(lines).toEqual(Array(2).fill('new 644 new 644 new 644 x 444 x 444 new 644'));
 });
 
-it('rm removes nothing through a link with a slash, and fallocate spares the real disk', async () => {
+it('`rm -rf link/` removes nothing, and fallocate uses no space on the real disk', async () => {
   const lines = await printed(`mkdir kept; touch kept/f; ln -s kept cur; rm -rf cur/; echo $?; ls -d cur kept/f
     fallocate -l 100M big; sudo fallocate -l 2G /swapfile; stat -c %s big /swapfile`);
   expect(lines).toEqual(['1', 'cur', 'kept/f', '0', '2147483648']);

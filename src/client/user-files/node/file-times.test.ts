@@ -7,7 +7,7 @@ const day = 86_400_000;
 
 afterEach(() => void vi.useRealTimers());
 
-it('shows times of files on another clock: new ones are of its present, and old ones keep their age', () => {
+it('file times follow the virtual clock: new files get its current time, and old files keep their age', () => {
   vi.useFakeTimers({ now: Date.UTC(2026, 6, 1) });
   const disk = new FileSystem({ now: () => Date.now() * 1_000 });
   disk.write('/old', '');

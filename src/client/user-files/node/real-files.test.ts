@@ -35,7 +35,7 @@ async function run(script: string): Promise<string> {
 const read = (name: string) => fs.readFileSync(path.join(cwd, name));
 const put = (name: string, bytes: Uint8Array) => fs.writeFileSync(path.join(cwd, name), bytes);
 
-it('random bytes are random, however many a command takes', async () => {
+it("/dev/urandom returns bytes that don't repeat, in short and long reads", async () => {
   await run(`dd if=/dev/urandom bs=32 count=1 status=none > one; dd if=/dev/urandom bs=32 count=1 status=none > two
     dd if=/dev/urandom of=long bs=1k count=4200 status=none; head -c 300000 /dev/urandom > head`);
   expect(read('one')).toHaveLength(32);
@@ -44,14 +44,14 @@ it('random bytes are random, however many a command takes', async () => {
   expect(read('head').subarray(0, 32)).not.toEqual(read('head').subarray(65_536, 65_568));
 });
 
-it('the numbers of the shell and of shuf differ, although the clock shows the same time', async () => {
+it('$RANDOM and shuf differ between two runs that start at the same time', async () => {
   vi.spyOn(Date, 'now').mockReturnValue(0);
   const script = 'echo $RANDOM$RANDOM$RANDOM; shuf -i 1-30 | xargs';
   const [one, two] = [(await run(script)).split('\n'), (await run(script)).split('\n')];
   expect([one[0] === two[0], one[1] === two[1]]).toEqual([false, false]);
 });
 
-it('dd and tr work on bytes', async () => {
+it("dd and tr work on the bytes of a real file that isn't valid UTF-8", async () => {
   const bytes = Buffer.concat([Buffer.from('ä\r\uef90'), Buffer.of(0xe9, 0xff)]);
   put('a', bytes);
   await run(`dd if=a of=b bs=1 skip=1 count=3 status=none; tr -d '\\r' < a > c
@@ -72,7 +72,7 @@ it.skipIf(process.platform === 'win32')(
   },
 );
 
-it('gzip unpacks all parts of a file, and finds damage', async () => {
+it('gzip unpacks a file of several members, and reports CRC errors', async () => {
   const [one, two] = [gzipSync('one\n'), gzipSync('two\n')];
   put('parts.gz', Buffer.concat([one, gzipSync(''), two, Buffer.alloc(512)]));
   put('first.gz', Buffer.concat([one.with(-8, one.at(-8)! ^ 1), two]));
@@ -82,7 +82,7 @@ it('gzip unpacks all parts of a file, and finds damage', async () => {
 
 it('a file or folder that the user may not read fails its command, and the script goes on', async () => {
   await run("mkdir -p app/closed; touch app/closed/data app/open closed; echo 'FROM alpine' > app/Dockerfile");
-  // The denial is mocked, because tests may run as root.
+  // The permission error is mocked, because tests may run as root.
   vi.spyOn(fs, 'accessSync').mockImplementation((place) => {
     if (String(place).endsWith('closed')) throw Object.assign(new Error('denied'), { code: 'EACCES' });
   });
@@ -102,14 +102,17 @@ error reading from closed: open closed: permission denied
 `);
 });
 
-it.skipIf(process.platform !== 'linux')('cp and tar take each file, and replace no folder with a link', async () => {
-  expect(
-    await run(`mkdir -p from/private to/link; chmod 700 from/private; echo kept > to/link/data; echo mine > to/own
+it.skipIf(process.platform !== 'linux')(
+  "cp and tar copy links and non-UTF-8 names, and cp doesn't replace a folder with a link",
+  async () => {
+    expect(
+      await run(`mkdir -p from/private to/link; chmod 700 from/private; echo kept > to/link/data; echo mine > to/own
       echo new > from/own; echo latin > "from/$(printf 'caf\\351')"; ln -s own from/link
       cp -rn from/. to; cp -r from/. to 2> /dev/null || cat to/link/data to/caf*; stat -c %a to/private
       cp -rL from plain; [ -L plain/link ] || cat plain/link; mkdir again; tar c from | tar x -C again; diff -r from again/from`),
-  ).toBe('kept\nlatin\n700\nnew\n');
-});
+    ).toBe('kept\nlatin\n700\nnew\n');
+  },
+);
 
 it('a disk that fills up fails the command that writes to it', async () => {
   const { appendFileSync } = fs;
@@ -136,7 +139,7 @@ du: cannot read directory 'app/closed': Permission denied
 `);
 });
 
-it('gzip packs a pipe as it comes, and a file in slices', async () => {
+it('gzip compresses a pipe while its data arrives, and handles large and empty input', async () => {
   const bytes = randomBytes(400_000);
   put('a', bytes);
   const said = await run(`{ cat a; sleep 0.1; [ -s piped.gz ] && echo early >&2; cat a; } | gzip > piped.gz; gzip a
@@ -147,7 +150,7 @@ it('gzip packs a pipe as it comes, and a file in slices', async () => {
   expect(gunzipSync(read('empty.gz'))).toHaveLength(0);
 });
 
-it.skipIf(process.platform === 'win32')('tar follows the umask unless it keeps the modes', async () => {
+it.skipIf(process.platform === 'win32')('tar applies the umask to extracted files, unless -p is given', async () => {
   expect(
     await run(`touch a; chmod 666 a; tar cf all a; umask 077; tar xf all --no-same-permissions; stat -c %a a
       tar xpf all; stat -c %a a`),
@@ -155,10 +158,10 @@ it.skipIf(process.platform === 'win32')('tar follows the umask unless it keeps t
 });
 
 it.skipIf(process.platform === 'win32')(
-  'sed -i shows a read-only key to no other user, even for a moment',
+  'sed -i never makes a private, read-only file readable to other users, even briefly',
   async () => {
     fs.writeFileSync(path.join(cwd, 'key'), 'old\n', { mode: 0o400 });
-    // The denial is mocked, because tests may run as root.
+    // The permission error is mocked, because tests may run as root.
     vi.spyOn(fs, 'accessSync').mockImplementation((_, bit) => {
       if (bit === fs.constants.W_OK) throw Object.assign(new Error('denied'), { code: 'EACCES' });
     });

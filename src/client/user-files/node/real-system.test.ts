@@ -1,10 +1,10 @@
-// A simulated machine has its own system, whatever the user's machine has.
+// Tests that a simulated machine has its own system files, whatever is installed on the user's machine.
 import { beforeEach, expect, it, vi } from 'vitest';
 import { scriptFolder } from '../../../program/sh/testing/run';
 import { FileSystem } from '../../../simulation/unix/files/file-system';
 import { disk } from './disk';
 
-// The mocked user's machine runs Fedora and a real engine.
+// Mocks the user's machine as one that runs Fedora and a real engine.
 beforeEach(() => {
   const system = new FileSystem();
   for (const file of ['os-release', 'fedora-release', 'docker/daemon.json', 'systemd/system/real.service', 'mine'])
@@ -29,36 +29,39 @@ const { run } = scriptFolder();
 it.each([
   ['bash -c', 'mine\nos-release\nID=fedora'],
   ['ssh swarm-2', 'os-release'],
-])("a machine doesn't show the user's system or engine: %s", async (way, settings) => {
+])("a simulated machine doesn't show the real machine's system or Docker files: %s", async (way, settings) => {
   const { out } = await run(`${way} '. /etc/os-release; echo $ID; ls /etc | grep -e release -e mine; cat /etc/mine
     ls -A /etc/docker /etc/systemd/system /var/lib/docker/volumes /var/run/netns | grep -e real -e json; echo $(ls /sys/class/net)'`);
   expect(out).toBe(`debian\n${settings}\ndocker0 eth0 lo\n`);
 });
 
-it("a machine lacks the folders of the user's packages", async () => {
+it('a simulated machine lacks the folders of packages that are installed on the real machine', async () => {
   expect((await run('mkdir /var/lib/postgresql /etc/postgresql && ls -A /etc/postgresql && echo new')).out).toBe(
     'new\n',
   );
 });
 
-it("other machines have the user's folder, and nothing that the user's machine has installed", async () => {
+it("other simulated machines see the user's working folder, but not the real /opt or /data", async () => {
   const { out } = await run(`echo here > file; ls /opt /data | xargs
     ssh swarm-2 "cat $PWD/file; ls /opt; test -e /data || test -e /opt/shop || echo none; test -f /etc/hostname && echo named"`);
   expect(out).toBe('/data: mine /opt: shop\nhere\nnone\nnamed\n');
 });
 
-it.each(['bash -c', 'ssh swarm-2'])("a machine has Debian's accounts, and none of the user's: %s", async (way) => {
-  const { out } = await run(`${way} 'id -u www-data; sudo useradd real && echo made'`);
-  expect(out).toBe('33\nmade\n');
-});
+it.each(['bash -c', 'ssh swarm-2'])(
+  "a simulated machine has Debian's accounts, and none from the real machine: %s",
+  async (way) => {
+    const { out } = await run(`${way} 'id -u www-data; sudo useradd real && echo made'`);
+    expect(out).toBe('33\nmade\n');
+  },
+);
 
-it("a machine's first user may run sudo and docker", async () => {
+it("a simulated machine's first user is in the groups sudo and docker", async () => {
   expect((await run('ssh ada@swarm-2 id')).out).toBe(
     'uid=1000(ada) gid=1000(ada) groups=1000(ada),27(sudo),998(docker)\n',
   );
 });
 
-it('the files of an account belong to it on its machine, whatever its real number is', async () => {
+it("the user's files belong to uid 1000 on a simulated machine, whatever the real uid is", async () => {
   const real = disk.stat;
   vi.spyOn(process, 'getuid').mockReturnValue(501);
   const mocked = vi.mocked(real).getMockImplementation()!;
@@ -75,7 +78,7 @@ it('update-ca-certificates counts the new certificates', async () => {
   expect(out).toBe('1 added, 0 removed; done.\n0 added, 0 removed; done.\n');
 });
 
-it("the files of a machine's kernel follow the simulation", async () => {
+it("/proc shows the simulated machine's uptime, kernel version, CPUs and sysctl values", async () => {
   const { out } = await run(`sleep 90; cut -d. -f1 /proc/uptime; grep -c "$(uname -r)" /proc/version
     [ -f /proc/cpuinfo ] && grep -c ^processor /proc/cpuinfo; sort -u /proc/sys/kernel/random/uuid{,} | wc -lc | xargs
     sysctl -qw vm.swappiness=1; cat /proc/sys/vm/swappiness; ssh swarm-2 cat /proc/sys/vm/swappiness`);
@@ -98,26 +101,26 @@ it("a machine's redis-cli reaches a published port", async () => {
   expect(out).toBe('OK\n2\nrefused\n');
 });
 
-it('a process has its folder while it runs, and apt knows the version of the engine', async () => {
+it("/proc/PID exists while a process runs, and apt-cache lists the engine's version", async () => {
   const { out } = await run(`sleep 5 & [ -d /proc/$! ] && echo runs; wait; [ -e /proc/$! ] || echo ended
     apt-cache madison docker-ce | awk '{print $3}' | grep -c "^5:$(docker version -f '{{.Server.Version}}')-1"`);
   expect(out).toBe('runs\nended\n1\n');
 });
 
-it("rsync refuses to change the user's files without the filters that protect them", async () => {
+it("rsync refuses an unsupported --filter when the target is the user's real files", async () => {
   const { out } = await run(`mkdir from to; touch to/kept; rsync -a --delete --filter='P kept' from/ to/; echo $?; ls to
     rsync -a --filter='P kept' to/ swarm-2:/srv/; ssh swarm-2 ls /srv | grep kept`);
   expect(out).toBe('1\nkept\nkept\n');
 });
 
-it("rsync and scp take no empty name for the working folder, and don't copy their own copy", async () => {
+it("rsync refuses an empty path, and rsync and scp don't recurse into their own copy", async () => {
   const { out } =
     await run(`mkdir -p inner/new; cd inner; touch kept; rsync -a --delete new/ "$UNSET"; echo $?; rsync -a "$UNSET" new/; echo $?
     rsync -a ./ new/; scp -r . swarm-1:other; find . -type f | sort | xargs`);
   expect(out).toBe('1\n1\n./kept ./new/kept ./other/kept ./other/new/kept\n');
 });
 
-it("a machine shows the variables and files of a container's process", async () => {
+it("a machine's /proc shows the environment and files of a container's process", async () => {
   const { out } = await run(`echo kept | docker secret create word - > /dev/null
     docker service create -q --name web -e LEAK=yes --secret word --constraint node.role==manager traefik/whoami > /dev/null
     P=$(docker inspect -f '{{.State.Pid}}' $(docker ps -q))
@@ -126,7 +129,7 @@ it("a machine shows the variables and files of a container's process", async () 
   expect(out).toBe('LEAK=yes\nkept\nword\nnone\n');
 });
 
-it('a node has the folder of raft while it is a manager', async () => {
+it('a node has a raft folder only while it is a manager', async () => {
   const { out } = await run(`look() { sleep 10; ssh swarm-2 ls /var/lib/docker/swarm | grep -c raft; }
     look; docker node promote swarm-2 > /dev/null; look; docker node demote swarm-2 > /dev/null; look`);
   expect(out).toBe('0\n1\n0\n');

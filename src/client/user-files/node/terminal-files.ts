@@ -24,7 +24,7 @@ export interface TerminalFilesOptions {
   readonly isPrivate?: boolean;
   simulation(): LabClient | undefined;
   now(): number;
-  /** The folder in which earlier releases stored the terminal's Docker settings. Its files are still visible. */
+  /** The folder in which earlier releases stored the terminal's Docker settings. The terminal still sees its files. */
   readonly before?: string;
   /** The initial text of the simulation's `config.json`. */
   readonly settings?: string;
@@ -96,7 +96,8 @@ export function terminalFiles({
   const homes = [env.HOME, env.USERPROFILE, homeFolder()].filter((home) => home !== undefined && home !== '');
   const usual = homes.map((home) => `${shownPath(home!)}/.docker`);
   const named = env.DOCKER_CONFIG ? [shownPath(env.DOCKER_CONFIG)] : [];
-  // Real contexts are listed, so that a script that uses one gets an explanation. Their keys aren't read.
+  // The user's real Docker contexts are listed, so that a script that uses one gets an explanation. Their keys aren't
+  // read.
   const contexts = [...usual, ...named].flatMap((folder) => filesBelow(disk, folder, 'contexts/meta'));
   const earlier =
     before === undefined ? [] : ['config.json', 'contexts'].flatMap((path) => filesBelow(disk, before, path));

@@ -129,7 +129,8 @@ export class WriteBack implements MountWriter {
     const { isFirst, changes } = body as LabMountChanges;
     const allowed = folders();
     if (!isFirst && allowed.length > 0) return this.#writeAll(changes, allowed);
-    // Write-back is no longer allowed, or the cluster has switched to a history with different files.
+    // Forgets all mounts, because write-back is no longer allowed or the cluster has switched to a history with other
+    // files.
     if (isFirst) for (const copied of this.#copies) copied.clear();
     for (const known of [this.#sources, this.#written, this.#failed, this.#reported]) known.clear();
   }

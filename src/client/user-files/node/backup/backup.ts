@@ -53,7 +53,7 @@ export class Backup {
     remove: (path) => this.#change(this.#removed(path), () => disk.remove(path)),
     rename: (from, to) => {
       const [sources, target] = [this.#removed(from), unfollowed(to)];
-      // A folder can't replace a link, and the paths below that link are different files.
+      // A folder can't replace a link, so the paths below a link at the target aren't affected.
       const targets = disk.readLink(target)
         ? [target]
         : sources.map((source) => target + source.slice(sources[0]!.length));
@@ -61,7 +61,7 @@ export class Backup {
     },
   };
 
-  /** `folder` is the starting folder of the runs, in the shell's form. */
+  /** `folder` is the folder in which the script runs start, as a path in the shell's form. */
   constructor(
     private readonly folder: string,
     private readonly name: string,
@@ -81,7 +81,7 @@ export class Backup {
         dropOldRuns(journal.id);
       } else removeRun(journal.id);
     } catch {
-      // The journal is complete, and the next run cleans up.
+      // Errors are ignored: the journal is complete, and the next run cleans up.
     }
     return summaryOf(changes).changed.length;
   }

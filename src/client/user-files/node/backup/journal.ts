@@ -1,5 +1,5 @@
-// The days for which a run's backup stays in the user's state folder. A backup has a journal of JSON lines and a
-// numbered copy of each original.
+// Stores the backups of script runs in the user's state folder, for `retentionDays` days. A backup has a journal of
+// JSON lines and a numbered copy of each original.
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -83,8 +83,8 @@ export const removeRun = (id: string): void => fs.rmSync(fileOfRun(id, ''), { re
 export const hasEffect = ({ before, after }: Change): boolean => after !== before.fingerprint;
 
 /**
- * Lists the files that a run changed or deleted, and the files that it created. A folder is listed only if no entry in
- * it is.
+ * Lists the files that a run changed or deleted, and the files that it created. A folder is listed only if none of its
+ * entries is listed.
  */
 export function summaryOf(changes: readonly Change[]): Record<'changed' | 'created', readonly string[]> {
   const pathsOf = (areNew: boolean): string[] => {
@@ -141,7 +141,7 @@ export const listRuns = (isWanted: (folder: string) => boolean): readonly Run[] 
     .flatMap((id) => readRun(id, isWanted) ?? [])
     .filter(({ changes }) => changes.some(hasEffect));
 
-/** Returns the size of a run's backup. A finished run has recorded it; otherwise the files are added up. */
+/** Returns the size of a run's backup: the size that a finished run recorded, or else the sum of its files. */
 function sizeOf(id: string): number {
   if (fs.existsSync(fileOfRun(id, 'size'))) return Number(fs.readFileSync(fileOfRun(id, 'size'), 'utf8')) || 0;
   const folder = fileOfRun(id, '');

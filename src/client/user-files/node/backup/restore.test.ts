@@ -51,7 +51,7 @@ const changes = {
   rename: (files, one, other) => files.rename!(at(one), at(other)),
 } satisfies Record<string, (files: Files, one: string, other: string) => unknown>;
 
-it('undoes random changes, which an overlay in memory shows alike', async () => {
+it('a restore undoes random changes, and the in-memory overlay shows the same changes as the disk', async () => {
   const step = fc.tuple(fc.constantFrom(...(Object.keys(changes) as (keyof typeof changes)[])), name, name);
   const property = fc.asyncProperty(
     fc.array(step, { minLength: 4, maxLength: 16 }),
@@ -80,7 +80,7 @@ it('undoes random changes, which an overlay in memory shows alike', async () => 
   await fc.assert(property.beforeEach(fill));
 });
 
-it('leaves files alone that have changed since, and keeps their originals', async () => {
+it('a restore skips files that have changed since the run, and keeps their originals', async () => {
   const backup = new Backup(at(), 'test');
   backup.files.makeFolder(at('n'));
   for (const one of ['a', 'd/a', 'n/a']) backup.files.write(at(one), 'ours');
@@ -101,7 +101,7 @@ async function undone(change: (files: Files) => void) {
   return restoreRun(runs()[0]!);
 }
 
-it('changes nothing when any step fails, and can be repeated', async () => {
+it('a restore changes nothing when any step fails, and can be repeated', async () => {
   fs.linkSync(at('d/d/a'), at('../linked'));
   const first = treeOf(disk);
   const backup = new Backup(at(), 'test');
@@ -131,7 +131,7 @@ it('changes nothing when any step fails, and can be repeated', async () => {
   expect([treeOf(disk), disk.read(at('../linked'))]).toEqual([first, 'first d/d/a']);
 });
 
-/** Makes a run with each kind of change, and returns the trees before and after it. */
+/** Records a run with each kind of file change, and returns the file trees before and after the run. */
 function mixedRun() {
   const first = treeOf(disk);
   const backup = new Backup(at(), 'test');
@@ -144,7 +144,7 @@ function mixedRun() {
   return { first, changed: treeOf(disk) };
 }
 
-it('changes nothing when it is cancelled at any step', async () => {
+it('a restore changes nothing when it is cancelled at any step', async () => {
   const { first, changed } = mixedRun();
   let turns = 0;
   for (; runs().length > 0; turns++) {
@@ -158,7 +158,9 @@ it('changes nothing when it is cancelled at any step', async () => {
   expect([turns > 20, treeOf(disk), fs.readdirSync(runsFolder())]).toEqual([true, first, []]);
 });
 
-/** Restores until it has made `count` changes on the disk. Later changes fail, as if the process had been killed. */
+/**
+ * Runs a restore that may make only `count` changes on the disk. Later changes fail, as if the process had been killed.
+ */
 async function killedAfter(count: number): Promise<boolean> {
   let rest = count;
   const names = ['appendFileSync', 'copyFileSync', 'renameSync', 'symlinkSync', 'rmSync', 'rmdirSync', 'unlinkSync'];
@@ -174,7 +176,7 @@ async function killedAfter(count: number): Promise<boolean> {
   return rest < 0;
 }
 
-it('restores all files and leaves no others after a kill at any step', async () => {
+it('a restore that was killed at any step can be repeated, and leaves no stray files', async () => {
   let count = 0;
   for (let wasKilled = true; wasKilled; count++) {
     fill();
@@ -186,7 +188,7 @@ it('restores all files and leaves no others after a kill at any step', async () 
   expect(count).toBeGreaterThan(30);
 });
 
-it('keeps a file that the user saved after a killed restore', async () => {
+it('recovery from a killed restore keeps a file that the user has saved since', async () => {
   for (let count = 0, wasKilled = true; wasKilled; count++) {
     fill();
     fs.rmSync(runsFolder(), { recursive: true, force: true });
@@ -198,7 +200,7 @@ it('keeps a file that the user saved after a killed restore', async () => {
   }
 });
 
-it('refuses to restore a run twice at once', async () => {
+it('a second restore of a run is refused while the first is in progress', async () => {
   const { first } = mixedRun();
   const running = restoreRun(runs()[0]!);
   await expect(restoreRun(runs()[0]!)).rejects.toThrow('in progress');
@@ -206,7 +208,7 @@ it('refuses to restore a run twice at once', async () => {
   expect(treeOf(disk)).toEqual(first);
 });
 
-it('writes through a hard link only where the run did', async () => {
+it('a restore writes through a hard link only where the run did', async () => {
   const [outer, other] = [at('../outer'), at('../other')];
   fs.linkSync(at('d/a'), outer);
   fs.linkSync(at('d/d/a'), other);
@@ -223,14 +225,14 @@ it.skipIf(process.platform === 'win32').each([
   ['d/pipe', 'n'],
   ['d/pipe', 'a'],
   ['d', 'n'],
-])('moves a named pipe back after mv %s %s', async (from, to) => {
+])('a restore moves a named pipe back after mv %s %s', async (from, to) => {
   execFileSync('mkfifo', [at('d/pipe')]);
   const first = treeOf(disk);
   expect((await undone((files) => files.rename!(at(from), at(to)))).left).toEqual([]);
   expect([treeOf(disk), fs.statSync(at('d/pipe')).isFIFO()]).toEqual([first, true]);
 });
 
-it('keeps a version that the user saved during the run, also where the run was killed within a write', async () => {
+it('a restore keeps a version that the user saved during the run, even if the run was killed mid-write', async () => {
   const backup = new Backup(at(), 'test');
   backup.files.write(at('a'), 'ours');
   fs.writeFileSync(at('a'), 'mine');
@@ -242,7 +244,7 @@ it('keeps a version that the user saved during the run, also where the run was k
   backup.end();
 });
 
-it("refuses a change whose original it can't keep, and a change of the originals", () => {
+it("the backup refuses a change if it can't save the original, and refuses changes to saved originals", () => {
   fs.writeFileSync(path.join(top, 'state'), '');
   const { files } = new Backup(at(), 'test');
   expect(() => files.write(at('a'), '')).toThrow("Can't keep the original");
@@ -256,7 +258,7 @@ it("refuses a change whose original it can't keep, and a change of the originals
 it.each([
   ['age', (id: string) => fs.utimesSync(fileOfRun(id, ''), 0, Date.now() / 1_000 - retentionDays * 86_400 - 60)],
   ['size', (id: string) => fs.writeFileSync(fileOfRun(id, 'size'), `${maxBackupBytes}`)],
-])('drops old runs by %s', (_, spoil) => {
+])('the backup drops old runs that exceed the %s limit', (_, spoil) => {
   const run = (text: string) => {
     const backup = new Backup(at(), text);
     backup.files.write(at('a'), text);

@@ -36,7 +36,7 @@ function isUntouched({ id }: Run, { path, after }: Change, now: FileState): bool
 
 const parentOf = (path: string): string => normalizePath('..', path);
 
-/** Returns true for a folder to which its owner lacks full access. The restore grants it temporarily. */
+/** Returns true for a folder to which its owner lacks full access. The restore grants that access temporarily. */
 const isLockedFolder = ({ kind, mode }: FileState): boolean => kind === 'folder' && (mode! & 0o700) !== 0o700;
 
 /** Returns true if replacing the file would change its owner, or if its folder isn't writable. */
@@ -122,14 +122,14 @@ class Restoration {
     else this.#skip(change);
   }
 
-  /** Skips a folder that the run created if it now contains other files. */
+  /** Skips a folder that the script run created if the folder now contains other files. */
   #skipNonEmptyFolder(change: Change): void {
     const { path, before } = change;
     if (before.kind === 'folder' || this.#present.get(path)!.kind !== 'folder') return;
     if (disk.list(path).some((name) => !this.#pending.has(`${path}/${name}`))) this.#skip(change);
   }
 
-  /** Finds the files that the run moved or wrote through a hard link, and the pipes that it moved. */
+  /** Finds the files that the script run moved or wrote through a hard link, and the pipes that it moved. */
   #findReusable(): void {
     const unclaimed = new Set(this.#pending.keys());
     const pathByInode = new Map([...unclaimed].map((path) => [this.#present.get(path)!.inode, path]));
@@ -209,8 +209,8 @@ class Restoration {
 }
 
 /**
- * Undoes a run: restores the originals and removes the files that it created. Files changed since the run are skipped.
- * After an error nothing has changed, and the restore can be retried. The same holds when `signal` makes it reject.
+ * Undoes a run: restores the originals and removes the files that the run created. Files changed since the run are
+ * skipped. After an error or an abort by `signal`, nothing has changed, and the restore can be retried.
  */
 export async function restoreRun(run: Run, signal?: AbortSignal): Promise<RestoreResult> {
   if (recoverKilledRestores().includes(run.id)) throw new Error('another restore of this run is in progress');

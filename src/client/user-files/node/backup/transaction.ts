@@ -7,12 +7,15 @@ import { disk, fsPath } from '../disk';
 import type { FileState } from './journal';
 import { parseLine, runsFolder } from './journal';
 
-/** A line of a transaction's log, written before its step. It has the members of one kind of step. */
+/**
+ * A line of a transaction's log, written before the step that it describes. Only the fields for that kind of step are
+ * set.
+ */
 interface Step {
   readonly temporary?: string;
   readonly from?: string;
   readonly to?: string;
-  /** The moved file's size and time, which show whether the user has changed it since. */
+  /** The moved file's size and time, which show whether the user has changed the file since. */
   readonly stamp?: string;
   readonly created?: string;
   readonly opened?: string;
@@ -20,11 +23,13 @@ interface Step {
   readonly isCommitted?: boolean;
 }
 
-/** Matches the name of a log, and captures its run and its process. */
+/** Matches the file name of a restore's log, and captures the run's ID and the process ID. */
 const logName = /^(.+)\.restoring-(\d+)$/;
-/** The milliseconds without a step after which a log is abandoned, although some process has its process ID. */
+/**
+ * A restore's log counts as abandoned after this many milliseconds without a step, even if its process ID is in use.
+ */
 const longestStep = 10 * 60_000;
-/** The logs that this process is writing. */
+/** The restore logs that this process is writing. */
 const ownLogs = new Set<string>();
 
 function stampOf(path: string): string | undefined {
@@ -48,7 +53,10 @@ function isInUse(log: string, owner: number): boolean {
   return attempt(() => process.kill(owner, 0) && Date.now() - fs.statSync(log).mtimeMs < longestStep) ?? false;
 }
 
-/** Rolls back the restores that were killed, and removes their files. Returns the runs whose restore still goes on. */
+/**
+ * Rolls back the restores that were killed, and removes their files. Returns the runs whose restore is still in
+ * progress.
+ */
 export function recoverKilledRestores(): string[] {
   return (attempt(() => fs.readdirSync(runsFolder())) ?? []).flatMap((name) => {
     const [, run, owner] = logName.exec(name) ?? [];
@@ -60,7 +68,7 @@ export function recoverKilledRestores(): string[] {
     const isCommitted = steps.some((step) => step.isCommitted);
     for (const step of steps) {
       attempt(() => {
-        // A pipe has no copy among the originals.
+        // A pipe is never deleted, because the backup has no copy of it.
         if (step.temporary && /^(?:file|folder|link)$/.test(disk.stat(step.temporary, true)?.kind ?? ''))
           disk.remove(step.temporary);
         else if (!isCommitted && isReversible(step)) undo(step);
@@ -136,7 +144,7 @@ export class Transaction {
     this.#undo.push(() => undo(step));
   }
 
-  /** Logs a step if it can: a restore that makes room must work on a full disk. */
+  /** Logs a step, ignoring write errors, because a restore that frees space must work on a full disk. */
   #note(step: Step): void {
     attempt(() => fs.appendFileSync(this.#log, `\n${JSON.stringify(step)}`, { mode: 0o600 }));
   }
