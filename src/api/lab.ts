@@ -298,7 +298,9 @@ export interface LabResolver {
 
 /** `GET|PUT /lab/upstream`: the DNS servers outside of the cluster. */
 export interface LabUpstream {
-  /** `on`: the servers answer. `off`: queries are refused at once. `silent`: queries are lost. */
+  /**
+   * The upstream DNS servers' state. `on`: they answer. `off`: queries are refused at once. `silent`: queries are lost.
+   */
   readonly mode: 'on' | 'off' | 'silent';
   readonly latencyMilliseconds: number;
   readonly servers: readonly string[];

@@ -28,7 +28,7 @@ export interface Host {
   readonly debug: boolean;
   /** The version of libseccomp. */
   readonly seccomp: string;
-  /** The kernel supports dummy interfaces, which `macvlan` and `ipvlan` networks without a parent need. */
+  /** True if the kernel supports dummy interfaces, which `macvlan` and `ipvlan` networks without a parent need. */
   readonly dummyInterfaces: boolean;
 }
 
@@ -61,7 +61,7 @@ export interface Profile {
   readonly usesSmallSubnets: boolean;
   /** The resolver's reply when no upstream server answers (DISC-20). */
   readonly noUpstreamAnswer: 'silence' | 'SERVFAIL';
-  /** The resolver tries the next upstream server after an NXDOMAIN without the AA flag (DISC-27). */
+  /** True if the resolver tries the next upstream server after an NXDOMAIN without the AA flag (DISC-27). */
   readonly nextServerOnNxdomain: boolean;
   /**
    * With 1024 forwarded queries in flight, the resolver either tries the next server or waits for a free slot
@@ -78,15 +78,15 @@ export interface Profile {
    * gets SERVFAIL or no reply (DISC-29).
    */
   readonly internalOnlyForwards: boolean;
-  /** resolv.conf ends with comments about its origin (DISC-3). */
+  /** True if resolv.conf ends with comments about its origin (DISC-3). */
   readonly resolvConfComments: boolean;
-  /** /etc/hosts has IPv6 addresses in their shortest form (DISC-6). */
+  /** True if /etc/hosts has IPv6 addresses in their shortest form (DISC-6). */
   readonly shortestAddresses: boolean;
-  /** The resolver compresses its own answers if they are too long, and forwarded answers always (DISC-18). */
+  /** True if the resolver compresses all forwarded answers, and its own answers when they are too long (DISC-18). */
   readonly compressesAnswers: boolean;
-  /** A PTR query with an unknown suffix gets no reply (DISC-15). */
+  /** True if a PTR query with an unknown suffix gets no reply (DISC-15). */
   readonly silentOnForeignPtr: boolean;
-  /** Nodes gossip their own ingress endpoints, so a verbose network inspection shows them (recorded). */
+  /** True if nodes gossip their own ingress endpoints, so a verbose network inspection shows them (recorded). */
   readonly announcesIngress: boolean;
   /**
    * True if managers allocate IPv6 subnets for overlays. Newer engines accept such a network, but it never becomes
@@ -100,46 +100,47 @@ export interface Profile {
   readonly losesHostsByName: boolean;
   /** The engine's BuildKit version, or empty if BuildKit can't report it. */
   readonly buildkit: string;
-  /** `/_ping` carries a `Swarm` header (API-5). */
+  /** True if the response to `/_ping` has a `Swarm` header (API-5). */
   readonly pingSwarmHeader: boolean;
-  /** The constraint enforcer skips finished tasks when it sums reservations (ORCH-75). */
+  /** True if the constraint enforcer skips finished tasks when it sums reservations (ORCH-75). */
   readonly enforcerSkipsFinished: boolean;
-  /** The constraint enforcer mistakes present generic resources for missing ones, and vice versa (ORCH-76). */
+  /** True if the constraint enforcer mistakes present generic resources for missing ones, and vice versa (ORCH-76). */
   readonly enforcerInvertsGenericTest: boolean;
   /**
-   * The engine refuses a new root certificate with the current root's key, because a chain of the two is no longer
-   * valid.
+   * True if the engine refuses a new root certificate with the current root's key, because a chain of the two is
+   * invalid.
    */
   readonly refusesRootOfSameKey: boolean;
-  /** A task whose image is neither local nor pullable reports the pull's error (ORCH-114). */
+  /** True if a task whose image is neither local nor pullable reports the pull's error (ORCH-114). */
   readonly tasksTellPullErrors: boolean;
-  /** A job's tasks keep running after its service is removed (recorded). */
+  /** True if a job's tasks keep running after its service is removed (recorded). */
   readonly jobsOutliveServices: boolean;
-  /** Health checks support a start interval (ORCH-119). */
+  /** True if health checks support a start interval (ORCH-119). */
   readonly healthStartInterval: boolean;
   /** True if error messages have their older wording: many are capitalized, and some have less detail (recorded). */
   readonly oldWords: boolean;
-  /** The engine accepts the storage option `overlay2.override_kernel_check`, which version 24 removed. */
+  /** True if the engine accepts the storage option `overlay2.override_kernel_check`, which version 24 removed. */
   readonly overridesKernelCheck: boolean;
-  /** Some client errors are reported as server errors, with status 500 (API-8). */
+  /** True if some client errors are reported as server errors, with status 500 (API-8). */
   readonly ownFaults: boolean;
-  /** A request body must be empty, or a single JSON value with its content type (API-10). */
+  /** True if a request body must be empty, or a single JSON value with its content type (API-10). */
   readonly strictBodies: boolean;
-  /** The Go types of request bodies have the names introduced in 25.0. */
+  /** True if the Go types of request bodies have the names introduced in Docker 25.0. */
   readonly newTypeNames: boolean;
-  /** Addresses, subnets and ports are parsed with the JSON body, before any other check (API-10). */
+  /** True if addresses, subnets and ports are parsed with the JSON body, before any other check (API-10). */
   readonly readsAddresses: boolean;
-  /** Query parameters are validated too: a wait's condition and a terminal's size (API-42). */
+  /** True if the query parameters for a wait condition and a terminal's size are validated (API-42). */
   readonly checksQueries: boolean;
   /**
-   * Namespaces, CPU shares, annotations, endpoints and an exec's user are validated before anything starts (API-41).
+   * True if namespaces, CPU shares, annotations, endpoints and an exec's user are validated before anything starts
+   * (API-41).
    */
   readonly checksEarly: boolean;
-  /** A kill request's signal is parsed before the container is looked up (API-42). */
+  /** True if a kill request's signal is parsed before the container is looked up (API-42). */
   readonly readsSignalFirst: boolean;
-  /** A container's working directory is stored as a normalized path (recorded). */
+  /** True if a container's working directory is stored as a normalized path (recorded). */
   readonly shortensWorkingDir: boolean;
-  /** An exec whose command is missing exits with 126 instead of 127 (recorded). */
+  /** True if an exec whose command is missing exits with 126 instead of 127 (recorded). */
   readonly execEndsWith126: boolean;
   /** The prefix of the runtime's error when a container fails to start (recorded). */
   readonly startFailure: string;
@@ -147,7 +148,7 @@ export interface Profile {
   readonly initFailure: string;
   /** The suffix of the runtime's error messages (recorded). */
   readonly failureEnd: string;
-  /** A container's kernel memory can be limited (API-41). */
+  /** True if a container's kernel memory can be limited (API-41). */
   readonly kernelMemory: boolean;
   readonly host: Host;
   /** The available log drivers (SCHED-62). */
@@ -156,9 +157,9 @@ export interface Profile {
   readonly mountTypes: readonly string[];
   /** Support for mounting an image's files in a container (API-41). Engines before 29 warn about it. */
   readonly imageMounts: 'none' | 'warns' | 'plain';
-  /** The engine supports cluster volumes (CSI). */
+  /** True if the engine supports cluster volumes (CSI). */
   readonly clusterVolumes: boolean;
-  /** Anonymous volumes carry a label that marks them (TALK-20). */
+  /** True if anonymous volumes have a label that marks them (TALK-20). */
   readonly marksAnonymousVolumes: boolean;
   /**
    * True if a container mounts volumes before it joins networks, and its exit event comes after it released both and
@@ -166,48 +167,53 @@ export interface Profile {
    */
   readonly endIsToldLast: boolean;
   /**
-   * Containers show their default network and restart policy, network priorities, their layer's owner and more masked
-   * paths; tasks show their volumes (recorded).
+   * True if containers show their default network and restart policy, network priorities, their layer's owner and more
+   * masked paths, and tasks show their volumes (recorded).
    */
   readonly showsMore: boolean;
   /** True if responses include empty fields, such as `Error: null` after waiting for a container (recorded). */
   readonly emptyFields: boolean;
-  /** Log responses have a content type (API-61). */
+  /** True if log responses have a content type (API-61). */
   readonly namesLogStreams: boolean;
   /** True if `/info` has the fields of Debian's build of Docker 20.10 (API-80). */
   readonly oldInfo: boolean;
-  /** Images are in containerd's store, which changes their IDs, digests, sizes and some errors (API-63). */
+  /** True if images are in containerd's store, which changes their IDs, digests, sizes and some errors (API-63). */
   readonly containerdStore: boolean;
-  /** Archives of `docker save` have the OCI layout (recorded). */
+  /** True if archives of `docker save` have the OCI layout (recorded). */
   readonly savesBlobs: boolean;
-  /** A link on the default bridge sets environment variables (TALK-3). Newer engines warn about such links instead. */
+  /**
+   * True if a link on the default bridge sets environment variables (TALK-3). Newer engines warn about such links
+   * instead.
+   */
   readonly linksSetVariables: boolean;
   /** True if all routes report invalid query parameters as client errors, with specific messages (recorded). */
   readonly namesQueryFaults: boolean;
   /**
-   * A service's top-level networks move to its task template for clients before API 1.44, and are ignored for newer
-   * clients (API-26).
+   * True if a service's top-level networks move to its task template for clients before API 1.44, and are ignored for
+   * newer clients (API-26).
    */
   readonly movesServiceNetworks: boolean;
   /** True if responses omit obsolete fields, whatever API version is requested (recorded). */
   readonly leanAnswers: boolean;
-  /** The image list supports the filter `until` (API-63). */
+  /** True if the image list supports the filter `until` (API-63). */
   readonly imagesUntil: boolean;
-  /** An image search treats the limit 0 as no limit (recorded). */
+  /** True if an image search treats the limit 0 as no limit (recorded). */
   readonly zeroIsNoLimit: boolean;
-  /** A push without credentials is refused before any lookup (recorded). */
+  /** True if a push without credentials is refused before any lookup (recorded). */
   readonly pushNeedsAccount: boolean;
-  /** Network lists return summaries, and filters treat swarm networks like local ones (API-35). */
+  /** True if network lists return summaries, and filters treat swarm networks like local ones (API-35). */
   readonly summarizesNetworks: boolean;
-  /** A subnet such as `0.0.0.0/24` requests any free subnet of that size (ALLOC-13). */
+  /** True if a subnet such as `0.0.0.0/24` requests any free subnet of that size (ALLOC-13). */
   readonly choosesSubnetsBySize: boolean;
-  /** An engine bug: one unallocated swarm network hides all others from lookups by name (API-35). */
+  /**
+   * True if the engine has the bug that one unallocated swarm network hides all others from lookups by name (API-35).
+   */
   readonly unallocatedHidesOthers: boolean;
-  /** The engine looks for GPUs in the machine's device descriptions (API-42). */
+  /** True if the engine looks for GPUs in the machine's device descriptions (API-42). */
   readonly findsCardsByDescription: boolean;
   /**
-   * Subnets, ranges, gateways and endpoint settings are validated together before anything is created, and start errors
-   * name the network as their cause (API-37).
+   * True if subnets, ranges, gateways and endpoint settings are validated together before anything is created, and
+   * start errors name the network as their cause (API-37).
    */
   readonly checksNetworks: boolean;
   /**
@@ -215,29 +221,29 @@ export interface Profile {
    * docker_gwbridge second. Older engines order them by network name (ALLOC-47).
    */
   readonly interfacesAsJoined: boolean;
-  /** Networks show whether IPv4 is enabled (API-36). */
+  /** True if networks show whether IPv4 is enabled (API-36). */
   readonly showsIPv4: boolean;
-  /** Local networks don't show gateways that the engine chose (API-36). */
+  /** True if local networks don't show gateways that the engine chose (API-36). */
   readonly hidesGateways: boolean;
-  /** A local network without subnets shows `null` in place of an empty list (API-36). */
+  /** True if a local network without subnets shows `null` in place of an empty list (API-36). */
   readonly nullWithoutSubnets: boolean;
   /** True if each IPAM configuration needs a subnet, and IPv6 needs a user-defined subnet (API-37). */
   readonly needsSubnets: boolean;
-  /** The engine refuses a bridge name that is too long for an interface (API-37). */
+  /** True if the engine refuses a bridge name that is too long for an interface (API-37). */
   readonly checksBridgeNames: boolean;
   /** Log driver options that only older engines had (recorded). */
   readonly formerLogOptions: readonly string[];
-  /** A node may have two networks with the same name (API-37). */
+  /** True if a node may have two networks with the same name (API-37). */
   readonly allowsDuplicateNetworks: boolean;
-  /** Creating a network with an unknown scope fails with an error about a key-value store (recorded). */
+  /** True if creating a network with an unknown scope fails with an error about a key-value store (recorded). */
   readonly unknownScopeNeedsStore: boolean;
-  /** A container has its short ID and host name as network aliases even before it starts (recorded). */
+  /** True if a container has its short ID and host name as network aliases even before it starts (recorded). */
   readonly aliasesBeforeStart: boolean;
-  /** A service's VIP keeps the aliases of its first task, even if an update changes them (DISC-54). */
+  /** True if a service's VIP keeps the aliases of its first task, even if an update changes them (DISC-54). */
   readonly keepsFirstAliases: boolean;
   /** True if a route refuses API versions from before the route was introduced. Other engines accept all versions. */
   readonly refusesVersionsBeforeRoute: boolean;
-  /** A container can request a static address even on a network whose subnet the engine chose. */
+  /** True if a container can request a static address even on a network whose subnet the engine chose. */
   readonly givesAddressesAnywhere: boolean;
 }
 

@@ -30,7 +30,7 @@ export interface DockerFolderOptions {
   simulation(): LabClient | undefined;
   /** Returns the time in milliseconds since the epoch. */
   now(): number;
-  /** The folder's default files in every simulation, as texts by relative path. */
+  /** The default files of `~/.docker` in every simulation: their texts by relative path. */
   readonly initial?: ReadonlyMap<string, string>;
 }
 

@@ -27,7 +27,7 @@ const textOf = (file: LabFile | undefined): string | undefined =>
 /** The limits on the files of one mount. A larger mount is probably a mistake, and would be copied at each start. */
 const maxFiles = 5_000;
 const maxCharacters = 16 * 1024 ** 2;
-/** A mount of this folder, which all programs share, copies only the newest small files and no subfolders. */
+/** The temporary folder that all programs share. A mount of it copies only the newest small files and no subfolders. */
 const sharedFolder = '/tmp';
 const maxSharedFiles = 500;
 

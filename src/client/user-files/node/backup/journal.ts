@@ -95,7 +95,7 @@ export function summaryOf(changes: readonly Change[]): Record<'changed' | 'creat
   return { changed: pathsOf(false), created: pathsOf(true) };
 }
 
-/** Lists the runs' IDs, newest first. An ID begins with its start time. */
+/** Lists the IDs of the backed-up script runs, newest first. An ID begins with the run's start time. */
 function runIds(): string[] {
   const names = fs.existsSync(runsFolder()) ? fs.readdirSync(runsFolder()) : [];
   return names
