@@ -132,7 +132,7 @@ async function readStackFiles(
   const readBeside = (file: string) => stackFiles.read(path.join(folder, file)).then(textOf);
   const base = await baseFileOf(stack, path.basename(first), readBeside);
   if (!base) return found;
-  // If the user also named the base file, keep that spelling, so that its messages appear only once.
+  // If the user also named the base file, use the user's path for it, so that its messages appear only once.
   const given = [...texts.keys()].find((file) => path.resolve(file) === path.join(folder, base.name));
   const baseFile = { ...base, name: given ?? path.join(path.dirname(first), base.name) };
   return { ...found, stack: load([baseFile, ...files]), isBaseAssumed: true };

@@ -130,7 +130,7 @@ describe('plan --strict', () => {
     expect(out).not.toContain('Zq7');
   });
 
-  it('plan --strict passes if an update may leave a cache volume behind, but fails for a data volume', async () => {
+  it('plan --strict passes if an update may move a task away from a cache volume, but not from a data volume', async () => {
     for (const [volume, status] of [
       ['cache', 0],
       ['uploads', 1],

@@ -50,7 +50,7 @@ export async function plugin(args: readonly string[]): Promise<number> {
     }
     makeFolder(folder);
     const program = await fs.realpath(process.argv[1]!);
-    // Without `--`, Node takes options such as --env-file from the plugin's arguments.
+    // Without `--`, Node itself would interpret the plugin's options, such as --env-file.
     const line = [process.execPath, '--', program, 'docker-plan'].map(singleQuoted).join(' ');
     await fs.writeFile(file, `#!/bin/sh\n${mark}\nexec ${line} "$@"\n`, { mode: 0o755 });
     await fs.chmod(file, 0o755);

@@ -83,7 +83,7 @@ describe('swarmscope serve', () => {
     expect(await printed('swarm-1', 'cat /srv/f mine; ssh swarm-2 cat /srv/f; ssh m cat $PWD/mine')).toBe(
       'one\nnew\ntwo\nnew\n',
     );
-    // `serve` itself copies an edited file into a mount from an earlier run.
+    // `serve` must copy the edited file into the mount of a container that was created before the restart.
     fs.writeFileSync(`${folder}/mine`, 'newest\n');
     expect(await printed('swarm-1', 'docker start -a cat')).toBe('newest\n');
   });

@@ -67,7 +67,8 @@ async function run(options: ServeOptions, fence: Fence | undefined): Promise<num
   const { nodes } = options.config;
   if (typeof nodes === 'number' && options.hosts.length < nodes) Sockets.check();
   const simulation = await open(options, fence);
-  // Before this point a signal exits at once: nothing has changed yet, and a long journal may take a while to load.
+  // Handle signals only from here on. Earlier ones exit at once: nothing has changed yet, and a long journal may take a
+  // while to load.
   const stopped = untilStopped();
   const places = new Sockets();
   const listeners: HttpListener[] = [];
@@ -85,7 +86,7 @@ async function run(options: ServeOptions, fence: Fence | undefined): Promise<num
   const writeBack = options.writesFiles
     ? writeBackTo(options.files, { ask: requestToFirstNode(simulation), machine: 'swarm-1', say })
     : undefined;
-  // Listing the machines opens sockets for any that were created since startup.
+  // A request that lists the machines also opens sockets for those created since startup.
   const handlerFor = createHandlers(simulation, options, writeBack, () => (opened = opened.then(openSockets)));
   try {
     await openSockets();

@@ -14,7 +14,7 @@ export const environment = (): Record<string, string> =>
 /** Caches the standard input, which can be read only once. */
 let input: Promise<Uint8Array> | undefined;
 
-/** Options of all commands that read stack files. `--env-file` is the former name. */
+/** The `--variables` option of all commands that read stack files. `--env-file` is its former name. */
 export const variablesOptions = {
   variables: { type: 'string' },
   'env-file': { type: 'string' },

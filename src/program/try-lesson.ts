@@ -27,7 +27,7 @@ const pollInterval = 500;
 export async function tryLesson({ cluster, steps }: Lesson, images?: string): Promise<ScenarioResult['tests']> {
   const config = { ...cluster, ...(images === undefined ? {} : { images }) };
   const simulation = await openSimulation({ config, host: nodeTimers, paused: true });
-  // A counter replaces real time, so that runs are reproducible.
+  // A counter of event-loop turns replaces real time, so that runs are reproducible.
   let turns = 0;
   const time = new FastForward(simulation, steps.length * 3 * timeout * millisecond, () => turns);
   const running = time.run();

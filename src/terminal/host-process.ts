@@ -74,8 +74,8 @@ export interface HostInput {
   /** True if a person types this input interactively. */
   readonly hasPerson?: boolean;
   /**
-   * Reads the next bytes, or undefined at the end of input. While it waits for a person, `signal` ends the program,
-   * unless `heedsSignal` says that the program handles the signal itself.
+   * Reads the next bytes, or returns undefined at the end of input. If `signal` aborts while this waits for typed
+   * input, the program ends, unless `heedsSignal` says that it handles the signal itself.
    */
   read(heedsSignal?: boolean): Promise<Uint8Array | undefined>;
   /**

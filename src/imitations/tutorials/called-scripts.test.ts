@@ -105,13 +105,13 @@ it("a typical lab hostname such as m1.lab.internal resolves before the first log
   );
 });
 
-it("a called script's manager subcommand can create the swarm after its status subcommand has run", async () => {
+it('a script can call another twice, first with status and then with a subcommand that creates the swarm', async () => {
   const step = `function make_one {\n  docker swarm init > /dev/null && echo made\n}
 case $1 in\n  manager) make_one ;;\n  status) docker info | grep -q 'Swarm: active' && docker node ls ;;\nesac`;
   expect((await lab('steps/init.sh status\nsteps/init.sh manager', step)).out).toBe('made\n');
 });
 
-it('a stack runs an image named by Compose 2 on the node that built it', async () => {
+it('a stack can run an image that Compose 2 built and named, on the node that built it', async () => {
   const { out } = await lab(`mkdir shop; cd shop; echo 'FROM httpd' > Dockerfile
     echo 'services: {web: {build: .}}' > docker-compose.yml
     echo 'services: {a: {image: "shop-web", deploy: {placement: {constraints: [node.hostname == laptop]}}}}' > s.yml

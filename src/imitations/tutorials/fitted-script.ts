@@ -82,7 +82,10 @@ export class FittedScript {
     return swarmGuesses(this.expected, clientOf, sleep, this.#say);
   }
 
-  /** Adds the guesses to the shell's machine. `make` is undefined if a person or the real clock sets the pace. */
+  /**
+   * Returns the shell's machine with the tutorial guesses added. `make` creates the machines that the script refers to.
+   * It is undefined in an interactive shell or with the real clock.
+   */
   onMachine(machine: ShellMachine, engines: Engines, make: SwarmGuesses['meet'] | undefined): ShellMachine {
     const files = machine.isReal?.() ? machine.files : this.#withFolders(machine.files);
     const hasOldTools = /\bifconfig\b.*\binet addr\b/.test(this.#script);
@@ -94,8 +97,8 @@ export class FittedScript {
         guesses: { ...promptGuesses, forShell: () => ({ ...usualGuesses(this.#say), hasOldTools }) },
       };
     const meet = (host: string, serves = false) => make(host, placeOf(host, files.read('/etc/hosts')), serves);
-    // True for a machine that the script should have created itself. Docker Toolbox always provides the machine
-    // `default`.
+    // Returns true for a machine that the script should have created itself. `default` doesn't count, because Docker
+    // Toolbox always provides it.
     const isUnmade = (host: string) =>
       this.#page === '' && /^(?!default$)[\w-]+$/.test(host) && createsAll(this.#script);
     const meeting: Engines = {

@@ -47,7 +47,7 @@ it('the lines after docker exec -it are typed into the container, up to a comman
   );
 });
 
-it("a join token is treated as the manager's if a comment says so or the worker token is shown", () => {
+it('a join token counts as a manager token if a comment says so, or if the worker token differs from it', () => {
   const tokenOf = (...lines: string[]) => wholeJoin(lines.join('\n'), join(first).split(' '))[4];
   const shown = `To add a worker to this swarm, run the following command:\n${join(second)}`;
   expect(tokenOf(shown, join(first))).toBe('<manager token>');

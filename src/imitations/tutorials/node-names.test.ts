@@ -12,7 +12,7 @@ function page(text: string) {
   return runShell(cwd, ['page.sh']);
 }
 
-it("each unknown address reaches its own node on a service's port, and nodes get the tutorial's names", async () => {
+it("each unknown address reaches a different node on a service's port, and nodes get the tutorial's names", async () => {
   const { out } = await page(`docker node inspect redhat --format '{{.Spec.Role}}'
 docker node update redhat --label-add disk
 docker service create -q -p published=81,target=80,mode=host --mode global --constraint 'node.hostname != lab-3' --hostname '{{.Node.Hostname}}' traefik/whoami > /dev/null
@@ -38,7 +38,7 @@ ssh swarm-2 'dd if=/dev/urandom bs=8 count=1 status=none | wc -c; head -c 3 /dev
   expect(out).toBe('0022\n644\n644\n644\n8\n3\n');
 });
 
-it("node ls shows a tutorial's full hostnames, and mysql gets its password in <container name>", async () => {
+it("node ls shows a tutorial's full hostnames, and the shell types the password that mysql asks for", async () => {
   const { out } = await page(`[root@node01 ~]# docker node ls --format '{{.Hostname}}'
 ${'a1'.repeat(12)}b * node01.example.com Ready Active Leader
 [root@node01 ~]# docker run -d -e MYSQL_ROOT_PASSWORD=secret mysql
@@ -48,7 +48,7 @@ mysql> exit`);
   expect(out).toMatch(/^node01\.example\.com\n[\s\S]*information_schema/);
 });
 
-it('a node gets the name that a tutorial labels, and unknown IDs map to the new service or its failed task', async () => {
+it("a node takes the name in a tutorial's node update, and unknown IDs map to the new service or its task", async () => {
   const { out, err } = await page(`docker node update --label-add env=dev saucy-reedbuck
 docker service create -d --name web nginx > /dev/null
 docker service create -d --name job --restart-condition none alpine sh -c 'echo broken; exit 3' > /dev/null

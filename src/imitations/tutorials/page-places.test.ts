@@ -77,7 +77,7 @@ watch -t ${state}`);
   expect(out.match(/\w+/g)).toEqual(['up', 'updating', 'updating', 'completed', 'updating', 'completed']);
 });
 
-it("the author's network namespace ID maps to the only such namespace here, and a second ID doesn't", async () => {
+it("the author's first network namespace ID maps to the only overlay namespace, and a second ID doesn't", async () => {
   const { out, err } = await page(`docker service create -q --name web -p 80:80 nginx > /dev/null
 nsenter --net=/run/docker/netns/1-a1b2c3d4e5 ip link | grep -c vxlan0
 nsenter --net=/run/docker/netns/1-f6g7h8i9j0 ip link`);

@@ -11,7 +11,7 @@ function page(text: string) {
   return runShell(cwd, ['page']);
 }
 
-it("a service name or a secret picks the container, and table headers aren't treated as placeholders", async () => {
+it("a container is picked by a placeholder's service name or a secret; table headers aren't placeholders", async () => {
   const { out, err } = await page(`echo pw | docker secret create pw - > /dev/null
 cat > s.yml <<EOF
 services:
@@ -43,7 +43,7 @@ docker ps -a`);
   expect(out).toMatch(/\/ # docker ps\n.*NAMES\n\/ # docker ps -a\n/);
 });
 
-it('comments name the managers that join, and placeholders and IDs map to unused nodes and services', async () => {
+it("a tutorial's comments name the joining managers, and placeholders and IDs map to unused nodes and services", async () => {
   const { out, err } = await page(`cat > hosts <<EOF
 10.1.1.3 Box-3
 EOF

@@ -140,7 +140,7 @@ it("Ubuntu 14.04 shows bash's prompt and can ping a .bg domain, and multipass fi
   expect(out).toMatch(/^root@old:\/# [\s\S]*1 received[\s\S]*Ubuntu 14.04[\s\S]*jammy/);
 });
 
-it("a tutorial answers a y/N question, and joins a manager that advertises a worker's address", async () => {
+it("a tutorial's y/N answer is typed, and a join works if the manager advertises the worker's own address", async () => {
   const out = await runFile(`docker swarm init --advertise-addr 192.168.99.102 > /dev/null
 docker network rm ingress # asks
 y
@@ -290,7 +290,7 @@ it('a stack that mounts files from its own folder gets one large node', async ()
   expect(await runFile(text)).toBe('2\n');
 });
 
-it('a stack with local mounts gets one node with a manager constraint, and three with a label constraint', async () => {
+it('a stack with local mounts gets one node if its constraint is on managers, and three if it is on labels', async () => {
   const stack = (constraint: string) =>
     `services:\n  db:\n    image: redis\n    deploy: {placement: {constraints: [${constraint}]}}\n  web:\n    image: nginx\n    volumes:\n      - ./own.yml:/a\n`;
   const text = '#!/bin/bash\ndocker stack deploy -d -c own.yml app > /dev/null; docker node ls -q | wc -l';
@@ -372,7 +372,7 @@ it('a node that a tutorial promotes starts as a worker, even if its name ends in
   expect(await runFile('docker node promote core-01')).toBe('Node core-01 promoted to a manager in the swarm.\n');
 });
 
-it('swarm leave on the manager first makes the worker that it joined leave, and is refused the next time', async () => {
+it('swarm leave on the manager runs on the worker that joined from this shell, and a second one is refused', async () => {
   const { out, err } = await run(
     `docker swarm init > /dev/null; docker swarm join --token SWMTKN-1-xxx 10.0.0.1:2377
     docker swarm leave; ssh swarm-2 docker info -f '{{.Swarm.LocalNodeState}}'; docker swarm leave || history`,

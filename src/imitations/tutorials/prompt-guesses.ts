@@ -4,7 +4,7 @@ import type { Say } from './notes';
 import { guessNotes } from './notes';
 import { readPasted } from './pages/pasted-page';
 
-/** Returns the guesses that every shell makes unless it is strict. */
+/** Returns the basic guesses about what a tutorial means, which every shell makes unless it runs with `--strict`. */
 export const usualGuesses = (say: Say): ShellGuesses => ({
   say,
   ignoresDomains: true,
@@ -15,5 +15,5 @@ export const usualGuesses = (say: Say): ShellGuesses => ({
   },
 });
 
-/** The guesses for an interactive shell. A person can correct a command, so only the basic ones are needed. */
+/** The tutorial guesses for an interactive shell. A person can correct a command, so only the basic ones are needed. */
 export const promptGuesses: Guesses = { readPasted, forShell: ({ stderr }) => usualGuesses(guessNotes(stderr)) };

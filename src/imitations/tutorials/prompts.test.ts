@@ -193,14 +193,14 @@ echo behind`);
   expect(err).toContain('"docker exec -it db cat" goes on until Ctrl-C');
 });
 
-it("a request waits for all replicas to start, and the author's service name is found after any flag", async () => {
+it("curl waits for all replicas to start, and the author's generated service name is replaced after flags", async () => {
   const { out } = await runPage(`docker service create -q --replicas 3 -p 9200:9200 elasticsearch:2 > /dev/null
 docker service logs --raw --timestamps gentle_hopper > /dev/null && echo found
 for turn in 1 2 3; do curl -s localhost:9200 | jq .name; done | sort -u | wc -l`);
   expect(out).toBe('found\n3\n');
 });
 
-it('the manager has its advertised address before swarm init, and other machines can use its name', async () => {
+it('the manager is reachable at its --advertise-addr before swarm init, and other machines know its name', async () => {
   const { out } = await runPage(`echo '{"insecure-registries": ["10.7.0.5:5000"]}' > /etc/docker/daemon.json
 systemctl restart docker
 docker run -qd -p 5000:5000 registry:2 > /dev/null
@@ -213,7 +213,7 @@ ssh node2 docker node update --availability drain node1`);
   expect(out).toBe('{"repositories":["copy"]}\nnode1\n');
 });
 
-it("dockerd refuses a second start, and writes through a machine's own NFS share reach the folder", async () => {
+it('a second dockerd refuses to start, and a machine can write through a mount of its own NFS share', async () => {
   const { out, err } = await runPage(`dockerd --version | cut -c1-14
 dockerd
 mkdir -p /srv/shared
@@ -237,7 +237,7 @@ end --cap-drop ALL redis:8`);
   expect(out.split('\n').join('')).toBe('0010111');
 });
 
-it("a config template sees an environment variable with the task's own templates expanded", async () => {
+it("a config template's env function returns a value in which {{.Node.Hostname}} is already expanded", async () => {
   const { out } =
     await runPage(`echo '{{ env "HERE" }}' | docker config create --template-driver golang place - > /dev/null
 docker service create -q --name one --config place -e 'HERE=on {{.Node.Hostname}}' alpine sleep 1d > /dev/null
@@ -323,7 +323,7 @@ me@m:~$ true
   expect(out).toMatch(/pwd\r?\n\/etc\r?\n.*pwd\r?\n\/opt\r?\n/s);
 });
 
-it("an editor saves the text that cat shows next, and an NFS server gets the author's address", async () => {
+it("vi writes the text that a tutorial's next cat shows, and an NFS server gets the author's address", async () => {
   const { out } = await runPage(`me@boss:~$ docker node ls --format '= {{.Hostname}}' | sort
 me@store:~$ mkdir -p /srv/a; echo shared > /srv/a/f
 me@store:~$ sudo vim /etc/exports

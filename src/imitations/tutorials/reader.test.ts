@@ -170,7 +170,7 @@ exit`);
   expect(out).toMatch(/^\/srv\/db\/shop\n[\s\S]* 42 \|[\s\S]* 43 \|[\s\S]*Access denied/);
 });
 
-it("an edited JSON file gets no comment lines, and /etc/exports doesn't get the next exportfs command", async () => {
+it("a tutorial's comment isn't written to an edited JSON file, nor its exportfs command to /etc/exports", async () => {
   const { out } = await runPage(`vi /etc/docker/daemon.json
 # a new file
 { "debug": true }
@@ -339,7 +339,7 @@ docker volume rm s_data`);
   expect(out).toBe('s_data\n');
 });
 
-it('a script gets the options in its #! line, and starts without a swarm despite an uncalled swarm leave', async () => {
+it("a script's #! options apply, and a swarm leave in an unused function doesn't make it start with a swarm", async () => {
   const script =
     '#!/bin/bash -e\nclean() {\n  docker swarm leave -f\n}\ndocker swarm init | pv -qL 100 | head -c 5\nfalse\necho on';
   expect((await runPage(script)).out).toBe('Swarm');
@@ -440,7 +440,7 @@ docker run -q alpine echo [x] {a,b}`);
   expect(out).toBe('web scaled to 2\nweb [name] \n[x] a b\n');
 });
 
-it('commands run after a bare #, a truncated prompt or no prompt, and a listed worker gets its name', async () => {
+it("a tutorial's commands run with a bare #, a truncated prompt or none, and node ls output names a worker", async () => {
   const { out } = await runPage(`\u25b6 docker swarm init > /dev/null; docker run -qd --name aa nginx > /dev/null
 docker rm -f aa
 \u25b6 docker swarm join --token <token> <ip>:2377
@@ -466,7 +466,7 @@ echo x | docker secret create key - > /dev/null; docker inspect -f {{.Spec.Name}
   expect(out).toBe('1\ndrain map[a:b]\nkey\n');
 });
 
-it("service ls first shows a removed container as missing, and --network container: finds the author's task", async () => {
+it("service ls first shows a removed container as missing, and --network container: maps the author's task", async () => {
   const { out } = await runPage(`docker service create -q --name web --mode global nginx > /dev/null
 docker rm -f $(docker ps -q) > /dev/null
 docker service ls --format {{.Replicas}}
@@ -568,7 +568,7 @@ docker run -qd --privileged --hostname worker-1 docker:dind > /dev/null`);
   expect(out).toContain('node worker-1 not found');
 });
 
-it("a truncated token still joins, and a name that ends like a node's address maps to that node", async () => {
+it('a truncated join token still works, and docker-117 means the node whose address ends in 117', async () => {
   const { out } = await runPage(`docker swarm init --advertise-addr 192.168.10.117 > /dev/null
 ssh node2 docker swarm join --token SWMTKN-1-invalid123456 192.168.10.117:2377
 ssh node2 docker swarm join --token SWMTKN-1-2kijqqjmhdfb30d6 192.168.10.117:2377

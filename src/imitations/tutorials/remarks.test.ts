@@ -15,7 +15,7 @@ async function shown(...lines: string[]) {
   return (await runShell(cwd, ['page'])).out.match(/(?<=^= ).*/gm);
 }
 
-it('comments send commands to workers, and additional hostnames go to the next machines', async () => {
+it("a tutorial's comments send commands to workers, and each hostname that it sets goes to another machine", async () => {
   const names = ['boss', 'worker1', 'worker2'].map((name) => `sudo hostnamectl set-hostname ${name}`);
   const stop = ['# On worker 2', 'sudo systemctl stop docker'];
   expect(await shown(...names, 'docker swarm init', '# on both workers', join, ...stop, nodes)).toEqual([
@@ -36,7 +36,7 @@ it.each([
   'cat <<EOF\n# on worker1\ndocker ps\nEOF',
   'ssh worker2\n# on worker1\ndocker ps',
   'docker swarm init\n# on worker1\ndocker ps',
-])("a comment that mentions a worker doesn't move these commands to it: %j", (lines) => {
+])("a tutorial's command stays on the manager if a comment only mentions a worker: %j", (lines) => {
   const page = `docker node ls\n${lines}`;
   expect(withRemarkedMachines(page)).toBe(page);
 });
@@ -86,7 +86,7 @@ it("ssh to the address of the author's worker reaches a worker that has joined",
   ]);
 });
 
-it('a joining machine gets the name in its comment, and swarm leave runs on a force-removed worker', async () => {
+it("a joining machine gets the name in a tutorial's comment, and swarm leave runs on a force-removed worker", async () => {
   const joins = ['# node2 加入', join, '# (node3)', join];
   const look = "docker -H tcp://node2:2375 info -f '= {{.Swarm.LocalNodeState}}'";
   expect(
@@ -105,7 +105,7 @@ it('a joining machine gets the name in its comment, and swarm leave runs on a fo
   ).toEqual(['inactive', 'node3 Ready', 'swarm-1 Ready', '0']);
 });
 
-it('a joining machine gets the name that starts its comment, and later comments can refer to it', async () => {
+it("a joining machine gets the name at the start of a tutorial's comment, and later comments can use it", async () => {
   const joins = [
     '# On node01, join the manager',
     join,
@@ -155,7 +155,7 @@ it('a container placeholder maps to the service that the tutorial listed last', 
   expect(await shown(...services, image, 'docker ps | grep httpd', image, task)).toEqual(['nginx', 'httpd', '0']);
 });
 
-it('a script that names an init script without running it keeps its swarm, and ssh -tt has a terminal', async () => {
+it('a script keeps its swarm if it only mentions a script with swarm init, and ssh -tt gets a terminal', async () => {
   fs.writeFileSync(path.join(cwd, 'init.sh'), '#!/bin/bash\ndocker swarm init\n');
   const names = ['test -f init.sh', 'echo --exclude=init.sh'];
   expect(await shown('#!/bin/bash', ...names, 'echo = $(docker node ls -q | wc -l) $(ssh -tt swarm-2 tty)')).toEqual([
@@ -194,7 +194,7 @@ it("a command that a comment sends to a worker still gets the tutorial's variabl
   expect(await shown(...lines, ...looks)).toEqual(['httpd:latest', 'gone', 'worker2']);
 });
 
-it('docker node ls fails on a worker named in a comment, and one comment makes all workers leave', async () => {
+it("docker node ls fails on the worker that a tutorial's comment names, and one comment makes all workers leave", async () => {
   const tried = ['# on node2', 'docker node ls', 'echo = $?'];
   const leave = ['# On the worker nodes', 'docker swarm leave'];
   const lines = await shown('docker swarm init', '# on all workers', join, ...tried, ...leave, nodes);
@@ -208,7 +208,7 @@ it("vi in a container writes the tutorial's lines, and redis-cli parses backslas
   expect(lines?.slice(-2).map((line) => line.trim())).toEqual(['text', 'a"b']);
 });
 
-it("an old sh script gets dash's echo and the old ifconfig, and no swarm if its subcommand creates one", async () => {
+it("an old sh script gets dash's echo and the old ifconfig, and its start subcommand can create the swarm", async () => {
   const script = [
     '#!/bin/sh',
     'go() {\n  up\n}',
@@ -230,7 +230,7 @@ it('swarm leave -f runs on a worker if a manager command follows it', async () =
   expect(await shown(...lines)).toEqual(['swarm-1 Ready', 'swarm-2 Down']);
 });
 
-it('a comment names a second manager, and swarm leave --force runs on the force-removed machine', async () => {
+it("a tutorial's comment names a second manager, and swarm leave --force runs on the force-removed machine", async () => {
   const roles = "docker node ls --format '= {{.Hostname}} {{.ManagerStatus}}' | sort";
   const joins = ['docker swarm init', '# on wrk1', join, '# on manager2', join];
   const ends = ['docker node demote manager2', 'docker node rm --force manager2', 'docker swarm leave --force'];
@@ -275,7 +275,7 @@ it("ssh for a join token reaches the tutorial's own manager, and pulling an unkn
   ).toEqual(['swarm-1 Ready', 'workerOne Ready', '1']);
 });
 
-it('comments move sudo, halt and two-line joins to workers, and a task waits for its node to join', async () => {
+it("a tutorial's comments send sudo, halt and two-line joins to workers, and a task waits for its node", async () => {
   const both = ['# 각 worker에서', 'sudo docker swarm join \\', '  --token <token> <ip>:2377'];
   const look = ['# on worker1', "sudo docker info -f '= {{.Name}}'", 'sudo halt'];
   expect(await shown('docker swarm init', ...both, ...look, nodes)).toEqual([
@@ -287,7 +287,7 @@ it('comments move sudo, halt and two-line joins to workers, and a task waits for
   expect(await shown('docker swarm init', service, count, '# on worker2', join, count)).toEqual(['0/1', '1/1']);
 });
 
-it('a tutorial with ssh logins gives the manager its first hostname, and skips ^C lines', async () => {
+it('the first hostname that a tutorial sets goes to the manager despite later logins, and ^C lines are skipped', async () => {
   const names = ['boss', 'node01'].map((name) => `sudo hostnamectl set-hostname ${name}`);
   const prompt = ['docker run -it alpine sh', 'true', '^C', 'echo = $?', 'exit', '^C', 'echo = $?'];
   expect(await shown(...names, 'docker swarm init', `ssh node01 ${join}`, nodes, ...prompt)).toEqual([
@@ -305,7 +305,7 @@ it('a tutorial that leaves its swarm first can join machines, and ssh -t docker 
   expect(await shown(...begin, ...box, ...prompt)).toEqual(['swarm-1 Ready', 'swarm-2 Ready', "it's far"]);
 });
 
-it('a comment names the first manager, and an ID prefix maps to the only node or secret that matches', async () => {
+it("a tutorial's comment names the first manager, and an ID prefix maps to the only matching node or secret", async () => {
   const swarm = ['# on bd0', 'docker swarm init', '# on bd1', join, '', 'docker node promote 7xk || echo = none'];
   const secrets = ['docker secret rm 2fa || echo = name', 'echo b | docker secret create 2fa -'];
   expect(
@@ -325,7 +325,7 @@ it('a comment names the first manager, and an ID prefix maps to the only node or
   expect(firstName('# enp0s8 has the address\ndocker swarm init --advertise-addr enp0s8')).toBeUndefined();
 });
 
-it('a comment sends shutdown to a worker with an unusual name, and not to the manager', async () => {
+it("a tutorial's comment sends shutdown to a worker with an unusual name, and not to the manager", async () => {
   const lines = ['# on docker-node1', 'shutdown now', '# on the manager', 'docker ps', nodes];
   expect(await shown(...lines)).toEqual(['docker-node1 Down', 'swarm-1 Ready', 'swarm-3 Ready']);
   for (const page of ['# on vm1\ndocker ps\ndocker node ls', '# on vm2\ndocker ps\n# on vm2\ndocker service ls'])
@@ -350,7 +350,7 @@ it.each([
   ['vagrant ssh one', false],
   ['/usr/bin/ssh one', false],
   ['alias dm=docker-machine', false],
-])('comments pick machines unless the tutorial calls a tool that reaches other machines: %s', (line, counts) => {
+])("a tutorial's comments decide where commands run, unless it calls a tool such as ssh itself: %s", (line, counts) => {
   expect(withRemarkedMachines(`${line}\ndocker swarm init\n# on node2\n${join}`).includes('node2;')).toBe(counts);
 });
 

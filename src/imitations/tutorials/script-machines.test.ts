@@ -54,7 +54,7 @@ it('a script starts without a swarm if its loop calls another script that create
   );
 });
 
-it('a called script that joins dind containers gets no extra nodes, even with chmod on the calling line', async () => {
+it('no extra nodes are added if a script joins dind containers, even when it is called after chmod', async () => {
   await run(`cat > inner.sh <<'END'
     docker node ls > /dev/null 2>&1 || docker swarm init > /dev/null
     docker run -dq --privileged --name w1 docker:dind > /dev/null; sleep 20
@@ -174,7 +174,7 @@ sleep 40; docker service ls --format '{{.Replicas}}'`);
   },
 );
 
-it('a script called in a pipeline that labels all nodes in one command gets a swarm of one node', async () => {
+it('a script gets a one-node swarm if it pipes into a script that passes all node IDs to node update', async () => {
   fs.writeFileSync(`${cwd}/label`, '#!/bin/bash\ndocker node update --label-add a=b $(docker node ls -q)\n', {
     mode: 0o755,
   });

@@ -106,7 +106,7 @@ it.each([
   expect(withoutPrompts(text)).toBe(commands);
 });
 
-it('a prompt maps to the starred node in node ls, and an unusual name used twice becomes a node', async () => {
+it("a tutorial's prompt maps to the node that node ls stars, and an unusual name used twice gets a node", async () => {
   const list = `${'a1'.repeat(12)}a *  ip-10-0-0-1  Ready  Active  Leader\n${'b1'.repeat(12)}b  ip-10-0-0-2  Ready  Active`;
   const { out } = await runText(`me@boss:~$ docker node ls --format {{.Hostname}}\n${list}\n`);
   expect(out).toBe('ip-10-0-0-1\nip-10-0-0-2\n');
@@ -323,7 +323,7 @@ kill %1`);
   expect(out).toMatch(/^(?:200 )+(?:000 )+(?:200 )+$/);
 });
 
-it("a tutorial's second join token and second container ID map to different things than the first", async () => {
+it("a tutorial's two join tokens get different roles, and its two container IDs different containers", async () => {
   write(
     'page.sh',
     `docker swarm init --advertise-addr 192.168.1.10

@@ -41,8 +41,8 @@ function environment(simulated: boolean): Record<string, string> {
 }
 
 /**
- * Builds the message for a script that timed out. It shows `limit` (in microseconds), because the clock stops earlier
- * if no event is due.
+ * Builds the message for a script that timed out. It shows `limit` (in microseconds) and not the elapsed time, because
+ * the clock stops early if no event is due.
  */
 function waitedTooLong(limit: number): string {
   const shown = (time: number): string => formatDuration(time * 1_000).replace(/(?<=[hm])(?:0m)?0s$/, '');

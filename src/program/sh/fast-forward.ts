@@ -46,7 +46,7 @@ export class FastForward {
         await live.pacer.advanceTo(next);
         continue;
       }
-      // The script may still be waiting for the real disk or for the user's input.
+      // No event is due, but the script may be waiting for the real disk or the user's input, so give it time.
       if (this.work() !== done) still = 0;
       done = this.work();
       if (++still === stuckAfter) this.#signalLate();

@@ -57,7 +57,7 @@ export class Rehearsal {
         some.flatMap(({ Spec }) => Spec.ContainerSpec?.Image || []).map((image) => familiarName(parseReference(image))),
       );
     const running = imagesOf(tasks().filter(({ Status }) => Status.State === 'running'));
-    // A service may describe its own image in a label.
+    // An image also counts as existing if a service describes it in a label.
     const described = () => imagesOf(tasks().filter(({ Spec }) => Spec.ContainerSpec?.Labels?.[descriptionLabel]));
     registry.assumes = (reference) => {
       const [{ repository, tag }, name] = [reference, familiarName(reference)];

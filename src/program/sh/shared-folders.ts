@@ -6,8 +6,8 @@ import { hasServiceSpec, routeOf } from '../../client/user-files/user-files';
 import type { Files } from '../../simulation/unix/files';
 
 /**
- * Imitates VirtualBox's shared home folder. Before a container is created, copies its mounts from `folders` to its
- * machine, or for a service to all VirtualBox machines.
+ * Imitates VirtualBox's shared home folder. Before a container is created, copies the files that it mounts from
+ * `folders` to its machine. For a service, copies them to all VirtualBox machines.
  */
 export function sharedFolders(
   folders: readonly string[],

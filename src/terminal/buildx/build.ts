@@ -124,8 +124,8 @@ export const build =
       if (cli.process.signal.aborted) throw failure('failed to solve: Canceled: context canceled', interrupted);
       throw failure(`failed to solve: ${(error as Error).message}`);
     } finally {
-      // BuildKit keeps pulled base images in its cache, not in the image list, so remove them. A real engine keeps
-      // them.
+      // Remove the pulled base images from a simulated engine, because BuildKit keeps them in its cache and not in the
+      // image list. On a real engine they stay.
       if (before) for (const name of pulled) if (!before.has(name)) await forgetBase(cli, name, id);
       if (id) await restore?.(id);
     }

@@ -39,7 +39,7 @@ export function blocksOf(script: string): Block[] {
     }
     first ??= index;
     const code = quote === '' ? line.replace(/(^|\s)#.*/, '$1') : line;
-    // A quote that is open at the end of a line continues on the next line.
+    // Carry over a quote that the previous line left open.
     const bare = (quote + code).replace(/\\.|'[^']*'|"(?:\\.|[^"\\])*"/g, (piece) =>
       piece.startsWith('\\') ? '' : '""',
     );

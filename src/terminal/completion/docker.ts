@@ -89,8 +89,8 @@ function flagsFor(command: Command, word: string): Value[] {
 }
 
 /**
- * Returns the options of all docker subcommands that start with `word`, each with the commands that accept it. `docker`
- * itself has few options.
+ * Returns the options of all docker subcommands that start with `word`, each with the commands that accept it. They are
+ * listed as a hint, because `docker` itself has few options.
  */
 export function flagsElsewhere(word: string): Value[] {
   const found = new Map<string, string[]>();

@@ -67,7 +67,8 @@ async function newerPart(process: HostProcess, newer: HostProgram): Promise<stri
 export const standaloneCompose =
   (docker: HostProgram): HostProgram =>
   async (process) => {
-    // Compose 1 and 2 name containers differently, so on a real engine a wrong guess would start a project twice.
+    // Never switch versions on a real engine: Compose 1 and 2 name containers differently, so a wrong guess would start
+    // a project twice.
     if (process.isReal) return dockerCompose(process);
     const newer: HostProgram = (inner) => docker({ ...inner, args: ['compose', ...inner.args] });
     if (changed.has(process.clock)) return newer(process);

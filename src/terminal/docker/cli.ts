@@ -132,7 +132,7 @@ export class Cli implements CliOutput {
       const tls = await (context === 'default' ? givenTls(this) : contextTls(this, context));
       const { transport } = this.process.engine(host, tls);
       const engine = new EngineClient(new VersionedTransport(transport, () => this.#version()));
-      // In a shell on a machine, that machine's own engine is reported as being at the default socket.
+      // In an ssh login, error messages show the machine's own engine as being at the default socket.
       const { HOSTNAME, DOCKER_MACHINE_NAME: machine } = this.process.env;
       return new Api(engine, machine !== undefined && machine === HOSTNAME ? defaultHost : host, signal);
     } catch (error) {

@@ -39,7 +39,7 @@ export function checkOperands(command: Command, operands: readonly string[]): vo
   const many = (number: number) => `${number} argument${number === 1 ? '' : 's'}`;
   if (most === 0) throw new CliError(withUsage(command, `docker: ${name} accepts no arguments`, 'Run'));
   if (least === most) throw new CliError(withUsage(command, `docker: ${name} requires ${many(least)}`, 'Run'));
-  // The real CLI has these typos too: `See` and `SRun` in place of `Run`.
+  // The real CLI's messages have these typos too: `See` and `SRun` in place of `Run`.
   if (most === Infinity)
     throw new CliError(withUsage(command, `docker: ${name} requires at least ${many(least)}`, 'See'));
   if (least === 0) throw new CliError(withUsage(command, `docker: ${name} requires at most ${many(most)}`, 'SRun'));

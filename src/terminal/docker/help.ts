@@ -91,7 +91,10 @@ function flagUsages(flags: readonly Flag[], width: number): string {
   return lines.join('\n').trimEnd();
 }
 
-/** The minimum width for wrapping, and the columns that a line may overflow to avoid a short last line. */
+/**
+ * The minimum width for wrapping help text, and the number of columns that a line may overflow to avoid a short last
+ * line.
+ */
 const narrowest = 24;
 const slop = 5;
 

@@ -119,8 +119,8 @@ class Headers extends GoObject {
 }
 
 /**
- * Renders the header row by running the template on the column names, up to the first error. Template functions leave
- * the names unchanged.
+ * Renders a table's header row by running the template on the column names, up to the first error. Template functions
+ * such as `lower` leave the names unchanged.
  */
 function header(text: string, { headers }: Listing): string {
   const same: TemplateFunction = { parameters: ['string'], more: true, run: (name) => name };

@@ -32,7 +32,7 @@ describe('converting Windows paths for the shell', () => {
   });
   afterAll(() => {
     Object.defineProperty(process, 'platform', { value: platform });
-    // Otherwise later test files in this worker would get the module that was loaded for Windows.
+    // Reset the modules, or later test files in this worker would get the one that was loaded for Windows.
     vi.resetModules();
   });
 

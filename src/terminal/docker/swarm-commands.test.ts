@@ -59,7 +59,7 @@ fi`);
   expect(out).toBe('3\n');
 });
 
-it("curl fails on other projects' stack files, unless the user has a local copy", async () => {
+it("curl can't download another project's stack file, unless the user has a local copy", async () => {
   const { out } = await run(`url=https://raw.githubusercontent.com/docker/example-voting-app/main/docker-stack.yml
     curl -fs dockerswarm.rocks/traefik.yml; echo $?; curl -fs $url; echo $?
     curl -fs downloads.portainer.io/ce-lts/portainer-agent-stack.yml; echo $?

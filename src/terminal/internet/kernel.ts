@@ -9,8 +9,8 @@ import { bridgesOf } from './bridges';
 const byNumbers = (a: string, b: string): number => a.localeCompare(b, 'en', { numeric: true });
 
 /**
- * Parses a node's list of mesh ports, adding the protocols from `published`. That may be empty, since a worker can't
- * list services.
+ * Parses a node's list of routing-mesh ports, and takes their protocols from `published`. `published` may be empty,
+ * since a worker can't list services.
  */
 function portsOf(texts: readonly string[], published: readonly PortConfig[]): MeshPort[] {
   return [...new Set(texts)].flatMap((text) => {

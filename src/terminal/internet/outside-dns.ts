@@ -97,7 +97,7 @@ export function outsideDns(
   { network: real }: ShellMachine,
 ): Pick<Outside, 'resolve' | 'server'> {
   const hinted = new WeakSet<Process['signals']>();
-  /** The names that have already failed to resolve. */
+  /** The names that have already failed to resolve, so that the note about a missing site is printed only once. */
   const told = new Set<string>();
   return {
     server: (process) => namedServer(process) ?? usualServer,
@@ -118,7 +118,7 @@ export function outsideDns(
         return { reply: replyOf(name, type, [{ name, ttl: 60, type, data }], true), forwarded: true, took: 0 };
       }
       if (server !== undefined && publicResolvers.test(server)) {
-        // Public resolvers don't know the machines of the swarm.
+        // A public resolver doesn't know the swarm's machines, so only names with a domain get an answer.
         const reply = yield* waitFor(ownReply(client, name, type, false, ignoresDomains));
         const isKnown = reply.rcode === 'NOERROR' && /\.[^.]/.test(name);
         return { reply: { ...(isKnown ? reply : replyOf(name, type, [], false)), server }, forwarded: true, took: 0 };

@@ -22,7 +22,7 @@ import { pageAt } from './pages';
 import { realHttp } from './real-http';
 import { fileAt } from './repositories';
 
-/** Adds a check of whether the container that is delaying a request still runs. */
+/** Adds `runs` to a container that is delaying a request. It checks that the container is still running. */
 const watched = (holder: LabDelayingContainer, engine: EngineClient): Holder => ({
   ...holder,
   runs: () =>
@@ -82,7 +82,8 @@ function publishedFile(process: Process, url: string, tools: MachineTools): Page
 }
 
 /**
- * Serves a config file's URL from the local file that the command would save to, if the user has already downloaded it.
+ * Answers the download of a config file with the local file that the command would save to, if that file already
+ * exists.
  */
 function downloadedFile(process: Process, url: string): Page | undefined {
   const output = process.argv[0] === 'wget' ? /^-[a-z]*O$/ : /^(?:-[a-zA-Z]*o|--output)$/;
@@ -120,7 +121,7 @@ interface Way {
   readonly hasServer: boolean;
 }
 
-/** The time for which `ab` reuses a route, and so the delay before it notices that a machine is cut off. */
+/** The time for which `ab` reuses a request's route. It takes this long to notice that a machine is cut off. */
 const wayLasts = 20 * millisecond;
 
 /** Returns the HTTP part of a shell's network, which routes requests and registers the servers that commands open. */
@@ -141,7 +142,7 @@ export function outsideHttp(
     const own = machines.find((node) => isCalled(node, process.hostname));
     if (isInternetAddress(address)) return fromInternet(process, request, own?.Address ?? address, tools);
     if (sync) yield* waitFor(sync());
-    // Any node answers on the ports that the swarm publishes.
+    // Find the machine at this address. Any node answers on the ports that the swarm publishes.
     const target = machines.find((node) => hasAddress(node, address));
     if (target && !isOn(target)) return { kind: 'unreachable', hops: [], cause: 'absent' };
     if (target && (yield* waitFor(isLinkCut(client, process, target)))) return { kind: 'unreachable', hops: [] };
@@ -169,7 +170,8 @@ export function outsideHttp(
       const { host, machines, own, target } = way;
       const { method, headers, body, path, raw, protocol, isProbe, isSequel, isPlain, tls, kept, isOverIPv6 } = request;
       const url = `http://${host}:${port}${path}`;
-      // An address that isn't a machine's may be a container's, which only that container's own machine can reach.
+      // Name the sending machine if the address isn't a machine's: it may be a container's, which only the container's
+      // own machine can reach.
       const from = own?.power === 'off' || machines.some((node) => hasAddress(node, host)) ? undefined : own?.Hostname;
       const engineOf = (hostname: string) => engine(derive(process, { hostname, env: new Map() }));
       /** The hostname of the machine whose Docker engine listens on the requested port, if any. */
@@ -199,12 +201,12 @@ export function outsideHttp(
         ofEngine = answer.engine;
         return outcomeOf(answer, engineOf);
       };
-      // A port probe reports the current state, so it bypasses the shell's guesses.
+      // A port probe must report the current state, so it skips the retries that the tutorial guesses add.
       const outcome =
         isProbe || !guesses.answer ? yield* waitFor(ask()) : yield* guesses.answer(process, ask, request.maxTime);
       if (ofEngine !== undefined && !isProbe)
         return yield* fromEngine(engineOf(ofEngine), request, clock, process.stdout);
-      // A web server on this machine may have written to its log file.
+      // Sync the files, because a web server on this machine may have written to its log.
       if (sync && way.hasServer) yield* waitFor(sync());
       return outcome;
     },

@@ -83,7 +83,7 @@ export function outside(
         isAsking ||
         !meet ||
         process.hasTool(host) ||
-        // `vm_201` is a machine's name, but `YOUR_IP` is a placeholder.
+        // Create no machine for a placeholder such as `YOUR_IP`. A name such as `vm_201` is accepted.
         !(/^[a-z0-9](?:[a-z0-9.-]*[a-z0-9])?$/i.test(host) || /^[a-z][a-z_\d-]*\d$/.test(host)) ||
         site.test(host)
       )
@@ -106,7 +106,7 @@ export function outside(
       const client = engine(process);
       if (Object.keys(written).length > 0 && (yield* waitFor(isSimulated(client))))
         yield* waitFor(client.lab.storeFiles(machine, written, shell));
-      // The shell's own machine may share a folder with the machine that was written to.
+      // Sync the files, because the shell's own machine may share a folder with the machine that was written to.
       if (sync) yield* waitFor(sync());
     },
     *written(process, machine, isFirst) {

@@ -36,8 +36,8 @@ const installerHosts = ['test.docker.com', 'get.daocloud.io', 'releases.rancher.
 const release = /^github\.com\/docker\/(compose|machine)\/releases\/(?:latest\/)?download\/.*docker-\1-[^/]*$/i;
 
 /**
- * Returns a wrapper script that stands in for a downloaded binary. For Compose, it reports the URL's version and runs
- * the plugin from version 2 on.
+ * Returns a wrapper script that stands in for a downloaded binary. For Compose, the script reports the version in the
+ * URL, and runs `docker compose` unless that version is 1.
  */
 function downloaded(program: string, url: string): string {
   const version = /\/download\/(v?\d[\w.-]*)\//.exec(url)?.[1];

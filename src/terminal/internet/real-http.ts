@@ -8,8 +8,8 @@ import { waitFor } from '../shell/wait-for';
 export type RealNetwork = () => Promise<typeof realNetwork>;
 
 /**
- * Returns true for `curl` and `wget`. Other clients, such as `/dev/tcp`, send HTTP requests only as stand-ins for their
- * own protocols.
+ * Returns true for `curl` and `wget`. The simulation also models other clients, such as `/dev/tcp`, with HTTP requests,
+ * but they don't really speak HTTP.
  */
 export const speaksHttp = ({ argv }: Process): boolean => /^(?:.*\/)?(?:curl|wget)$/.test(argv[0] ?? '');
 

@@ -214,8 +214,8 @@ function power(to: readonly ('on' | 'off')[], doing: string, done: string) {
     for (const [at, node] of (await usedMachines(process, words)).entries()) {
       const name = words[at] ?? 'default';
       stdout.write(`${doing} "${name}"...\n`);
-      // Only machines that docker-machine created fail here: a script that starts an earlier script's machines expects
-      // them to be off.
+      // Report "already running" or "already stopped" only for machines that docker-machine created. A script that
+      // starts an earlier script's machines expects them to be off.
       if (to.every((state) => (state === 'on') === isOn(node)) && isMade(node)) {
         stderr.write(`Machine "${name}" is already ${stateOf(node).toLowerCase()}.\n`);
         status = 1;

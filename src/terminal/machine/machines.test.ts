@@ -171,7 +171,7 @@ it('multipass launches machines, runs commands on them, and deletes, recovers an
   );
 });
 
-it('docker-machine takes the name after driver options, and ls and inspect apply templates', async () => {
+it('docker-machine create accepts the name after driver options, and ls and inspect apply templates', async () => {
   const { out } = await run(`
     docker-machine create -d linode --linode-token=x --linode-create-private-ip far > /dev/null
     docker-machine ls --filter name=far --format '{{.Name}} {{.State}}'; docker-machine inspect -f '{{.Driver.PrivateIPAddress}}' far
@@ -289,7 +289,7 @@ it('nodes are renamed to the names that a script uses, unless --nodes has named 
   expect(failover.out).toBe('swarm-1 Ready\nswarm-3 Ready\nworker1 Down\n');
 });
 
-it('the local machine answers for an unknown IP address in a script, but not on a Docker subnet', async () => {
+it("the local machine answers a script's request to an unknown IP address, unless it is in a Docker subnet", async () => {
   const { out, err } = await run(`
     docker service create -q --name web --publish 80:80 nginx > /dev/null; curl -sI 192.168.56.17 | head -n 1
     docker network create --subnet 192.168.50.0/24 lan > /dev/null; docker run -d --net lan --ip 192.168.50.9 redis > /dev/null 2>&1
@@ -340,7 +340,7 @@ it('when a script runs swarm join on a manager, the next free machine or a new o
   expect((await joins('worker', 'manager')).out).toBe('This node joined a swarm as a worker.\n');
 });
 
-it("a script's foreign join token is replaced by the swarm's own, and joined nodes get its names", async () => {
+it("a script's token from another swarm is replaced, and joined nodes get the names that the script uses", async () => {
   const token = `SWMTKN-1-${'a1'.repeat(25)}-${'b2'.repeat(12)}c`;
   const { out, err } = await run(
     `docker swarm init --advertise-addr 10.64.137.201 > /dev/null; docker swarm join --token ${token} 10.64.137.201:2377
@@ -374,7 +374,7 @@ it('any number of machines can join with an abbreviated token, but none without 
   expect(err).toContain('A valid join token is necessary');
 });
 
-it('docker exec maps a foreign task name to the same service and slot, but not a removed local one', async () => {
+it("docker exec maps the author's task name to the same service and slot, but not a removed task's name", async () => {
   const { out, err } = await run(`
     docker service create -q --name web --replicas 3 nginx > /dev/null
     for slot in 1 2 3 4; do docker exec web.$slot.7k2wfu4gr6yn1pj9h3bt52x46 hostname | wc -l; done

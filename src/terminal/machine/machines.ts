@@ -55,8 +55,8 @@ export const stateOf = (node: LabNode): string => (isOn(node) ? 'Running' : 'Sto
 /** The options that a machine was created with, and its multipass state while it is off. */
 interface Notes extends Pick<LabAddNode, 'cpus' | 'memoryBytes'> {
   /**
-   * The driver that created the machine. Undefined for built-in machines, which a script that starts without a swarm
-   * may still create.
+   * The driver that created the machine. Undefined for a built-in machine, whose name a script that starts without a
+   * swarm may still use for a new one.
    */
   readonly driver?: string;
   /** The user that `docker-machine ssh` logs in as. */
@@ -94,8 +94,8 @@ export function keepNotes({ clock, engine }: HostProcess, name: string, notes: N
 }
 
 /**
- * Returns true for an address below VirtualBox's range. Built-in machines have such addresses when a script creates its
- * own machines.
+ * Returns true for 192.168.99.x addresses below VirtualBox's range, which starts at 100. Built-in machines get these
+ * when a script creates its own machines.
  */
 export const isBeside = (address: string): boolean => /^192\.168\.99\.\d\d?$/.test(address);
 

@@ -11,10 +11,7 @@ export interface Instance {
 
 const lines = (rows: readonly string[]): string => rows.map((row) => `${row}\n`).join('');
 
-/**
- * Formats `multipass info`. Multipass prints `--` for a missing value, which here includes everything that the real one
- * measures.
- */
+/** Formats `multipass info`. Values that the real multipass measures, such as the load, are shown as missing (`--`). */
 function infoText({ name, state, ipv4, release, cpus }: Instance): string {
   const isOn = state === 'Running';
   const rows = {

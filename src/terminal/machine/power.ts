@@ -14,7 +14,7 @@ export async function switchInOrder(
   await lab.power(node, to, true);
 }
 
-/** Waits for a machine's boot time in scripts, which rely on that delay. An interactive user doesn't wait. */
+/** Waits 30 seconds for a machine to boot, because scripts rely on that delay. An interactive shell doesn't wait. */
 export async function boot({ clock, signal }: HostProcess): Promise<void> {
   if (clock.timeout !== undefined) await clock.sleep(30_000, signal);
 }

@@ -46,7 +46,7 @@ export class BuiltInMachines {
   begin(command: string): void {
     const parts = command.replaceAll('\\\n', '').split(/[;\n]|&&|\|\|/);
     this.#typed = parts.flatMap((part) => (choosesMachines.test(part) ? part.split(/[^\w.-]+/) : []));
-    // A variable may still hold an earlier list of machines.
+    // Keep `#isListed` only if this command may use a variable that holds an earlier list of machines.
     this.#isListed &&= this.#mayKeepList && command.includes('$');
     this.#mayKeepList = this.#isListed || /=["(]*(?:\$\(|`)|\b(?:mapfile|readarray)\b/.test(command);
     this.#said.clear();
@@ -82,13 +82,14 @@ export class BuiltInMachines {
   }
 
   /**
-   * Removes the built-in machines from `--all` and from names that came from a list. Returns undefined if no machine is
-   * left.
+   * Returns a teardown command's arguments without the built-in machines that `--all` or a listing selected. Returns
+   * undefined if no machine is left.
    */
   #spare(tool: Tool, process: HostProcess, command: string, words: readonly string[], all: readonly LabNode[]) {
     const builtIn = all.filter((node) => !isMade(node));
     const isAll = tool === 'multipass' && command !== 'purge' && words.includes('--all');
-    // If no tool has created a machine, a loop that stops machines is a deliberate drill on the built-in swarm.
+    // Allow a loop to stop built-in machines if the user has created none: it is then a deliberate failure test, not a
+    // teardown.
     const isSweep = this.#isListed && (/^(?:delete|rm)$/.test(command) || all.some(isMade));
     const isSpared = (word: string) => !this.#typed.includes(word) && builtIn.some((node) => isCalled(node, word));
     const spared = isAll ? builtIn[0]?.Hostname : isSweep ? words.find(isSpared) : undefined;

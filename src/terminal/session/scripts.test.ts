@@ -17,7 +17,7 @@ function open(files: Readonly<Record<string, string>> = {}) {
   for (const [name, text] of Object.entries(files)) machine.files.write(`/home/me/${name}`, text);
   let [screen, passed] = ['', 0];
   const session = new Session(
-    // With the wall clock frozen, the shell doesn't yield between `ready` and the next command.
+    // Freeze the wall clock, so that the shell doesn't yield between `ready` and the next command.
     { ...machine, timers: { ...machine.timers, now: () => passed } },
     {
       env: { HOME: '/home/me', PS1: '$ ' },

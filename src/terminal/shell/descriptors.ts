@@ -73,7 +73,8 @@ export function withDescriptors(files: Files, isReal = () => false): Files {
     append,
     ...(files.rename && { rename }),
     denies: (path: string, bit: 1 | 2 | 4) => at(path).denies?.(path, bit) ?? false,
-    // Short files are read as text instead, because the shell substitutes its own content for some of them.
+    // Return raw bytes only for long files. Short ones are read as text, because the shell substitutes its own content
+    // for some of them.
     farBytes: (path: string) =>
       (at(path).stat(path)?.size ?? 0) > longestText ? at(path).farBytes?.(path) : undefined,
     ...(elsewhere && { elsewhere }),
@@ -185,7 +186,7 @@ export function onMachine(
   const name = (): string => files.read('/etc/hostname') ?? `${hostname}\n`;
   const ofKernel = (path: string): string | undefined => {
     if (path === mountTable) {
-      // The stored file lists only the folders mounted from other machines.
+      // Add the default mounts, because the stored mount table only lists folders mounted from other machines.
       const own = files.read(path) ?? '';
       return /^\S+ \/ /m.test(own) ? own : mountsText({ read: () => undefined }) + own;
     }

@@ -19,8 +19,8 @@ export interface Engines {
   /** Connects to a real engine. Only a terminal of a real engine calls this. Throws for an invalid address. */
   real(address: string, tls?: EngineTls): Promise<Transport>;
   /**
-   * Creates a machine for an unknown host name, or returns the name of one that stands in for it. Undefined at a
-   * prompt, where the name may be a typo.
+   * Creates a machine for an unknown host name, or returns the name of one that stands in for it. An interactive shell
+   * lacks this hook, since the name may be a typo.
    */
   meet?(host: string): Promise<string | undefined>;
   /** Returns a hint, for a simulation's terminal, on how to connect to the real engine at an address deliberately. */
@@ -52,8 +52,9 @@ const ofLoopback = /^\w+:\/\/(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\])(?::|\
 export const isLocal = (address: string): boolean => ofLoopback.test(address) || ownSocket.test(address);
 
 /**
- * Matches the addresses for which a machine may be created: `tcp://node2:2375` (as in scripts for Play with Docker),
- * `tcp://10.0.7.11:2375` and `ssh://root@node2`. An IP address with port 2376 belongs to docker-machine.
+ * Matches the engine addresses for which a machine may be created: `tcp://node2:2375` (as in scripts for Play with
+ * Docker), `tcp://10.0.7.11:2375` and `ssh://root@node2`. An IP address with port 2376 doesn't match, as docker-machine
+ * manages those.
  */
 const ofNewMachine = /^tcp:\/\/(?:[a-z][a-z0-9-]*:237[56]|[\d.]+:2375)\/?$|^ssh:\/\/./i;
 
@@ -111,12 +112,13 @@ export function engineAt(engines: Engines, address: string | undefined, tls?: En
     throw new Error(`unable to parse docker host \`${address}\``);
   const find = async (): Promise<Transport> => {
     if (!(await isSimulated(here))) return engines.real(address, tls);
-    // An engine inside a container may be published on the usual port of the machine's own engine.
+    // Check for a Docker-in-Docker engine first, because it may be published on the usual port of the machine's own
+    // engine.
     const isHere = ofLoopback.test(address);
     const within = isHere ? await engineWithin(here, address) : undefined;
     if (within === undefined && ownSocket.test(address)) return here.transport;
     const host = hostOf(address) ?? '';
-    // A machine that an SSH login creates is named without its domain.
+    // Also match the host without its domain, because a machine created by an SSH login gets the short name.
     const isShort = (node: LabNode) =>
       !engines.heedsDomains && address.startsWith('ssh:') && isCalled(node, host.replace(/\..*/, ''));
     const meant = engines.addressOf?.(host) ?? host;

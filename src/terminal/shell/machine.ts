@@ -44,8 +44,8 @@ export interface ShellMachine {
   observe?(program: Program): Program;
   readonly guesses?: Guesses;
   /**
-   * Returns an engine's client, as `HostProcess.engine` does. With `present`, the client stays in the present while the
-   * editor shows the past.
+   * Returns an engine's client, as `HostProcess.engine` does. With `present`, the client sees the simulation's current
+   * state even while the editor shows an earlier moment.
    */
   engine(address?: string, tls?: EngineTls, options?: { readonly present: boolean }): EngineClient;
 }

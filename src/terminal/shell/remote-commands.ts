@@ -40,7 +40,8 @@ export function remoteCommandsOf(shown: ShellMachine): { listen(): void; stop():
   const stop = new AbortController();
   const machine: ShellMachine = {
     ...shown,
-    // The simulation's containers keep running while the editor shows a real swarm or the past.
+    // Always use the simulation's present state: its containers keep running while the editor shows a real swarm or the
+    // past.
     engine(address, tls) {
       if (shown.isReal?.()) throw new Error('the editor shows another swarm now');
       return shown.engine(address, tls, { present: true });
@@ -98,8 +99,8 @@ function behind(proxy: SocketProxy, { transport }: EngineClient): EngineClient {
 }
 
 /**
- * Returns a client for the engine that a container has looked up. A swarm machine is found by name even if DNS doesn't
- * know it.
+ * Returns a client for the engine that a docker command in a container addresses. A swarm machine is found by name even
+ * if DNS doesn't know it.
  */
 function engineBy(way: EngineLookup, machine: ShellMachine, tls?: EngineTls): EngineClient {
   if ('proxy' in way) return behind(way.proxy, machine.engine(`tcp://${way.proxy.node}:2375`));

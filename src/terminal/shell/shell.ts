@@ -182,7 +182,7 @@ function programFor(
       return machine.tools.wrappers[command]?.(inShell) ?? inShell;
     }
     const tool = toolNamed(command, machine);
-    // A machine may have mounted a folder that it shares itself, so `cat` and `ls` sync files first.
+    // `cat` and `ls` sync the files first if the machine has mounted a shared folder, which may be one of its own.
     const looks = /^(?:cat|ls)$/.test(command) && readShares(machine.files.read(mountTable)).length > 0;
     if (tool) return guarded(withLongOptions(command, looks ? withFilesBrought(tool(screen), machine) : tool(screen)));
     const content = command.includes('/') ? machine.files.read(command) : undefined;
@@ -223,7 +223,8 @@ export function startShell(machine: ShellMachine, options: ShellOptions): Runnin
   const ownProgram = (command: string, process: Process): Program | undefined => {
     const program = find(command, process);
     if (isReal()) return program;
-    // Listen again, since the editor may have returned from a real swarm or reopened the simulation.
+    // Listen again for containers' docker commands, since the editor may have returned from a real swarm or reopened
+    // the simulation.
     if (terminal) remoteCommands.listen();
     const whole = program && withUnknownWork(withSwarmFiles(withLogFiles(withProcessFiles(program)), show), machine);
     return whole && (machine.observe?.(whole) ?? whole);
@@ -243,7 +244,7 @@ export function startShell(machine: ShellMachine, options: ShellOptions): Runnin
   const network = outside(options.cwd, client, guesses, machine);
   const way: ShellOutside = {
     ...network,
-    // A real socket may lead to a different engine than the shell's.
+    // With a real engine, connect to the named socket itself, as it may lead to a different engine than the shell's.
     socket: (process, path, request) =>
       isReal()
         ? fromEngine(
@@ -304,7 +305,8 @@ export function startShell(machine: ShellMachine, options: ShellOptions): Runnin
       return yield* namespaceFiles(pattern, process);
     },
     ownProgram: guesses.around?.(ownProgram) ?? ownProgram,
-    // A getter, because a login's process has another machine's files and therefore its packages.
+    // This is a getter so that `this` is the calling process: in an ssh login, it has another machine's files and
+    // installed packages.
     get hasTool() {
       return (name: string) =>
         !machine.tools.hides(name, this) &&

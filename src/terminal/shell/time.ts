@@ -37,13 +37,13 @@ export class HostTime extends Simulation {
 
 /** The longest time that a script may compute before it yields to other work. */
 const slice = 8 * millisecond;
-/** The most simulated time that one time slice may cost, on a clock that advances only while commands wait. */
+/** The maximum simulated time that one time slice of a busy loop may take, when virtual time is fast-forwarded. */
 const longestSlice = 1_000 * millisecond;
 
 /**
- * Returns the wait that shell loops use to yield to the editor after each time slice. Iterations within a slice cost no
- * time. On a clock that advances only while commands wait, the slice costs simulated time instead, since the swarm
- * would otherwise jump to its next event. That cost grows, because a long loop may be watching the clock.
+ * Returns the wait with which shell loops yield to the editor after each time slice. Iterations within a slice take no
+ * simulated time. When virtual time is fast-forwarded, the wait is a simulated sleep instead, or the clock would jump
+ * to the swarm's next event. The sleeps grow longer, because a long loop may be waiting for a certain time.
  */
 export function giveWay({ timers, clock }: ShellMachine, sim: Simulation): () => Wait {
   let began = timers.now();

@@ -9,8 +9,8 @@ const ofContainers = new Set(
 );
 
 /**
- * Lists the programs that the shell shares with containers: text, file and time tools, and network clients that use
- * `outside`. They report the machine and processes of the simulated node and of the shell.
+ * Lists the programs that both the shell and containers have: text, file and time tools, and network clients that use
+ * `outside`. In the shell, they report on the simulated node, its processes and the shell's processes.
  */
 export const shellTools = (): readonly string[] => programNames().filter((name) => !ofContainers.has(name));
 

@@ -79,8 +79,8 @@ export function holdLine({ processes, argv, user, hostname, sim }: Process): num
 }
 
 /**
- * The PID of the ssh that holds each control socket. 0 means that a login with a command may have left the socket
- * behind.
+ * The PID of the ssh process that holds each control socket. It is 0 if no process holds the socket, but an earlier
+ * `ssh HOST COMMAND` may have left it behind.
  */
 const masters = new WeakMap<Process['processes'], Map<string, number>>();
 

@@ -23,7 +23,10 @@ const options: ReadonlyMap<string, string> = new Map(
   }).flatMap(([type, text]) => names(text).map((name) => [name, type] as const)),
 );
 
-/** The options whose value is an object with its own keys. The keys of any other nested object count as options. */
+/**
+ * The `daemon.json` options whose value is an object with arbitrary keys. The keys of any other nested object are
+ * validated as option names.
+ */
 const tables = names(
   'builder cluster-store-opts default-network-opts default-ulimits features log-opts nri-opts runtimes',
 );

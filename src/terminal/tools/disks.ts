@@ -66,7 +66,7 @@ export function* diskOf(process: Process, name: string): Run<Shown> {
 /** Returns the working directory and home folder for a user's login on a machine. */
 export function startOn({ cwd, hostname, processes }: Process, shown: Shown, user: string): Start {
   const own = homeOf(user);
-  // A login back from another machine starts in the user's own home folder, if the shell's machine has one.
+  // An ssh login from another machine back to the shell's machine starts in the user's home folder, if that exists.
   const isBack = shown.left && disks.get(processes)?.get(hostname) !== shown;
   if (isBack && user !== 'root' && shown.files.isFolder(own)) return { folder: own, home: own };
   const folder = shown.home(user, shown.left?.folder ?? cwd);

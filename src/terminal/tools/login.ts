@@ -343,8 +343,8 @@ export const scp: Program = function* (process): Run {
       }
       // A source such as `site/.` means the folder's contents.
       const name = /(?:^|[/:])\.$/.test(word) ? '.' : from.path.slice(from.path.lastIndexOf('/') + 1);
-      // The remote home folder mirrors the local folder, so the target may seem to exist. It really does only after the
-      // first copy.
+      // The remote home folder mirrors the local folder, so a copied folder may seem to exist there already. It only
+      // counts as existing after the first copy.
       const isShown =
         isFolder &&
         to.machine !== undefined &&

@@ -103,7 +103,7 @@ export const nsenter: Program = function* (process) {
     process.stderr(`nsenter: ${text}\n`);
     return 1;
   };
-  // The file of `-n` or `--net=` is optional, and is part of the same argument.
+  // Find `-nFILE` or `--net=FILE`. The file is optional, so it must be in the same argument as the option.
   const at = process.argv.findIndex(
     (word, place) => /^(?:--net=|-n[./])/.test(word) && process.argv.slice(1, place).every((one) => /^[-\d]/.test(one)),
   );

@@ -27,7 +27,10 @@ export interface ShellOutside extends Outside {
   readonly boots?: Map<string, Micros>;
   /** The machine on which the chain of logins that leads to this process began. */
   readonly loginFrom?: string;
-  /** The engine in the present and wall-clock timers, with which an interactive login watches its machine. */
+  /**
+   * The engine (always in its present state) and the wall-clock timers that an interactive login uses to watch its
+   * machine.
+   */
   readonly watching: Pick<ShellMachine, 'timers'> & { engine(): EngineClient };
   /**
    * Called in an interactive login when a command is about to power a machine off. The command calls the returned

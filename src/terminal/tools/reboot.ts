@@ -26,7 +26,7 @@ export function rebootsAside(process: Process): boolean {
   return boots !== undefined && loginFrom !== process.hostname;
 }
 
-/** Ends all logins to a machine that goes down, except those that lead to the process that stops it. */
+/** Ends all ssh logins to a machine that goes down, except those in which the process that stops it is running. */
 export function dropLogins({ pid, processes }: Process, machine: string): void {
   const own = new Set<number>();
   for (let at = processes.get(pid); at && !own.has(at.pid); at = processes.get(at.parent)) own.add(at.pid);

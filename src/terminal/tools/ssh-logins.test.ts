@@ -46,7 +46,7 @@ it("push fails after a refused docker login, and BuildKit's cache keeps a remove
   expect(out).toBe('docker.io/me/a:latest\n1\n1\n');
 });
 
-it('ssh -tt prints that it closed, yq -y prints YAML, and InfluxDB 2 answers /query with 401', async () => {
+it('ssh -tt reports the closed connection, yq -y prints YAML, and InfluxDB 2 answers /query with 401', async () => {
   const { out } =
     await run(`ssh -tt root@swarm-2 true 2>&1 | grep closed; printf 'a: 1 # one\\nb: 2\\n' | yq 'del(.b)' -y
     docker run -dq -p 8086:8086 influxdb:2 > /dev/null; sleep 9; curl -so /dev/null -w '%{http_code}' -d q=x localhost:8086/query`);
@@ -76,7 +76,7 @@ it("scp and ssh from a remote machine back to the shell's machine use the user's
   expect(out).toBe('a\na\nb\n');
 });
 
-it('an ssh login writes to the remote home, even when started from a local folder of that path', async () => {
+it('an ssh login writes to the remote home folder, even if the local working folder has the same path', async () => {
   const { out } = await run('mkdir -p /home/own-9; cd /home/own-9; ssh own-9@swarm-2 "echo x > ~/a; ls"; ls');
   expect(out).toBe('a\n');
 });

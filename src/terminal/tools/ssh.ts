@@ -50,7 +50,7 @@ export function withSsh(dockerMachine: Program): Program {
   return function* (process): Run {
     const given = withoutGlobals(process.argv.slice(1));
     const [command, name = 'default', ...words] = given;
-    // The real versions of these commands log in to the machine, and scripts rely on the second that this takes.
+    // These commands take a second in a script. The real ones log in to the machine, and scripts rely on that delay.
     const logsIn =
       /^(?:active|config|env|ip|ls|scp|ssh)$/.test(command ?? '') && !/^(?:-u|--unset|-q|--quiet)$/.test(name);
     if (logsIn && process.ctrlCAfter !== undefined) yield sleep(process.sim, second);

@@ -16,7 +16,7 @@ const isPrivate = /^(?:10|192\.168|172\.(?:1[6-9]|2\d|3[01]))\./;
 
 /** Returns true if a service or a task has this address on one of its networks. Machines can't reach such addresses. */
 async function isOfService({ services, tasks }: EngineClient, address: string): Promise<boolean> {
-  // A worker can't list services or tasks.
+  // These requests fail on a worker, which can't list services or tasks.
   const lists = await Promise.all([services.list(), tasks.list()]).catch(() => undefined);
   const [found, running] = lists ?? [[], []];
   return [
@@ -36,7 +36,7 @@ export async function isForeign(
   port?: number,
   engineOf?: (machine: string) => EngineClient,
 ): Promise<boolean> {
-  // The machine's engine may be stopped.
+  // Treat a failed request as an empty list, because the machine's engine may be stopped.
   const none = () => [];
   if (!isPrivate.test(address))
     return (
@@ -61,9 +61,9 @@ export const managersByAddress = (clock: object): Map<string, string> =>
   managers.get(clock) ?? managers.set(clock, new Map()).get(clock)!;
 
 /**
- * Returns a function that assigns each of the author's addresses to a different node, until `machines` has none left.
- * It only applies to published ports of services, and while the node is ready. A container on any other port is more
- * likely on the machine where the script started it.
+ * Returns a function that maps each IP address from the script's author to a different ready node, until none is left.
+ * It only does so for a port that a service publishes: any other port more likely belongs to a container on the machine
+ * where the script started it.
  */
 function nodesForAddresses() {
   const given = new Map<string, string>();
@@ -74,7 +74,7 @@ function nodesForAddresses() {
     const ready = machines.filter(
       (node) => node.power === 'on' && members.some(({ ID, Status }) => ID === node.ID && Status.State === 'ready'),
     );
-    // Skip a node that has a different address in the same /24 network.
+    // A node whose own address is in the same /24 network can't be the one meant, so skip it.
     const isFree = ({ Hostname, Address, advertised = Address }: LabNode) =>
       ![...given.values()].includes(Hostname) && !overlaps(`${advertised}/24`, `${address}/32`);
     const name = given.get(address) ?? ready.find(isFree)?.Hostname;
@@ -89,8 +89,9 @@ export function hostsForAddresses(engine: (process: Process) => EngineClient) {
   const foreign = new Set<string>();
   const nodeFor = nodesForAddresses();
   /**
-   * Picks the host that answers for a node of the author. On a service's port, each address gets its own node.
-   * Otherwise it is this machine, or a manager if this machine is in no swarm. Each choice is announced once.
+   * Picks the machine that answers for an address from the script's author. On a service's port, each address gets its
+   * own node. On other ports this machine answers, or a manager if this machine is in no swarm. Each choice is
+   * announced once.
    */
   return async (process: Process, address: string, port?: number): Promise<string | undefined> => {
     const engineOf = (hostname: string) => engine(derive(process, { hostname }));

@@ -114,7 +114,8 @@ export function withCtrlC(program: Program, machine: ShellMachine, shell: () => 
    */
   function* watched(process: Process, delay: number | undefined): Run {
     const over = new AbortController();
-    // Send Ctrl-C through the terminal: these commands read no other input, and some print a summary when interrupted.
+    // Send Ctrl-C as a key through the container's terminal: endless commands read no other input, and some print a
+    // summary when interrupted.
     const keys = delay === ctrlCDelay && hasKeys(process.argv) ? new TextQueue() : undefined;
     const after = async (milliseconds: number): Promise<Running | undefined> => {
       await clock.sleep(milliseconds, over.signal);

@@ -14,7 +14,7 @@ import {
   noteTokens,
 } from './next-machine';
 
-/** Wraps the docker command with the guesses for one script. */
+/** Wraps the docker command so that it guesses what a script means by its author's tokens, keys and task names. */
 export function withDockerGuesses(docker: HostProgram, say: Say): HostProgram {
   /** The last unlock key that was printed to the script. It replaces a key that the tutorial has shortened. */
   let shownKey: string | undefined;

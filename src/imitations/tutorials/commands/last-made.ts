@@ -23,7 +23,7 @@ export function withLastMade(page: string) {
       const at = argv.findIndex((word, index) => index > 1 && !word.startsWith('-'));
       const word = argv[at] ?? '';
       if (!ofMachine.test(word) || machines.includes(word) || page.includes(`create ${word}`)) return [at, undefined];
-      // Tutorials create their first manager before any other machine.
+      // A manager's placeholder means the oldest machine, because tutorials create their first manager first.
       return [at, machines.at(roleByName(word) === 'manager' ? 0 : -1)];
     }
     const line = argv.join(' ');

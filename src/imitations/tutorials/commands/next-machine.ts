@@ -77,8 +77,9 @@ function areGarbledPair(...tokens: readonly [string, string]): boolean {
 const given = new WeakMap<object, Map<string, Role>>();
 
 /**
- * Guesses the role that a join token is for. An author's token gets the role that the script just asked for, or else
- * the role in the machine's name. Otherwise it is a worker token, unless the other token of that swarm already was.
+ * Guesses if a join token is for a manager or a worker. An author's token gets the role whose token the script just
+ * asked for, or else the role in the machine's name. Failing that, it counts as a worker token, unless another token of
+ * the same swarm already does.
  */
 function roleOf({ process: { clock } }: Cli, token: string, { JoinTokens }: Swarm, machine = ''): Role {
   const known = asked.get(clock);
@@ -106,8 +107,8 @@ function roleOf({ process: { clock } }: Cli, token: string, { JoinTokens }: Swar
 const taken = new WeakMap<object, Map<string, string>>();
 
 /**
- * Returns this swarm's join token for a role. An author's real token, even a shortened one, maps to the same token each
- * time, so a rotation invalidates it.
+ * Returns the simulated swarm's join token to use in place of the author's. A real token, even a shortened one, always
+ * gets the same replacement, so that it stops working after a token rotation.
  */
 function ownToken(cli: Cli, token: string, role: Role, { JoinTokens }: Swarm): string {
   if (isIssued(cli, token)) return token;
@@ -206,7 +207,7 @@ export async function joinOwnSwarm<Request extends JoinBody>(
     if (!isKnown && /^[\d.]+$/.test(host)) managersByAddress(cli.process.clock).set(host, Hostname);
     const { JoinToken } = request;
     const token = JoinToken && ownToken(cli, JoinToken, roleOf(cli, JoinToken, swarm, Name), swarm);
-    // The manager may advertise the author's address, which can belong to a different machine here.
+    // Use the manager's own address if its advertised one, taken from the author, belongs to a simulated machine.
     const address = machines.some((one) => one.Address === NodeAddr) ? Address : NodeAddr;
     return { ...request, JoinToken: token, RemoteAddrs: [joinHostPort(address, portOf(state))] };
   }

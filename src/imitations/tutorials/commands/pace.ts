@@ -6,7 +6,7 @@ import { waitFor } from '../../../terminal/shell/wait-for';
 
 /** Matches commands that return before the server that they start can answer. */
 const beginning = /^docker(?:-compose)? (?:.* )?(?:run|start|restart|up|create|deploy|update)(?: |$)/;
-/** Matches a detached service update. A script that sends requests after one is looking for an outage. */
+/** Matches a detached service update. Requests after one don't wait, because the script is looking for an outage. */
 const detached = /^docker service update (?!.*--publish-add)(?:.* )?(?:-q?dq?|--detach(?:=true)?) /;
 /**
  * Matches commands that stop a server. If the server has already answered, the script is testing an outage. Otherwise
@@ -72,8 +72,8 @@ export class Pace {
     const end = now - this.#began < typing && !watches(process, this.#began) ? now + timeout : now;
     for (let isRepeated = false; ; isRepeated = true) {
       const outcome = yield* waitFor(ask());
-      // A tutorial's reader is slow enough for a proxy to refresh its list of tasks, so retry after an outdated
-      // response.
+      // Retry if a proxy answered from an outdated list of tasks: a tutorial's reader is slow enough for it to refresh
+      // that list.
       const isEarly =
         this.isCopied && process.backgroundSince === undefined && outcome.kind === 'answer' && outcome.isOutdated;
       if (isEarly && this.clock.now() < now + longest) {
@@ -83,7 +83,7 @@ export class Pace {
       // Restart the waiting period, because the next request may reach a replica that is still starting.
       if (outcome.kind === 'answer' && isRepeated) this.begin();
       this.#hasAnswered ||= outcome.kind === 'answer';
-      // A crashed task is unreachable until the load balancer learns that it is gone.
+      // Also retry if the target is unreachable, as a crashed task is until the load balancer learns that it is gone.
       const isDown = outcome.kind === 'refused' || (outcome.kind === 'unreachable' && isRepeated);
       if (!isDown || this.clock.now() >= end) return outcome;
       yield* waitFor(this.clock.sleep(between));

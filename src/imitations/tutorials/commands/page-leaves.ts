@@ -23,8 +23,8 @@ function leaversIn(page: string, countsForced: boolean): (readonly string[])[] {
     if (!isLeave(line) || (isForced(line) && !countsForced)) return [];
     if (isForced(line) && /#.*(?:leader|manager|master)/i.test(line)) return [[]];
     const [next = '', names] = [lines[at + 1], removed(lines[at + 1])];
-    // A forced leave is a worker's if another one follows (the manager leaves last), or if a command that needs a
-    // manager follows.
+    // A forced `swarm leave` is meant for a worker if a manager command or another forced leave follows (the manager
+    // leaves last).
     return [names.length === 0 && isForced(line) && (isForced(next) || ofManager.test(next)) ? [anyWorker] : names];
   });
 }
@@ -51,7 +51,7 @@ export function onLeavers(
     for (const word of leavers.shift() ?? []) {
       const meant =
         word === anyWorker ? await client.nodes.list() : [await client.nodes.inspect(await nodeFor(client, word))];
-      // A machine that the tutorial has force-removed still has to leave.
+      // Prefer a machine whose node the tutorial has force-removed, as it still has to leave the swarm.
       const machines = word === anyWorker ? await client.lab.nodes() : [];
       const removed = machines.find(({ ID, power }) => ID && power === 'on' && meant.every((one) => one.ID !== ID));
       const worker = meant.find(({ Spec, Status }) => Spec.Role === 'worker' && Status.State === 'ready');

@@ -27,13 +27,15 @@ const looking = /^(?:docker\S*|ab|curl|iptables|nsenter|service|systemctl|timeou
 const readsData = /^(?:cat|ls|tail|tree) (?:-\S+ )*\/(?:data|mnt|opt|srv|var\/lib)\b/;
 const entersVolume = /(?:\bcd|>) *\/var\/lib\/docker\/volumes\//;
 /**
- * Commands that send requests. `timeout` counts because it may wrap one, and the wait mustn't use up its time limit.
+ * Commands that send HTTP requests. `timeout` counts because it may wrap one, and waiting for the swarm mustn't use up
+ * its time limit.
  */
 const request = /^(?:ab|curl|timeout|wget)$/;
 /** Matches commands that show a service's progress. */
 const showsProgress = /^docker (?:service|stack) (?:inspect|list|ls|ps|services)\b/;
 /**
- * Warns about the waits, because a real script may also lack a `#!` line, and waiting would hide its race conditions.
+ * The note that says that commands wait for the swarm. A real script may also lack a `#!` line, and waiting would hide
+ * its race conditions.
  */
 const note =
   "# This file has no #! line, so commands wait for the swarm as a reader does. With #!/bin/bash they don't\n";
@@ -77,14 +79,17 @@ export function atReadersPace(
   let isTold = false;
   let changed: number | undefined;
   let lastLine = '';
-  /** The time of the last change that a request has waited for. Later requests don't wait for it again. */
+  /**
+   * The time of the last swarm change that an HTTP request has waited for. Later requests don't wait for that change
+   * again.
+   */
   let awaited: number | undefined;
   let next: { readonly earliest: number; readonly latest: number } | undefined;
   async function rest({ argv, env }: Process, { earliest, latest }: NonNullable<typeof next>): Promise<void> {
     if (clock.now() < earliest) await clock.sleep(earliest - clock.now());
     const isBusy = async (host: string | undefined): Promise<boolean> => {
       const { nodes, services, tasks } = machine.engine(host);
-      // A new leader doesn't know yet which nodes are up.
+      // Keep waiting while a node's state is unknown, as it is right after a new leader is elected.
       const states = new Map((await nodes.list()).map(({ ID, Status }) => [ID, Status.State]));
       if ([...states.values()].includes('unknown')) return true;
       if ((await services.list()).some(isUpdatingBriskly)) return true;
@@ -124,8 +129,8 @@ export function atReadersPace(
         .catch(() => [])
     ).filter(({ power }) => power === 'on').length;
   /**
-   * Returns true if a loop or `watch` repeats this command to observe a change, so that it mustn't wait. Other repeated
-   * commands need the tasks of a new service.
+   * Returns true if a command that a loop or `watch` repeats is there to observe a change, and so mustn't wait for its
+   * end. Other repeated commands do wait, because they need a new service's tasks.
    */
   async function followsChange({ argv, env }: Process): Promise<boolean> {
     const typed = changed === undefined ? 0 : changed + untilFollowed;

@@ -83,8 +83,8 @@ export const withTypedInput = (program: Program, page: () => string): Program =>
     };
     let timer: { cancel(): void } | undefined;
     /**
-     * The number of Ctrl-C presses since the last line. A program in a loop may catch the first, so the second is a
-     * double press.
+     * The number of Ctrl-C presses since the last typed line. A program in a loop may catch a single press, so the
+     * second is quickly followed by a third.
      */
     let presses = 0;
     const soon = (delay: number, keys: () => string): void => {
@@ -99,8 +99,8 @@ export const withTypedInput = (program: Program, page: () => string): Program =>
     let isAtPrompt = false;
     let last = '';
     /**
-     * Buffers the terminal's echo of the command that replaces an editor, which stays hidden up to that command's
-     * notice.
+     * Buffers and hides the terminal's echo of the command that is typed in place of an editor, until that command
+     * prints its note.
      */
     let hidden: string | undefined;
     const nextKeys = (): string => {
@@ -132,7 +132,7 @@ export const withTypedInput = (program: Program, page: () => string): Program =>
         isSecret = /password(?: for user \S+)?:/i.test(text);
         // Skip empty lines, unless they end a block at a `...` prompt.
         while (isAtPrompt && !text.endsWith('... ') && lines[0]?.trim() === '') lines.shift();
-        // Tutorials don't show the password that their author typed.
+        // Type the database password, because tutorials don't show the one that their author typed.
         const [next = 'exit'] = lines;
         if (isSecret && password && (statement.test(next) || quit.test(next) || next.endsWith(';'))) {
           sayGuess(process, '# The page shows no password: the shell types the one that the container was given\n');

@@ -20,7 +20,7 @@ export function textAt(file: string): string | undefined {
 
 /** Returns the commands of a Makefile target, after those of its prerequisites. */
 function recipeOf(makefile: string, target: string, seen: Set<string>): string {
-  // Makefiles in different folders may have targets with the same name.
+  // Include the Makefile in the key, because Makefiles in different folders may have targets with the same name.
   const key = `${target}:${makefile}`;
   const rule = new RegExp(`^${target} *:(?!=)(.*)((?:\\n(?:\\t.*|$))*)`, 'm');
   const [, needs = '', recipe = ''] = (!seen.has(key) && rule.exec(makefile)) || [];
@@ -52,8 +52,8 @@ function servicesOf(stack: string): readonly string[] {
 const onOthers = /\b(?:node|engine)\.(?!role ?== ?manager|platform)[\w.-]+ ?[=!]=/;
 
 /**
- * Returns the part of a stack file that shows that it needs workers, or else one machine's files, as a line to append
- * to the script. Returns '' if it needs neither.
+ * Returns a line to append to the script: the stack file's constraint that needs workers, or its mount of files that
+ * only one machine has. Returns '' if it has neither.
  */
 function needsOf(stack: string): string {
   const unplaced = servicesOf(stack)
@@ -152,7 +152,7 @@ function withCalled(script: string, given: readonly string[], seen = new Set<str
     const names = onlyNames.test(line)
       ? []
       : (plain.replace(/--exclude[ =]\S+/g, '').match(/[\w./-]+\.(?:ba)?sh\b/g) ?? withoutEnding.exec(line) ?? []);
-    // A script may be passed another script as an argument.
+    // If the line runs a script, also inline the scripts that it passes as arguments.
     const called = (/^\s*(?:sudo |(?:ba)?sh )*\S+sh"? /.test(line) ? names : names.slice(0, 1))
       .map((name) => calledText(name, folders, seen))
       .join('');

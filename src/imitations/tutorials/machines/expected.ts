@@ -20,16 +20,21 @@ export interface Expected extends Given {
   readonly isOfPage?: boolean;
   /** True if the script starts its nodes as containers, so an unknown name may be one of those. */
   readonly hasInnerNodes?: boolean;
-  /** True if the script joins its own machines, so no machine is added for an unknown name. */
+  /** True if the script joins machines to the swarm itself, so no machine is added for an unknown name. */
   readonly joinsOwn?: boolean;
-  /** True if the script or tutorial joins its own machines, including by typing the join after an ssh login. */
+  /**
+   * True if the script or tutorial joins machines to the swarm itself, including by typing the join after an ssh login.
+   */
   readonly joinsByLogin?: boolean;
-  /** The addresses that the tutorial logs in to for a join token, which must therefore be managers. */
+  /** The addresses that the tutorial logs in to in order to get a join token. These machines must be managers. */
   readonly tokenHosts?: readonly string[];
   readonly hasRegistry?: boolean;
   /** Images that have `build` in the script's stack files. */
   readonly withSources?: readonly string[];
-  /** True if the script logs in to machines to make them leave the swarm. As managers, they would break the quorum. */
+  /**
+   * True if the script logs in to machines to make them leave the swarm. They must then be workers, as leaving managers
+   * would break the quorum.
+   */
   readonly dismissesOthers?: boolean;
   /** The release of Ubuntu that the script expects on its machines. */
   readonly ubuntu?: readonly [version: string, name: string] | undefined;
@@ -42,8 +47,8 @@ export interface Expected extends Given {
   /** The default node names, such as `swarm-2`, that the script uses. */
   readonly kept?: readonly string[];
   /**
-   * Set if the script uses a swarm that an earlier script created with docker-machine. Lists the machines that it runs
-   * manager commands on.
+   * The machines on which the script runs manager commands. Only set if it uses a swarm that an earlier script created
+   * with docker-machine.
    */
   readonly machineManagers?: readonly string[];
   /** True if the script creates a swarm and needs workers, but never joins any. */

@@ -2,7 +2,8 @@ import type { EngineClient } from '../../../client/engine-client';
 import { routeOf } from '../../../client/user-files/user-files';
 
 /**
- * Matches the API routes for swarm objects. A script that changes one, or lists the nodes, is using the existing swarm.
+ * Matches the API routes for swarm objects. A script that changes such an object, or lists the nodes, counts as using
+ * the existing swarm.
  */
 const changing = /^\/(?:configs|nodes|secrets|services|swarm)\b/;
 

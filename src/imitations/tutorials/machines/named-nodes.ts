@@ -149,7 +149,7 @@ function nodeFor(name: string, nodes: readonly Node[], role = roleByName(name), 
   const letter = /(?:[_-]|node|manager|worker)([a-e])$/i.exec(name)?.[1];
   const number = letter ? Number.parseInt(letter, 16) - 9 : Number(/\d*$/.exec(name)![0]);
   const byAge = nodes.toSorted((a, b) => Date.parse(a.CreatedAt) - Date.parse(b.CreatedAt));
-  // Machines that a script added are numbered after the simulation's own, so count those by age instead.
+  // If a script added all the machines, their `swarm-N` names don't start at 1, so pick the Nth oldest node instead.
   const isOfOthers = nodes.every(({ Status }) => !Status.Addr?.startsWith('192.168.99.'));
   const alike = isOfOthers ? byAge[number - 1]?.Description.Hostname : `swarm-${number}`;
   return (
@@ -187,7 +187,10 @@ export class NamedNodes {
     private readonly kept = new Set<string>(),
   ) {}
 
-  /** Returns the nodes that may be renamed. The script's own machine always may, because it has the script's files. */
+  /**
+   * Returns the nodes that may be renamed. The script's own machine is always among them, because it has the script's
+   * files.
+   */
   #open(nodes: readonly Node[]): readonly Node[] {
     return nodes.filter(({ Description: { Hostname = '' } }) => Hostname === 'swarm-1' || !this.kept.has(Hostname));
   }
@@ -211,7 +214,8 @@ export class NamedNodes {
     }
     for (const name of constrained(method, path, body, /\bnode\.hostname ?!= ?([\w.-]+)/g)) {
       if (!usual.test(name.replace(domain, '')) || isNoMachine.test(name) || /exist/.test(name)) continue;
-      // Rename a node that a service avoids only if another node is left, and never add one for this.
+      // For a `node.hostname != NAME` constraint, rename a node only if another one is left to run the service, and
+      // never add a node.
       const members = await this.client.nodes.list().catch(() => []);
       if (members.length > 1 && this.#nodeFor(name, members)) await this.give(name);
     }
@@ -226,10 +230,10 @@ export class NamedNodes {
   }
 
   /**
-   * Returns true if a host's name should go to an existing node that hasn't been renamed. Normally only a worker
-   * qualifies, and not if a new machine would join as a manager (`joins`). Any node qualifies if the script sends the
-   * host an HTTP request (`serves`). So does any node if the script is already on its manager: it created services or
-   * named a node before it reached any other machine (`hasMet`).
+   * Returns true if an existing node should be renamed for an unknown host, instead of adding a machine. Normally only
+   * a worker qualifies, and not if a new machine would join as a manager (`joins`). Any node qualifies if the script
+   * sends the host an HTTP request (`serves`). Any node also qualifies if the script created services or named a node
+   * before it reached another machine (`hasMet` is false), as it is then already on its manager.
    */
   async hasFree(name: string, joins: boolean, hasMet: boolean, serves: boolean): Promise<boolean> {
     const members = await this.client.nodes.list().catch(() => []);
@@ -244,8 +248,9 @@ export class NamedNodes {
   }
 
   /**
-   * Assigns a docker-machine name to a node that hasn't been renamed, and promotes the node if the script needs a
-   * manager. The first name without a role or a higher number goes to the leader. Returns false if no node was free.
+   * Gives a docker-machine name to a node that hasn't been renamed, and promotes the node if the script needs a
+   * manager. The leader gets the first name that isn't a worker's and has no number above 1. Returns false if no node
+   * was free.
    */
   async giveMachine(name: string, managers: readonly string[]): Promise<boolean> {
     const { nodes } = this.client;
@@ -280,7 +285,7 @@ export class NamedNodes {
     if ((await lab.nodes()).some((machine) => isCalled(machine, name))) return;
     // If this machine isn't a manager, leave it to the engine to report that.
     const members = await nodes.list().catch(() => []);
-    // A node stays in the swarm even after its machine is gone.
+    // Check the node list, because a node stays in the swarm even after its machine is gone.
     const isMember = members.some(({ Description }) => Description.Hostname === name);
     if (members.length === 0 || isMember || isMisspelt(name, members)) return;
     // A login may already have given a machine this name without the domain.
@@ -289,7 +294,7 @@ export class NamedNodes {
     const role = roleByName(name) ?? roleIn(constraints) ?? (this.workers.includes(name) ? 'worker' : undefined);
     const fitting = members.filter((one) => nodeMatches(constraints, { ...one, Role: one.Spec.Role }));
     const image = service?.TaskTemplate?.ContainerSpec?.Image;
-    // A script runs the images that it builds on its own machine, unless the name clearly means another machine.
+    // Prefer the machine that built the service's image, unless the name clearly means another machine.
     const builder = role === 'worker' || /[2-9]$/.test(name) ? undefined : await this.#builderOf(image, members);
     const fit =
       this.#nodeFor(name, members, role, fitting) ??
@@ -297,7 +302,8 @@ export class NamedNodes {
     // Fall back to ignoring the constraints, because the script may add the required label later.
     const node =
       short ?? (builder && (!fit || fitting.includes(builder)) ? builder : (fit ?? this.#nodeFor(name, members, role)));
-    // Don't name the leader `manager2` or higher: such a swarm also has a first manager.
+    // Don't rename the leader to `manager2` or higher, because that name implies that another node is the first
+    // manager.
     const isFurther =
       this.mayAdd && !short && node?.ManagerStatus?.Leader && /(?:manager|master)[_-]?0*[2-7]$/i.test(name);
     const free = isFurther ? undefined : node?.Description.Hostname;

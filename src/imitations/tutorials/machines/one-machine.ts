@@ -49,8 +49,8 @@ const picks = new RegExp(
 );
 
 /**
- * Matches a condition that waits or tests for a service's container on the local machine. It already holds if each node
- * has one.
+ * Matches an `if` or a loop that checks for a service's container on the local machine. That check also passes in a
+ * larger swarm if each node has such a container.
  */
 const asksFor = new RegExp(String.raw`\b(?:if|until|while) (?:! )?${list}${choice}`);
 

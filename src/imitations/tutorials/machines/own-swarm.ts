@@ -89,12 +89,13 @@ export function makesSwarm(text: string, words: readonly string[] = []): boolean
   if (!first) return false;
   const before = script.slice(0, first.index);
   if (!task.test(script) && refuses.test(before)) return true;
-  // Ignore a `swarm leave` in a trap, which runs later, and in an argument's branch that exits before the rest.
+  // Ignore a `swarm leave` in a trap, which runs later, or in a branch that handles a script argument and then exits.
   const passed = before
     .replace(/^[ \t]*trap .*/gm, '')
     .replace(forArgument, (one) => (/\bexit\b/.test(one) ? '' : one));
   if (withoutUncalled(passed).includes('swarm leave')) return false;
-  // This `swarm init` is for a second swarm, on a machine that leaves the one that the script already uses.
+  // The script doesn't create its own swarm if it already uses one, and only makes another machine leave and start a
+  // second.
   if (/\bssh .*\bswarm leave\b/.test(first[0]) && usesSwarm.test(before.replace(longLogin, ''))) return false;
   // A script with several subcommands may have been called with one that creates no swarm.
   const given = [...words, ...(script.match(/(?<=\.sh"? +)\S+/g) ?? [])];
@@ -149,10 +150,10 @@ function rejoins(text: string): boolean {
 function leavesFirst(script: string): boolean {
   const at = Math.max(0, script.search(/\bswarm join /));
   const before = withoutUncalled(script.slice(0, at));
-  // A script may make the node leave only after its join has failed.
+  // A `swarm leave` after a failed join counts too, because the script then retries the join.
   const retries = /^.*(?:\|\||; *then\b)(?:.*\n){0,3}.*\bswarm leave\b/.test(script.slice(at));
-  // Matches commands that assume that the node is a member. A script that builds a new swarm uses `leave --force` or
-  // ignores the error instead.
+  // Matches commands that assume that the node is in a swarm. A script that builds a new swarm would use `swarm leave
+  // --force` or ignore the error.
   const ofMember =
     /\bdocker node (?:demote|promote|rm|update)\b|\bnode ls\b.*\b[Dd]own\b|\bswarm leave["']? *(?:$|&&|;(?! *true))/m;
   return (retries || before.includes('swarm leave')) && !before.includes(';;') && ofMember.test(before);
@@ -224,7 +225,7 @@ export function fittedTo(text: string, wanted: Expected): Expected & { readonly 
   // If the user asked for several managers, keep the existing swarm.
   if (swarm.managers !== 1) return fitted;
   const staysHere = wanted.isOpen && keptHere(script);
-  // Give the single machine enough resources for everything that the usual three would run.
+  // Give the single machine enough CPUs and memory for everything that the default three machines would run.
   const room = staysHere && { cpus: 8, memoryGiB: 32 };
   if (init && makesSwarm(text, wanted.argv.slice(2))) {
     const note = creates ? {} : { note: 'This script makes its swarm itself: its machines begin without one' };
@@ -255,7 +256,7 @@ export function fittedTo(text: string, wanted: Expected): Expected & { readonly 
   if (!/\bswarm (?:join|init) /.test(script) && /\bdocker-machine (?:env|ip|ssh)\b/.test(script))
     return { ...wanted, machineManagers: machineManagers(script) };
   if (!makesAnew && joinsItself.test(script) && !joinsFirst(script) && !joinsOthers.test(script)) return wanted;
-  // The joining machines may be containers, unless the join runs over ssh.
+  // A script with `docker exec` may join containers instead of machines, unless the join runs over ssh.
   const mayJoinInside =
     /\bdocker (?:container )?exec\b/.test(script) && !/\bssh (?!.*\bexec\b).*\bswarm join /.test(script);
   if (!(/\bswarm join /.test(script) || joinsOthers.test(script)) || mayJoinInside) return wanted;

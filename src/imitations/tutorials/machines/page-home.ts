@@ -16,15 +16,16 @@ export interface Home {
 }
 
 /**
- * Returns the user in the first prompt if that prompt shows `~`, and the tutorial refers to the home folder on that
- * machine and creates no machines from there.
+ * Returns the user in a tutorial's first prompt, if the tutorial starts in that user's home folder. The prompt must
+ * show `~`, and the commands on that machine must refer to the home folder and create no machines.
  */
 function userAtHome(page: string): string | undefined {
   const steps = stepsOf(page).filter(({ prompt }) => prompt === 'machine');
   const [, user, folder] = /^[ \t]*\[?(\w[\w-]*)@[\w.-]+[: ]([^\s\]$#]*)/m.exec(page) ?? [];
   if (folder !== '~' || !steps[0]?.login.startsWith(`${user}@`)) return undefined;
   const typed = steps.flatMap(({ host, command }) => (host === steps[0]!.host ? command : [])).join('\n');
-  // Ignore dotfiles: they are settings, which tutorials don't access through the current folder.
+  // Paths of dotfiles such as `~/.ssh` don't count: they are settings, which tutorials don't access through the current
+  // folder.
   const home = `(?:~|\\$\\{?HOME\\}?|${homeOf(user!)})`;
   const isNamed = new RegExp(`(?<=[\\s="'])${home}(?![\\w-]|/\\.)`).test(typed);
   return isNamed && !callsMachineTool.test(typed) ? user : undefined;
@@ -39,8 +40,8 @@ export function homeOfPage(page: string, cwd: string): Home | undefined {
 }
 
 /**
- * Returns a view of the files in which the author's home folder shows the real `folder` and keeps writes in the
- * simulation. Logins from there see that folder too.
+ * Returns a view of the files in which the real `folder` appears as the author's home folder, also in ssh logins from
+ * there. Writes to it stay in the simulation.
  */
 export function withHome(files: Files, { user, path }: Home, folder: string): Files {
   const showAtHome = (one: string) => files.showAtHome?.(one, folder);

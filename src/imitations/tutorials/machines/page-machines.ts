@@ -24,7 +24,7 @@ function fileServerOf(steps: readonly Step[]): { readonly name: string; readonly
     typed.match(/(?<=[=,"']addr=|\bshowmount -e +|\b(?:mount .*|device=["']?)(?=[\d.]+:\/))\b\d+(?:\.\d+){3}\b/g),
   );
   const [[name], [address]] = [names, addresses];
-  // Loopback and 192.168.99.x addresses are already in use by the simulated machines.
+  // Reject loopback and 192.168.99.x addresses, which the simulated machines already use.
   const isFree = address && !/^(?:127|192\.168\.99)\./.test(address);
   return name && isFree && names.size === 1 && addresses.size === 1 ? { name, address } : undefined;
 }
@@ -99,8 +99,8 @@ export function withMachinesOf<Fitted extends Expected & { readonly note?: strin
   const fitted = { ...wanted, machine: own, isOfPage: true };
   if (!swarm.init || (names.length === 1 && listed.size === 0)) {
     if (/^swarm-\d+$/.test(own)) return wanted;
-    // Each join at a prompt without a hostname uses the next free machine, so name those machines after the tutorial's
-    // node list, workers first.
+    // Name the free machines after the tutorial's `docker node ls` output, workers first. Each join at a prompt without
+    // a hostname uses the next of them.
     const joining = isAnonymous && !page.includes('dind') ? [...listed].filter(([name]) => name !== own) : [];
     joining.sort(([, a], [, b]) => a.length - b.length);
     const nodes = Array.from({ length: Math.max(swarm.nodes, joining.length + 1) }, (_, at) => {
@@ -119,7 +119,7 @@ export function withMachinesOf<Fitted extends Expected & { readonly note?: strin
   const members = [...managers, ...those('worker')];
   const others = those('none');
   const outside = others.filter((name) => !onlyServes(name, steps));
-  // A tutorial without a node list may have more workers than it shows.
+  // Keep the default number of nodes, because a tutorial without a node list may have more workers than it shows.
   while (listed.size === 0 && members.length + outside.length < swarm.nodes) members.push(free.shift()!);
   const server = fileServerOf(steps);
   const nodes = [...members, ...others].map((name) => (name === server?.name ? server : { name }));

@@ -39,8 +39,8 @@ export async function swarmGuesses(
   const namedFor =
     !wanted.hasInnerNodes && (wanted.isOfPage || !areNamed(swarm))
       ? (name: string) => {
-          // Never add nodes for requests to a machine that the script named itself: such a script knows the size of its
-          // swarm.
+          // Don't add nodes to the swarm of a machine that the script named itself, because such a script knows the
+          // size of its swarm.
           const mayAdd = !wanted.joinsOwn && (name === own || /^swarm-\d+$/.test(name));
           return new NamedNodes(clientOf(name), sleep, say, wanted.workers, mayAdd, sought, kept);
         }
@@ -64,8 +64,8 @@ export async function swarmGuesses(
     if (system) await lab.storeFiles(Hostname, system);
     return Hostname;
   };
-  // Creates or renames a machine for a host that the script reaches. The script either logs in to a manager of its
-  // author's swarm, or starts without a swarm.
+  // Creates or renames a machine for an unknown host that the script connects to. Such a script either logs in to a
+  // manager of its author's swarm, or starts without a swarm.
   const meet = async (host: string, place: Place, serves: boolean): Promise<string | undefined> => {
     const { name = '', address } = place;
     const { machineManagers } = wanted;
@@ -76,8 +76,8 @@ export async function swarmGuesses(
       say(newMachine(host).replace('\n', ', outside of the swarm\n'));
       return undefined;
     }
-    // In a script that joins machines, only its first manager and the shell's machine start in the swarm, as it gets
-    // the token from them.
+    // If the script joins machines itself, only the shell's machine and the first manager start in the swarm, because
+    // the script gets the join token from them.
     const join = init === 1 ? role === 'manager' && !/[2-9]$/.test(name) : init !== false;
     const isMember = (join && role === 'worker') || (await named?.hasFree(name, join, hasMet, serves));
     // A new `swarm-N` name means a machine that the script will join later, so don't rename a node for it.

@@ -42,8 +42,8 @@ function wantedImage(path: string): string | undefined {
 }
 
 /**
- * Returns true if a local image isn't in any registry under this name. Having a digest doesn't prove that it is,
- * because containerd gives every name one.
+ * Returns true if a local image isn't in any registry under this name. A digest doesn't prove that an image was pushed,
+ * because containerd gives every image name a digest.
  */
 export const isOnlyHere = async (
   { images }: EngineClient,
@@ -54,9 +54,9 @@ export const isOnlyHere = async (
   !(await images.distribution(name).catch(() => undefined));
 
 /**
- * Makes an image's pulls fail if the script has built images but not this one, if the tutorial builds it later, or if a
- * stack file has `build` for it. Other scripts rely on images that their machines already have, so the simulation
- * assumes that those exist and prints a note.
+ * Decides which of a script's images can't be pulled. A pull fails if the script has built other images but not this
+ * one, if the tutorial builds it later, or if a stack file has `build` for it. Otherwise the simulation assumes that
+ * the machines already have the image, and prints a note.
  */
 export function unbuiltImages(
   { swarm: { images: described = '' }, builds = [], withSources = [], hasRegistry }: Expected,
@@ -72,7 +72,7 @@ export function unbuiltImages(
     const passed = passing;
     passing = undefined;
     if (passed !== undefined) await lab.removeFault(passed);
-    // A service may describe its image in a label, which makes the image available.
+    // Allow the pull again if a service describes its image in a label.
     const spec = faults.size > 0 && hasServiceSpec(route) ? JSON.stringify(body) : '';
     for (const [image, id] of spec.includes(descriptionLabel) ? faults : [])
       if (spec.includes(`"${image}`) && faults.delete(image)) await lab.removeFault(id);
@@ -80,7 +80,7 @@ export function unbuiltImages(
     const image = server ? loginImage(server) : wantedImage(path);
     const [, place, port] = /^((?:[\w-]+|127\.0\.0\.1):(\d+))\//.exec(image ?? '') ?? [];
     if (image && place && hasRegistry && !faults.has(image) && !described.includes(place)) {
-      // Pulls are refused until the script's own registry answers, which then takes precedence over this fault.
+      // Refuse pulls from the script's own registry. Once that registry runs, it takes precedence over this fault.
       const message = `Get "http://${place}/v2/": dial tcp 127.0.0.1:${port}: connect: connection refused`;
       faults.set(image, (await lab.addFault({ kind: 'failing pull', image, message })).id);
     }

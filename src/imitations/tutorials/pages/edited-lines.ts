@@ -15,11 +15,11 @@ const programs =
 const command = new RegExp(
   `^(?:\\./|\\w+=\\$\\(|(?![\\s-]|[\\w-]+: ).*; do(?: |$)|(?:${programs.replaceAll(' ', '|')})(?: |$))`,
 );
-/** Matches a first line that suggests that the text is a complete file. */
+/** Matches the first line of a text that is probably a complete file, and not a fragment to add to one. */
 const whole =
   /^(?:\{|---|#!|FROM (?!\S+ import)|services:|version:|global\s*$|global:|events *\{|user \S+;|worker_processes |\[Unit\]|<!doctype |<html)/im;
 
-/** Matches files whose existing lines the simulated machines need. */
+/** Matches files that an editor mustn't overwrite, because the simulated machines need their existing lines. */
 const ofMachine = /^\/etc\/(?:fstab|hosts)$/;
 /** Matches an ellipsis line, which stands for lines that the author left out. */
 const gap = /^[\s#]*(?:\.{3,}|\u2026+)\s*$/m;

@@ -86,10 +86,11 @@ const isFirstManager = (word: string): boolean => ofManagers.test(word.replace(f
  */
 function machinesIn(remark: string, page: string): readonly string[] {
   const text = remark.replace(beforeName, '');
-  // Skip the first machine, which created the swarm: `# node1 is the manager`.
+  // Ignore a comment such as `# node1 is the manager`: it names the machine that created the swarm, where commands run
+  // anyway.
   if (/^\S*[^\s\d]0*1\W+(?:is )?(?:the )?(?:leader|manager|master)/i.test(text)) return [];
   const list = listOfNames.exec(text)?.[0] ?? '';
-  // The subject of a sentence needn't be where the command runs: `# node1 prints this command`.
+  // Ignore a name that only starts a sentence, as in `# node1 prints this command`: the command needn't run there.
   if (text === remark.replace(/^\W*/, '') && /^ +(?!join)[a-z]/i.test(text.slice(list.length))) return [];
   const words = list.match(hostName) ?? [];
   const used = [...usedIn(page), ...(page.match(givenName) ?? [])];
@@ -165,8 +166,8 @@ function isPlace(remark: string, named: readonly string[]): boolean {
 }
 
 /**
- * Picks the machine for a worker's name in a comment: the node that the tutorial removes after it leaves, or else one
- * of the `named` machines that have joined.
+ * Picks the machine that a comment means by a worker's name. That is the node in the `docker node rm` after a `swarm
+ * leave`, or else one of the `named` machines that have joined.
  */
 function machineFor(name: string, remark: string, later: readonly string[], named: readonly string[]): string {
   const next = later.slice(1).find((line) => /\bdocker (?:node (?:rm|remove)|swarm leave)/.test(line));
@@ -248,7 +249,7 @@ export function withRemarkedMachines(page: string): string {
   const end = ownCount(lines);
   let joined = 0;
   let above: string | undefined;
-  /** The index of the first line that isn't known to be part of a complete command. */
+  /** The index of the line from which to parse when checking for an unfinished multi-line command. */
   let begin = 0;
   const changed = (command: string, remark: string | undefined, index: number): string | undefined => {
     const number = index < init ? hostNames.indexOf(renaming.exec(command)?.[1] ?? '') + 1 : 0;
@@ -279,8 +280,8 @@ export function withRemarkedMachines(page: string): string {
     if (worker.match(furtherManager) && (second || !named.includes(worker))) return undefined;
     // "Worker" may also mean a part of the application, so check that the swarm has workers.
     const hasWorkers = joined > 0 || (init < 0 && hasNodes);
-    // Detects a `docker node ls` that is meant to fail on a worker: it follows a comment, or is repeated on the manager
-    // right afterwards.
+    // Detects a `docker node ls` that is meant to fail on a worker: it follows a comment, or the tutorial repeats it on
+    // the manager right afterwards.
     const isRepeated = commands[index + 2] === command && !commands[index + 1] && isFirstManager(lines[index + 1]!);
     const isTried = /^(?:sudo +)?docker node ls$/.test(command) && (commands[index - 1] === '' || isRepeated);
     // A comment such as `# tasks on worker1` doesn't tell the reader to go to that machine.
@@ -293,8 +294,8 @@ export function withRemarkedMachines(page: string): string {
       !isPlace(remark!, known)
     )
       return undefined;
-    // Each plain `swarm leave` picks another worker, so repeat it. If `docker node rm` follows, that command decides
-    // which nodes leave.
+    // For several workers, repeat the `swarm leave`, as each run picks another worker. If `docker node rm` follows,
+    // that command decides which nodes leave.
     if (/swarm leave$/.test(command) && (second || ofSeveral.test(remark!)) && joined > 1)
       return /docker node (?:rm|remove) /.test(commands.slice(index).join('\n'))
         ? undefined

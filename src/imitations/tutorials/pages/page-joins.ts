@@ -9,8 +9,8 @@ const shownAs = (token: string): string =>
   `add a (manager|worker) to this swarm, run the following command:[\\s\\\\]+docker swarm join[\\s\\\\]+--token ${token} `;
 
 /**
- * Infers a join token's role from the swarm's other token, if the tutorial shows that one's role and never rotates
- * tokens.
+ * Returns the opposite of the role that the tutorial shows for the same swarm's other join token. Returns undefined if
+ * it shows none or rotates tokens.
  */
 function roleBeside(page: string, token: string): string | undefined {
   const swarm = /^SWMTKN-1-\w{50}-(?=\w{25}$)/.exec(token)?.[0];
@@ -32,7 +32,7 @@ const shownByManager =
  */
 function tokenFor(page: string, token: string): string {
   if (shownByManager.test(token) && !/--token[ =]+[<[{][^>\]}]*worker/i.test(page)) return '<token>';
-  // A tutorial may try a wrong token on purpose.
+  // Don't replace a token that the tutorial gets wrong on purpose.
   const isMadeUp =
     page.includes(token) && !/bad|fake|fals|invalid|wrong/i.test(token) && !/invalid join token/.test(page);
   if (isMadeUp && /^(?:(?!SWMTKN)[\w[\]-]+|SWMTKN(?!.*xxx)[\w-]{0,12})$/.test(token))
@@ -81,7 +81,7 @@ function isOfManager(page: string, token: string): boolean {
   if (tokens.length !== 2 || tokens[0] !== token) return false;
   const asked = (one: string) =>
     page.slice(0, page.indexOf(one)).match(/(?<=join-token (?:-q )?)(?:manager|worker)\b/g);
-  // Usually more machines join as workers than as additional managers.
+  // The manager token is usually the rarer one, because more machines join as workers than as managers.
   const isRarer = uses.filter((one) => one === token).length <= uses.length / 2 || uses.length > 3;
   return isRarer && asked(token)?.join() === 'manager,worker' && asked(tokens[1]!)?.at(-1) === 'worker';
 }
@@ -100,7 +100,8 @@ export function wholeJoin(page: string, argv: readonly string[]): readonly strin
   if (start === 0 || given.some((word) => /^(?:-h|--help)$/.test(word))) return argv;
   const words = given.map((word, at) => (given[at - 1] === '--token' ? tokenFor(page, word) : word));
   const hasManager = words.some((word, at) => !word.startsWith('-') && !/^--[^=]+$/.test(words[at - 1] ?? ''));
-  // If the address is real, the tutorial may be showing on purpose that a join needs a token.
+  // Add no token if the manager's address is real, because the tutorial may be showing on purpose that a join needs
+  // one.
   const hasToken = (hasManager && !words.join().includes('<')) || words.some((word) => word.startsWith('--token'));
   return [
     ...argv.slice(0, start),

@@ -65,8 +65,8 @@ export const unprompted =
 const ofTool =
   /^(?:sudo )?(?:(?:cd|curl|docker-compose|docker-machine|mkdir|multipass|systemctl|vagrant|watch|wget) +(?!version |[\d.]+ \()[^\s:]|(?:dig|drill|nslookup|ping) [\w@-]|service \S+ \w*st(?:art|op)|(?<=sudo )[a-z]|cat .*<<|echo .*[>|]|(?:eval |(?:export )?\w+=)"?\$\()/;
 /**
- * Matches common shell commands. Without a prompt, they only count as commands directly after another command without
- * one.
+ * Matches common shell commands. Such a line without a prompt only counts as a command if the previous command had no
+ * prompt either.
  */
 export const ofRun =
   /^(?:\w+=|\.\/|exit$|(?:apt|apt-get|cat|chmod|cp|echo|export|for|git|ls|mv|ping|rm|sed|sleep|ssh|sudo|touch|vim?|nano|watch|wget|while|yum)(?: \S|$))/;
@@ -79,8 +79,8 @@ export const goesOn = (command: readonly string[]): boolean =>
   mistakeOf(command.map(withQuotedPlaceholders))?.incomplete === true;
 
 /**
- * Returns true if a new hostname in a prompt belongs to a container. A host that runs docker commands is a machine,
- * unless the tutorial gives containers an engine.
+ * Returns true if a new hostname in a prompt belongs to a container. If docker commands are typed at that prompt, it is
+ * a machine's, unless the tutorial uses `dind` or mounts the Docker socket.
  */
 function isContainer(host: string, last: Step | undefined, lines: readonly string[]): boolean {
   const isEntered = sessionOf(last?.command.join('\n') ?? '')?.kind === 'container';
@@ -136,7 +136,7 @@ function withoutIndents(page: string): string {
 
 /** Splits a tutorial into lines and converts its prompts to standard ones. */
 function linesOf(page: string): readonly string[] {
-  // `$docker` may be a variable, not a prompt followed by a command.
+  // Don't read `$docker` as a prompt and a command if the tutorial sets a variable `docker`.
   let spaced = page;
   if (!/\bdocker=/.test(page)) {
     spaced = page.replace(unspaced, '$& ');
@@ -208,7 +208,7 @@ function prompted(lines: readonly string[]): readonly Step[] {
 
 /**
  * Returns steps for the lines before a tutorial's first prompt. They run on that prompt's machine, unless they log in
- * to it or it joins their swarm.
+ * to that machine or create the swarm that it joins.
  */
 function plainSteps(lines: readonly string[], later: readonly Step[]): readonly Step[] {
   const last = lines.findLastIndex((line) => line.trim() !== '');

@@ -38,7 +38,7 @@ it("pasting doesn't run output or comments that look like commands", () => {
     expect(read(text)).toEqual({ commands: [], notes: [expect.stringContaining('without the #')] });
 });
 
-it('pasting runs commands without a prompt after a single prompt, except on a real swarm', () => {
+it('if only the first pasted command has a prompt, the others run too, except on a real swarm', () => {
   const text = '$ docker network create a\ndocker service create \\\n  nginx\nsleep 1';
   expect(commands(text)).toEqual(commandsOf(text));
   expect(commands(text, true)).toEqual(['docker network create a']);

@@ -48,7 +48,7 @@ function promptsOf(lines: readonly string[], { hasVariable }: Surroundings): (li
   const usual = withUsualPrompt(lines.map((line) => line.trimStart()));
   return (given) => {
     let line = given.trimStart().replace(/^\$(?:\s+|$)/, '$$ ');
-    // `$docker` and `$sudo` may be variables, not a prompt followed by a command.
+    // Don't read `$docker` or `$sudo` as a prompt and a command if the shell has such a variable.
     const name = /^\$(\w+)/.exec(line)?.[1];
     if (!name || !(hasVariable(name) || lines.some((one) => one.includes(`${name}=`))))
       line = line.replace(unspaced, '$& ');
@@ -115,7 +115,8 @@ export function readPasted(text: string, surroundings: Surroundings): Pasted {
   const first = lines[begin];
   // Exclude `~/deploy.sh # a comment`, which looks like a container's prompt.
   if (first === undefined || !promptOf(first) || /^\s*[/~]\S+ #/.test(first)) {
-    // Root's bare `#` prompt is treated as a comment here, and the output after it mustn't run either.
+    // Run nothing if the text was copied with root's bare `#` prompt: its commands look like comments, and their output
+    // mustn't run.
     const isRoots =
       lines.slice(0, begin < 0 ? undefined : begin).some(isOfRoot) && (first === undefined || ofOutput.test(first));
     if (isRoots)

@@ -42,7 +42,7 @@ const plainer = (text: string): string =>
 export function withQuotedPlaceholders(given: string): string {
   if (!/[<[{]/.test(given)) return given;
   const isOfDocker = /^\s*(?:sudo +)?docker /.test(given);
-  // Some tutorials use double brackets or other brackets, or put a note inside the placeholder.
+  // Normalize placeholders first: some tutorials use double brackets or other brackets, or put a note inside.
   const line = given
     .replace(/^[^"]*/, (start) => (isOfDocker ? plainer(start) : start))
     .replace(inOtherBrackets, (whole, name = '') =>
@@ -55,7 +55,7 @@ export function withQuotedPlaceholders(given: string): string {
   if (open >= 0) return withQuotedPlaceholders(line.slice(0, open)) + line.slice(open);
   if (line.match(quotedOrPlaceholder)?.some((text) => /^".*(?:\$\([^)]*|`[^`]*)$/s.test(text))) return line;
   const isLogin = /^\s*(?:docker-machine )?ssh .*\bdocker /s.test(line);
-  // `watch` and `sh -c` pass a quoted command to another shell.
+  // `watch` and `sh -c` pass a quoted command to another shell, so its placeholders need escaping.
   const hasShell = /^\s*(?:watch |docker exec .* (?:ba)?sh -c )/.test(line);
   const escaped = (text: string) => text.replace(everyPlaceholder, (name) => name.replace(/[<> ]/g, '\\$&'));
   return line.replace(quotedOrPlaceholder, (text, at: number) => {
@@ -117,7 +117,7 @@ function* ownAddress(process: Process, name: string): Run<string | undefined> {
   const named =
     process.argv[0] === 'docker' ? undefined : yield* process.outside!.machine(process, loginName(name), true);
   if (named) return named.address;
-  // An engine inside a container accepts the name of its interface as its address.
+  // For an engine inside a container, use `eth0`: docker accepts an interface name in place of an address.
   if (process.argv[0] === 'docker' && process.argv.includes('exec')) return 'eth0';
   const engine = process.argv[0] === 'docker' ? process.env.get('DOCKER_HOST') : undefined;
   const host = /^\w+:\/\/(?:.*@)?([^:/]+)/.exec(engine ?? '')?.[1] ?? process.hostname;

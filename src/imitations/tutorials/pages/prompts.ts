@@ -35,8 +35,8 @@ function shownAfter(step: Step, later: readonly Step[]): string | undefined {
 }
 
 /**
- * Returns the command to run for a tutorial's step. Adds the shown answer to a y/n question, and writes a file whose
- * text the tutorial shows after an editor, or after a `cat` that is the file's first use.
+ * Returns the command to run for a tutorial's step, with the shown answer to a y/n question. It also writes a file if
+ * the tutorial shows its text after an editor command, or with `cat` before any other use.
  */
 function commandOf(step: Step, before: readonly Step[], later: readonly Step[]): string {
   const command = step.command.join('\n');
@@ -76,7 +76,7 @@ function withoutStrayPrompts(page: string): string {
   const lines = page
     .replace(shownJoin, (whole, token: string) => (isRepeated(token) ? whole.replace(/.+/g, '') : whole))
     .split('\n');
-  /** The index of the first line that isn't known to be part of a complete command. */
+  /** The index of the line from which to parse when checking for an unfinished multi-line command. */
   let begin = 0;
   const usual = withUsualPrompt(lines);
   const isScript = /^\ufeff?#!/.test(page);
@@ -144,20 +144,21 @@ export function withoutPrompts(page: string): string {
         session?.kind !== 'namespace' &&
         !open.includes('namespace')
       ) {
-        // The author kept the container's prompt open in a second terminal.
+        // Reopen the container's prompt, which the author kept open in a second terminal.
         if (entered.host !== here) lines.push(entered.host === own ? 'exit' : `ssh ${entered.host}`);
         lines.push(entered.command, ...toFolder);
         [here, open] = [entered.host, ['container']];
       }
     } else if (prompt === 'machine' && host === '' && (own !== '' || here === '' || session)) {
       if (!isNamed && steps[at - 1]?.prompt === 'container') leave('client', 'container');
-      // A prompt without a hostname keeps the current machine, unless the tutorial's first prompt had none either.
+      // At a prompt without a hostname, stay on the current machine. (If the tutorial's first prompt had none either,
+      // it means the first machine.)
       open = open.filter((kind) => kind === 'root');
     } else if (prompt === 'machine' && session?.kind === 'login') {
       const target = /[^\s@]*$/.exec(lines.at(-1)!.trimEnd())![0];
       // Log in by the name in the prompt instead of the address, as the tutorial uses that name from here on.
       if (host !== here && /^ssh .*\b\d+(?:\.\d+){3}\b/.test(lines.at(-1)!)) lines[lines.length - 1] = `ssh ${login}`;
-      // The author logged in to several machines, each in its own terminal.
+      // Switch machines: the author logged in to several, each in its own terminal.
       else if (hosts.has(target) && target !== host) lines.push(host === own ? 'exit' : `ssh ${login}`);
       [here, open] = [host, []];
     } else if (prompt === 'machine' && host === here) {
@@ -182,8 +183,8 @@ export function withoutPrompts(page: string): string {
       entered = again ? { command: again, host: here } : undefined;
     }
     if (prompt === 'machine') isNamed = session?.name !== undefined;
-    // Record the session that this command opens, except a database client, which may have exited at once. A namespace
-    // shows its machine's prompt, unless its shell is `sh`.
+    // Record the session that this command opens, except a database client's, which may have exited at once. A shell in
+    // a network namespace shows the machine's usual prompt, unless it is `sh`.
     if (session?.kind === 'namespace') open.push(steps[at + 1]?.prompt === 'container' ? 'namespace' : 'root');
     else if (session?.kind === 'container' || session?.kind === 'root') open.push(session.kind);
     if ((quit.test(command.trim()) || command.trim() === 'logout') && !open.pop()) here = own;

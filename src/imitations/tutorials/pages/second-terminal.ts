@@ -34,8 +34,8 @@ export function keepsTerminal(first: string, commandAt: (offset: number) => stri
 }
 
 /**
- * Returns true if the reader would stop the command in the first terminal before running this one. A command that stops
- * containers may do that itself.
+ * Returns true if a tutorial's reader would stop the foreground server in the first terminal before running this
+ * command. A command that stops containers may stop it itself.
  */
 export const endsLooking = (command: string): boolean =>
   command !== '' && !look.test(command) && !/\bdocker\S* (?:\S+ )*?(?:down|kill|restart|rm|stop)\b/.test(command);

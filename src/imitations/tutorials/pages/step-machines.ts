@@ -30,8 +30,8 @@ const leads = ({ command: [first = ''], shown }: Step): boolean =>
   (ofManager.test(first) || first.includes('swarm init')) && !shown.join().includes('not a swarm manager');
 
 /**
- * Returns the user and machine of the latest prompt outside a container. A manager command goes to a machine that has
- * already run one.
+ * Returns the user and machine of the latest prompt outside a container. If `line` needs a manager, prefers a machine
+ * that has already run a manager command.
  */
 export function lastOfMachine(steps: readonly Step[], line: string): Pick<Step, 'host' | 'login'> {
   const last = steps.findLast(({ prompt }) => prompt === 'machine');
@@ -58,8 +58,8 @@ export function withListedNames(steps: readonly Step[]): readonly Step[] {
 }
 
 /**
- * Names the machine of a tutorial that creates its swarm at a prompt without a hostname. Uses the first named machine
- * that runs a manager command and never joins.
+ * Assigns a hostname to the first steps of a tutorial that creates its swarm at a prompt without one. Uses the first
+ * named machine that runs a manager command and never joins.
  */
 export function withFirstNamed(steps: readonly Step[]): readonly Step[] {
   const has = (pattern: RegExp) => (step: Step) => step.prompt === 'machine' && pattern.test(step.command[0]!);

@@ -12,7 +12,7 @@ export const typedVariable = 'SWARMSCOPE_TYPED';
 /** Ctrl-P Ctrl-Q, the keys that detach from a container and leave it running. */
 export const detachKeys = '\x10\x11';
 
-/** Separates a tutorial's line from the command that is typed instead of it. */
+/** The character that separates a tutorial's line from the command that is typed instead of it. */
 export const insteadMark = '\x1f';
 
 const exit = /^(?:exit|logout);?$/;
@@ -150,7 +150,7 @@ export function mistakeOf(lines: readonly string[]): ShellSyntaxError | undefine
   }
 }
 
-/** The number of lines after which a syntax error is taken as real, and not as the start of a longer command. */
+/** The maximum length of a multi-line command, in lines. A syntax error that lasts longer counts as real. */
 const longestCommand = 200;
 
 /**
@@ -185,8 +185,8 @@ function extentOf(
     ? /^(?:sudo +)?(?:docker|multipass|ssh|vagrant)\b|(?:[|(]|&&) *(?:sudo +)?docker [a-z]/
     : /^(?:docker-machine|multipass|vagrant) (?!ls$|list$|ip )/;
   let first: number | undefined;
-  // Ends a session that has no `exit`. A database client gets only its statements, as it may have exited without
-  // showing a prompt.
+  // Returns the length of a session that has no `exit`. A database client only gets the lines up to its last statement,
+  // as it may have exited without showing a prompt.
   const unleft = (end: number) => {
     const own = lines.slice(0, end).map(bare);
     if (kind !== 'client') return [end, false] as const;
@@ -209,8 +209,8 @@ function extentOf(
       (outer.test(line) && (isInner || kind !== 'container' || !hasEngines))
     )
       return unleft(first ?? at);
-    // A container with its own engine also runs docker commands, but only a later `exit` shows that they were meant for
-    // it.
+    // Remember where the session ends if no `exit` follows. With a later `exit`, this docker command was meant for the
+    // container's own engine.
     if (outer.test(line) && !isOwn?.(line)) first ??= at;
     if (inner) at += extentOf(inner, lines.slice(at + 1), true)[0];
   }
@@ -373,7 +373,7 @@ export function withTypedLines(page: string, reading: Reading, after?: readonly 
     // Exit a container's prompt at once if the tutorial types nothing into it.
     const isMeant = isLeft || (!hasPerson && (isInside(session?.kind) || typed.some((line) => bare(line) !== '')));
     if (!session || !isMeant || !isAtCommand()) {
-      // Ignore an `exit` for a session that has already ended here, so that the tutorial continues.
+      // Drop an `exit` whose session has already ended, because it would end the whole tutorial.
       const isStray = !isInner && whole > 0 && exit.test(lines[at]!.trimEnd());
       const line = (isStray || ctrlC.test(lines[at]!)) && isAtCommand() ? '' : lines[at]!;
       // Use `eval` so that the tutorial continues after a syntax error, as a terminal would.

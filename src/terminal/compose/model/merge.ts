@@ -42,7 +42,7 @@ const replaced = /^(?:command|entrypoint|healthcheck\.test|ulimits\.\*)$/;
 
 function unique(items: readonly YamlValue[], rule: string): readonly YamlValue[] {
   if (!Object.hasOwn(keys, rule)) return items;
-  // An item that is still in its short form serves as its own key.
+  // A list item that is still in its short (string) form is its own key for finding duplicates.
   const keyOf = (item: YamlValue) => (isMap(item) || keys[rule] === beforeEquals ? keys[rule]!(item) : goText(item));
   return [...new Map(items.map((item) => [keyOf(item), item])).values()];
 }

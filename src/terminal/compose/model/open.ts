@@ -124,7 +124,7 @@ export async function openProject(around: Surroundings, options: ProjectOptions)
   const located = await locate(around, reader, options);
   const { folder, files } = located;
   if (files.length === 0) throw new Error('no configuration file provided: not found');
-  // The files may use `COMPOSE_PROJECT_NAME` but may also set the name, so read them with a provisional name.
+  // The files may use `COMPOSE_PROJECT_NAME` but may also set the project's name, so read them with a provisional name.
   const known = options.name || located.environment.COMPOSE_PROJECT_NAME || projectNameOf(baseName(folder));
   const environment: Record<string, string> = { ...located.environment, COMPOSE_PROJECT_NAME: known };
   const file = await reader.files(files, { folder, lookup: lookupIn(environment), above: [] });

@@ -141,7 +141,7 @@ export function oldDialect(cwd: string): Dialect {
         version === undefined && !sections.some((name) => name in value) && Object.values(value).every(isMap);
       if (isFirst)
         return { version: '1', services: mapped(value, (one) => ({ network_mode: 'bridge', ...(one as YamlMap) })) };
-      // An empty service is reported as a service without an image.
+      // Turn a null service into an empty mapping, so that it is reported as a service without an image.
       return isMap(value.services) ? { ...value, services: mapped(value.services, (one) => one ?? {}) } : value;
     },
     invalid(file, errors, value) {

@@ -56,7 +56,7 @@ async function attached(
   let code = 0;
   const ended = async (container: Own): Promise<void> => {
     const status = await found(exitCode(compose, container));
-    // `down` in another terminal has removed the container.
+    // The container is gone, as after `docker-compose down` in another terminal.
     if (status === undefined) return;
     stdout.write(`${container.name} exited with code ${status}\n`);
     if (!ending || enough.signal.aborted) return;

@@ -110,7 +110,7 @@ export class Attached {
       if (signal.aborted) return;
       since = (session.cli.now() / 1_000).toFixed(9);
       const state = await found(stateOf());
-      // `down` in another terminal has removed the container.
+      // The container is gone, as after `docker compose down` in another terminal.
       if (!state) return;
       if (isShown) this.#printer.status(name, `exited with code ${state.ExitCode}`);
       if (!state.Running && !state.Restarting) {

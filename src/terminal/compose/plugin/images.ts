@@ -134,8 +134,8 @@ export async function imageId(session: Session, image: string): Promise<string |
 }
 
 /**
- * Returns true if a simulated registry lacks an image or only invents it. An invented image's digest is derived from
- * its name.
+ * Returns true if an image was never pushed to a simulated registry, which then either lacks it or invents it. An
+ * invented image is recognized by its digest, which is derived from its name.
  */
 async function isUnpublished(session: Session, image: string): Promise<boolean> {
   const api = await session.api();
@@ -179,9 +179,10 @@ export async function ensureImages(
       together(
         [...once].map(async ([image, name]) => {
           const { platform } = project.services[name]!;
-          // One service may build the image that another service uses.
+          // Search all services for a `build`, because one may build the image that another uses.
           const { build } = Object.values(project.services).find((one) => one.image === image && one.build) ?? {};
-          // The build folder may be missing when a script runs without the rest of its repository.
+          // Only build if the build folder exists. It may be missing when a script runs without the rest of its
+          // repository.
           const folder = build && options.build !== 'never' ? (build.context ?? '.') : undefined;
           const buildable = folder !== undefined && (await session.cli.process.files.kind(folder)) === 'directory';
           const pulling = pullImage(session, progress, name, image, {

@@ -10,7 +10,7 @@ const project = (file: string, commands: string) =>
     c() { docker compose "$@"; }; q() { c "$@" > /dev/null 2>&1; }; edit() { sed -i "$1" compose.yaml; }
     ${commands}`);
 
-it("compose up recreates containers that share a recreated one's network, and restarts linked ones", async () => {
+it('compose up also recreates a service with network_mode: service:db, and restarts one that links to db', async () => {
   const { out } = await project(
     `services:
   db: {image: nginx, environment: [A=1]}

@@ -112,7 +112,7 @@ const labelsOf = (project: Project, kind: string, key: string): Labels => ({
   [label.version]: version,
 });
 
-/** Returns true if the engine is in a swarm, where it may not know an overlay network until the network is used. */
+/** Returns true if the engine is in a swarm. A swarm node may not know an overlay network until the network is used. */
 async function isSwarm(api: Api): Promise<boolean> {
   const { Swarm } = await api.get<{ readonly Swarm?: { readonly LocalNodeState?: string } }>('/info');
   return ['active', 'locked'].includes(Swarm?.LocalNodeState ?? '');
@@ -125,8 +125,8 @@ interface FoundVolume {
 }
 
 /**
- * Returns true if a volume has the settings in the Compose file. Its hash may come from another release, which must not
- * cost its data.
+ * Returns true if a volume has the settings in the Compose file. Its hash alone can't decide this: another release may
+ * hash differently, and recreating the volume would lose its data.
  */
 function isAsWanted({ Driver, Options, Labels }: FoundVolume, volume: Volume): boolean {
   const text = (map: object | null | undefined) =>

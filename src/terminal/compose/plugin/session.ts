@@ -159,7 +159,9 @@ export class Session {
     }
   }
 
-  /** Asks the user to confirm a destructive action. Without a terminal, it prints the bare question. */
+  /**
+   * Asks the user to confirm a destructive action. Without a terminal, it prints only the question and reads one line.
+   */
   async confirms(question: string): Promise<boolean> {
     if (this.cli.process.stdin.isTerminal) return confirmed(this.cli, `? ${question}`);
     this.cli.out(question);

@@ -159,7 +159,7 @@ export const stats: Handler = async ({ cli, flags, operands }) => {
   const all = flags.is('all');
   const { signal, clock } = cli.process;
   const isPaced = !live && clock.timeout !== undefined;
-  // A simulated engine immediately returns the past second's stats, so wait first for that second to fall within this
+  // Wait a second first: a simulated engine answers at once with the past second's stats, which would predate this
   // command.
   if (isPaced) await clock.sleep(sampleTime, signal);
   if (signal.aborted) return stoppedBy(signal);
@@ -197,8 +197,8 @@ function listed(cli: Cli, format: string, gauges: Gauges, truncate: boolean): st
 }
 
 /**
- * Returns the output that redraws the screen: from the top, the text as is, then again with each line cleared to its
- * end, then a clear of everything below.
+ * Returns the output that redraws the screen. It writes the text from the top, writes it again while clearing the rest
+ * of each line, and then clears everything below.
  */
 function redrawn(text: string): string {
   const drawn = `\x1b[H${text}`;

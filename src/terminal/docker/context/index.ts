@@ -91,8 +91,8 @@ const use: Handler = async ({ cli, operands }) => {
     await readContext(cli, name);
   }
   const { env, isReal } = cli.process;
-  // The shell sets DOCKER_CONTEXT itself, so the script would stay on the old engine while the user's other terminals
-  // switched to the new one.
+  // Refuse the switch. The shell sets DOCKER_CONTEXT itself, so the script would stay on the old engine while the
+  // user's other terminals moved to the new one.
   if (isReal && env.DOCKER_CONTEXT === 'default' && name !== 'default')
     throw new CliError(
       `This shell stays with the engine of --host: use --context ${name}, or unset DOCKER_CONTEXT first`,

@@ -30,7 +30,7 @@ interface BuildContext {
 export interface PreparedBuild extends BuildContext {
   /**
    * Sends the build and streams the engine's response: all lines, or only the image ID if `quiet`. `version` 1 is the
-   * classic builder, and 2 skips what the target doesn't need. `body` replaces the archive.
+   * classic builder, and 2 skips the stages that the target doesn't need. `body` replaces the context's archive.
    */
   send(quiet: boolean, version?: 1 | 2, body?: Uint8Array): Promise<AsyncIterable<Uint8Array>>;
 }

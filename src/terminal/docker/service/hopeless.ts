@@ -3,12 +3,13 @@ import { formatDuration } from '../../../formats/duration';
 import { CliError } from '../errors';
 
 /**
- * The number of ended tasks in one slot after which more are expected to fail too. A database that they wait for would
- * be up by then.
+ * The number of ended tasks in one slot after which the command gives up waiting. If the tasks only needed a database
+ * to start, it would be up by then.
  */
 const mostFailures = 12;
 /**
- * The scheduler avoids a node after five failures, so this many failures on one node mean that it has no better node.
+ * The number of failures on one node that shows that the scheduler has no better node, as it normally avoids a node
+ * after five.
  */
 const mostOnNode = 8;
 /** The time in milliseconds after which an unchanged task state is no longer printed again. */
@@ -40,8 +41,8 @@ export class Hopeless {
   constructor(private readonly timeout: number) {}
 
   /**
-   * Checks the tasks, and throws if they will never run. Returns true once they have been unchanged for a while.
-   * Failures aren't counted while `isChanging`, because an update ends by itself.
+   * Checks a service's tasks, and throws if they will never run. Returns true once they have been unchanged for a
+   * while. Failures aren't counted during an update (`isChanging`), because an update ends by itself.
    */
   look(tasks: readonly Task[], nodes: readonly Node[], now: number, isChanging = false): boolean {
     const state = tasks.map(({ ID, Status }) => `${ID} ${Status.State} ${Status.Err ?? ''}`).join('\n');

@@ -90,7 +90,7 @@ function portsOf(ports: readonly PortConfig[]): string {
   for (const { PublishMode, Protocol, PublishedPort: published = 0, TargetPort: target = 0 } of sorted) {
     if (PublishMode !== 'ingress') continue;
     const last = ranges.at(-1);
-    // Go subtracts unsigned numbers here, so a target port below the previous one never counts as adjacent.
+    // The real CLI subtracts unsigned numbers here, so a target port below the previous one never counts as adjacent.
     const near = (port: number, from: number) => port - from >= 0 && port - from <= 1;
     const grows =
       last !== undefined &&

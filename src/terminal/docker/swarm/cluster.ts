@@ -41,7 +41,7 @@ const init: Handler = async ({ cli, flags }) => {
     if (!(error instanceof CliError) || !noAddress.test(error.message)) throw error;
     throw new CliError(`${error.message} - specify one with --advertise-addr`);
   });
-  // On a real machine, access to the marker file's folder may be denied.
+  // Ignore errors: on a real machine, the folder of the file that marks a restored backup may not be readable.
   if (body.ForceNewCluster && (await cli.process.files.kind(restoredMark).catch(() => undefined)))
     cli.error(emptyBackupNote);
   cli.process.guesses?.forgetRoles(cli);

@@ -75,7 +75,7 @@ const ps: Handler = async ({ cli, flags, operands }) => {
   for (const name of operands.length > 0 ? operands : ['self']) {
     try {
       const { ID } = await api.get<Node>(`/nodes/${part(nonEmpty('node', await nodeReference(api, name)))}`);
-      // Like the real CLI, this keeps the earlier nodes in the filter, so their tasks are printed again.
+      // Like the real CLI, keep the earlier nodes in the filter, so that their tasks are printed again.
       filters.node = [...(filters.node ?? []), ID];
       tasks.push(...(await api.get<Task[]>('/tasks', { filters })));
     } catch (error) {

@@ -50,8 +50,8 @@ export async function printTasks(cli: Cli, tasks: readonly Task[], options: Task
     (one, other) =>
       compareNatural(one.name, other.name) || parseTimestamp(other.task.CreatedAt) - parseTimestamp(one.task.CreatedAt),
   );
-  // Older tasks are tracked by ID: `node ps` for several nodes lists some tasks more than once, and then indents all
-  // their rows.
+  // Track the older tasks, which are indented, by ID. `node ps` for several nodes lists some tasks more than once, and
+  // then indents all their rows.
   const earlier = new Set(
     named.filter(({ name }, place) => named[place - 1]?.name === name).map(({ task }) => task.ID),
   );

@@ -34,7 +34,7 @@ function detailedRows(
 ): DetailedRows {
   return {
     Images: (Images ?? []).map((image) => detailedImageRow(cli, image, truncate)),
-    // Omits the image's size, which would suggest that each container has its own copy.
+    // Omit the image's size from a container's row, where it would suggest that each container has its own copy.
     Containers: (Containers ?? []).map((one) => containerRow(cli, { ...one, SizeRootFs: 0 }, truncate)),
     Volumes: (Volumes ?? []).map(volumeRow),
     BuildCache: [...(BuildCache ?? [])].sort(cacheOrder).map((record) => cacheRow(cli, record, truncate)),

@@ -26,8 +26,8 @@ export async function userOf(cli: Cli): Promise<string> {
 }
 
 /**
- * Returns an explanation if a credential helper holds the user's real login for a registry, or would store a new one
- * (`isNew`).
+ * Returns a message that this shell doesn't run credential helpers, if one holds the user's real login for a registry
+ * or would store a new one (`isNew`).
  */
 function aboutHelper(cli: Cli, { auths, credHelpers, credsStore }: Settings, server: string, isNew = false) {
   const helper = credHelpers?.[server] ?? (isNew || auths?.[server] ? credsStore : undefined);
@@ -124,13 +124,15 @@ export const login: Handler = async ({ cli, flags, operands }) => {
             return cli.process.guesses.accountFor(cli, given);
           }),
         ).catch(async (error) => {
-          // A script's own login replaces the assumed default login, even if Docker Hub refuses it.
+          // The simulation's default Docker Hub login is dropped when a script tries its own, even if that one is
+          // refused.
           const isAssumed =
             !cli.process.isReal &&
             server === dockerHub &&
             stored &&
             stored.password === madeUpPassword(stored.username);
-          // A placeholder password doesn't count, because a tutorial's reader would replace it with a valid one.
+          // Keep the default login if the password is a placeholder, which a tutorial's reader would replace with a
+          // valid one.
           const isMeant = !cli.process.guesses?.isPlaceholder(given.password);
           const isRefused = error instanceof DaemonError && error.httpStatus === 401;
           if (isAssumed && isMeant && isRefused) await forget(cli, [dockerHub]);

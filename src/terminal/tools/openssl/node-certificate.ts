@@ -29,8 +29,8 @@ type Hold = <Result>(work: Promise<Result>) => Promise<Result>;
 const made = new Map<string, Certificate>();
 
 /**
- * Returns true for a certificate that a simulated swarm issued. A stand-in key signed it, because the swarm never
- * reveals a root's key.
+ * Returns true for a certificate that a simulated swarm issued. Such a certificate is signed with a stand-in key,
+ * because a swarm never reveals its root key.
  */
 export const isOfSwarm = ({ bytes }: Certificate): boolean =>
   [...made.values()].some((one) => isSame(one.bytes, bytes));

@@ -60,7 +60,7 @@ async function run(work: Work): Promise<void> {
   const about = (depth: number) => `depth=${depth} ${nameText(chain[depth]!.subject)}\n`;
   let last: keyof typeof problems | undefined;
   for await (const [number, depth] of problemsOf(work, chain, trusted)) {
-    // The machine has no CA bundle, so it trusts any public authority, as the simulated `curl` does.
+    // Trust any public authority, as the simulated `curl` does, because the machine has no CA bundle.
     if (number === 20 && isPublic(shown[0]!)) continue;
     for (last of number === 20 && chain.length === 1 ? ([20, 21] as const) : [number])
       work.say(`${about(depth)}verify error:num=${last}:${problems[last]}\nverify return:1\n`);

@@ -102,8 +102,8 @@ function madeUp({ name, subject, issuer, kind, from, hours, ...more }: OwnCertif
 }
 
 /**
- * Picks the chain that a server presents for a host name, from its answer to `tlsHello`. Returns '' if one of several
- * chains is only a placeholder.
+ * Picks the certificate chain for a host name from a server's answer to `tlsHello`. Returns '' if the server has
+ * several chains and one of them is only a placeholder.
  */
 export function shownChain(text: string, host: string): string {
   const chains = text
@@ -122,12 +122,12 @@ export function checked(process: Process, text: string, host: string, authoritie
   const [leaf, ...others] = certificatesIn(shownChain(text, host));
   if (!leaf) return undefined;
   const given = authorities === undefined ? '' : (process.fs.read(normalizePath(authorities, process.cwd)) ?? '');
-  // A server's own CA has no file in the simulation, so a script that tried to copy it names a file without
-  // certificates.
+  // Skip the check if the user's CA file has no certificates. The script probably copied the server's own CA, which has
+  // no file in the simulation.
   const meansOwn = authorities !== undefined && certificatesIn(given).length === 0;
   if (meansOwn && text.startsWith('own ') && !isIssuer(leaf, leaf)) return undefined;
-  // The simulation only pretends that a public authority issued the certificate, and the user's CA file may contain the
-  // real one.
+  // Skip the check if the certificate only pretends to come from a public authority, because the user's CA file may
+  // contain the real authority.
   if (authorities !== undefined && isPublic(leaf) && text.includes('"isPublic"')) return undefined;
   const trusted = [...certificatesIn(given), ...ownAuthorities(process)];
   const number = problemOf(chainOf(leaf, trusted, others), trusted, process.sim.now / 1_000, given === '');

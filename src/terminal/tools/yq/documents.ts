@@ -19,7 +19,8 @@ const keepingNumbers =
 
 /** Parses a text into YAML documents. An empty text yields one empty document. */
 export function documentsOf(text: string, file: string, numbers: ReadonlyMap<unknown, string>): readonly Document[] {
-  // A file mode or version also keeps its zeros when it is moved, unless the document has the same number without them.
+  // Keep the zeros of a file mode or version such as `0440` or `1.10` when an edit moves it, unless the document also
+  // has that number without them.
   const written = new Set(text.match(/(?<![\w.])\d+(?:\.\d+)?\b/g));
   const moved = (text.match(/(?<=: )(?:0\d{3}|\d+\.[1-9]+0+)(?=\s|$)/g) ?? [])
     .map((word) => [Number(word), word] as const)

@@ -43,7 +43,7 @@ function resultsOf(
     change(document, [], old, values[0]);
     return [[values[0], []]];
   }
-  // Strings are always printed without quotes, so they need no path.
+  // Look up the results' paths, to keep their formatting. Strings need none, as they are always printed without quotes.
   const paths = values.some((value) => typeof value !== 'string') ? jq(process, `path(${filter})`, old) : [];
   const fits = Array.isArray(paths) && paths.length === values.length;
   return values.map((value, at) => [value, fits ? (paths[at] as unknown[]) : undefined]);

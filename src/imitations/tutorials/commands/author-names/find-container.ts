@@ -38,10 +38,10 @@ async function findUnnamed(
 }
 
 /**
- * Finds the container for an ID or placeholder by choosing a service, in this order: the one named in the tutorial's
- * output or the placeholder; the one that the tutorial inspects next or inspected last; the newest one that `command`
- * doesn't connect to, unless its stack has several services or a standalone container is newer. Otherwise it only
- * succeeds on a machine that runs one kind of container. Containers already used for other IDs come last.
+ * Finds a container to replace a tutorial's container ID or placeholder. It prefers the service named in the tutorial's
+ * output or the placeholder, then the one that the tutorial inspects next or inspected last. Next comes the newest
+ * service that `command` doesn't connect to, unless its stack has several services or a standalone container is newer.
+ * Without a service, the machine must run only one kind of container. Containers already used for other IDs come last.
  */
 export async function findContainer(
   state: NameState,

@@ -53,7 +53,7 @@ export async function findNode(
     .filter((one) => one !== own && !taken?.includes(one.ID) && !hasOtherLabel(one, argv))
     .sort((a, b) => Number(a.Status.State === 'down') - Number(b.Status.State === 'down'));
   const free = rest.filter(({ ID }) => isFree(ID));
-  // A machine that has rejoined the swarm is listed twice.
+  // A hostname may match several nodes, because a machine that has rejoined the swarm is listed twice.
   const listed = all.filter(({ Description }) => Description.Hostname === row?.[0]);
   // Tutorials only drain and promote nodes that are up.
   const mayBeDown = verb !== 'promote' && !(verb === 'update' && isOpen);
@@ -76,7 +76,7 @@ export async function findNode(
     free.find(hasRole) ??
     // A tutorial that labels nodes labels each of them, including the shell's own.
     (isOwn || (isLabel && (rest.length === 0 || (/\d\W?$/.test(word) && isFree(own!.ID)))) ? own : undefined) ??
-    // Several placeholders may refer to the same node.
+    // Fall back to a node that already replaces another placeholder, as several may mean the same node.
     (isOpen
       ? (rest.find(hasRole) ?? (all.length === 2 || /^(?:inspect|ps)$/.test(verb) ? rest[0] : undefined))
       : undefined) ??

@@ -58,9 +58,9 @@ export async function findService(
     ({ Spec: { Name, Labels } }) => madeUp.test(Name) && !words.has(Name) && !Labels?.[stackLabel],
   );
   const meant = (nameless.length > 0 || !isID ? nameless : all).map(({ Spec }) => Spec.Name);
-  // Learners sometimes type the image's name, which fails on a real swarm too.
+  // Don't treat an image's name as a service: learners make this mistake, and it fails on a real swarm too.
   const isImage = all.some(({ Spec }) => Spec.TaskTemplate.ContainerSpec?.Image?.includes(word));
-  // Some IDs look like names, because all their digits are at the end.
+  // A word that looks like a name may still be an ID whose digits are all at the end.
   const mayBeID = /^[a-z]+\d+$/.test(word) && word.length === 12 && isOnlyAsked(word, 'service');
   if (!isName && !isID && (isImage || (all.length > 1 && !mayBeID))) return undefined;
   const free = meant.length === 1 ? meant : meant.filter(isFree);

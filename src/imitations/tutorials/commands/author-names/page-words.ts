@@ -23,8 +23,8 @@ export function readPageWords(page: string) {
   /** True if the tutorial runs a command that prints container IDs. */
   const hasList = /docker (?:container )?(?:ls|ps|run (?!.*--name).*(?<= )-[iqt]*d)/.test(page);
   /**
-   * Returns true if the word only appears in commands for existing objects of this kind. A real name would also appear
-   * where its object is created or used.
+   * Returns true if the tutorial only uses the word in commands that take an existing object of this kind. A real name
+   * would also appear where its object is created or used.
    */
   const isOnlyAsked = (word: string, kind: Kind): boolean =>
     page

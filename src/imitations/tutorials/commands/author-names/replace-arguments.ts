@@ -47,7 +47,10 @@ function guessKind(page: PageWords, word: string, argv: readonly string[] = []):
   return /^(?:Down|Ready)$/.test(second) ? 'node' : /\.(?:\d+|\w{25})$/.test(name) ? 'task' : 'container';
 }
 
-/** Returns the name to remove instead of an ID. This is never guessed: only the tutorial's own output may name it. */
+/**
+ * Returns the name that replaces the author's ID in a remove command. It is never guessed, only read from the
+ * tutorial's output.
+ */
 function removalTarget({ page }: NameState, process: Process, word: string, kind: Kind): string | undefined {
   const name =
     /^[0-9a-z]+$/.test(word) && !page.isGiven(word) ? page.rowOf(word)?.at(kind === 'container' ? -1 : 0) : undefined;
@@ -69,7 +72,7 @@ interface Operand {
 async function resolveOperand(state: NameState, process: Process, { word, kind, at, taken }: Operand): Promise<void> {
   const { argv, env } = process;
   const { meanings, page } = state;
-  // A placeholder may refer to a different container or service each time.
+  // Forget a placeholder's earlier replacement, as it may mean a different container or service each time.
   if (
     isPlaceholder(word) &&
     (kind !== 'node' ||
