@@ -116,7 +116,7 @@ export class Attachments {
       for (const { taskID } of attachments) this.daemon.attacher?.detach(taskID);
       this.attached.delete(container.id);
     } catch {
-      // A container can exit while no manager is reachable. It is detached when the node reconnects.
+      // Ignore the error: no manager is reachable. The exited container is detached when the node reconnects.
     }
   }
 }

@@ -57,8 +57,8 @@ export class FileCopies {
   }
 
   /**
-   * Returns true if the machine has changed its copy of a user's file. Returns false for a user's folder, which may
-   * have new files by now.
+   * Returns true if the machine has changed its copy of a user's file. Always returns false for a folder, even if files
+   * were added to it.
    */
   isChanged(path: string): boolean {
     return this.get(path) !== folderPrint && !hasPrint(this.files, path, this.get(path));
@@ -95,8 +95,8 @@ export class FileCopies {
   }
 
   /**
-   * Adapts an append to a user's file so that it matches this machine's copy. Another client may already have sent some
-   * of the appended lines, or different ones.
+   * Adjusts an append to a user's file so that it matches this machine's copy of the file. Another client may already
+   * have sent some of the appended lines, or different ones.
    */
   adaptToMachine(path: string, file: UserFile): UserFile {
     const print = withoutMode(this.#prints.get(path));

@@ -354,8 +354,8 @@ export class Daemon implements WireNode {
   }
 
   /**
-   * Boots the machine. Containers that were running have exited, with 255 or their stop code, and the agent registers
-   * again.
+   * Boots the machine and registers its agent again. Containers that were running count as exited, with code 255 or the
+   * code with which they stopped.
    */
   powerOn(): void {
     if (this.#powered) return;

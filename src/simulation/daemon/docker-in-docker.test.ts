@@ -25,7 +25,7 @@ it("an engine in a container picks a bridge subnet that differs from that contai
   expect(out).toBe('172.18.0.2:2377\n');
 });
 
-it('a single manager in docker:dind keeps its swarm when its address changes, and advertises the old one', async () => {
+it('a lone dind manager keeps its swarm when its address changes, and still advertises the old address', async () => {
   const { out } =
     await run(`up() { docker run -dq --privileged --name mm -h mm --net lab --ip 172.30.0.$1 -v data:/var/lib/docker docker:dind; sleep 20; }
     { docker network create --subnet 172.30.0.0/24 lab; up 5; docker exec mm docker swarm init; docker rm -f mm; up 2; } > /dev/null

@@ -80,8 +80,8 @@ const common: ReadonlyMap<string, string> = new Map([
 const links: ReadonlyMap<string, string> = new Map([['/lib/systemd', '/usr/lib/systemd']]);
 
 /**
- * Paths that count as written from the start, so that a shell on the machine receives them. A shell brings its own
- * programs and home folders, but not these.
+ * Paths that count as written when the disk is created, so that they are sent to any shell on the machine. A shell has
+ * its own programs and home folders, but lacks these paths.
  */
 const firstWritten: ReadonlySet<string> = new Set([
   ...['/etc/hosts', '/etc/resolv.conf', '/var/log/auth.log', '/var/log/syslog'],
@@ -103,7 +103,10 @@ const nodeFiles = [
 ];
 const wal = raftLogFile.slice(swarmFolder.length + 1);
 const managerFiles = ['raft/snap-v3-encrypted/', wal];
-/** The file in which the engine records the first line of the raft log that it last wrote. */
+/**
+ * The file in which the engine notes the first line of its raft log, to recognise later whether a user replaced the
+ * log.
+ */
 const ownLog = '/run/docker/swarm.sum';
 
 export const volumeFolder = (name: string): string => `/var/lib/docker/volumes/${name}/_data`;
@@ -119,7 +122,10 @@ export class HostDisk {
   #shares: readonly MountedFiles[] = [];
   /** Paths that were ever seen in a share or under its mount point. Other machines change them without notification. */
   readonly #shared = new Set<string>();
-  /** The version last seen at each path of Vagrant's shares. `at` is the sequence number at which it was first seen. */
+  /**
+   * The last seen version of each path in Vagrant's shared folders. `at` is the sequence number at which that version
+   * was first seen.
+   */
   readonly #seen = new Map<string, { readonly at: number; readonly facts: string; readonly content: unknown }>();
   readonly files = new FileSystem({ base: common, links, mounts: this.#mounts });
   readonly changes = new MountChanges(this.files);
@@ -135,7 +141,7 @@ export class HostDisk {
   #count = 1;
   /** The path that `give` is currently writing. That write needn't be reported back to the client that sent it. */
   #giving: string | undefined;
-  /** A text that identifies this disk in the current history; see `LabDiskMark`. */
+  /** A text that identifies this disk in the cluster's current history; see `LabDiskMark`. */
   mark: string | undefined;
   /** Called when a command renames the machine, adds addresses or reloads its engine. */
   onName: () => void = () => {};
@@ -166,8 +172,8 @@ export class HostDisk {
   }
 
   /**
-   * Recreates the subfolders of the engine's or containerd's root, as those do at start. Returns true if all were
-   * missing.
+   * Recreates the subfolders of the engine's or containerd's data root, as these daemons do when they start. Returns
+   * true if all subfolders were missing.
    */
   renew(root: string): boolean {
     const own = folders.filter((path) => path.startsWith(`${root}/`));
@@ -192,7 +198,9 @@ export class HostDisk {
     this.files.change(`${swarmFolder}/certificates/swarm-node.key`, { mode: 0o600 });
   }
 
-  /** A manager's raft log. It is empty while the manager runs, unless a user has replaced the file. */
+  /**
+   * The content of a manager's raft log file. It is empty while the manager runs, unless a user has replaced the file.
+   */
   get raftLog(): string {
     return this.files.read(`${swarmFolder}/${wal}`) ?? '';
   }
@@ -335,10 +343,10 @@ export class HostDisk {
   #recordWrite(path: string): void {
     if (path === '/etc/hostname' || path === addressesFile || path === reloadMark) this.onName();
     if (path === mountTable) this.#mountShares();
-    // A user's own write is recorded only if the path was written before, for example by a container.
+    // A write that came from a user is recorded only if the path was written before, for example by a container.
     if (path === this.#giving && !this.#written.has(path) && !firstWritten.has(path)) return;
-    // Mounted volumes keep /var/lib/docker and its `volumes` folder in existence, but these mustn't reappear after a
-    // user has moved them.
+    // Don't record a user's change to /var/lib/docker or its `volumes` folder. Mounted volumes keep both in existence
+    // here, so recording them would make them reappear after the user has moved them.
     if (path === this.#giving && /^\/var\/lib\/docker(?:\/volumes)?$/.test(path)) return;
     this.#written.delete(path);
     this.#written.set(path, ++this.#count);
@@ -350,8 +358,8 @@ export class HostDisk {
     const files: Record<string, LabFiles[string]> = {};
     const since = number > this.#count ? 0 : number;
     for (const { target } of this.#shares) this.#walk(target);
-    // A shell keeps no copy of a file that equals the user's own file, so all shares except Vagrant's are sent in full
-    // each time.
+    // Send all shared folders except Vagrant's in full each time, because a shell keeps no copy of a file that equals
+    // the user's own.
     const ofVagrant = readShares(this.files.read(mountTable)).filter(({ device }) => device === 'vagrant');
     const isKnown = (path: string): boolean =>
       ofVagrant.some(({ target }) => isAtOrBelow(path, target)) &&

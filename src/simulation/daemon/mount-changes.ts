@@ -7,8 +7,9 @@ import { normalizePath } from '../unix/files/file-system';
 const maxFileSize = 16 * 1024 ** 2;
 
 /**
- * Tracks the changes that containers make to a machine's disk through their mounts. Tracking starts with the first
- * `take`, which isn't in the journal, so a replayed, past or copied cluster has no changes and they affect no state.
+ * Tracks the changes that containers make to a machine's disk through their mounts. Tracking starts at the first
+ * `take`, which the journal doesn't record. So a replayed, past or copied cluster reports no changes, and tracking
+ * never affects the simulation's state.
  */
 export class MountChanges {
   readonly #pending = new Map<string, { readonly before: LabEntry; readonly writers: Set<Writer> }>();

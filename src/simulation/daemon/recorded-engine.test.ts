@@ -121,7 +121,7 @@ it('during docker wait, a container sees a file that the script created in its b
   expect(out).toBe('0\n');
 });
 
-it('a config can be mounted inside a volume; one on a directory, or host network with ports, fails the task', async () => {
+it('a config can be mounted in a volume; a task fails with a config over a directory, or --network host -p', async () => {
   const { out } = await run(`echo a | docker config create conf - > /dev/null
     once() { docker service create -d --restart-condition none "$@" > /dev/null; sleep 9; }
     once --name a --mount src=data,dst=/v --config src=conf,target=/v/in/a busybox sh -c 'touch /v/b; find /v -type f; cat /v/in/a'
@@ -140,7 +140,7 @@ it('stack rm --detach=false waits only for the first task, and timeout can inter
   expect(out).toBe('0\n124\n');
 });
 
-it('--read-only still provides the workdir and /dev/shm; a volume on a file and a non-numeric uid are refused', async () => {
+it("--read-only keeps the workdir and /dev/shm; a volume over a file and a secret's non-numeric uid fail", async () => {
   const { out } = await run(`exec 2>&1; docker run --read-only -w /w busybox sh -c 'ls -d /w; touch /dev/shm/a /w/a'
     docker run -v conf:/etc/passwd busybox 2>&1 | grep -o 'merged.*'
     echo a | docker secret create s - > /dev/null; docker service create -d --name a --secret src=s,uid=bob busybox > /dev/null
@@ -211,7 +211,7 @@ it('docker commit keeps the mount points of secrets, configs and volumes, withou
   );
 });
 
-it('node ps with several nodes lists a task twice and indents both rows', async () => {
+it("docker node ps with two nodes lists the first node's task twice, with both rows indented", async () => {
   const { out } = await run(`docker service create -q --name web --mode global nginx > /dev/null
     docker node ps swarm-1 swarm-2 --format 'table {{.Name}} {{.Node}}' | sed 's/web[.][a-z0-9]*/web/' | LC_ALL=C sort`);
   expect(out).toBe(' \\_ web swarm-1\n \\_ web swarm-1\nNAME NODE\nweb swarm-2\n');
@@ -290,7 +290,7 @@ ssh swarm-2 docker run -qd -p 127.0.0.1:82:80 nginx > /dev/null; ssh -fNL 9000:l
   expect(out).toBe('0 7 7 7 6 0 0 ');
 });
 
-it("a container can't publish a port that the routing mesh uses, and picks the next one from a range", async () => {
+it("a container can't publish a port that the routing mesh uses, and skips that port in a port range", async () => {
   const { out, err } = await run(`docker service create -q -p 81:80 nginx > /dev/null
 docker run -qd -p 81:80 nginx > /dev/null; docker port $(docker run -qd -p 81-82:80 nginx) | head -1`);
   expect(err).toContain('failed to bind host port for 0.0.0.0:81:172.17.0.2:80/tcp: address already in use');

@@ -40,7 +40,9 @@ export class Tunnels {
     return this.#taps.size > 0;
   }
 
-  /** Reports an exchange to the packet captures on both nodes. Only the sender sees lost packets. */
+  /**
+   * Reports a network exchange to the packet captures on both nodes. Lost packets appear only in the sender's capture.
+   */
   carry(exchange: Exchange & OverlayPath): void {
     const { networkID, sender, peer } = exchange;
     const receiver = this.wire.nodeOf(networkID, peer);

@@ -12,7 +12,7 @@ const dump = 'timeout 40 tcpdump -nt -i eth0';
 const withoutPorts = (text: string) => text.replace(/\.\d{5}\b|, id \d+/g, '');
 
 it.each(['sudo', 'ssh swarm-2', 'docker run --net host nicolaka/netshoot'])(
-  '%s tcpdump shows a ping on an overlay network inside VXLAN packets',
+  'with the prefix "%s", tcpdump shows an overlay ping inside VXLAN packets',
   async (place) => {
     const { out, err } = await run(`${overlay()}; ${during(`${place} ${dump} udp port 4789`, ping)}`);
     expect(withoutPorts(out)).toBe(`IP 192.168.99.101 > 192.168.99.102.4789: VXLAN, flags [I] (0x08), vni 4097

@@ -9,7 +9,7 @@ import type { HostDisk } from './host-disk';
 import type { OverlayPath } from './tunnels';
 import { Tunnels } from './tunnels';
 
-/** A node as other nodes and containers reach it by its address. */
+/** The interface through which other nodes and containers reach a node at its address. */
 export interface WireNode {
   readonly hostname: string;
   /**
@@ -57,7 +57,7 @@ interface Attached {
 export class Wire {
   readonly #networks = new Map<string, Map<string, Attached>>();
   readonly #nodes = new Map<string, WireNode>();
-  /** Containers' commands that are run outside the simulation. */
+  /** The commands, such as `docker`, that containers start but that run outside the simulation. */
   readonly remoteCommands = new RemoteCommands();
   readonly tunnels: Tunnels = new Tunnels(this);
   /** Returns the machine that represents the engine inside a container. `hostname` is the container's node. */
@@ -74,18 +74,21 @@ export class Wire {
   metrics: (hostname: string) => string = () => '';
   /** Returns the store of a node's swarm. With `here`, the node itself must be a manager. */
   swarm: (hostname: string, asked: 'here' | 'a manager') => Store | undefined = () => undefined;
-  /** Returns the main address of the machine that advertises this other address to its swarm. */
+  /** Given a secondary address that a machine advertises to its swarm, returns that machine's main address. */
   advertisedBy: (address: string) => string | undefined = () => undefined;
   /** Returns the address of the machine that was renamed to `name`. */
   renamedTo: (name: string) => string | undefined = () => undefined;
-  /** Returns true if a service's port appears in its own labels, or next to its name in other services' settings. */
+  /**
+   * Returns true if a port number appears in a service's labels, or next to the service's name in other services'
+   * settings.
+   */
   namesPort: (serviceID: string, port: number) => boolean = () => false;
   /** Returns true if a swarm service has this name or alias. */
   isService: (name: string) => boolean = () => false;
 
   /**
-   * Loads the owner of an address from storage if it isn't loaded yet, searching these networks or all. Returns false
-   * if nothing was loaded.
+   * Loads the container that has an address from storage, if it isn't loaded yet. Searches the given networks, or all
+   * by default. Returns false if nothing was loaded.
    */
   wake: (address: string, networkIDs?: readonly string[]) => boolean = () => false;
 

@@ -1,4 +1,5 @@
-// A server answers within one event, even through proxies, so it can't sleep. Its client sleeps for it instead.
+// Simulates slow responses. A server answers within one simulation event, even through proxies, so it can't sleep. It
+// records its delay instead, and the client sleeps for that time.
 import type { Micros } from '../runtime';
 import { millisecond, second } from '../runtime';
 import type { Process } from './process';
@@ -15,8 +16,8 @@ export function delayAnswer(milliseconds: number): void {
 }
 
 /**
- * Returns a server's response, the delay added by it and its upstream servers, and the application that caused the
- * delay.
+ * Runs a server's request handler. Returns its response, the delay that the server and its upstreams added, and the
+ * application that caused the delay.
  */
 export function timed<Answer>(answer: () => Answer): readonly [Answer, Micros, Holder | undefined] {
   const before = waited;
@@ -55,7 +56,8 @@ export function* awaited(
   const { sim } = process;
   const end = sim.now + Math.min(took, Math.round(seconds * second));
   const step = Math.max(100 * millisecond, Math.round(took / 100));
-  // The last step isn't checked, because a server that shuts down gracefully exits just as it sends its last response.
+  // Don't check the container after the last sleep: a server that shuts down gracefully exits just as it sends its last
+  // response.
   while (sim.now + step < end) {
     yield sleep(sim, step);
     if (sim.now >= end || (yield* held.runs())) continue;

@@ -9,7 +9,10 @@ export const marks = { go: '\x7fELF go ', java: 'PK java ' };
 export const looksStandIn = (text: string): boolean =>
   text === '\x7fELF' || text.trimEnd() === assumedText || Object.values(marks).some((mark) => text.startsWith(mark));
 
-/** Marks a program as only imitated, so that its container's changes never reach the user's real files. */
+/**
+ * Marks the process as running an imitated program, so that its container's file changes are never written to the
+ * user's real files.
+ */
 export function standsIn(process: Process): void {
   noteImitated(process);
   if (process.fs.writer) process.fs.writer.standsIn = true;

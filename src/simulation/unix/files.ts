@@ -29,8 +29,8 @@ export type Files = Pick<
   /** Returns a file's bytes, loading large content lazily. */
   farBytes?(path: string): Uint8Array | LazyBytes | undefined;
   /**
-   * Creates a folder on the simulated machine that is already visible here. Returns true if it was only visible, as the
-   * user's real folders are in a login's home folder.
+   * Creates a folder on the simulated machine at a path that already appears as a folder. Returns true if the folder
+   * only appeared there, as the user's real folders do in a remote login's home folder.
    */
   keepFolder?(path: string): boolean;
   /** Makes a folder visible in the home folder of another user of the machine. */
@@ -42,9 +42,9 @@ export type Files = Pick<
   spare?(path: string): boolean;
   /** Runs `work` so that its changes affect only the simulated machine, even at paths of the user's real files. */
   inLogin?<Result>(work: () => Result): Result;
-  /** The container that owns these files, if it can change a folder of a machine. */
+  /** The container that owns these files. Set only if it can write to a host folder through a mount. */
   readonly writer?: Writer | undefined;
-  /** The user's own files, which are the part of these files that other machines share. */
+  /** The user's own files only, without those of the simulated machine. Other machines see this part too. */
   readonly elsewhere?: Files;
   /** Moves a file or folder in one step, if the file system supports that. Throws like `write`. */
   rename?(from: string, to: string): void;

@@ -58,8 +58,8 @@ export const hasKeyboard = (process: Process): boolean =>
   process.terminal !== undefined && (process.isTerminal?.(0) ?? true);
 
 /**
- * Returns true if the process's terminal is shown in a user's window. A container's terminal that a script or a page
- * uses has no size.
+ * Returns true if the process's terminal is shown in a user's window. The test is its size: a terminal that only a
+ * script or a page uses has none.
  */
 export const hasWindow = ({ terminal }: Process): boolean => (terminal?.size[0] ?? 0) > 0;
 

@@ -37,7 +37,10 @@ export function limitOf({ fs }: Process): number {
   return Number(text) || Number.POSITIVE_INFINITY;
 }
 
-/** Kills a program that holds `bytes` at once if that reaches its container's memory limit. No limit is below 6 MiB. */
+/**
+ * Declares that a program holds `bytes` in memory, and kills it if that reaches its container's memory limit. Less than
+ * 6 MiB, the smallest possible limit, is ignored.
+ */
 export function hold(process: Process, bytes: number): void {
   if (bytes >= 6 * 2 ** 20 && bytes >= limitOf(process)) process.exhaust?.();
 }

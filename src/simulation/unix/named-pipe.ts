@@ -13,7 +13,7 @@ class NamedPipe {
   /** The number of times that each end was opened. A process waiting for the other end watches this for a change. */
   #opened = { read: 0, write: 0 };
   #waiting: (() => void)[] = [];
-  /** Set while the pipe has writers and no reader. */
+  /** The grace period for short writes. Set while the pipe has writers but no reader. */
   #parting: Parting | undefined;
 
   constructor(private readonly sim: Process['sim']) {}

@@ -6,14 +6,14 @@ import type { Input, Process, Wait } from './process';
 export class BrokenPipe extends Error {}
 
 /**
- * The most characters that a pipe buffers before its writer is ended for lack of a reader, in containers and on the
- * user's own machine.
+ * The most characters that a pipe buffers, in containers and on the user's own machine. Beyond that, the writer is
+ * ended as if the reader were gone.
  */
 const capacity = { container: 4 * 1024 ** 2, host: 2 ** 29 };
 
 /**
- * The grace limits for a writer whose reader has just exited: a pipe buffer's worth of characters, and a time in
- * microseconds.
+ * The limits within which writes still succeed after a pipe's reader has exited: a pipe buffer's worth of characters,
+ * and a time in microseconds.
  */
 const late = { size: 65_536, time: 10_000 };
 

@@ -13,7 +13,10 @@ const readers = /^(?:g?awk|base64|cat|cut|[ef]?grep|head|jq|less|md5sum|more|nl|
 /** Programs that pass their file arguments on to the command that they start. */
 const starters = /^(?:env|nice|nohup|setsid|stdbuf|sudo|timeout)$/;
 
-/** Arguments with which a program needs its own stdin or a file's name, or reads a file that isn't its input. */
+/**
+ * Matches arguments that rule out streaming a file as stdin: with them, a program needs its own stdin or the file's
+ * name, or reads a file that isn't its input.
+ */
 const needsFile = /^-(?:[a-zA-Z]*[fHLlR]|-\S*file|$)|FILENAME|getline|input_filename/;
 
 /** Returns the descriptor of the `<(...)` that an argument refers to. */

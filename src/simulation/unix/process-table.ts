@@ -11,7 +11,7 @@ export interface ProcessEntry {
   readonly started: Micros;
   /** The environment, if the process has replaced another program. */
   readonly env?: ReadonlyMap<string, string> | undefined;
-  /** The process's load, which a machine knows for its containers' processes. */
+  /** The process's CPU and memory load. Set for a container's processes as their machine sees them. */
   readonly load?: LabProcess['load'];
   /** The machine that the process runs on. A shell has one table for its processes on all machines. */
   readonly machine?: string | undefined;

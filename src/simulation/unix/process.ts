@@ -49,7 +49,7 @@ export interface Process {
   readonly backgroundSince?: Micros | undefined;
   /** True if `watch`, or a loop that sleeps, runs this process repeatedly. */
   readonly isPolling?: boolean;
-  /** Registers a job that `timeout` ends together with its command. */
+  /** Adds a background job to the process group of `timeout`, which ends the job together with its command. */
   readonly joinGroup?: ((job: Running) => void) | undefined;
   /** False once the container has stopped, which ends its remaining background processes. */
   readonly alive: boolean;
@@ -74,7 +74,10 @@ export interface Process {
   ownProgram?(command: string, process: Process): Program | undefined;
   /** Returns a hint for a user who typed a command that doesn't exist. */
   hintFor?(command: string): string;
-  /** Returns the files in which to look up a glob pattern or a tested path, if they include more than `fs`. */
+  /**
+   * Returns the file system in which to look up a glob pattern or a tested path, for cases where it has more files than
+   * `fs`.
+   */
   filesFor?(pattern: string, process: Process): Run<Files>;
   /** Returns a command reader for this terminal, which replaces the shell's default reader. */
   reader?(shell: Shell): CommandReader;
@@ -89,7 +92,7 @@ export interface Process {
   readonly entropy?: () => number;
   /** The time after which an endless loop is interrupted as if by Ctrl-C. Absent if a user can press Ctrl-C. */
   readonly ctrlCAfter?: Micros | undefined;
-  /** True if time passes only while commands wait, so that polling loops must sleep. */
+  /** True if simulated time advances only while commands wait, so that polling loops must be made to sleep. */
   readonly needsRests?: boolean;
   /** Returns the wait that one loop iteration costs. Present only when running in real time. */
   turn?(): Wait;
@@ -140,8 +143,8 @@ export interface Process {
   /** Records that the kernel killed a child process for lack of memory. */
   loseChild?(): void;
   /**
-   * Records that unknown files came from `source`. From then on a build may contain any file, and with `programs` any
-   * program.
+   * Records that `source` added files that the simulation doesn't know. From then on, a build assumes that any file may
+   * exist, and with `programs` any program too.
    */
   guesses?(source: string, programs?: boolean): void;
   /** Installs programs, as `apk add` does. */
@@ -185,7 +188,8 @@ export interface Signals {
   /** Returns true if a shell ignores a signal, in which case its children do too. */
   ignores?: (number: number) => boolean;
   /**
-   * Set if the process got Ctrl-C and may survive it. With `caught`, even exit code 130 counts as the process's own.
+   * Set if the process got Ctrl-C and may survive it. `caught` means that it handled the signal, so even exit code 130
+   * counts as a normal exit rather than death by Ctrl-C.
    */
   ctrlC?: 'typed' | 'caught' | undefined;
   /** True if a shell with `trap '' INT` started the process. */
@@ -217,8 +221,8 @@ export interface Input {
 }
 
 /**
- * A marker in the list of installed programs for an unlisted package. With it, builds and a container's command can run
- * any name.
+ * A marker in the list of installed programs, meaning that a package unknown to the simulation was installed. Builds
+ * and the container's command may then run a program of any name.
  */
 export const unlisted = '?';
 /** A marker in the list of installed programs, meaning that a system package was installed. */
@@ -296,7 +300,8 @@ function brokenOff(error: unknown, process: Process): number {
   if (error instanceof BrokenPipe) return 141;
   if (error instanceof OutOfMemoryKill) return 137;
   const limit = messageOf(error) === 'Invalid string length' ? new OverLimit(500e6, 'characters in a text') : error;
-  // Endless recursion overflows the real program's stack too. The reason is printed only in the user's own shell.
+  // A RangeError usually means endless recursion, which would crash the real program too (exit code 139). The reason is
+  // printed only in the user's own shell.
   const isBeyond = limit instanceof RangeError;
   if (isBeyond && !process.turn) return 139;
   const failure = isBeyond ? 'too deep or too large for the simulation' : 'the simulation of this program failed';
@@ -319,8 +324,8 @@ export function processAtWork(): Process | undefined {
 }
 
 /**
- * Ctrl-C on a program younger than this also ends its script, so two quick presses leave a loop whose program catches
- * Ctrl-C.
+ * Ctrl-C on a program that has run for less than this time also ends the enclosing script. So two quick presses stop a
+ * loop whose program catches Ctrl-C.
  */
 const youth = 500 * millisecond;
 

@@ -40,7 +40,7 @@ export class RemoteCommand {
     };
   }
 
-  /** True once a shell runs the command and receives its answers and signals. */
+  /** True once an outside shell has taken the command, and so receives the answers and signals meant for it. */
   get taken(): boolean {
     return this.#answer !== undefined;
   }

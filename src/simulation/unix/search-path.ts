@@ -3,8 +3,8 @@ import type { Process } from './process';
 import { toolOf } from './script-tools';
 
 /**
- * Matches the paths of system programs, which are never run, and of programs that language managers keep in hidden
- * folders.
+ * Matches the paths of real programs that the shell never runs: system programs, and those that language version
+ * managers keep in hidden folders.
  */
 const ofSystem = /^\/(?:usr\/)?s?bin\/|^\/(?:snap|nix|opt)\/|\/\.(?!local\/)[^/]+\//;
 
@@ -20,8 +20,8 @@ export function reachesPrograms({ env, outside }: Process): boolean {
 }
 
 /**
- * Looks up a name in $PATH, for a file that `docker cp`, a mount or a command added when the image has no such tool. A
- * file from a build also overrides a tool. On the user's own machine it finds only scripts, and none in system folders.
+ * Searches $PATH for an executable that `docker cp`, a mount or a command added. If the image has a tool of that name,
+ * only a file from a build overrides it. On the user's own machine, finds only scripts outside the system folders.
  */
 export function onPath(process: Process, name: string): string | undefined {
   // Return early where possible, because a process's files and environment are created on first access.

@@ -65,8 +65,8 @@ export const unsimulated: Program = (process) => {
 const systemFolder = /^(\/usr(\/local)?)?\/s?bin\//;
 
 /**
- * Returns true if a file is a Linux binary, or a placeholder download that is probably a program: one without an
- * extension, or wait-for-it.sh.
+ * Returns true if a file is a Linux binary, or a placeholder for a download that is probably a program: its name has no
+ * extension, or is wait-for-it.sh.
  */
 const isMachineCode = (name: string, content: string): boolean =>
   content.startsWith('\x7fELF') || (!/(?<!^wait-for-it)\.[a-z]+$/.test(name) && content.trimEnd() === assumedText);
@@ -106,16 +106,17 @@ export const systemFile =
   /\/etc\/(?:apk|apt|default|locale|localtime|pam\.d|pki|security|ssl|timezone|yum)|\/usr\/share\/zoneinfo|\/usr\/local\/etc\/php|^\/bin\/sh$/;
 
 /**
- * Wraps a program so that a missing file or user isn't an error in an image with unlisted files. Secrets are never
- * assumed. In builds, system files always are.
+ * Wraps a program so that a missing file or user isn't an error in an image whose files aren't all known. Secrets are
+ * never assumed to exist. In builds, system files always are.
  */
 function withAnyFile(program: Program, name: string, { anyFile, isBuild, argv, machine }: Process): Program {
   if (shells.has(name) || !(anyFile || (isBuild && argv.slice(1).some((word) => systemFile.test(word)))))
     return program;
   if (!isBuild && argv.some((word) => word.includes('/run/secrets/'))) return program;
-  // A container whose only command displays a file would otherwise print nothing.
+  // If such a command is the container's only one, a missing file gets a note below, since the container would
+  // otherwise print nothing.
   const isLook = !isBuild && /^(?:cat|head|ls|stat)$/.test(name);
-  // A new volume is filled with the image's files at its mount point.
+  // A volume may hold unknown files too, because a new volume is filled with the image's files at its mount point.
   const mounts = machine?.mounts.filter(
     ({ assumed, target, type }) => !assumed && (type !== 'volume' || /^\/(?!etc$|opt$)[^/]+$/.test(target)),
   );
@@ -178,8 +179,8 @@ export function kernelRefusal(process: Process, path: string, byShell: boolean):
 }
 
 /**
- * Matches the ID or name of a task's container. With two containers, `docker exec $(docker ps -q) ls` passes the second
- * as the program.
+ * Matches a container's ID or a task's name. If two containers run, `docker exec $(docker ps -q) ls` passes the second
+ * one's ID as the program.
  */
 const namesContainer = /^[0-9a-f]{12}(?:[0-9a-f]{52})?$|\.[0-9a-z]{25}$/;
 
@@ -219,7 +220,7 @@ export function findProgram(process: Process, asked: string): Program | 'missing
             const program = findProgram(started, tool);
             return (typeof program === 'string' ? unknownToEnv(tool) : program)(started);
           };
-        // The shebang selects the shell. Without one, a machine's bash runs the script itself.
+        // The shebang line selects the shell. On a machine, a script without one runs in bash.
         const isBash = /^#![^\n]*\bbash\b/.test(content)
           ? process.hasTool('bash')
           : !content.startsWith('#!') && process.outside !== undefined;

@@ -42,7 +42,7 @@ export interface StoredAgent {
   readonly nodeID: string;
   readonly connected: boolean;
   readonly pending?: true;
-  /** True if packets to the managers are dropped. */
+  /** True if the node is cut off: its packets to the managers are dropped. */
   readonly cut: boolean;
   /** The node's load balancer addresses, as last received from the managers. */
   readonly attached: readonly NodeLoadBalancer[];
@@ -77,7 +77,7 @@ export interface JoinOptions {
   readonly nodeID: string;
   /** The address that the node advertises, if it differs from the machine's own. */
   readonly address?: string;
-  /** Looks up a swarm network that reaches the node before any task does (ingress). */
+  /** Looks up a swarm network that the node joins without having a task on it, such as the ingress network. */
   readonly network?: (networkID: string) => SwarmNetwork | undefined;
   readonly precedents?: (serviceID: string) => readonly Precedent[] | undefined;
   /** Returns true if the node listens on this port for swarm traffic. */

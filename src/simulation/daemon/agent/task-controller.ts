@@ -19,8 +19,8 @@ const retryDelay = second;
 /** The time that DNS and load balancers get to learn that a task is stopping (ORCH-120). */
 const gossipDelay = 2 * second;
 /**
- * The delay until the agent learns that a container exited by itself. So a task whose command exits at once is RUNNING
- * for a moment, and an update moves on to the next slot before it sees the failure.
+ * The delay until the agent learns that a container exited by itself. Because of it, a task whose command exits at once
+ * is RUNNING for a moment, and a rolling update moves on to the next slot before it sees the failure.
  */
 const exitDelay = 150 * millisecond;
 /** The time that a task waits for its node's load balancer address (ORCH-114). */
@@ -333,7 +333,7 @@ export class TaskController {
     this.#release();
   }
 
-  // Shuts the task down, also before its removal (ORCH-111, ORCH-120, ORCH-122).
+  // Shuts the task down. This is also the first step of removing a task (ORCH-111, ORCH-120, ORCH-122).
 
   #shutdown(atOnce = false): void {
     if (this.#stopping || isTerminal(this.#state)) return;
@@ -477,7 +477,10 @@ export class TaskController {
     this.context.report(this.task.ID, this.#status);
   }
 
-  /** Rejects the task for an error before STARTING; later errors fail it. The status message is kept (ORCH-112). */
+  /**
+   * Marks the task as REJECTED, for an error before STARTING (later errors mark it as FAILED). The status message is
+   * kept (ORCH-112).
+   */
   #reject(text: string): void {
     this.#cancel();
     this.#setStatus('rejected', this.#status.Message ?? '', text);

@@ -81,7 +81,10 @@ function makeLocalNetwork(network: SwarmNetwork): LocalNetwork {
 /** Caches service bindings by endpoint, which all tasks of one version of a service share. */
 const bindings = new WeakMap<Endpoint, { readonly spec: TaskSpec; readonly binding: ServiceBinding }>();
 
-/** Returns a task's service in the form that its endpoints announce (DISC-60). */
+/**
+ * Returns the details of a task's service that the task's endpoints announce to other nodes, such as virtual IPs and
+ * aliases (DISC-60).
+ */
 function serviceBinding(task: StoredTask): ServiceBinding | undefined {
   if (!task.ServiceID) return undefined;
   const { Endpoint: endpoint } = task;
@@ -324,8 +327,8 @@ function toBindMount(mount: Mount, { Volumes }: StoredTask): Mount {
 }
 
 /**
- * Returns true for a job's task or a database migration. A migration may exit, publishes no port, and is recognised by
- * its name, image or last command.
+ * Returns true for a job's task or a database migration. A task counts as a migration if its restart policy isn't
+ * `any`, it publishes no port, and its name, image or last command suggests a migration.
  */
 function isOneOff({ JobIteration, Spec, Endpoint, ServiceAnnotations }: StoredTask): boolean {
   if (JobIteration) return true;

@@ -71,7 +71,7 @@ export class Build {
   readonly #stages: Stage[] = [];
   readonly #context: FileSystem;
   readonly #global: Map<string, string>;
-  /** The key under which the journal records the image's ID. */
+  /** The key under which the built image's ID is recorded in the journal, for replays. */
   readonly #purpose: string;
 
   constructor(
@@ -98,8 +98,8 @@ export class Build {
     const text = this.#context.read(normalizePath(dockerfile));
     if (text === undefined) throw new DaemonError('system', `Cannot locate specified Dockerfile: ${dockerfile}`);
     if (text.trim() === '') throw new DaemonError('system', `the Dockerfile (${dockerfile}) cannot be empty`);
-    // Clients always send the Dockerfile and the ignore file. If the ignore list matches them, they are hidden from
-    // COPY and ADD.
+    // Clients always send the Dockerfile and `.dockerignore`. If the ignore patterns match these two files, hide them
+    // from COPY and ADD.
     const own = `${dockerfile}.dockerignore`;
     const list = this.request.neededOnly && this.#context.exists(normalizePath(own)) ? own : '.dockerignore';
     const ignored = new IgnoreList(this.#context.read(normalizePath(list)) ?? '');
@@ -121,8 +121,8 @@ export class Build {
       } catch (error) {
         const message = messageOf(error);
         const code = (error as { exitCode?: number }).exitCode;
-        // After a failed build, its tags must not be pullable from a registry. But if the build failed only on a
-        // feature that isn't simulated, the images are still assumed to exist.
+        // Record the failed build's tags as local names, so that they can't be pulled from a registry. Skip this if the
+        // build failed only on a feature that isn't simulated: its images are then still assumed to exist.
         if (!/\bsimulated\b/.test(message))
           for (const name of this.request.names)
             this.daemon.images.registry.noteLocalName(familiarName(parseReference(name)));
@@ -154,7 +154,8 @@ export class Build {
 
   #findCachedImage(key: string | undefined): LocalImage | undefined {
     if (key === undefined) return undefined;
-    // An image committed from a container inherits the build key but has different files, so the ID is checked too.
+    // Check the image's ID as well as the key: an image committed from a container inherits the build key but has
+    // different files.
     return this.daemon.images
       .list()
       .findLast(({ id, definition }) => definition.buildKey === key && definition.steps?.[0]?.id === id);
@@ -254,7 +255,7 @@ export class Build {
     if (triggers.length === 0) return;
     this.say({ stream: `# Executing ${triggers.length} build trigger${triggers.length > 1 ? 's' : ''}\n` });
     const { onBuild: _, ...rest } = stage.image;
-    // A command such as `npm start` becomes a server once the ONBUILD triggers add the application.
+    // The ONBUILD triggers add the application, so a command such as `npm start` is now assumed to run a server.
     const hasWork = rest.behaviour.runsFor !== undefined && (rest.command?.length ?? 0) > 1;
     stage.image = hasWork ? { ...rest, behaviour: assumedServer } : rest;
     for (const trigger of triggers) yield* this.#step(readInstruction(trigger, instruction.line), stage);
@@ -282,7 +283,8 @@ export class Build {
   }
 
   /**
-   * Declares an ARG. Its value is the build argument, else its own default, else the value from before the first FROM.
+   * Declares an ARG. Its value comes from `--build-arg`, else from its default, else from the ARG of that name before
+   * the first FROM.
    */
   #declare({ text }: Instruction, args: Map<string, string>, variables: ReadonlyMap<string, string> = args): void {
     for (const word of splitWords(text)) {

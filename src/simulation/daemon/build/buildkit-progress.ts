@@ -63,7 +63,7 @@ export async function showBuildProgress(
     rest = lines.pop()!;
     for (const line of lines) {
       const [, number, count] = /^Step (\d+)\/(\d+) : /.exec(line) ?? [];
-      // A command's own output may look like a step header, so the numbers are checked.
+      // Check the step numbers, because a RUN command's output may itself look like a `Step 2/5 :` header.
       if (Number(number) > at && Number(number) <= Number(count) && Number(count) <= instructions.length) {
         if (isOpen) display.end();
         at = Number(number) - 1;

@@ -114,8 +114,8 @@ export function jsonWords(text: string): readonly string[] | undefined {
 const quoted = (word: string) => `"${word.replace(/["$\\]/g, '\\$&')}"`;
 
 /**
- * Expands the variables in an instruction. Since values may contain spaces, pairs are quoted again and paths become
- * JSON.
+ * Expands the variables in an instruction. Since values may contain spaces, the result quotes ENV and LABEL pairs and
+ * writes paths as a JSON array.
  */
 export function expandedText({ name, text, line }: Instruction, variables: ReadonlyMap<string, string>): string {
   if (['ADD', 'COPY', 'VOLUME'].includes(name)) {

@@ -2,7 +2,7 @@ import { isAtOrBelow } from '../../../formats/paths';
 import type { TarEntry } from '../../unix/archive/tar';
 
 /**
- * The folder in the build context's archive that carries secrets, hidden from instructions. Only clients that detect a
+ * The folder that carries build secrets in the context's archive. COPY and ADD can't see it. Only clients that detect a
  * simulated engine send this folder; without it, the builder can't know which secrets the user has.
  */
 const folder = '.dockerfile.secrets';

@@ -90,8 +90,8 @@ export function variablesIn({ args, image }: Stage, isBuildKit: boolean): Map<st
 }
 
 /**
- * Replaces unknown user and group names in an owner with root, as BuildKit does. This applies only to a plain base
- * image without packages, since other images may have the name.
+ * Replaces unknown names in a `user:group` text with root, as BuildKit does. This applies only to a plain base image
+ * without added packages, since other images may have accounts that the simulation doesn't know.
  */
 export function knownOwner(owner: string | undefined, { base, guessed }: Stage, files: FileSystem) {
   if (!owner || guessed.size > 0 || base.steps || !/^(?:alpine|busybox|debian)(?::|$)/.test(base.name)) return owner;
@@ -108,8 +108,8 @@ export function ownerOf(owner: string | undefined, files: FileSystem): FileFacts
 }
 
 /**
- * During a replay, gives the built image the ID recorded in the journal. Later requests refer to that ID, and a journal
- * that was shared has different files and arguments, which would produce another ID.
+ * During a replay, gives the built image the ID that the journal recorded, because later requests refer to that ID.
+ * Computing it again could give another ID: a journal that a user shared has different files and build arguments.
  */
 export function useRecordedId(stage: Stage, purpose: string, sim: Simulation): void {
   const { given } = sim.random;

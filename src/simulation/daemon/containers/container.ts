@@ -53,7 +53,7 @@ export interface MountPoint {
   readonly propagation?: string;
   /** True for a `Binds` entry, whose missing source folder is created. */
   readonly makesSource?: boolean;
-  /** True if the engine created the source folder, which therefore belonged to root. */
+  /** True if the engine created the mount's missing source folder, with root as its owner. */
   readonly isMade?: boolean;
   /** True if the source is on a network share, whose server or options decide who may write. */
   readonly isShared?: boolean;
@@ -62,7 +62,7 @@ export interface MountPoint {
 }
 
 export interface ChosenEndpoint extends EndpointSettings {
-  /** The MAC address that the endpoint will get, if it differs from the one shown until then. */
+  /** The requested MAC address, set if `MacAddress` still shows an earlier one. */
   readonly DesiredMacAddress?: string;
 }
 
@@ -154,11 +154,11 @@ export class Container {
   builds: { readonly guessed: Set<string>; readonly origin?: ImageDefinition } | undefined;
   /** The servers that the container's shell has started, with the foreground server last. */
   shellServers: readonly StartedServer[] | undefined;
-  /** The server that answers on the container's ports, if the main process does more than return fixed texts. */
+  /** The server that answers on the container's ports. Undefined if the main process only returns fixed texts. */
   server: Server | undefined;
   /**
-   * The traffic router of the container's node. The container's server sends its own requests through it, wherever the
-   * incoming request came from.
+   * The traffic router of the container's node. The container's server sends all its outgoing requests through this
+   * router, even while it answers a request from another node.
    */
   home: Traffic | undefined = undefined;
   listeners: Map<number, Listener> | undefined = undefined;
@@ -225,7 +225,7 @@ export class Container {
     this.networks = networks;
   }
 
-  /** The image's definition, extended by a description in the container's labels. */
+  /** The image's definition, extended by the image description that the container's labels may contain. */
   get definition(): ImageDefinition {
     this.#definition ??= describedBy(this.given.Labels, this.image.definition);
     return this.#definition;
@@ -262,8 +262,8 @@ export class Container {
   }
 
   /**
-   * Expands a one-character placeholder into the server's standard log lines, which differ between containers only in
-   * their times.
+   * Expands a one-character placeholder in the log into the server's standard lines. Logs store placeholders because
+   * those lines differ between containers only in their timestamps.
    */
   expandMark(mark: string, time: Micros): readonly Chunk[] | undefined {
     const part = serverLines[mark];

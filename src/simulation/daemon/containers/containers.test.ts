@@ -53,7 +53,7 @@ describe('the containers of a daemon', () => {
     expect([container.status, container.exitCode, stopped]).toEqual(['exited', 137, true]);
   });
 
-  it("API-42: stopping a paused container unpauses it, and killing it doesn't", () => {
+  it("API-42: docker stop unpauses a paused container, and docker kill doesn't", () => {
     const { daemon, sim } = testNode();
     const container = run(daemon, 'alpine', ['sleep', '1000']);
     const since = (act: () => void) => {

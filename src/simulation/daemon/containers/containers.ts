@@ -79,8 +79,8 @@ export class Containers implements StartHost {
   }
 
   /**
-   * Returns the `docker` command for a container. It runs outside the simulation, which has no CLI. `within` is true if
-   * the container runs its own engine.
+   * Returns the `docker` command for use inside a container. The command runs outside the simulation, which has no CLI
+   * of its own. `within` is true if the container runs its own engine.
    */
   dockerIn(container: Container, within: boolean, way?: EngineLookup): Program {
     const { hostname, wire } = this.context;
@@ -300,7 +300,7 @@ export class Containers implements StartHost {
     restartLater(container, this.context, (addresses) => this.startNow(container, addresses));
   }
 
-  /** Throws 400 for an unknown signal, on engines that parse the signal first. */
+  /** Throws 400 for an unknown signal, on engine versions that validate the signal before anything else. */
   checkSignal(signal: string): void {
     if (this.context.profile.readsSignalFirst && signalNumber(signal) === undefined && !/^\d*[1-9]\d*$/.test(signal))
       throw new DaemonError('invalid', `Invalid signal: ${signal}`);
@@ -493,8 +493,8 @@ export class Containers implements StartHost {
   }
 
   /**
-   * Ends all containers without events, as a power cut does. `asked` means that the engine sent them a stop signal.
-   * Servers also save their data if `isOrderly`.
+   * Ends all containers without emitting events, as a power cut does. `asked` is true if the engine first sent them
+   * their stop signal. Servers save their data if `asked` or `isOrderly` is true.
    */
   powerCut(asked: boolean, isOrderly: boolean): void {
     this.powered = false;
@@ -552,7 +552,7 @@ export class Containers implements StartHost {
     return this.#traffic.echo(container, address, ping);
   }
 
-  /** Signals the main process from inside its container, where it can't be killed or stopped. */
+  /** Delivers a signal that was sent to the main process from inside its container. SIGKILL and SIGSTOP are ignored. */
   signalFirst(container: Container, number: number): void {
     if (number !== 9 && number !== 19) deliverSignal(container, number, this.context);
   }
@@ -564,7 +564,7 @@ export class Containers implements StartHost {
   signalFromMachine(container: Container, pid: number, number: number): void {
     const other = container.processes?.list().find((entry) => entry.pid > 1 && outerPid(container, entry.pid) === pid);
     if (other) other.signal(number);
-    // The shim forwards no signals, but killing it kills the container.
+    // The container's shim process forwards no signals, but SIGKILL to the shim kills the container.
     else if (pid >= container.pid || number === 9) deliverSignal(container, number, this.context);
   }
 

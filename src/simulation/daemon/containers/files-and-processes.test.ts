@@ -197,7 +197,7 @@ it("stack deploy prints a note when a service has a build section but its image 
   expect(out).toBe("# me/shop wasn't built\n");
 });
 
-it('a new docker:dind container rejoins the swarm saved in its named volume, but not with a new volume', async () => {
+it('a recreated docker:dind container keeps its swarm if its data volume is kept, but not with a new volume', async () => {
   const start = 'docker run -d --privileged --name mm -h mm -v data:/var/lib/docker docker:dind > /dev/null';
   const state = "sleep 30; docker exec mm docker info -f '{{.Swarm.LocalNodeState}}'";
   const out = await printed(`${start}; docker exec mm docker swarm init > /dev/null
@@ -217,7 +217,7 @@ it('/actuator/health of an unknown image returns JSON that says the page is assu
   expect(out).toBe("UP\nthe simulation doesn't know the pages of acme/api\n");
 });
 
-it("dind engines pull from a registry on their network, and join each other with a tutorial's token", async () => {
+it("dind engines pull from a registry on their network, and form a swarm with a tutorial's dummy token", async () => {
   const dind = 'docker run -d --privileged --network lab';
   const out =
     await printed(`{ docker network create lab; docker run -d --name registry --network lab -p 5000:5000 registry:2
@@ -283,7 +283,7 @@ docker run --network none alpine apk add -q curl; echo $?; docker run --network 
   expect(out).toBe('1 1 1 0 PONG\n1\n100\n');
 });
 
-it('swarm init accepts docker0, md5sum -c accepts a single space, and Compose v1 accepts a duplicate key', async () => {
+it('swarm init can advertise docker0, md5sum -c accepts one space, and Compose v1 accepts a duplicate key', async () => {
   const { out } = await folder.run(
     `docker swarm init --advertise-addr docker0 | grep -o '[0-9.]*:2377'
 echo a > a; echo "$(md5sum < a | cut -c-32) a" | md5sum -c

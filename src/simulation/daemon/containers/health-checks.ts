@@ -136,8 +136,8 @@ function probe(
     return nothingToStop;
   }
   const running = new Running(program, process, (exitCode) => {
-    // A failed check may be a gap in the simulation if it looks for something specific to the image, and no tool,
-    // server or host is known to be missing.
+    // The check's failure may be the simulation's fault if the check depends on something specific to the image, and no
+    // tool, server or host is known to be missing.
     const isDoubtful =
       exitCode !== 0 &&
       !notes.failed &&

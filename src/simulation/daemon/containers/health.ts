@@ -24,9 +24,12 @@ export interface HealthHost {
    * so far.
    */
   probe(done: (result: ProbeResult) => void): () => unknown;
-  /** Reports that the same result repeats every `period` after `since`. Returns a function that ends the repetition. */
+  /**
+   * Reports that the same probe result repeats every `period` after `since`. Returns a function that ends the
+   * repetition.
+   */
   repeats(since: Micros, period: Micros, result: ProbeResult): () => void;
-  /** Returns true if the container runs a program whose next answer may differ. */
+  /** Returns true if the container runs a program that may answer the next health check differently. */
   mayChange?(): boolean;
   changed(status: HealthStatus): void;
 }
@@ -38,8 +41,8 @@ interface IdleProbes {
   readonly period: Micros;
   readonly result: ProbeResult;
   /**
-   * The time of the health check before the series. Absent in swarms that earlier releases saved, where it equals
-   * `since`.
+   * The time of the last probe that really ran before this series. Absent in swarms that earlier releases saved, where
+   * it equals `since`.
    */
   readonly began?: Micros;
 }
@@ -131,8 +134,8 @@ const testOf = (own: HealthConfig | undefined, image: HealthConfig | undefined) 
   own?.Test && own.Test.length > 0 ? own.Test : image?.Test;
 
 /**
- * Returns true if a task counts as running only once its container is healthy, even with a check that no engine can run
- * (ORCH-116).
+ * Returns true if a task must wait for its container to be healthy before it counts as running. This holds even for a
+ * health check that no engine can run (ORCH-116).
  */
 export function waitsForHealth(own: HealthConfig | undefined, image: HealthConfig | undefined): boolean {
   const [kind = 'NONE'] = testOf(own, image) ?? [];

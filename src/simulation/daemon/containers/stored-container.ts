@@ -58,10 +58,12 @@ export interface StoredContainer {
   readonly EarlierServers?: readonly ShellServer[];
   /** The state of the container's own HTTP server. */
   readonly Server?: unknown;
-  /** The state that `Server.memory` returned. */
+  /** The in-memory data of the container's imitated server, as `Server.memory` returned it. */
   readonly SiteMemory?: unknown;
   readonly Sandbox?: StoredSandbox;
-  /** The container whose network this one shares. Without `Sandbox`, that container's current sandbox is used. */
+  /**
+   * The container whose network this one shares. If `Sandbox` is absent, the other container's current sandbox is used.
+   */
   readonly Joined?: { readonly id: string; readonly hostname: string };
   readonly FilesLeft?: Container['filesLeft'];
   readonly LastRun?: LastRun;

@@ -56,8 +56,8 @@ export class EventLog {
   readonly #listeners = new Set<(event: EventMessage) => void>();
   readonly #repeating = new Set<RepeatingEvents>();
   /**
-   * The number of listeners that get repeating events on time, the time up to which those were delivered, and the timer
-   * for the next.
+   * The state for delivering repeating events live: the number of `follow` listeners, the time up to which events were
+   * delivered, and the timer for the next event.
    */
   #followers = 0;
   #deliveredUntil: Micros = 0;

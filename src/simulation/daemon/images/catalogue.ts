@@ -128,8 +128,8 @@ function extended(image: ImageDefinition, { fields, behaviour }: Description): I
 }
 
 /**
- * Maps a catalogue image to a version without its rows of own-settings.json. Images that are `like` it inherit from
- * that version.
+ * Maps a catalogue image to its definition without the settings from own-settings.json. Images that are described as
+ * `like` it inherit from that definition.
  */
 const shared = new WeakMap<ImageDefinition, ImageDefinition>();
 
@@ -177,8 +177,8 @@ export class Catalogue {
   }
 
   /**
-   * Builds an image from its description. Missing fields come from the image that it is `like`, else from its earlier
-   * definition `before`. A description with its own command starts from the defaults.
+   * Builds an image from its description. Missing fields come from the image named in `like`, or else from the earlier
+   * definition `before`. A description with its own command starts from the defaults instead.
    */
   describe(description: Description, repository: string, tag = 'latest', before?: ImageDefinition): ImageDefinition {
     const { like, fields } = description;
@@ -193,7 +193,7 @@ export class Catalogue {
         ? isAnother
           ? defaultImage
           : (before ?? assumedImage(repository, tag))
-        : // The tag names this image's version, not its parent's, so the parent's variables aren't adapted to it.
+        : // The tag is this image's version, not its parent's, so take the parent's variables without adapting them to the tag.
           { ...parentAt(parentTag), env: parentAt(like.split(':')[1]).env ?? [] };
     let image = adaptedToTag(extended(base, description), repository, tag);
     for (const variant of variantsOf(description, tag)) image = extended(image, variant);
@@ -209,11 +209,13 @@ export class Catalogue {
   }
 
   #builtIn(repository: string, given: string): ImageDefinition | undefined {
-    // Every reader of Docker's old tutorial pushed the same application to their own account.
+    // Treat any `ACCOUNT/get-started:partN` as the same image: readers of Docker's old tutorial all pushed one
+    // application under their own accounts.
     const isTutorial = /^[\w-]+\/get-started:part\d$/.test(`${repository}:${given}`);
     const description = builtIn(isTutorial ? 'gordon/get-started' : repository);
     if (!description) return undefined;
-    // Some authors publish several programs under one name. An entry with only variants describes only those tags.
+    // An entry that has only variants applies only to those variants' tags, because some authors publish different
+    // programs under one image name.
     const isBare = !description.like && Object.keys({ ...description.fields, ...description.behaviour }).length === 0;
     if (isBare && variantsOf(description, given).length === 0) return undefined;
     const tag = resolveTag(repository, given, description.like);

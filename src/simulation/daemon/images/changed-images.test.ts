@@ -103,7 +103,7 @@ it("WordPress serves added files, and can't read a secret that only root may rea
   ).toBe('500 302 mine\n');
 });
 
-it("Python's rotating handlers write their file", async () => {
+it("Python's RotatingFileHandler writes its log file", async () => {
   const program = `import logging.handlers as h, logging as l; l.root.addHandler(h.RotatingFileHandler("a", maxBytes=9)); l.error("x")`;
   expect(await printed(`docker run python sh -c 'python -c "$0"; cat a' '${program}'`)).toBe('x\n');
 });
@@ -223,7 +223,7 @@ it('a shell runs a script without #!, even in an image with an unknown package',
   ).toBe('ran\nnext\n');
 });
 
-it("a catalogued server without imitated pages responds that the simulation doesn't know them", async () => {
+it("a catalogue image without known pages responds with a note that the simulation doesn't know them", async () => {
   expect(await printed(`start 'FROM netdata/netdata' -p 80:19999; curl -s localhost`)).toContain(
     "doesn't know the pages",
   );

@@ -66,8 +66,8 @@ const known = new WeakMap<ImageDefinition, Contents>();
 export function contentsOf(definition: ImageDefinition): Contents {
   let contents = known.get(definition);
   if (!contents) {
-    // A catalogue image is assumed to have its first command as a program. An image built in the simulation isn't: its
-    // programs are known, and that command may be a script among its files.
+    // Assume that a catalogue image contains the program that its command starts. Don't assume this for an image built
+    // in the simulation: its programs are known, and its command may be one of its scripts.
     const own = definition.servers ? [] : [...(definition.entrypoint ?? []), ...(definition.command ?? [])].slice(0, 1);
     // The image's command must exist if its entrypoint script runs it.
     if (!definition.servers && definition.entrypointRunsArguments && !definition.subcommands)

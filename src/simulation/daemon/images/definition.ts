@@ -37,7 +37,8 @@ export interface Behaviour {
   readonly readyAfter?: Micros;
   readonly listens?: readonly number[];
   /**
-   * True if the server also answers on any port that its stack uses, and if application code among its files is run.
+   * True if the server also answers on any port that its stack expects, and any application code in the image's files
+   * is run.
    */
   readonly anyPort?: boolean;
   /** Hosts, with an optional port, that must answer. Otherwise the server returns 503 and its health checks fail. */
@@ -119,15 +120,15 @@ export interface BuildStep {
 export interface ImageDefinition {
   /** Familiar repository name: `nginx`, `vfarcic/go-demo`. */
   readonly name: string;
-  /** The tags that a strict registry knows besides `latest`. */
+  /** The image's tags besides `latest`. A registry in strict mode rejects all others. */
   readonly tags?: readonly string[];
   readonly entrypoint?: readonly string[];
   readonly command?: readonly string[];
-  /** The entrypoint is a script that runs its arguments (`docker-entrypoint.sh`). */
+  /** True if the entrypoint is a script that runs its arguments, such as `docker-entrypoint.sh`. */
   readonly entrypointRunsArguments?: boolean;
   /**
    * True if the entrypoint script passes unknown commands to the image's own program, like minio's `server /data`. A
-   * string names the program that gets commands first, like `docker` for `ps`.
+   * string names a program whose subcommands take precedence over tools, as `docker` does for `ps`.
    */
   readonly subcommands?: boolean | string;
   /**
@@ -136,7 +137,7 @@ export interface ImageDefinition {
    */
   readonly scripted?: boolean;
   readonly env?: readonly string[];
-  /** The newest release of each series: a tag such as `1.18` means one of these. */
+  /** The newest release of each version series. A short tag such as `1.18` resolves to one of these. */
   readonly releases?: readonly string[];
   readonly exposedPorts?: readonly string[];
   /**
@@ -171,8 +172,8 @@ export interface ImageDefinition {
   /** The programs on the image's PATH in addition to those of its base system. */
   readonly tools?: readonly string[];
   /**
-   * The fixed output of some tools while the server is ready, and of command lines such as `vault version|-v`, keyed by
-   * tool or command line.
+   * Fixed outputs, keyed by the name of a tool or by a command line such as `vault version|-v`. A tool prints its
+   * output only while the server is ready.
    */
   readonly outputs?: Readonly<Record<string, string>>;
   /**
@@ -208,7 +209,9 @@ export interface ImageDefinition {
   readonly complete?: boolean;
   /** A key of the build's inputs. A build with the same key reuses this image. */
   readonly buildKey?: string;
-  /** For an image rebuilt without the cache, the ID of the existing image that the same build normally produces. */
+  /**
+   * For an image rebuilt without the cache, the ID of the existing image that the same build produces with the cache.
+   */
   readonly renews?: string;
   /** The image's build steps, newest first. */
   readonly steps?: readonly BuildStep[];

@@ -238,7 +238,7 @@ function ociLayout(images: readonly ImageToSave[], architecture: Architecture, c
   ];
 }
 
-/** Adds the files and programs of a root file system to a similar image. */
+/** Adds the files and programs of a root file system's tar entries to the definition of an image that resembles it. */
 export function withFiles(definition: ImageDefinition, entries: readonly TarEntry[]): ImageDefinition {
   const files: Record<string, Content> = { ...definition.files };
   const tools = new Set(definition.tools);

@@ -121,7 +121,7 @@ it("an unknown image that runs redis-server listens on Redis's default port", as
   expect(out).toBe('0\n1\n');
 });
 
-it("a service's image that is assumed to be local on each node gets no digest, with a warning", async () => {
+it('a service whose image is in no registry still runs, with a warning that it has no digest', async () => {
   const { out, err } = await run(
     'docker service create -q --name w own-app >/dev/null; docker service ls --format {{.Replicas}}',
   );

@@ -137,8 +137,8 @@ export class ImageStore {
   fromStored({ names: _, commit, ...image }: StoredImage): LocalImage {
     if (!commit) return { ...image };
     const there = this.#images.get(commit.parent.id);
-    // Compare the tags too: a parent image that was removed has none, unlike an image with the same ID that was added
-    // again later.
+    // Compare the tags as well as the ID, to tell a removed parent image (which has no tags) from an image with the
+    // same ID that was added later.
     const same = there?.tags.join() === commit.parent.tags.join();
     const parent = there && same ? there : this.fromStored(commit.parent);
     return { ...image, commit: { ...commit, parent } };
@@ -334,8 +334,8 @@ export class ImageStore {
       const there = this.#images.get(this.#idOf(manifest));
       const fresh = !there || (variant !== undefined && !there.variants?.includes(variant));
       const end = () => {
-        // A pull by digest, such as a task's, adds no tag. The manifest may carry the reference of an earlier request,
-        // so this request's reference replaces it.
+        // A pull by digest, such as a task's, adds no tag. Pass this request's reference, since the manifest may carry
+        // that of an earlier request.
         const image = this.#addPulled(this.#containerd ? manifest : { ...manifest, reference });
         if (variant && !image.variants?.includes(variant)) image.variants = [...(image.variants ?? []), variant];
         this.#events.emit('image', 'pull', familiarName(reference), { name: reference.repository });

@@ -69,8 +69,8 @@ export function asBase(image: ImageDefinition, name = ''): ImageDefinition {
     ...rest
   } = image;
   const runsCommand = entrypoint.length === 0 || image.entrypointRunsArguments;
-  // Don't keep the behaviour of a shell or interpreter as a server's: it exits at once only when it has no terminal and
-  // no work.
+  // Don't record a program that exits at once as a server: it is a shell or interpreter, which exits only when it has
+  // no terminal and nothing to run.
   const words = behaviour.runsFor === undefined ? [entrypoint[0], runsCommand ? command[0] : undefined] : [];
   const names = words.filter((name) => name !== undefined).map(toolName);
   names.push(...names.flatMap((program) => serverAliases.get(program) ?? []));
@@ -88,8 +88,8 @@ export function asBase(image: ImageDefinition, name = ''): ImageDefinition {
 }
 
 /**
- * Strips wrappers such as `tini` and `gosu` from a command line. In catalogue images they stand for the server, and are
- * kept.
+ * Strips wrappers such as `tini` and `gosu` from a command line. They are kept in catalogue images, where they stand
+ * for the server.
  */
 export function withoutInit(argv: readonly string[], image: ImageDefinition): readonly string[] {
   const { servers } = image;

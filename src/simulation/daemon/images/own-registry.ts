@@ -47,8 +47,8 @@ export const isRegistryAnswer = (outcome: HttpOutcome | undefined): boolean =>
 export const basicLogin = (account: string): string => `Basic ${toBase64(new TextEncoder().encode(account))}`;
 
 /**
- * Returns a placeholder image name that stands for a whole registry. A pull fault on this name also makes logins fail
- * while the registry doesn't answer.
+ * Returns a placeholder image name that stands for a whole registry. If a pull fault is injected for this name, logins
+ * fail too while the registry doesn't answer.
  */
 export const loginImage = (server: string): string => `${server.replace(/^https?:\/\/|\/.*$/g, '')}/v2:latest`;
 
@@ -66,7 +66,8 @@ export function logInToClusterRegistry(
   const outcome = registries.ask(host, port, httpRequest('/v2/', { headers }));
   if (outcome && outcome.kind !== 'answer' && failure) throw new DaemonError('system', failure);
   if (outcome?.kind !== 'answer') return;
-  // A proxy in front of the registry may reject the login itself, so a ping also checks whether a registry is there.
+  // The response may come from a proxy that rejected the login itself, so also ping to check whether there is a
+  // registry behind it.
   if (!isRegistryAnswer(outcome) && !isRegistryAnswer(registries.ask(host, port, pingRequest(host, port)))) return;
   if (!registries.mayBePlain(host, port) && !outcome.secure) throw needsTls(place);
   if (outcome.status !== 401) return;

@@ -5,7 +5,10 @@ import { readDescription } from './description';
 import { isBefore, releaseOf } from './releases';
 import { variablesOf } from './words';
 
-/** Settings that only the named images have, not images that are `like` them. Other keys are those of a description. */
+/**
+ * A row of own-settings.json: settings for the named images only, which images that are `like` them don't inherit. Any
+ * other keys are fields of an image description.
+ */
 interface Row {
   readonly images: string;
   /** A pattern for the image's system, first program and tag, as in `debian php-fpm 8.3-fpm`. */
@@ -17,10 +20,13 @@ interface Row {
   readonly since?: string;
   readonly before?: string;
   /**
-   * Values of variables from a release on, such as `13.9=1.16 13.14=1.17 14.0=`. An empty value removes the variable.
+   * Each variable's values by release, as `RELEASE=VALUE` pairs such as `13.9=1.16 13.14=1.17 14.0=`. A value applies
+   * from that release on, and an empty value removes the variable.
    */
   readonly byRelease?: Readonly<Record<string, string | undefined>>;
-  /** Variables that follow those of `byRelease`. A bare name moves an existing variable to that position. */
+  /**
+   * Variables to add after those of `byRelease`. A name without a value moves an existing variable to that position.
+   */
   readonly environment?: readonly string[];
 }
 
@@ -62,13 +68,17 @@ function variablesWith({ env }: ImageDefinition, { byRelease = {}, environment =
   return [...variables].map((pair) => pair.join('='));
 }
 
-/** Applies the settings of an image's release. `extended` adds a description to an image. */
+/**
+ * Applies the rows of own-settings.json that match an image and its release. The callback `extended` merges a
+ * description into an image.
+ */
 export function withOwnSettings(
   image: ImageDefinition,
   tag: string,
   extended: (image: ImageDefinition, description: Description) => ImageDefinition,
 ): ImageDefinition {
-  // The first `_VERSION` variable is the release that the image's programs print. For a PHP application it is PHP's.
+  // The first `_VERSION` variable holds the release that the image's programs print. For a PHP application, that is
+  // PHP's release.
   const named = image.env?.find((pair) => /^\w+_VERSION=/.test(pair))?.split('=')[1];
   const release = named ?? releaseOf(image, tag) ?? '';
   const kind = `${image.base} ${image.command?.[0]} ${tag}`;

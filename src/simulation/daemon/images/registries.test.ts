@@ -5,7 +5,7 @@ import { emptyFolder } from '../../../program/sh/testing/empty-folder';
 const { cwd, run, runText, printed } = emptyFolder();
 const helpers = `d() { docker run -dq --name "$@" > /dev/null; }; r() { docker run -q --rm "$@" 2>&1; }; gone() { docker rm -f "$@" > /dev/null; }`;
 
-it('the shell prints one note when it assumes that every node has an image that no registry has', async () => {
+it('the shell notes only once that it assumes every node has an image that is in no registry', async () => {
   const { err } = await run(`for name in one two; do docker service create -q --name $name shop:1; done
     docker service create -q nginx; docker service create -q acme/shop`);
   expect(err.match(/^#.*\n/gm)?.join()).toBe(
@@ -74,7 +74,7 @@ it('a pull from host.docker.internal reaches the registry on the same machine', 
   expect(out).toBe('host.docker.internal:5001/a:latest\n');
 });
 
-it('plugin install prints the plugin it pulls, and service scale names the service when SIGTERM ends it', async () => {
+it("plugin install prints the plugin it pulls, and an interrupted service scale prints the service's name", async () => {
   const printed = async (script: string) => (await run(`exec 2>&1; ${script}`)).out.trimEnd().split('\n');
   const lines = await printed(`docker plugin install --grant-all-permissions vieux/sshfs | head -1
     docker service create -d --name web --constraint node.id==x nginx > /dev/null
@@ -99,7 +99,7 @@ it('pulling a newer image moves the tag and leaves the older image untagged', as
   expect(out).toBe('<none>\nlatest\n');
 });
 
-it('a push needs TLS unless daemon.json lists the registry, and a login unless its name has a port', async () => {
+it('a push needs TLS unless the registry is listed as insecure, and a login unless the registry has a port', async () => {
   const { out } = await run(`
     docker service create -q --name registry --publish 5000:5000 registry:2 > /dev/null
     docker build -q -t swarm-2:5000/app - <<< 'FROM alpine' > /dev/null
@@ -117,7 +117,7 @@ it('a push needs TLS unless daemon.json lists the registry, and a login unless i
   );
 });
 
-it("a script can push to its author's account without logging in, until it runs docker logout", async () => {
+it('a script can push to a Docker Hub account without docker login, until it runs docker logout', async () => {
   const { out } = await run(`
     docker build -q -t me/app - <<< 'FROM alpine' > /dev/null; docker push -q me/app; docker login 2> /dev/null
     docker logout > /dev/null; docker push -q me/app 2>&1`);

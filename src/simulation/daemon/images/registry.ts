@@ -20,18 +20,19 @@ export interface Manifest {
 export type PushedImage = Pick<Manifest, 'definition' | 'id' | 'digest'>;
 
 /**
- * Users' images by familiar name, or by digest after their tag has moved. Null means that the image was never pushed.
+ * The images that users tagged or pushed, by familiar name, or by digest if their tag has since moved to another image.
+ * Null means that the image was never pushed.
  */
 export type UserImages = Readonly<Record<string, PushedImage | null>>;
 
 export interface RegistryOptions {
-  /** `any`: names that are in no catalogue are accepted; `strict`: they are refused. */
+  /** How to treat image names that are in no catalogue: `any` accepts them, and `strict` rejects them. */
   readonly mode?: 'any' | 'strict';
   /** Entries that are added to the catalogue, or replace those of the same name. */
   readonly images?: readonly (Description | ImageDefinition)[];
 }
 
-/** IDs depend only on the name, so every cluster shows the same IDs. */
+/** The generator of image IDs. An ID depends only on the image's name, so every cluster shows the same IDs. */
 const identities = new Random(0x1d5);
 
 export function identity(kind: string, name: string): string {
@@ -45,7 +46,7 @@ export function identity(kind: string, name: string): string {
 function mayBeTag(repository: string, tag: string): boolean {
   if (/^v?99+\b|\.999/.test(tag) || meantToFail.test(tag) || invalidVersion.test(`${repository}:${tag}`)) return false;
   if (repository.includes('/') || codenamedImages.has(repository)) return true;
-  // Consul is the only other official image whose tags started with `v`.
+  // Reject version tags that start with `v`, such as `v1`, except for Consul, whose tags used to look like that.
   if (/\d/.test(tag)) return !/^v\d/.test(tag) || repository === 'consul';
   return tag.split(/[-_.]/).every((word) => tagWords.has(word));
 }
@@ -58,7 +59,7 @@ function isUsualTag(repository: string, tag: string, listed: readonly string[]):
   return tagWords.has(start(tag)) || listed.some((listedTag) => start(listedTag) === start(tag));
 }
 
-/** Matches image names that are meant not to exist, with which scripts try a failed update. */
+/** Matches image names that are obviously meant not to exist. Scripts use them to demonstrate a failed update. */
 const meantToFail =
   /non-?exist|not-?exist|inexist|no-?such|^(?:bad|broken|fake|wrong)[/_-]image\b|(?:^|[/:_-])invalid(?:$|[/:_-])/;
 
@@ -104,8 +105,8 @@ export class Registry {
   readonly failures = new Map<string, string>();
 
   /**
-   * The image names that users tagged in the cluster, each with the image that was pushed under it to an outside
-   * registry, or null.
+   * Maps each image name that a user tagged in the cluster to the image pushed under that name to an outside registry,
+   * or to null if none was pushed.
    */
   readonly #given = new Map<string, PushedImage | null>();
   /** All pushed images, by `repository@digest`. */
@@ -141,8 +142,8 @@ export class Registry {
   }
 
   /**
-   * Returns true if a digest belongs to the placeholder image that was assumed for a name before a user built it. With
-   * real Docker, an image without an account in its name would have no digest.
+   * Returns true if a digest belongs to the placeholder image that was assumed for a name before a user built that
+   * image. Applies only to names without an account, which would have no digest with real Docker.
    */
   wasAssumed(reference: Reference): boolean {
     const name = familiarName(reference);
@@ -184,7 +185,7 @@ export class Registry {
     if (repository === 'sha256' && /^[a-f0-9]{64}$/.test(tag ?? '')) return undefined;
     if (tag === 'latest' && isElastic.test(repository)) return undefined;
     const newest = this.catalogue.find(repository, tag);
-    // A reference with only a digest may be any version, so the image rejects only the settings that all its versions
+    // A reference with only a digest may be any version of the image, so reject only the settings that all its versions
     // reject.
     const listed =
       newest?.refuses && tag === undefined
@@ -214,14 +215,17 @@ export class Registry {
   }
 
   /**
-   * Returns true if a user tagged an image with this repository and it has no account, so no registry has other tags of
-   * it.
+   * Returns true if a user tagged an image with this repository name and the name has no account part. No registry then
+   * has other tags of that repository.
    */
   #isUserRepository(repository: string): boolean {
     return !repository.includes('/') && [...this.#given.keys()].some((name) => name.startsWith(`${repository}:`));
   }
 
-  /** An unknown digest is assumed to be that of an earlier image with the same name. */
+  /**
+   * Returns the manifest for a reference with a digest. An unknown digest is assumed to belong to an earlier image of
+   * the same name.
+   */
   #pinned(manifest: Manifest, { repository, digest }: Reference): Manifest {
     if (digest === undefined || digest === manifest.digest || this.#mode === 'strict') return manifest;
     const key = `${repository}@${digest}`;
@@ -240,7 +244,8 @@ export class Registry {
     const found =
       this.catalogue.find(path.slice(-2).join('/'), tag) ??
       (isOfficial ? this.catalogue.find(path.at(-1)!, tag) : undefined);
-    // A language image does nothing by itself, so a user's image with that name is assumed to contain an application.
+    // A language's image, such as `python`, does nothing by itself, so assume that a user's image of that name contains
+    // an application.
     const isLanguage = found?.behaviour.runsFor !== undefined && !/sh$/.test(found.command?.[0] ?? '');
     if (repository.includes('/library/') || !found) return found;
     // A user's own `ubuntu`, under an account or with a custom tag, may have added programs.

@@ -88,7 +88,7 @@ export function planContainerdRemoval(
 
 interface Part {
   readonly id: string;
-  /** True for a step of the classic builder, which is an unnamed image. */
+  /** True if the step is an unnamed image of its own, as the classic builder's steps are. */
   readonly isImage: boolean;
 }
 

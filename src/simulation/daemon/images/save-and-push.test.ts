@@ -33,7 +33,7 @@ it('a build copies symlinks, and fails on COPY --from with an unknown stage', as
   expect(err).toContain('pull access denied for build');
 });
 
-it("push refuses a name without an account, images filters by before, and ps shows an untagged image's ID", async () => {
+it("push refuses a name without an account, images -f before= filters, and ps shows an untagged image's ID", async () => {
   const { out, err } = await run(`printf 'FROM alpine\\nRUN true' | docker build -q -t app:1 -t app:2 - > /dev/null
     docker push -q app:1; docker pull -q redis > /dev/null; docker images -f before=app:1 --format {{.Repository}}
     docker create app:1 > /dev/null; docker ps -a --format {{.Image}}; docker rmi app:1; docker ps -a --format {{.Image}}`);

@@ -74,7 +74,7 @@ export function alpineNamed(name: string): Readonly<Record<string, string>> {
   return alpineRelease(alpineReleases.find((release) => release.startsWith(`3.${minor}.`)) ?? alpineReleases.at(-1)!);
 }
 
-/** A late release of each series of Alpine. */
+/** One late patch release for each Alpine version series. */
 const alpineReleases =
   '3.4.6 3.5.2 3.6.5 3.7.3 3.8.5 3.9.6 3.10.9 3.11.13 3.12.12 3.13.12 3.14.10 3.15.11 3.16.9 3.17.10 3.18.12 3.19.7 3.20.6 3.21.3'.split(
     ' ',

@@ -87,8 +87,8 @@ export function readPluginConfig(text: string): PluginConfig {
 }
 
 /**
- * Guesses the configuration of a registry's plugin from its name. Most plugins are volume drivers and request those
- * privileges.
+ * Guesses a plugin's configuration from its name in the registry. Most plugins are volume drivers and request a volume
+ * driver's privileges.
  */
 export function assumedPluginConfig(repository: string): PluginConfig {
   const name = repository.slice(repository.lastIndexOf('/') + 1);

@@ -12,7 +12,7 @@ it('a volume with o=bind shows the host directory, and fails to mount if the dir
   expect(out).toBe('one\ntwo\nfailed to mount local volume: mount /srv/none\n');
 });
 
-it('an o=bind volume with a missing directory fails at create, and scale waits for a node that has it', async () => {
+it("docker create fails if an o=bind volume's directory is missing; a service scales if one node has it", async () => {
   const { out } = await run(
     `docker pull -q nginx > /dev/null
     m=dst=/usr/share/nginx/html,volume-opt=type=none,volume-opt=o=bind,volume-opt=device=/srv/site,src=site
@@ -77,7 +77,7 @@ it('the path of an NFSv4 volume is relative to the export with fsid=0', async ()
   expect(out).toBe('part\na\n');
 });
 
-it("a file on an NFS share mounted in a home directory doesn't change with the user's file of that name", async () => {
+it("a file on an NFS share under a home directory isn't affected by a local file with the same path", async () => {
   const { out } = await run(`ssh swarm-3 'mkdir -p /srv/n; echo "/srv/n *(rw)" >> /etc/exports; exportfs -a'
     mkdir same; echo v1 > same/conf; scp -q same/conf swarm-3:/srv/n/
     ssh swarm-2 'mkdir -p same; mount swarm-3:/srv/n ~/same; cat same/conf'; ssh swarm-2 true

@@ -4,8 +4,8 @@ import type { ImageDefinition } from '../images/definition';
 import type { DiskFolder } from './volume-place';
 
 /**
- * Returns true if an image has a folder at a path. Only then does the engine mount a volume there while creating a
- * container.
+ * Returns true if an image has a folder at a path. While creating a container, the engine mounts a volume only if this
+ * folder exists.
  */
 export const hasFolder = (definition: ImageDefinition, path: string): boolean =>
   treeOf(contentsOf(definition).files).hasFolder(resolvedIn(definition, path)) ||

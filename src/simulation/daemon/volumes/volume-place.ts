@@ -20,8 +20,8 @@ export interface Disks {
 }
 
 /**
- * Returns the location of a volume's files: the folder that its options mount, if a simulated machine has it, or else
- * the volume's own.
+ * Returns the location of a volume's files: the folder that the volume's options name if a simulated machine has that
+ * folder, or else the volume's own storage.
  */
 export function placeOf({ name, options, files: own }: Volume, { hostFiles, wire }: Disks): DiskFolder {
   const folder = volumeFolder(name);

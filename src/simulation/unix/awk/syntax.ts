@@ -81,7 +81,10 @@ const beginsOperand = (token: Token): boolean =>
 class Parser {
   readonly #lexer: Lexer;
   #token: Token;
-  /** In `print`, `>` is a redirection, not a comparison. In the head of `for`, `in` belongs to the loop. */
+  /**
+   * These flags turn off two operators: `>` in `print`, where it is a redirection, and `in` in the head of a `for`
+   * loop.
+   */
   #noGreater = false;
   #noIn = false;
 

@@ -79,9 +79,9 @@ export class FileSystem {
   onChange: ((path: string) => void) | undefined;
   /** Called before a container changes a path through a mount. */
   beforeChange: ((path: string, writer: Writer) => void) | undefined;
-  /** Returns the content to show for an empty file that is read through a mount. */
+  /** Supplies the content, such as a manager's raft log, of an empty file that is read through a mount. */
   live: ((path: string) => string | undefined) | undefined;
-  /** The container that owns these files, if it can change a folder of a machine. */
+  /** The container that owns these files. Set only if it can write to a host folder through a mount. */
   writer: Writer | undefined;
   /** Read-only files that were injected from outside, such as secrets and configs. */
   #given: Map<string, string> | undefined;
@@ -196,7 +196,7 @@ export class FileSystem {
       return;
     }
     this.#checkWritable(path);
-    // A path that already holds written text can't be a folder. This saves a search for each line that a program
+    // Skip the folder check if the path already holds written text. This saves a search for each line that a program
     // appends.
     if (typeof this.#own?.get(path) !== 'string' && this.isFolder(path)) throw new Error('Is a directory');
     this.#own ??= new Map();
@@ -206,7 +206,7 @@ export class FileSystem {
     this.onChange?.(path);
   }
 
-  /** Discards the content that was written over a generated file. */
+  /** Discards what was written to a generated file, so that reads return the generated content again. */
   revert(path: string): void {
     this.#own?.delete(path);
   }
@@ -224,7 +224,7 @@ export class FileSystem {
       const found =
         mounted.files.stat(mounted.path, link) ?? (this.isFolder(path) ? mounted.files.stat('/') : undefined);
       const isUsual = mounted.path === '/' && mounted.files.#facts?.get('/')?.mode === undefined;
-      // A mount's initial files have no timestamp.
+      // A mount's initial files have no modification time, so use this file system's creation time.
       const modified = found?.modified || this.#born;
       return found && Object.assign(found, { modified }, isUsual && { mode: usualFolderMode(path) }); // keeps `size` lazy
     }
@@ -572,7 +572,7 @@ export class FileSystem {
     if (this.writer) files.beforeChange?.(path, this.writer);
   }
 
-  /** Announces each removed path. Like a kernel, it skips mount points, files they cover and read-only mounts. */
+  /** Announces each path that a removal deletes. It skips mount points, files they hide and read-only mounts. */
   #announceRemoval(path: string): void {
     const mounted = this.#mounted(path, true);
     if (!mounted || mounted.readOnly) return;
@@ -585,13 +585,13 @@ export class FileSystem {
     return this.#mounts.find(({ target }) => path === target || path.startsWith(`${target}/`));
   }
 
-  /** Maps a path into its mount, unless a link leads elsewhere first. With `link`, a final link isn't followed. */
+  /** Maps a path into its mount, or to undefined if it crosses a symlink. With `link`, a final one isn't followed. */
   #mounted(path: string, link = false): { files: FileSystem; path: string; readOnly: boolean } | undefined {
     const mount = this.#mountAt(path);
     if (!mount || (path !== mount.target && (link ? this.#inFolder(path) : this.#followed(path)) !== path))
       return undefined;
     const { files, source, target, readOnly } = mount;
-    // Mounting a link mounts its target.
+    // If the mount's source is a symbolic link, the mount shows the link's target.
     const inside = (link && path === target ? files.#followed(source) : source) + path.slice(target.length);
     return { files, path: inside || '/', readOnly };
   }

@@ -12,8 +12,8 @@ export function normalizePath(path: string, cwd = '/'): string {
 }
 
 /**
- * Returns true if there are few links and the path passes through none. With few links, this is cheaper than looking up
- * each ancestor.
+ * A fast check that a path passes through no symbolic link. It always returns false for more than 8 links, where
+ * looking up each ancestor is cheaper.
  */
 function isPastFewLinks(path: string, links: ReadonlyMap<string, string>): boolean {
   if (links.size > 8) return false;

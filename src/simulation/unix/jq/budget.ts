@@ -35,8 +35,8 @@ export function* depthFirst<T>(first: T, below: (item: T) => Generator<T, void>)
     checkLimit(top.depth, most.turns, 'turns of a loop');
     checkLimit(open.length, most.branches, 'open branches of a loop');
     yield next.value;
-    // A suspended filter holds kilobytes. In a loop it usually has no more results, so look ahead in order to release
-    // it.
+    // A suspended filter holds kilobytes of memory. In a loop it usually has no more results, so fetch its next result
+    // now and release it if it is done.
     if (top.depth > loopDepth) top.ahead = top.items.next();
     if (!top.ahead?.done) open.push(top);
     open.push({ items: below(next.value), depth: top.depth + 1 });

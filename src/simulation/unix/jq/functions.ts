@@ -303,8 +303,8 @@ export function inFormat(name: string, value: Json): string {
 /** Builds the object that jq's `match` returns for one match. */
 function matchObject({ start, groups }: Match, text: string, names: readonly (string | null)[]): Json {
   const captures = groups.slice(1).map((group, index): Json => {
-    // The regex engine reports a group's text but not its offset. Its first occurrence in the match is correct unless
-    // the text repeats.
+    // The regex engine reports a group's text but not its offset, so use the text's first occurrence in the match. That
+    // is wrong only if the text occurs twice.
     const at = group === undefined ? -1 : start + groups[0]!.indexOf(group);
     return new Map<string, Json>([
       ['offset', at < 0 ? -1 : characters(text.slice(0, at))],

@@ -18,7 +18,7 @@ import { jsonText, typeOf } from './json';
 import type { Definition, Filter, Shape } from './syntax';
 import { JqSyntaxError, parseDefinitions } from './syntax';
 
-/** A value in a filter. `path` is tracked only in path expressions, and is `none` for a computed value. */
+/** A value in a filter. `path` is tracked only in path expressions, and is `none` for computed values. */
 interface Point {
   readonly value: Json;
   readonly path?: readonly Json[] | 'none';

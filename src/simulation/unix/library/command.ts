@@ -14,7 +14,10 @@ import { LibraryFiles } from './files';
 import { enterLibrary, hostLimits, libraryLimits, shellLibrary } from './library';
 import { dropTurns, OwnPromise, runTurns } from './own-promise';
 
-/** An instance of the library's shell. It runs one command at a time, on the files of the process that borrowed it. */
+/**
+ * A pooled instance of the shell library's interpreter. It runs one command at a time, on the files of the process that
+ * borrowed it.
+ */
 interface Worker {
   readonly bash: Bash;
   readonly files: LibraryFiles;
@@ -175,7 +178,8 @@ function* byPieces(process: Process): Run {
       from = end;
     }
     text = text.slice(whole);
-    // `tr </dev/urandom` ends only through a broken pipe, which `pipefail` must show.
+    // The input was only the start of an endless device, as in `tr </dev/urandom`. The real command would end with a
+    // broken pipe, and `pipefail` must see that.
     if (ended && process.stdin instanceof Source && process.stdin.isCutShort) throw new BrokenPipe();
     if (ended) return status ?? 0;
   }

@@ -7,7 +7,7 @@ export interface Choice {
   /** The text to show in the list of completions, if it differs. */
   readonly label?: string;
   readonly description?: string;
-  /** True if the word may continue, as after a folder name or `--filter label=`. */
+  /** True if no space is added after the completion, as for a folder name or `--filter label=`. */
   readonly open?: boolean;
 }
 

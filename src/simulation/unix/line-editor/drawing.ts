@@ -8,8 +8,8 @@ export interface EditorScreen {
   write(text: string): void;
   size(): { readonly columns: number; readonly rows: number };
   /**
-   * True if typed text is only echoed, as scripts and logs expect from a container. Pastes then arrive as keys, and
-   * line length is limited.
+   * True if typed text is only echoed instead of redrawn, as scripts and logs expect from a container. Pasted text then
+   * arrives as single keys, and the line length is limited.
    */
   readonly isPlain?: boolean;
 }
@@ -35,8 +35,8 @@ export class Drawing {
   /** The prompt and the text before the cursor, as last drawn. */
   #before = { prompt: '', text: '' };
   /**
-   * True if the last output was a plain echo. After a full row, a terminal keeps the cursor in the last cell until more
-   * text arrives.
+   * True if the last output was a plain echo of typed text. This matters after a full row, where a terminal keeps the
+   * cursor in the last cell until more text arrives.
    */
   #isEchoed = false;
 

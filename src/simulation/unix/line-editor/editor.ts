@@ -267,7 +267,7 @@ export class Editor {
     }
     const word = text.slice(result.from, at);
     const common = commonStart(result.choices);
-    // A choice may spell the typed word differently, for example with quotes.
+    // The completion replaces the whole typed word, because it may spell the word differently, for example with quotes.
     const better =
       others.length === 0 ? only.text + (only.open ? '' : ' ') : common.length > word.length ? common : word;
     if (better !== word && !result.onlyListed) {

@@ -8,7 +8,7 @@ import type { HttpAnswer, HttpOutcome, HttpRequest } from './http/http';
 
 /**
  * The name of the remote command that sends a request to the engine. Its argument is the request as JSON, and it prints
- * the response as JSON. A live request's stream goes to stderr.
+ * the response as JSON. A streamed response goes to stderr as it arrives.
  */
 export const socketCommand = 'request';
 
@@ -19,8 +19,8 @@ export const engineStream =
 const refused = { kind: 'refused', hops: [] } as const;
 
 /**
- * Sends an HTTP request to a Unix socket. For a container, the request goes through the outside shell that also runs
- * the container's `docker` commands.
+ * Sends an HTTP request to a Unix socket. A container's request goes through the shell outside the simulation that also
+ * runs the container's `docker` commands.
  */
 export function* askSocket(process: Process, path: string, request: HttpRequest): Run<HttpOutcome> {
   if (process.outside) return yield* process.outside.socket(process, path, request);

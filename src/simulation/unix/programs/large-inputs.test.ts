@@ -47,7 +47,7 @@ it('the shell runs a script with a very long JSON line and a long here-document'
   expect((await runShell(cwd, ['page'])).out).toBe('1\n12002\non\n');
 });
 
-it('the simulated Ctrl-C stops an endless for ((;;)) loop, and docker logs -f of a container running one', async () => {
+it("an automatic Ctrl-C stops a script's endless for loop, and docker logs -f of an endless container", async () => {
   const { out, err } =
     await run(`docker run -dq --name loop bash bash -c 'for ((;;)); do echo a; sleep 1; done' > /dev/null
     [ $(docker logs -f loop | wc -l) -lt 100 ] && echo short; for ((;;)); do sleep 5; done; echo on`);

@@ -173,7 +173,7 @@ class Editor {
     const end = this.#ranges.get(command);
     if (end === undefined) {
       const atOnce = from.type === 'line' && from.number === 0;
-      // If another command skipped a range's first line, the range starts at a later line.
+      // If an earlier command skipped the range's first line, start the range at a later line.
       const late =
         from.type === 'line' &&
         this.#line > from.number &&

@@ -44,8 +44,8 @@ function release(writer: Writer): void {
 }
 
 /**
- * Called when `exec` or a program's redirections change a shell's descriptors. Stops the reader from waiting for a job
- * that has closed its output for good.
+ * Called when `exec` or a program's redirections change a shell's descriptors. If a background job has closed its
+ * output for good, the output's reader stops waiting for that job.
  */
 export function noteFiles(shell: Shell, isExec: boolean): void {
   const writer = writerOf.get(shell.process.signals);
@@ -92,14 +92,15 @@ export function background(statement: StatementNode, parent: Shell): void {
       const [pipeline] = statement.pipelines;
       const parts = statement.pipelines.length === 1 ? pipeline!.commands : [];
       const arePrograms = parts.length > 0 && parts.every((one) => isProgram(one, shell));
-      // A single program replaces the job's process. A function or block doesn't, so a signal ends all of it, not just
-      // its current command.
+      // A single program replaces the job's process. A function or block doesn't, so that a signal ends the whole job
+      // and not just its current command.
       child.leaf = arePrograms && parts.length === 1;
       // The job itself doesn't trigger the ERR trap. Only commands in its functions and blocks do.
       if (arePrograms) child.traps.delete('ERR');
       // For `( ... ) &`, the job is the subshell itself, so its traps get the job's signals.
       const [only] = parts.length === 1 && !pipeline!.negated ? parts : [];
-      // Bash replaces a subshell with its last program, and a pipeline's `$!` is its last command.
+      // Decide which command a signal to the job reaches: bash replaces a subshell with its last program, and a
+      // pipeline's `$!` is its last command.
       const last = only?.type === 'Subshell' ? lastCommand(statement) : undefined;
       if (parts.length < 2) process.signals.leavesFront = () => !last || child.running !== last;
       if (only?.type !== 'Subshell') return yield* child.whole([{ ...statement, background: false }]);

@@ -80,7 +80,7 @@ export function besideAsFile(part: Substitution, shell: Shell): string {
   const number = newFile(shell);
   const path = `/dev/fd/${number}`;
   let isOpen = true;
-  // Don't interrupt endless loops automatically if `timeout` already limits the wait.
+  // Turn off the automatic Ctrl-C for endless loops if `timeout` already limits the wait.
   const isLimited = typeof running === 'object' && nameOf(running) === 'timeout';
   const started = start(part, shell, isLimited ? derive(process, { ctrlCAfter: undefined }) : process, (source) => {
     if (isOpen) fs.write(path, source.peek());
@@ -106,7 +106,7 @@ export function besideAsFile(part: Substitution, shell: Shell): string {
   shell.temporary.push(() => {
     signals.front?.delete(job.running);
     shell.fds = new Map([...shell.fds].filter(([other]) => other !== number));
-    // Jobs that a function started may still be reading the file.
+    // Delay closing the file for jobs that a function started, which may still be reading it.
     close(end.source ? shell.jobs.filter((one) => !earlier.has(one)) : []);
     return end.write && started;
   });

@@ -22,7 +22,7 @@ export class FunctionReturn {
 
 /** A shell error that ends a script, or only the current line in an interactive shell. */
 export class ShellFailure extends Error {
-  /** Receives the message instead of the shell's stderr. */
+  /** If set, receives the error message instead of the shell's stderr. */
   write?: (text: string) => void;
 
   constructor(

@@ -40,8 +40,8 @@ const changed = (text: string): Expanded => ({ text, notice: `${text}\n` });
 const dropped = (why: string): Expanded => ({ text: '', notice: `bash: ${why}\n` });
 
 /**
- * Expands `!!`, `!$`, `!N`, `!-N`, `!prefix` and `^old^new`. Pasted passwords may contain `!`, so unlike in bash, the
- * first two apply only as separate words in the first line, and the others only as the first word.
+ * Expands `!!`, `!$`, `!N`, `!-N`, `!prefix` and `^old^new`. This is stricter than bash, because pasted passwords may
+ * contain `!`: `!!` and `!$` apply only as separate words in the first line, and the others only as the first word.
  */
 export function withHistory(command: string, entries: readonly string[], before = entries.at(-1)): Expanded {
   const [, old, fresh = '', rest = ''] = /^\^([^^\n]+)(?:\^([^^\n]*)(?:\^(.*))?)?$/.exec(command) ?? [];

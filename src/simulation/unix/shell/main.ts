@@ -146,7 +146,7 @@ function* fromInput(shell: Shell, source = shell.fds.get(0)?.source): Run {
   return shell.status;
 }
 
-/** Assumes that a placeholder for a downloaded script did its job, such as installing something. */
+/** If the script is only a placeholder for a download, records that it may have added any file or program. */
 function noteUnknown({ process }: Shell, text: string): void {
   if (text.startsWith(assumedText) && text.trimEnd() === assumedText) process.guesses?.('a script', true);
 }
@@ -175,7 +175,7 @@ function* fromText(shell: Shell, text: string): Run {
     !statement.background &&
     pipeline?.commands.length === 1 &&
     command?.type === 'SimpleCommand' &&
-    // Debian's dash remains the container's first process.
+    // As a container's command, Debian's dash isn't replaced and stays the first process.
     (!runsCommand(shell.process) || shell.isBash || !isGnu(shell.process));
   return yield* shell.guarded(() => shell.lines(tree.statements));
 }
@@ -271,7 +271,8 @@ export const shellProgram: Program = function* (process: Process): Run {
     const path = normalizePath(first, process.cwd);
     const content = process.fs.read(path) ?? (first.includes('/') ? undefined : process.fs.read(`/usr/bin/${first}`));
     if (content === undefined) {
-      // An image's own script, such as its entrypoint, is a simulated program with no source text.
+      // A missing file may be the image's own script, such as its entrypoint, which is a simulated program with no
+      // source text.
       const inner = derive(process, { argv: rest, takesPlace: process.takesPlace || runsCommand(process) });
       const script = /\.sh$|entrypoint/.test(first) ? findProgram(inner, first) : 'missing';
       if (typeof script !== 'string') {

@@ -4,8 +4,8 @@ import type { Wait } from '../process';
 import { sleep } from '../process';
 
 /**
- * Charges virtual time for loop iterations, so that no loop freezes time or floods it with events. The first thousand
- * iterations without a sleep are fast, the next thousands are slower, and later ones are slowest.
+ * Charges virtual time for loop iterations, so that no loop freezes time or floods it with events. Without a sleep,
+ * each of the first 1,000 iterations costs 0.1 ms, each up to the 10,000th costs 1 ms, and later ones cost 20 ms.
  */
 export class Pace {
   /** In real time, the callback `own` replaces this pacing. */

@@ -73,7 +73,7 @@ export function* runPipeline(shell: Shell, { commands, pipeStderr }: PipelineNod
   const jobs: Job[] = [];
   const final = commands.at(-1)!;
   if (final.type === 'SimpleCommand') shell.at(final.line, final);
-  // The commands start in order, as `set -x` shows. Each writer then waits until its reader is ready.
+  // Start the commands in order, as `set -x` shows them. A gate then holds back each writer until its reader is ready.
   const gates = commands.slice(1).map(() => new Gate());
   let input: Pipe | undefined;
   // With `shopt -s lastpipe`, the last command runs in this shell, so its variables persist.

@@ -27,8 +27,8 @@ const terminals = new WeakMap<Process['processes'], Descriptor>();
 export const terminalOf = ({ processes }: Process): Descriptor | undefined => terminals.get(processes);
 
 /**
- * Returns the target for a process's writes to `/dev/tty`. For a machine's script without a terminal, the text appears
- * with its errors.
+ * Returns the target for a process's writes to `/dev/tty`. If a script on a machine has no terminal, the text is shown
+ * along with the script's errors.
  */
 export function screenOf(process: Process): Descriptor | undefined {
   if (!process.outside && !process.tty) return undefined;
@@ -39,7 +39,7 @@ export function screenOf(process: Process): Descriptor | undefined {
 export function noteTerminal({ process, fds }: Shell): void {
   const input = fds.get(0);
   const write = (fds.get(1)?.terminal && !fds.get(2)?.terminal ? fds.get(1) : fds.get(2))?.write;
-  // Keep the terminal of a machine's first shell, because a nested script's output may be redirected.
+  // On a machine, keep the terminal that the first shell recorded, because a nested script's output may be redirected.
   if (process.outside && terminals.has(process.processes)) return;
   if (input?.terminal && write) terminals.set(process.processes, { ...input, write });
 }
@@ -110,7 +110,7 @@ function* open(
   }
   const folder = path.slice(0, path.lastIndexOf('/')) || '/';
   try {
-    // An earlier step whose files are unknown may have created the folder.
+    // Create the missing folder if the image's files aren't all known, since an unsimulated step may have created it.
     if (process.anyFile && !fs.exists(folder)) fs.makeFolder(folder);
     if (name === '' || !process.fs.isFolder(folder)) throw new Error('nonexistent directory');
     if (how === 'append' && fs.append) fs.append(path, '');

@@ -49,7 +49,8 @@ const deepest = 100;
 const hostMemory = 2 ** 29;
 
 /**
- * The command types whose failure triggers the ERR trap and `set -e`. Other types only contain the command that failed.
+ * The command types whose failure triggers the ERR trap and `set -e`. Other types, such as loops, only pass on the
+ * status of a command inside them.
  */
 const telling = new Set(['SimpleCommand', 'Subshell', 'ArithmeticCommand', 'ConditionalCommand']);
 
@@ -145,9 +146,12 @@ export class Shell {
   inFunction = 0;
   /** True if the current command contained a command substitution. */
   substituted = false;
-  /** True if the shell has only one command to run, which replaces it. */
+  /** True if the shell has only one command to run, so that the command can replace the shell's process. */
   leaf = false;
-  /** Blocks the next command of a pipeline, after its words are expanded, until its reader is ready. */
+  /**
+   * A wait that holds back the shell's next command in a pipeline, after its words are expanded, until the pipe's
+   * reader is ready.
+   */
   gate: Wait | undefined;
   /**
    * Cleanup callbacks that run after the command. Each removes a file in `/dev/fd` and returns the process that still
@@ -407,8 +411,8 @@ export class Shell {
       const isWhole = pipelines.length === 1 && pipeline.commands.length === 1 && sourceText;
       if (isWhole && /^(?:ConditionalCommand|Subshell)$/.test(type) && !this.heldCommand)
         this.running = sourceText.trim();
-      // In other compound commands, the inner command has already reported the failure or may fail: `for x in a b; do [
-      // -f $x ] && cat $x; done`.
+      // Don't report a failure for other compound commands: their inner command has already reported it, or is allowed
+      // to fail, as in `for x in a b; do [ -f $x ] && cat $x; done`.
       if (pipeline.commands.length > 1 || telling.has(type)) yield* this.#failed();
     }
     if (this.signals.length > 0) yield* pendingTraps(this);
@@ -482,8 +486,8 @@ export class Shell {
       }
       if (!(error instanceof ShellFailure) || error.ends) throw error;
       this.complain(error.message, error.write);
-      // If a loop's or group's own redirection fails, as in `done < missing`, no inner command has reported the
-      // failure.
+      // Report the failure here if a loop's or group's own redirection failed, as in `done < missing`, since no inner
+      // command has done so.
       this.status = 1;
       if (!telling.has(command.type)) yield* this.#failed();
       return 1;
@@ -506,7 +510,8 @@ export class Shell {
       this.fds = yield* redirected(redirections, this, ofProgram);
       during = this.fds;
       opened = added(during, before);
-      // Readers that `exec` starts inside the command outlive the command.
+      // Restore the shell's own list of `>(...)` readers, because those that `exec` starts inside the command outlive
+      // the command.
       const own = this.readers;
       this.readers = readers;
       if (ofProgram) noteFiles(this, false);
@@ -542,7 +547,7 @@ export class Shell {
     return job.code ?? 137;
   }
 
-  /** Runs statements as this shell's whole life, including its EXIT trap, and returns the exit code. */
+  /** Runs the statements and then exits this shell, running its EXIT trap. Returns the exit code. */
   *whole(statements: readonly StatementNode[]): Run {
     return yield* this.leave(yield* this.guarded(() => this.statements(statements)));
   }

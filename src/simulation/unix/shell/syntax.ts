@@ -67,7 +67,7 @@ function inKnownWords(text: string): string {
     .replace(/(?<=\$\{\w+:?[-=])\{\\\}(?=\})/g, '"{}"')
     .replace(/<<=(?<=\(\(.*)/g, '< <=')
     .replace(/(?<=[\w"-] +)(?<!\b(?:if|elif|while|until|then|do|else) +)!\(/g, (sign, at: number, all: string) =>
-      // Bash accepts the pattern only from the line after `shopt -s extglob`.
+      // Bash accepts `!(...)` as a pattern only on lines after `shopt -s extglob`.
       /shopt -s .*extglob.*\n/.test(all.slice(0, at)) ? `""${sign}` : sign,
     );
   return known.replace(selectLoop, (_, before: string, blank: string, name: string, words = '"$@"', end: string) => {

@@ -40,7 +40,10 @@ export function entriesOf({ value, table }: Variable): readonly (readonly [key: 
 /** An upper bound on the indexes of each array. */
 const bounds = new WeakMap<ReadonlyMap<string, string>, number>();
 
-/** Returns an array's highest index plus one. A cached bound spares loops that push or pop a full scan. */
+/**
+ * Returns an array's highest index plus one. A cached upper bound avoids a full scan in loops that push or pop
+ * elements.
+ */
 export function nextIndex(list: ReadonlyMap<string, string>): number {
   const bound = bounds.get(list);
   const last =

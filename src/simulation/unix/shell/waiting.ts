@@ -16,7 +16,10 @@ const mostPolls = 10_000;
 /** One iteration of a polling loop takes at least this fraction of the time since the loop started. */
 const share = 1 / 500;
 
-/** Matches words in a loop's syntax tree that mean progress even if its variables stay the same. */
+/**
+ * Matches words in a loop's syntax tree, such as `read`, that show that the loop makes progress even if its variables
+ * stay the same.
+ */
 const getsOn = /"value":"(?:read|getopts|__choose)"|RANDOM/;
 
 /** The `sleep` command as it appears in the JSON of a loop's syntax tree. */

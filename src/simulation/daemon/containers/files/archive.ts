@@ -48,8 +48,8 @@ function resolveParent(files: FileSystem, path: string): string {
 }
 
 /**
- * Returns the file system that `docker cp` sees at a path. The engine doesn't mount a tmpfs for it, so a file copied
- * there stays hidden.
+ * Returns the file system that `docker cp` sees at a path. `docker cp` doesn't see tmpfs mounts, so a file copied to
+ * such a path is hidden under the mount.
  */
 export function filesForCopy(container: Container, files: FileSystem, path: string): FileSystem {
   const mount = mountAt(container.mounts, files.resolve(normalizePath(path)));

@@ -29,8 +29,8 @@ export interface PathChange {
 }
 
 /**
- * Lists how a container's files differ from its image's, sorted by path. With `image`, owner, mode and time count too.
- * The parents of a change count as changed.
+ * Lists how a container's files differ from its image's, sorted by path. If `image` is given, changes of owner, mode
+ * and time count too. The parent folders of a changed path count as changed.
  */
 export function changesOf(files: FileSystem, image?: ImageDefinition): PathChange[] {
   const changes = new Map<string, PathChange['Kind']>();

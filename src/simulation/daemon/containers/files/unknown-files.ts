@@ -16,7 +16,7 @@ export const hasUnlistedFiles = ({ anyTool, behaviour, servers, imported }: Imag
 export const packageFolders =
   /^\/(?:etc|go|lib|opt|root|usr(?!\/src\/)|var)\b|\/(?:node_modules|s?bin|site-packages)\//;
 
-/** Matches the file names with which tutorials break a service on purpose. */
+/** Matches file names such as `nonexistent` or `broken`, which tutorials use to make a service fail on purpose. */
 const madeUp =
   /(?<![a-z])(?:no[nt]?[-_]?(?:exist|found|such)|does[-_]?n|(?:bad|broken|fake|invalid|missing|wrong)(?![a-z]))/;
 

@@ -16,11 +16,11 @@ export interface LogLine {
 export interface LogQuery {
   readonly stdout: boolean;
   readonly stderr: boolean;
-  /** The earliest time of a line, inclusive. */
+  /** Selects only lines logged at or after this time. */
   readonly since?: Micros;
-  /** The latest time of a line, inclusive. */
+  /** Selects only lines logged at or before this time. */
   readonly until?: Micros;
-  /** The number of lines from the end of the log, or undefined for all. */
+  /** The number of lines to return from the end of the log, or undefined for all. */
   readonly tail?: number;
 }
 
@@ -138,7 +138,7 @@ function continues(last: Chunk, { time, stream, text }: Chunk): boolean {
 export function filterLines(lines: readonly LogLine[], query: LogQuery): LogLine[] {
   const wanted = lines.filter((line) => wants(query, line));
   const { tail = wanted.length, until = Infinity } = query;
-  // The tail counts from the end of the log, not from `until`.
+  // Apply `tail` before `until`: the tail counts from the end of the whole log.
   return wanted.slice(Math.max(0, wanted.length - tail)).filter(({ time }) => time <= until);
 }
 

@@ -59,14 +59,14 @@ function jsonLog(container: Container): string {
 }
 
 /**
- * The log paths already reported, for each engine whose log files a client has requested. Generating them for all
- * engines costs too much.
+ * For each engine, the paths of the log files already reported to a client. Only engines whose log files were requested
+ * have an entry, because generating the files for all engines is too slow.
  */
 const shown = new WeakMap<Containers, Set<string>>();
 
 /**
- * Returns an engine's current log files, with null for deleted ones. The result is empty until the first call in which
- * `wants` is true.
+ * Returns an engine's current log files, with null for deleted ones. The result stays empty until a caller first asks
+ * for the files by passing `wants`.
  */
 export function logFiles(containers: Containers, wants: boolean): Record<string, LabFile | null> {
   const paths = shown.get(containers) ?? (wants ? new Set<string>() : undefined);

@@ -60,8 +60,9 @@ function serverOf(container: Container) {
 }
 
 /**
- * Connects a logging driver before its container starts, except with `fluentd-async`. Throws for a service's name, or
- * if nothing listens on that TCP port of a simulated machine.
+ * Checks that a logging driver can connect to its server before the container starts, except with `fluentd-async`.
+ * Throws if the server's host is a swarm service's name, or a simulated machine on which nothing listens on that TCP
+ * port.
  */
 export function checkLogServer(
   container: Container,
@@ -84,8 +85,8 @@ export function checkLogServer(
 }
 
 /**
- * Forwards a container's output to its log server, and returns a function that stops this. Output caused by a forwarded
- * line isn't forwarded, which would loop forever.
+ * Forwards a container's output to its log server, and returns a function that stops this. Output that a forwarded line
+ * causes isn't forwarded in turn, to avoid an endless loop.
  */
 export function sendLogs(container: Container, host: ProcessHost): (() => void) | undefined {
   const { driver, protocol, name, port } = serverOf(container);

@@ -54,9 +54,9 @@ function healthCheckPorts({ config }: Container): number[] {
 
 /**
  * Returns true if a container's server answers on a TCP port. The server of an unknown image answers wherever its stack
- * expects it: on published and exposed ports, and on ports named by its settings, its health check, labels or other
- * services. If it names no port itself, it also answers on the port in a proxy's settings (`isConfigured`). Nothing
- * listens on a health check's port that contradicts the rest of the file.
+ * expects it to: on published and exposed ports, and on ports named by its settings, health check or labels, or by
+ * other services. If the container names no port, the server also answers on the port in a proxy's settings
+ * (`isConfigured`). It doesn't answer on a health check's port that contradicts the rest of the stack file.
  */
 export function answersOn(
   container: Container,

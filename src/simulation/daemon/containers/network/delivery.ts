@@ -75,7 +75,7 @@ export function deliver(
     hasCertificates ? Number.POSITIVE_INFINITY : isBrief ? tcpHeaders : sizeOf(outcome),
   );
   if (lost) return fail(lost, 'no answer: large packets of the answer get lost', 'stalled', [...outcome.hops]);
-  // The load balancer's idle timeout doesn't affect web servers, which close idle connections long before IPVS does.
+  // Don't report the load balancer's idle timeout for web servers, which close idle connections long before IPVS does.
   if (outcome.raw !== undefined || request.isSurvey) noteTroubles(expiry);
   return service === undefined ? outcome : { ...outcome, backend, hasOthers: route.hasOthers };
 }

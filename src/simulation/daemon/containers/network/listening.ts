@@ -76,7 +76,8 @@ export function serverOn(
         ? applications()?.open(container, started)
         : undefined;
     const known = site?.listens?.(port, client);
-    // A proxy in the same container is assumed to have the right port for the application beside it.
+    // If a proxy and an application run in the same container, assume that the application listens on the port that the
+    // proxy is configured with.
     const isBeside = anyPort && isConfigured && client === '127.0.0.1' && shellServers.length > 1;
     const listens =
       known ?? (isBeside || answersOn(container, { ...behaviour, anyPort }, port, around.wire, isConfigured));

@@ -60,8 +60,8 @@ export class NodePorts {
   }
 
   /**
-   * Opens or closes a container's ports according to whether it has a default route, which internal networks and `none`
-   * don't give.
+   * Opens a container's published ports if it has a default route, and closes them otherwise. Internal networks and
+   * `none` provide no default route.
    */
   followNetworks(container: Container): void {
     if (!container.sandbox?.defaultRoute) this.close(container);
@@ -76,8 +76,8 @@ export class NodePorts {
   }
 
   /**
-   * Returns the error for a taken port. Older engines track ports by address, and notice other conflicts only when they
-   * listen.
+   * Returns the error for a port that is already in use. Older engines report "already allocated" only for the same
+   * address, and otherwise fail when they try to listen.
    */
   #conflictMessage(holder: string, protocol: RequestedPort['protocol'], port: number, hostIP: string): string {
     if (this.context.profile.checksNetworks || holder === hostIP)
@@ -134,8 +134,8 @@ export class NodePorts {
 }
 
 /**
- * Throws if the engine can't listen on a port because the machine lacks its address or the swarm uses it. This is
- * detected only once the container has an address.
+ * Throws if the engine can't listen on a published port, because the machine lacks the host address or the swarm uses
+ * the port. The engine detects this only after the container has got its own address.
  */
 export function checkAddresses(
   { ports, name, sandbox }: Container,

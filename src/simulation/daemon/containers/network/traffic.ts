@@ -150,8 +150,8 @@ export class Traffic {
   }
 
   /**
-   * Returns the diagnosis that an overlay's subnet hides an outside address. Requests from a proxy usually get none,
-   * since a proxy more likely has the stale address of an ended task.
+   * Returns a diagnosis if an overlay's subnet covers an outside address and so makes it unreachable. Requests from a
+   * proxy usually get no diagnosis: a proxy is more likely using the stale address of a task that has ended.
    */
   #explainHiddenAddress(
     networkID: string,
@@ -188,8 +188,9 @@ export class Traffic {
   }
 
   /**
-   * Returns true if an address that no container has is unused: it is in a bridge's or overlay's subnet, and belongs to
-   * no gateway or load balancer. A machine's address within an overlay's subnet is hidden, so it counts as unused too.
+   * Returns true if an address without a container is unused: it lies in a bridge's or overlay's subnet, and isn't a
+   * gateway or load balancer. A machine's address in an overlay's subnet counts as unused too, because the overlay
+   * hides that machine.
    */
   #isFree(networkID: string, address: string): boolean {
     const { networks, wire } = this.context;
@@ -343,8 +344,8 @@ export class Traffic {
   }
 
   /**
-   * Answers a ping outside the container's networks: from any address of this machine, other machines, their router or
-   * the internet.
+   * Answers a ping to an address outside the container's networks: this machine, another machine, their router or the
+   * internet.
    */
   #echoOutside(address: string, onHost: boolean): Echo {
     const { wire, hostname } = this.context;

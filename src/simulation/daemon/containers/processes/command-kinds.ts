@@ -78,7 +78,7 @@ export function isAdminCommand(
   );
 }
 
-/** Command names that are an image's own subcommand at least as often as they are the Unix program of that name. */
+/** Names of Unix programs that are at least as likely to be meant as a subcommand of the image's own program. */
 export const ambiguousCommands = new Set([
   'cron',
   'host',

@@ -44,9 +44,9 @@ function serviceCommand({ container, argv }: Command): Program | undefined {
 }
 
 /**
- * Returns the program that runs a command, preferring an imitated one. In a health check, an unknown command just
- * probes the image's server. Under the main process it runs as the server or as a job, but not in an exec. `exec` is
- * true if the command replaces its shell.
+ * Returns the program that runs a command, preferring an imitated one. For an unknown command, a health check just
+ * probes the image's server, and the main process runs it as the server or as a job; `docker exec` does neither. `exec`
+ * is true if the command replaces its shell.
  */
 export function commandProgram(command: Command, exec: boolean): Program | undefined {
   const { container, argv, name, first, probe } = command;

@@ -252,7 +252,7 @@ export class ContainerProcess implements Process {
     const named = namedEngine(this);
     const isOwn = named === undefined || (ownEnginePort.test(named) && this.hasTool('dockerd'));
     const reaches = !isOwn || hasEngineSocket(container);
-    // The main process reaches an inner engine only if its script has started one.
+    // The main process can use a Docker engine inside the container only if its script has started one.
     const within = !reaches && (!extra?.first || container.shellServer !== undefined) && this.hasTool('dockerd');
     if (!reaches && !within) return undefined;
     // A health check can't run real `docker` commands, so it only tests that the server is up.
@@ -325,7 +325,8 @@ export class ContainerProcess implements Process {
     const has = (mark: string) => extraTools?.has(mark) || contentsOf(definition).tools.has(mark);
     if (builds && has(unlisted)) return true;
     if (!builds && applications()?.lacksLibrary(name, definition, extraTools)) return false;
-    // Packages that the simulation doesn't know may install network tools, but rarely curl or wget.
+    // A language's installer, such as npm, doesn't add network tools. An unknown system package may add them, but
+    // rarely curl or wget.
     if (ofSystem.test(name) && has(ofLibraries) && (/^(?:curl|wget)$/.test(name) || !has(unlisted))) return false;
     // An unsimulated program may have come with an application's image, or from an installer that ran.
     const mayBeBrought = !isSimulated(name) && (definition.base !== 'alpine' || !otherPackageManagers.has(name));

@@ -91,7 +91,7 @@ it.each(['docker compose', 'docker-compose'])(
   },
 );
 
-it('a shell continues after read with an invalid name, and tar reports no error for an assumed file', async () => {
+it('a shell continues after read with an invalid name, and tar accepts a file that the image may have', async () => {
   const { out } = await run(`docker run -q debian sh -c 'echo | { read "?go"; echo $?; }'
     docker pull -q nginx > /dev/null; docker run nginx tar -cf /a.tar none 2>&1 | grep -c 'previous errors'`);
   expect(out).toBe('2\n0\n');

@@ -66,7 +66,7 @@ it('uwsgi serves a Flask application over HTTP', async () => {
   expect(out).toBe('hi');
 });
 
-it("a mounted script runs in an application image, and a missing script is assumed to be the image's own", async () => {
+it('a mounted script runs in an application image, and a missing script is assumed to come with the image', async () => {
   const { out } = await run(`mkdir mounted; echo 'echo ran' > mounted/job.sh
     docker run -q -v $PWD/mounted:/jobs redis sh /jobs/job.sh; docker run -q -v $PWD/mounted:/jobs -w /jobs acme/shop sh job.sh
     docker run -dq --name own -v html:/var/www/html nextcloud sh /var/www/html/work.sh > /dev/null; sleep 5; docker ps --format '{{.Names}}'`);

@@ -87,7 +87,8 @@ export function unwrapped(definition: ImageDefinition, argv: readonly string[]):
     subcommands &&
     !(typeof subcommands === 'string' && first.includes('/')) &&
     (!isTool || ambiguousCommands.has(first) || (typeof subcommands === 'string' && commandsAndTools.has(first)));
-  // The image's default command may start with a subcommand rather than a program, as Consul's `agent` does.
+  // The image's default command may start with a subcommand rather than a program, as Consul's `agent` does. Take the
+  // program from the image's tools then.
   const isOther =
     isOwn &&
     !/^-(?!-?v(?:ersion)?$)/.test(first) &&

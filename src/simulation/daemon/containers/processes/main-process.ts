@@ -160,8 +160,8 @@ function classifyMain(definition: ImageDefinition, argv: readonly string[]): Mai
       (applications()?.installs(wanted) && contentsOf(definition).tools.has('*')));
   if (isJob(wanted, definition))
     return leavesFiles ? { kind: 'program', argv: wanted } : { kind: 'server', behaviour: job };
-  // Guess that an unknown image's entrypoint is the program it is named after, so `alpine/git version` runs `git
-  // version`.
+  // Guess that an unknown image's entrypoint is the program that the image is named after: `alpine/git version` runs
+  // `git version`.
   if (definition.unknown) {
     const argv = [toolName(definition.name.replace(/:.*$/, '')), ...wanted];
     const isTool =
@@ -174,16 +174,16 @@ function classifyMain(definition: ImageDefinition, argv: readonly string[]): Mai
     if (isTool || socatLine(argv) || (wanted.length === 1 && asksVersion(argv))) return { kind: 'program', argv };
     if (wanted.length === 1 && infoArguments.has(name)) return { kind: 'server', behaviour: exitsAtOnce };
   }
-  // A command that starts with a flag goes to the image's own program, which an unknown image is assumed to have as its
-  // entrypoint.
+  // A command that starts with a flag is passed to the image's own program. An unknown image is assumed to have that
+  // program as its entrypoint.
   const isOwn = isOwnProgram(name, usual[0] ?? '', definition) || (definition.unknown === true && name.startsWith('-'));
   if ((isOwn || (definition.anyTool && !isSimulatedProgram(name, definition))) && isAdminCommand(wanted, definition))
     return { kind: 'server', behaviour: adminCommand };
   const isServer = definition.servers?.[toolName(usual[0] ?? '')]?.site !== undefined;
   if (isOwn && (definition.unknown || isServer || !isSimulatedProgram(usual[0] ?? '', definition))) {
     const exactly = wanted.length === usual.length && wanted.every((word, index) => word === usual[index]);
-    // A tool as the entrypoint exits regardless of its arguments, but a shell or interpreter with arguments keeps
-    // working.
+    // If the entrypoint is a tool that exits, it does so with any arguments. A shell or interpreter that is given
+    // arguments is assumed to keep running.
     const isTool = definition.entrypoint !== undefined && !definition.entrypointRunsArguments;
     const ends = exactly || isTool || definition.behaviour.runsFor === undefined;
     return { kind: 'server', behaviour: ends ? definition.behaviour : assumedServer };
@@ -208,8 +208,8 @@ function classifyMain(definition: ImageDefinition, argv: readonly string[]): Mai
 }
 
 /**
- * Returns true for a task in a slot above 10. Such a task starts its application only on the first request, because
- * starting is slow.
+ * Returns true for a task with a slot number above 10. To save time, such a task starts its application only on the
+ * first request.
  */
 export const isOneOfMany = ({ name, task }: Container): boolean =>
   task !== undefined && Number(name.split('.')[1]) > 10;

@@ -6,7 +6,7 @@ const busy = (name: string, options = '') =>
   `docker run -d --name ${name} ${options} polinux/stress stress --cpu 2 >/dev/null`;
 const stats = "sleep 5; docker stats --no-stream --format '{{.Name}} {{.CPUPerc}}' | sort | xargs";
 
-it("busy containers share a node's CPUs, and the others get what a limited container can't use", async () => {
+it("busy containers share a node's CPUs, including the part that a container with --cpus can't use", async () => {
   const { out } = await run(`${busy('aa')}; ${stats}; ${busy('bb')}; ${busy('cc', '--cpus 0.5')}
     docker run -d --name dd alpine sleep 999 >/dev/null; ${stats}; docker pause bb >/dev/null; ${stats}`);
   expect(out.split('\n')).toEqual([

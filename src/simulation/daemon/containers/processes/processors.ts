@@ -17,8 +17,8 @@ export function quotaOf({ hostConfig: { NanoCpus, CpuQuota, CpuPeriod } }: Conta
 }
 
 /**
- * Returns the most CPU that one container gets. `counts` maps each demand to its number of containers; small demands
- * leave the rest to the others.
+ * Returns the largest CPU share that any one container gets. `counts` maps each CPU demand to the number of containers
+ * with that demand. Containers that need little leave the rest to the others.
  */
 function fairCpuShare(counts: ReadonlyMap<number, number>, cpus: number): number {
   let left = cpus;

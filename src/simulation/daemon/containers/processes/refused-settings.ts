@@ -123,8 +123,8 @@ export function refusedFolder(
     const config = name ? undefined : (optionValue(argv, '-config.file') ?? optionValue(argv, '--config.file'));
     const words = config && fs.read(normalizePath(config, cwd))?.split(/[\s'"]+/);
     if (words && !words.some((word) => isAtOrBelow(word, path))) continue;
-    // Don't reject an ordinary UID: the simulated shell runs as root, but on a real machine the folder's creator may
-    // have the same UID as the server.
+    // Don't fail a server that has an ordinary user's UID: on a real machine that user may have created the folder,
+    // although the simulated shell created it as root.
     const uid = userID(fs, user.split(':')[0]!);
     if (uid >= 1_000 && uid < 10_000 && !mount.isMade) continue;
     const own = Object.keys(behaviour.writes ?? {});
@@ -147,8 +147,8 @@ export function unknownServer(
 ): Pick<Refusal, 'log' | 'exitCode'> | undefined {
   for (const { hosts = [], log, exitCode } of refuses) {
     const place = hosts.map((name) => process.env.get(name)).find(Boolean);
-    // Only a single name without a dot is checked: a dotted name may be outside the swarm, and one host of several may
-    // be enough.
+    // Check the variable only if it names one host without a dot: a dotted name may be outside the swarm, and in a list
+    // of hosts one that resolves may be enough.
     const host = place && /^(?:.*\/\/(?:.*@)?)?([a-z][\w-]*)(?::\d+)?(?:$|\/)/i.exec(place)?.[1];
     if (!host || [...process.env.values()].some((value) => /^(?:sqlite3?|dev-file|dev-mem)$/.test(value))) continue;
     if (hostAddresses(process, host).length === 0) return { log: log.replaceAll('{{host}}', host), exitCode };

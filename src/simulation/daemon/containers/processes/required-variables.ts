@@ -14,7 +14,8 @@ export function missingVariable(
 ): Pick<Requirement, 'log' | 'exitCode'> | undefined {
   const optional = guestOf(behaviour)?.fileVariables;
   if (required.length === 0 && !optional) return undefined;
-  // The entrypoint reads the `_FILE` form of all its variables, such as MYSQL_USER_FILE beside MYSQL_ROOT_PASSWORD.
+  // The entrypoint script accepts a `_FILE` form of every variable with the same prefix as a required one, such as
+  // MYSQL_USER_FILE for MYSQL_ROOT_PASSWORD.
   const own = new Set(required.flatMap(({ any }) => any.map(firstWord)));
   for (const [name, file] of process.env) {
     if (!name.endsWith('_FILE') || !(own.has(firstWord(name)) || optional?.test(name))) continue;

@@ -183,8 +183,8 @@ function* startUp(host: GuestHost, behaviour: Behaviour): Run<number | undefined
 }
 
 /**
- * Runs a server. All containers share this one generator function, because V8 creates a hidden class for each such
- * function. It has few variables, since every running container retains them.
+ * Runs a server. All containers share this one generator function, because V8 creates a hidden class for each generator
+ * function. Keep its local variables few, since every running container holds them in memory.
  */
 function* serve(container: Container, behaviour: Behaviour, process: Process, started = container.shellServer): Run {
   noteStandIn(container, behaviour, process);

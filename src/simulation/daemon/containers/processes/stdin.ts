@@ -29,7 +29,7 @@ export class StdinHub {
   }
 }
 
-/** Input that arrives in pieces. Writes after its end are dropped. */
+/** Standard input that arrives in pieces. Writes after the input has ended are dropped. */
 export class TypedInput extends TextQueue {
   override write(text: string): void {
     if (!this.ended) super.write(text);

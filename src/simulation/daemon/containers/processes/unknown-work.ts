@@ -13,7 +13,7 @@ function serverOf(container: Container) {
 
 /**
  * Returns true if a container publishes no port and runs an unsimulated program other than its image's own. If a script
- * waits for it, that is more likely a migration, test or backup than a server.
+ * waits for such a container, the program is more likely a migration, test or backup than a server.
  */
 export function doesUnknownWork(container: Container): boolean {
   const { argv, definition, ports = [], running, site, task } = container;

@@ -17,8 +17,8 @@ export function notFoundLine({ argv: [script = ''], definition, hostConfig }: Co
 }
 
 /**
- * Returns a program that fails like an entrypoint script or init that can't find its command. Node's script passes the
- * name to `node`.
+ * Returns a program that fails like an entrypoint script or init that can't find its command. The Node image's script
+ * passes an unknown command to `node`, which reports a missing module.
  */
 export const withoutProgram =
   (container: Container): Program =>

@@ -1,4 +1,5 @@
-// Facts about the programs of well-known images, which apply with or without guests.
+// Facts about the programs of well-known images. They apply whether or not the imitations of those programs are
+// installed.
 
 /** The default ports of client programs and URL schemes. */
 export const usualPorts: Readonly<Record<string, number>> = {

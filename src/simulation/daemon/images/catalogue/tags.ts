@@ -8,7 +8,7 @@ import { entries } from './entries';
 
 const commonTools = new Set(['bash', 'curl', 'git', 'gpg', 'perl', 'wget']);
 
-/** For each common tool, the images whose scripts need it, so that their Alpine variants have it too. */
+/** Maps a tool to the images whose Alpine variants include it, because their scripts need it. */
 const toolsKeptOnAlpine: Readonly<Record<string, RegExp>> = {
   bash: /^(?:ghost|maven|postgis\/postgis|postgres|rabbitmq|timescale\/timescaledb|wordpress)$/,
   curl: /^(?:nextcloud|php|wordpress)$/,
@@ -51,8 +51,7 @@ export const hasWord = (tag: string, word: string) =>
   [...tag.split(/[-_]/), ...tag.split(/\.(?=[a-z])/)].some((part) => part.startsWith(word));
 
 /**
- * Sets the PHP version that an application's tag names, as in `wordpress:6.1-php7.4`. `described` has the default PHP
- * version.
+ * Sets an image's PHP version from its tag, as in `wordpress:6.1-php7.4`. `described` supplies the default PHP version.
  */
 export function withRuntime(image: ImageDefinition, described: ImageDefinition, tag: string): ImageDefinition {
   const isOfPhp = (pair: string) => pair.startsWith('PHP_VERSION=');
@@ -121,8 +120,8 @@ export const codenamedImages = new Set(['debian', 'node', 'traefik', 'ubuntu']);
 export const isElastic = /^(?:elasticsearch|kibana|logstash|docker\.elastic\.co\/.*)$/;
 
 /**
- * Matches versions that don't exist: a wrong major version where it hasn't changed for years, or a version without its
- * dots.
+ * Matches image versions that don't exist: a wrong major version of an image that has kept the same one for years
+ * (`nginx:9.9`), or a version without its dots (`python:311`).
  */
 export const invalidVersion =
   /^(?:(?:nginx|busybox):(?!1\.)|httpd:(?!2\.)|alpine:(?![23]\.))\d+\.\d|^(?:httpd|mariadb|mongo|mysql|nginx|node|php|postgres|python|redis):\d{3}/;

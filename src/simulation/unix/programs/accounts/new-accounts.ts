@@ -154,7 +154,7 @@ export const addUser: Program = (process) => {
   const isNew = argv[0]!.endsWith('useradd');
   const system = options.has('S');
   const number = options.get('u') || String(freeNumber(fs, passwd, system));
-  // The simulation guesses most UIDs, so only those of node, root and ubuntu count as taken.
+  // The simulation only guesses most UIDs, so report a conflict only with those of node, root and ubuntu.
   const isTaken = users.some((line) => new RegExp(`^(?:node|root|ubuntu):[^:]*:${Number(number)}:`).test(line));
   if (isTaken && !options.has('o') && !options.has('non-unique')) {
     if (isNew) return refuse(process, `UID ${number} is not unique`, 4);

@@ -71,8 +71,8 @@ const hashOf = (lines: readonly string[], user = ''): string | undefined =>
   lines.map((line) => line.trim().split(':')).find(([name]) => name === user)?.[1];
 
 /**
- * The `Authorization` value that an engine sends to a registry, or to its proxy, instead of credentials. Saved swarms
- * hold no passwords.
+ * The `Authorization` value that an engine sends to a registry, or to its proxy, instead of real credentials, so that
+ * saved swarms hold no passwords.
  */
 export const engineLogin = 'Engine';
 

@@ -11,8 +11,8 @@ const kept =
   /^(?:PATH|HOME|PWD|SHELL|TERM|COLORTERM|LANG|LANGUAGE|LC_\w+|TZ|MAIL|HOSTNAME|LS_COLORS|DISPLAY|XAUTHORITY)$/;
 
 /**
- * Returns the home folder that a process on a machine gets when it switches to `user`, or undefined if it keeps its
- * current home. The shell's own home counts as root's, unless a login has set another.
+ * Returns the new home folder of a machine's process that switches to `user`, or undefined if its home stays the same.
+ * The shell's initial home folder counts as root's, unless a login has set another.
  */
 export function homeOnMachine({ env, fs, outside }: Process, user: string): string | undefined {
   const isGuest =
@@ -30,8 +30,8 @@ export function homeOnMachine({ env, fs, outside }: Process, user: string): stri
 export const callersSettings = 'SWARMSCOPE_DOCKER_CONFIG';
 
 /**
- * Changes `HOME` for a process on a machine. Docker still finds the registry logins in the original home, as it did for
- * the script's author.
+ * Changes `HOME` for a process on a machine. `docker` keeps using the registry logins in the original home folder,
+ * because scripts expect to stay logged in.
  */
 export function moveHome(env: Map<string, string>, home: string): void {
   const before = env.get('HOME') ?? home;

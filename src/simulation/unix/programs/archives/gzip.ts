@@ -36,7 +36,7 @@ function* packing({ turn }: Process, input: Input, write: (text: string) => void
     const { ended } = input;
     const bytes = bytesOf(input.take());
     for (let at = 0; at < bytes.length; at += slice) {
-      // Yields only after the input has ended: a writer that is still running would fill the pipe.
+      // Yield only after the input has ended: otherwise a writer that is still running would fill the pipe meanwhile.
       if (at > 0 && ended && turn) yield turn();
       stream.push(bytes.subarray(at, at + slice));
     }
@@ -83,7 +83,8 @@ export function decompressed(bytes: Uint8Array): Uint8Array {
   }
   if (size > longestArchive) throw new Error('File too large');
   sum.push(new Uint8Array(), true);
-  // BSD's tar pads the file with zeros. The gzip data itself ends with at most nine zero bytes.
+  // Find the real end of the data: BSD's tar pads the file with zeros, and the gzip trailer itself may end with up to
+  // nine zero bytes.
   const last = bytes.findLastIndex((byte) => byte !== 0) + 1;
   if (!isWhole || !Array.from({ length: 10 }, (_, more) => last + more).some(endsAt)) throw new Error(why);
   return LazyBytes.joined(parts).all();

@@ -408,7 +408,7 @@ function* unpack(
 ): Run {
   const { fs } = process;
   const { folder } = place;
-  // Simulated archives lack the leading slashes that real tar keeps with `-P`.
+  // Strip leading slashes from the names: simulated archives never have them, although real tar keeps them with `-P`.
   const plain = (name: string): string => name.replace(/^\/+/, '');
   const wanted = names.map(plain);
   const absolute = { ...place, excluded: place.excluded.filter((pattern) => pattern.startsWith('/')) };

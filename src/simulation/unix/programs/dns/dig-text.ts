@@ -1,4 +1,4 @@
-/** The version of BIND's dig whose output this file reproduces, for containers and for the DNS panel. */
+/** Reproduces the output of BIND's dig, for containers and for the DNS panel. */
 import type { DnsRecord, DnsReply } from '../../../../api';
 import type { Micros } from '../../../runtime';
 import { dateText } from '../system/date';

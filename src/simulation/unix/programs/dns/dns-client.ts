@@ -93,7 +93,7 @@ function otherServerOf({ argv, fs, sandbox }: Process): string | undefined {
  * without a network.
  */
 export function lookup(process: Process, name: string, type: string, options: QueryOptions = {}): Found | undefined {
-  // A process of the machine uses the machine's resolver, which isn't on the container's network.
+  // A program of the host machine uses the machine's resolver, not the container's, unless it names 127.0.0.11.
   if (!process.sandbox || (process.isOfMachine && !process.argv.some((word) => word.endsWith('127.0.0.11'))))
     return undefined;
   const other = otherServerOf(process);

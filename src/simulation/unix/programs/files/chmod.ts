@@ -83,8 +83,8 @@ export const chmod: Program = (process) => {
         stdout(`mode of '${name}' changed ${gnu ? `from ${shown(before)} ` : ''}to ${shown(mode)}\n`);
       else if (options.has('v')) stdout(`mode of '${name}' retained as ${shown(mode)}\n`);
     } catch (error) {
-      // If the simulation doesn't know all of an image's files, it doesn't know their owners either, so chmod reports a
-      // missing file instead of a refusal.
+      // If an image's files aren't all known, their owners aren't either, so report a missing file instead of a
+      // permission error.
       const isRefused = isThere && !process.anyFile;
       const told = gnu ? `${isRefused ? 'changing permissions of' : 'cannot access'} '${name}'` : name;
       if (!options.has('f')) stderr(`chmod: ${told}: ${isRefused ? messageOf(error) : 'No such file or directory'}\n`);

@@ -186,7 +186,8 @@ function makeLink(process: Process, { from, to, source, target }: Way, options: 
       ? `failed to access '${from}': No such file or directory`
       : `${from}: No such file or directory`;
   const backup = backUp(process, options, symbolic ? undefined : source, target, to);
-  // The built-in programs of the user's shell have no file content, so a script may install its own over them.
+  // In the user's shell, built-in programs have no file content and don't count as existing, so that a script can
+  // install its own in their place.
   const isThere = process.outside ? fs.read(target) !== undefined || fs.isFolder(target) : fs.exists(target);
   if (isThere || fs.readLink(target) !== undefined) {
     if (!['f', 'i'].some((letter) => options.has(letter)))

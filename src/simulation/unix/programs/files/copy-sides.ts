@@ -5,7 +5,7 @@ import type { Process } from '../../process';
 /** The source or target of a copy, in the local file system or on another machine. */
 export interface Side {
   readonly fs: Process['fs'];
-  /** The shell's own file system, if `fs` is a login's view of it. */
+  /** The shell's own file system. Set if `fs` is a remote login's view of that file system. */
   readonly local?: Process['fs'] | undefined;
   readonly path: string;
   readonly machine?: string;
@@ -18,8 +18,8 @@ export const isSame = (one: Side, other: Side): boolean =>
   withoutMask(one.local ?? one.fs) === withoutMask(other.local ?? other.fs) && one.path === other.path;
 
 /**
- * Copies recursively with file modes, and with times if `keepsTimes` is set (`scp -p`). Skips the copy's own root `top`
- * if it is inside the source, and links to the parent folders in `above`.
+ * Copies recursively, keeping file modes, and also times if `keepsTimes` is set (`scp -p`). To avoid endless loops, it
+ * skips the copy's destination `top` if that lies inside the source, and any link to a parent folder in `above`.
  */
 export function copy(from: Side, to: Side, keepsTimes = false, top = to, above: readonly string[] = []): void {
   if (isSame(from, top)) return;

@@ -212,7 +212,8 @@ export const df: Program = (process) => {
   const lost: string[] = [];
   for (const name of options.operands) {
     const given = normalizePath(name, process.cwd);
-    // The shell's engine socket isn't subject to the machine's links, so /var/run is mapped to /run here.
+    // Map /var/run to /run here, because the machine's symbolic links aren't applied to the path of the shell's engine
+    // socket.
     const path = process.fs.resolve(process.outside ? given.replace(/^\/var(?=\/run\/)/, '') : given);
     const inside = all.filter(({ target }) => target === '/' || path === target || path.startsWith(`${target}/`));
     const found =

@@ -114,8 +114,8 @@ function* rsync(process: Process, remote?: Remote): Run {
       const isNewer = (to.fs.stat(target)?.modified ?? 0) > (from.fs.stat(from.path)?.modified ?? 0);
       const stays = has(/^--ignore-existing$/) ? to.fs.exists(target) : isNewer && has(/^(?:-[a-zA-Z]*u|--update$)/);
       const isThere = to.fs.read(target) === content;
-      // Another machine's home folder only mirrors the local files until it gets its own copies, so identical files are
-      // copied too.
+      // Copy even an identical file to another machine: its home folder only mirrors the local files until it gets its
+      // own copies.
       if (isThere && !stays && !isDry && to.machine !== undefined && to.machine !== process.hostname)
         copy(from, { ...to, path: target });
       if (stays || isThere) return;

@@ -18,8 +18,8 @@ Licensed to The Apache Software Foundation, http://www.apache.org/
 `;
 const mostAtOnce = 20_000;
 /**
- * Simulating more than 50,000 requests (the default of `ab -t`) would take hours. In such a run, each round after the
- * first 5,000 requests counts for several.
+ * Simulating more than 50,000 requests (the default of `ab -t`) would take hours. In such a run, each simulated round
+ * after the first 5,000 requests is counted as several rounds.
  */
 const [mostExact, firstExact] = [50_000, 5_000];
 const shares = [50, 66, 75, 80, 90, 95, 98, 99, 100];
@@ -66,7 +66,8 @@ export const ab: Program = function* (process) {
   const times: number[] = [];
   let [bytes, total, different, wrong, length] = [0, 0, 0, 0, -1];
   let server = '';
-  // With `-k`, each client stays connected to one task. The simulation sends one client's requests after another's.
+  // With `-k`, each client stays connected to one task, so the simulation sends all of one client's requests before the
+  // next client's.
   const share = limit === undefined || clients === 1 ? Math.ceil(count / clients) : 1;
   let [kept, isOpen] = [0, false];
   const step = Math.ceil(count / 10);

@@ -121,8 +121,8 @@ export { byteLength };
 export const httpDate = (time: number): string => new Date(Math.floor(time / 1_000)).toUTCString();
 
 /**
- * Returns a response's header lines, with defaults for those that the server didn't set. To control the order, a server
- * lists `date` itself, and leaves empty each value that should get its default.
+ * Returns a response's header lines, adding defaults for those that the server didn't set. A server that sets `date`
+ * controls the order: only its own headers are sent, and an empty value gets the default.
  */
 export function answerHeaders(
   process: Pick<Process, 'sim'>,

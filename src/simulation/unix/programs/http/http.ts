@@ -25,8 +25,8 @@ export interface HttpRequest {
   /** The client's address, as the server sees it. */
   readonly client?: string | undefined;
   /**
-   * True for a health check's request. Servers don't log it, because checks whose result can't change aren't run one by
-   * one.
+   * True for a health check's request. Servers don't log such requests directly, because checks whose result can't
+   * change are skipped.
    */
   readonly isProbe?: boolean | undefined;
   /** True if the client only opens the connection, so the server doesn't need to compute a response. */

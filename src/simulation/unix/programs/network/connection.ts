@@ -163,7 +163,8 @@ export function* talk(process: Process, address: string, port: number): Run<bool
       if (closes) return true;
       continue;
     }
-    // The server may send first, or the input's last line may lack a newline.
+    // Check for a reply without a complete request: the server may send first, or the input's last line may lack a
+    // newline.
     if (pending === '' ? isFirst : process.stdin.ended) {
       const heard = yield* listenerReply(process, address, port, pending);
       if (heard !== undefined) {
@@ -171,7 +172,7 @@ export function* talk(process: Process, address: string, port: number): Run<bool
         process.stdout(heard);
         return true;
       }
-      // More input may have arrived in the meantime.
+      // Check the input again, since more may have arrived in the meantime.
       if (pending === '') continue;
     }
     if (process.stdin.ended) return false;

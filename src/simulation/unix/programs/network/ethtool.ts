@@ -12,8 +12,8 @@ export const ethtool: Program = (process) => {
     process.stdout(`Features for ${name}:\ntx-checksumming: ${state}\n\ttx-checksum-ip-generic: ${state}\n`);
     return 0;
   }
-  // The machine handles changes to outgoing checksum offloading elsewhere. Other features have no effect in the
-  // simulation.
+  // Accept `-K` without doing anything: outgoing checksum offloading is handled elsewhere, and other features have no
+  // effect in the simulation.
   if (process.outside && /^(?:-K|--offload)$/.test(option)) return 0;
   if (!/^(?:-S|--statistics)$/.test(option)) return lacks(process, 'more than -S');
   const own = interfacesOf(process).find((one) => one.name === name);

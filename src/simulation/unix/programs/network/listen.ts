@@ -26,7 +26,7 @@ export function* listen(process: Process, options: Options, command?: readonly s
   yield* prepare();
   const stop = process.listen?.(port, (request): HttpAnswer => {
     if (!command) output += process.stdin.take();
-    // The client is only checking whether the port is open, or whether the server sends first.
+    // Don't count a probe as a client: it only checks whether the port is open, or whether the server sends first.
     if (request.isProbe && (request.raw === undefined || request.raw + output === ''))
       return { status: 200, headers: {}, body: '' };
     if (!command) process.stdout(request.raw ?? httpText(request));

@@ -41,7 +41,10 @@ function matcherOf(wanted: string): (one: Listener) => boolean {
     (!ranges || ranges.some(([from, to]) => one.port >= from && one.port <= to));
 }
 
-/** `lsof -i [:PORT]` lists the listening programs. It shows no other open files, since commands run one at a time. */
+/**
+ * `lsof -i [:PORT]` lists the programs that listen on ports. It shows no other open files, because simulated commands
+ * run one at a time and leave none open.
+ */
 export const lsof: Program = function* (process): Run {
   const options = optionsOf(process.argv.slice(1));
   const internet = options.get('i');

@@ -101,7 +101,8 @@ export const ping: Program = function* (process) {
     return words.noAddress;
   }
   const isNamed = words === iputils && !isAddress(host);
-  // A container's resolver has no reverse name for a service's address. A machine finds its neighbours in /etc/hosts.
+  // If the reverse lookup finds no name, a container shows the address, as for a service. A machine shows the host
+  // name, since it finds other machines in /etc/hosts.
   const name = isNamed ? ((yield* nameOf(process, address)) ?? (process.outside ? host : address)) : undefined;
   const from = name === undefined ? address : `${name} (${address})`;
   const mtu = options.value('M') === 'do' ? mtuTo(process, address) : Number.POSITIVE_INFINITY;

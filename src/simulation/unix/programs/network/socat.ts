@@ -16,7 +16,7 @@ const forward = (port: number, host: string, target: number): Program =>
     let isBusy = false;
     const stop = process.listen?.(port, (request) => {
       const [address] = hostAddresses(process, host);
-      // A request that loops back to this port would be forwarded forever.
+      // Refuse a request that loops back to this port, which would otherwise be forwarded forever.
       if (address === undefined || isBusy) return closed;
       isBusy = true;
       const outcome = process.http(address, target, { ...request, isConfigured: true });

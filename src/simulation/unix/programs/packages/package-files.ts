@@ -105,8 +105,8 @@ export function clearPlace(fs: Files, path: string): void {
 }
 
 /**
- * Installs a package's files, keeping any that already exist. With `replaces`, they hide the user's real files, which
- * are visible on a machine.
+ * Installs a package's files, keeping any that already exist. With `replaces`, the package's files hide the user's real
+ * files that a machine shows at the same paths.
  */
 export function bringFiles(
   { fs }: Process,

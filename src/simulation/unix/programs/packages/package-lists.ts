@@ -87,7 +87,7 @@ const ofDebian: Readonly<Record<string, Package>> = {
   libldns3: { version: '1.8.3-1+b1', tools: [] },
   ldnsutils: { version: '1.8.3-1+b1', tools: ['drill'], needs: ['libldns3'] },
   libcurl4: { version: '7.88.1-10+deb12u12', tools: [] },
-  // curl and wget both recommend ca-certificates, which depends on openssl.
+  // curl and wget also install `openssl`: both recommend ca-certificates, which depends on it.
   curl: { version: '7.88.1-10+deb12u12', tools: ['curl', 'openssl'], needs: ['libcurl4'] },
   wget: { version: '1.21.3-1+deb12u1', tools: ['wget', 'openssl'] },
   iproute2: { version: '6.1.0-3', tools: ['ip', 'ss'] },

@@ -219,7 +219,7 @@ export const apt: Program = function* (process) {
     process.stderr(`E: Invalid operation ${action}\n`);
     return 100;
   }
-  // Running apt shows that an unknown image is Debian, so the image is marked as such.
+  // If an unknown image runs apt, it must be Debian, so mark it as such.
   if (!isGnu(process)) process.fs.write('/etc/debian_version', '12.11\n');
   const done = quiet ? '' : ' Done';
   process.stdout(

@@ -93,7 +93,7 @@ function* jobsOf(process: Process, own: string | undefined, time?: Date) {
   const { fs } = process;
   const isDebian = isGnu(process);
   const filesIn = (folder: string) => (fs.isFolder(folder) ? fs.list(folder).map((name) => `${folder}/${name}`) : []);
-  // A simulated machine exposes the user's real /etc, whose cron jobs must not run.
+  // Skip the system's cron jobs on a simulated machine: it shows the user's real /etc, whose jobs must not run.
   const isOwn = !process.outside;
   const ofSystem =
     isDebian && isOwn ? ['/etc/crontab', ...filesIn('/etc/cron.d').filter((path) => /\/[\w-]+$/.test(path))] : [];

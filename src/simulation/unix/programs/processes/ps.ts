@@ -75,7 +75,7 @@ export const ps: Program = (process) => {
   const shown = wanted.map((name) => columns[name]!);
   const line = (texts: readonly string[]) =>
     `${texts.map((text, index) => cell(text, shown[index]![1], index === texts.length - 1)).join(' ')}\n`;
-  // The titles stand to the left, whatever the column does.
+  // Column titles are always left-aligned, even above right-aligned values.
   const titles = shown.map(([title, width], index) =>
     index === shown.length - 1 ? title : title.padEnd(Math.abs(width)),
   );

@@ -74,10 +74,11 @@ export const timeout: Program = function* (process) {
   // True once the time limit has passed. A limit of 0 means no limit.
   let late = false;
   const send = (signal: number): void => {
-    // The script resumes only after all processes have received the signal.
+    // Hold back the wake-up, so that the script resumes only after all processes have received the signal.
     const resume = wake;
     wake = undefined;
-    // Programs treat an INT sent to their group as Ctrl-C. They can't catch KILL or STOP, and CONT wakes them.
+    // Don't send these signals to the whole group: programs would treat INT as Ctrl-C, KILL and STOP can't be caught,
+    // and CONT wakes them.
     if (hasGroup && ![2, 9, 18, 19, 20].includes(signal)) running.typed(signal, 'sent');
     else running.signal(signal);
     // A script's background jobs ignore INT and QUIT.

@@ -62,8 +62,8 @@ export const cat: Program = function* (process) {
       // The device never ends, so cat runs until its reader exits.
       for (let count = 0; ; count++) {
         process.stdout(content);
-        // Scripts read /dev/urandom to keep a CPU busy. The simulation would really have to do that work, so it slows
-        // the output down.
+        // Slow down when a script reads /dev/urandom only to keep a CPU busy, so that the simulation doesn't really do
+        // that work.
         const isLoad = path === '/dev/urandom' && count >= 32 && !process.descriptors?.get(1)?.file && !isCut(process);
         yield sleep(process.sim, isLoad ? second : millisecond);
       }

@@ -34,7 +34,7 @@ export const comm: Program = function* (process) {
     order.hasUnpaired ||= column < 2;
     for (const side of column === 2 ? [0, 1] : [column]) {
       const lines = files[side]!;
-      // At the end of a file, its last two lines are checked again.
+      // At the end of a file, check the order of its last two lines again.
       const at = Math.min(++next[side]!, lines.length - 1);
       if (checks && at > 0 && lines[at - 1]! > lines[at]!) order.warn(side, `file ${side + 1} is not in sorted order`);
     }

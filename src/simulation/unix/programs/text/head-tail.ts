@@ -181,15 +181,15 @@ function* follow(process: Process, { operands, has, value }: Options, pause: num
     do {
       yield hears ? written(process, paths, pause) : sleep(process.sim, pause);
       show();
-      // An empty write ends tail if its pipe's reader has exited, as `grep -m1` does.
+      // Write an empty string to end tail if its pipe's reader has exited, as `grep -m1` does after a match.
       if (process.outside && !process.descriptors?.get(1)?.file) process.stdout('');
     } while (value('%') === undefined || process.processes.get(Number(value('%'))));
   } finally {
     try {
-      // The real tail would have printed these lines before a signal ended it.
+      // Print any remaining lines: the real tail would have printed them before a signal ended it.
       if (hears) show();
     } catch {
-      // The pipe's reader may have exited too.
+      // Ignore the error: the pipe's reader may have exited too.
     }
   }
 }

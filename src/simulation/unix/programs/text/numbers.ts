@@ -73,7 +73,8 @@ export const isCut = ({ processes, pid }: Process): boolean =>
 export const yes: Program = function* (process) {
   const { argv, sim, stdout } = process;
   const line = `${argv.length > 1 ? argv.slice(1).join(' ') : 'y'}\n`;
-  // `yes | head -c 10M` fills a file at once. Other readers would consume the output forever, so they get it slowly.
+  // Write fast if the reader will stop, as in `yes | head -c 10M`. Any other reader would consume the output forever,
+  // so write slowly.
   for (let count = 0; ; count++) {
     const isQuick = count < quickBursts && isCut(process);
     stdout(line.repeat(isQuick && count > 0 ? Math.ceil(65_536 / line.length) : burst));

@@ -58,7 +58,7 @@ const turned = ({ from, to, hunks }: FileChange): FileChange => ({
   })),
 });
 
-/** Returns a hunk's old or new lines. A file's last line ends with a backslash if it has no newline. */
+/** Returns a hunk's old or new lines. A trailing backslash marks a file's last line that has no newline. */
 const side = ({ lines }: Hunk, without: '+' | '-'): string[] =>
   lines.filter((line) => line[0] !== without).map((line) => line.slice(1));
 

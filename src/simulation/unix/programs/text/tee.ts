@@ -64,7 +64,7 @@ export const tee: Program = function* (process) {
       for (const name of files) if (!isOpen(name) && !writeFile(process, name, text, true)) status = 1;
       for (const pipe of pipes) pipe.write?.(text);
       process.stdout(text);
-      // The output of a `>(...)` substitution comes after tee's own.
+      // Write to `>(...)` substitutions last, so that their output comes after tee's own.
       for (const name of files) if (isOpen(name)) writeFile(process, name, text, true);
     }
     if (process.stdin.ended) {

@@ -378,7 +378,7 @@ export const controlBuiltins: Readonly<Record<string, (words: readonly string[],
     shell.out(word === undefined ? `${frame.line} ${outer.source}\n` : `${frame.line} ${outer.name} ${outer.source}\n`);
     return 0;
   },
-  // The parser doesn't support `coproc`, so this builtin stands in for it.
+  // The parser doesn't support `coproc`, so that keyword is rewritten to a call of this builtin.
   __coproc(words, shell) {
     return startCoprocess('COPROC', words.join(' '), shell, (child) => child.dispatch(words));
   },

@@ -91,7 +91,8 @@ function groupOf(word: string, shell: Shell): readonly string[] {
   const group = [leader];
   for (const { pid, parent } of shell.process.processes.list())
     if (pid !== leader && group.includes(parent)) group.push(pid);
-  // Signal parents first, or they would run their next command. The script comes last, because it sends the signals.
+  // Signal parents before their children, or they would run their next command. Signal the script itself last, because
+  // it is the sender.
   return (job ? group : [...group.slice(1), leader]).map(String);
 }
 
@@ -154,7 +155,7 @@ function* kill(words: readonly string[], shell: Shell): Run {
       continue;
     }
     const entry = pid === undefined ? undefined : shell.process.processes.get(pid);
-    // A group member may already have exited along with another member.
+    // Ignore a missing member of a process group: it may have exited when an earlier member was signalled.
     if (!entry && !targets.includes(word)) continue;
     if (!entry && shell.process.outside && /^\d+$/.test(word)) {
       // On a machine, use the `kill` program, which also knows the processes of the engine and its containers.

@@ -151,8 +151,8 @@ function* ofList(
 }
 
 /**
- * Returns the extra `}` of a default such as `${json:-{}}`. The parser balances braces, but a shell stops at the first
- * `}` and appends the rest even to a set value.
+ * Returns the extra `}` at the end of a default such as `${json:-{}}`. The parser treats it as part of the default, but
+ * a real shell stops at the first `}` and appends the extra one even if the variable is set.
  */
 function closing({ parts }: WordNode): string {
   const last = parts.flatMap(asWritten).at(-1);
@@ -183,7 +183,7 @@ function* applied(
     }
     case 'ErrorIfUnset': {
       if (!missing(operation.checkEmpty)) return value!;
-      // The message never shows its quotes.
+      // Strip the single quotes around the message of `${name:?'message'}`.
       const text = (yield* expander.text(operation.word)).replace(/^'([^']*)'$/, '$1');
       shell.fail(`${parameter}: ${text || (operation.checkEmpty ? 'parameter not set or null' : 'parameter not set')}`);
       break;
