@@ -2,11 +2,13 @@ import type { KeptConnection } from '../../api';
 import type { Micros } from '../runtime';
 import { second } from '../runtime';
 
-/** The open connections of one client through virtual servers. Each stays with the task that it got first (DISC-75). */
+/**
+ * One client's open connections to virtual IPs. Each connection stays with the task that it first reached (DISC-75).
+ */
 export class Connections {
   readonly #open = new Map<string, { readonly backend: string; readonly usedAt: Micros }>();
 
-  /** Returns the connection to a port, unless it has been idle for `idleLimit` seconds, after which the client closes it. */
+  /** Returns the open connection to an address and port, unless the client closed it after `idleLimit` idle seconds. */
   to(address: string, port: number, now: Micros, idleLimit = Number.POSITIVE_INFINITY): KeptConnection | undefined {
     const open = this.#open.get(`${address}:${port}`);
     const kept = open && { backend: open.backend, idle: (now - open.usedAt) / second };

@@ -19,7 +19,7 @@ export class DataPlane {
   readonly esp = new Links();
   readonly loss = new Loss();
   limits: readonly LabPacketLimit[] = [];
-  /** Nodes whose cards compute wrong checksums for VXLAN. */
+  /** The nodes whose network cards compute wrong checksums for VXLAN. */
   badCards: ReadonlySet<string> = new Set();
   /** Nodes whose kernels lack IPVS (DISC-114). */
   withoutIpvs: ReadonlySet<string> = new Set();

@@ -30,7 +30,7 @@ export interface StoredFabric {
   /** The seed of all randomness in the gossip. */
   readonly seed: number;
   readonly nodes: readonly StoredFabricNode[];
-  /** The time of a change to links or node liveness that isn't applied yet. */
+  /** The time of the pending change to links or node liveness, if one hasn't been applied yet. */
   readonly changedAt?: number;
   readonly membership: StoredMembership;
   readonly networks: readonly NetworkNamesSnapshot[];
@@ -58,7 +58,7 @@ export class NetworkFabric {
   readonly upstream: Upstream;
   /** The service discovery of engines before swarm mode. */
   readonly old: LegacyDiscovery | undefined;
-  /** Loads a node's full state, which may still be waiting for a lazy restore. */
+  /** A callback that loads a node's stored state, if that hasn't been restored yet. */
   wake: (node: string) => void = () => {};
   readonly #sim: Simulation;
   readonly #random: Random;
@@ -69,7 +69,7 @@ export class NetworkFabric {
   readonly #db: NetworkDb;
   readonly #dataPlane = new DataPlane();
   readonly #surroundings: FabricContext;
-  /** The time of a change to links or node liveness that isn't applied yet. */
+  /** The time of the pending change to links or node liveness, if one hasn't been applied yet. */
   #changedAt: number | undefined;
 
   constructor(options: FabricOptions) {
@@ -171,7 +171,7 @@ export class NetworkFabric {
     return controller;
   }
 
-  /** Saves the resolvers' random state. The returned function restores it, as if no query had been made. */
+  /** Saves the state of the DNS random stream, and returns a function that restores it. */
   checkpointDnsRandom(): () => void {
     return this.#surroundings.dnsRandom.mark();
   }
@@ -292,8 +292,8 @@ export class NetworkFabric {
   }
 
   /**
-   * Makes one node, or all nodes, miss a container's removal and keep its record. Returns false if none knows the
-   * container.
+   * Makes one node, or all nodes, miss a container's removal and keep its record. Returns false if no node has the
+   * record.
    */
   keepStale(containerID: string, node?: string): boolean {
     return this.#db.keepStale(containerID, node === undefined ? undefined : this.#number(node));
@@ -404,7 +404,7 @@ export interface FabricOptions {
   readonly profile: Profile;
   readonly upstream?: Upstream;
   readonly hostResolvConf?: HostResolvConf;
-  /** Defaults to swarm mode (1.12). */
+  /** The generation of service discovery. Defaults to swarm mode (1.12). */
   readonly era?: Era;
   readonly stored?: StoredFabric;
 }

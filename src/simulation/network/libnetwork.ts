@@ -92,7 +92,7 @@ export interface EndpointOptions {
   readonly address?: string;
   /** An IPv6 address without prefix length. If absent, the node's IPAM chooses. */
   readonly address6?: string;
-  /** Defaults to a MAC derived from the IP address. */
+  /** The MAC address. Defaults to one derived from the IP address. */
   readonly macAddress?: string;
   /** The container's `--network-alias` names on this network. */
   readonly aliases?: readonly string[];
@@ -181,11 +181,11 @@ export interface Tunnel {
 }
 
 /**
- * The address of the backend that a connection keeps while that backend exists. `true` means the last chosen backend.
+ * The address of the backend that an open connection stays with while it exists. `true` means the last chosen backend.
  */
 export type BackendAffinity = boolean | string;
 
-/** The affinity of an open connection whose backend isn't known. */
+/** The `BackendAffinity` of an open connection whose backend isn't known. */
 export const unknownBackend = 'open';
 
 export interface Route {
@@ -216,7 +216,9 @@ export interface Sandbox {
   readonly state: StoredSandbox;
   readonly id: string;
   readonly containerID: string;
-  /** The endpoints that `connect` created, in the order of DISC-38. The endpoint on docker_gwbridge is excluded. */
+  /**
+   * The endpoints that `connect` created, in DNS lookup order (DISC-38). The endpoint on docker_gwbridge is excluded.
+   */
   readonly endpoints: readonly SandboxEndpoint[];
   /** The sandbox's networks, in the order in which the resolver searches them. */
   readonly networks: readonly LocalNetwork[];
@@ -255,7 +257,9 @@ export interface Sandbox {
    * Like `resolve`, but without a trace, random draws or any other effect on the simulation. `question` ends in a dot.
    */
   lookup(question: string, type: string, options?: LookupOptions): Lookup;
-  /** Returns the time until which local answers stay unchanged, barring events and writes. Usually infinity. */
+  /**
+   * Returns the time until which local DNS answers stay unchanged, unless an event or write occurs. Usually infinity.
+   */
   steadyUntil(): Micros;
   readonly arp: NeighbourCache;
   /** Return the text of the container's /etc/resolv.conf and /etc/hosts (DISC-2, DISC-3, DISC-6). */

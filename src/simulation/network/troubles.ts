@@ -1,15 +1,15 @@
-// The troubles of the request being traced. It passes all routers, proxies and servers within one event, and each adds
-// its troubles here.
+// Collects the causes of failure (troubles) of the request being traced. The request passes all routers, proxies and
+// servers within one event, and each adds its causes here.
 import type { Trouble } from '../../api';
 
 let noted: Trouble[] | undefined;
 
-/** Adds troubles to the current trace. `find` runs only while tracing, and must not change the simulation. */
+/** Adds causes of failure to the current trace. `find` runs only while tracing, and must not change the simulation. */
 export function noteTroubles(find: () => Trouble | readonly Trouble[] | undefined | false): void {
   noted?.push(...[find() || []].flat());
 }
 
-/** Runs `work`, and returns its result with the troubles that it met. */
+/** Runs `work`, and returns its result with the causes of failure that were noted meanwhile. */
 export function traced<Result>(work: () => Result): readonly [Result, readonly Trouble[]] {
   const outer = noted;
   noted = [];

@@ -25,8 +25,8 @@ export class QueuedEvent {
 export class EventQueue {
   readonly #heap: QueuedEvent[] = [];
   /**
-   * The times of the heap's events in a parallel array, because in a large swarm each access to an event misses the CPU
-   * cache.
+   * The times of the heap's events, kept in a parallel array because in a large swarm each access to an event misses
+   * the CPU cache.
    */
   readonly #times: Micros[] = [];
   #sequence = 0;

@@ -13,16 +13,16 @@ export interface RequestIds {
  */
 export class GivenIds {
   #requestIds: RequestIds | undefined;
-  /** The recorded IDs to reuse, by purpose. */
+  /** The recorded IDs that a replay reuses, by the purpose for which each was generated. */
   readonly #recorded = new Map<string, string[]>();
-  /** All IDs in `#recorded`. A replay by another version of the code may draw one of them for another object. */
-  readonly #reserved = new Set<string>();
-  /** Recorded IDs that replaced a different drawn ID, so the generator may still draw them later. */
-  readonly #outOfStep = new Set<string>();
   /**
-   * Called for each value that the cluster assigns by itself: IDs, such as those of tasks, and their nodes, addresses
-   * and ports.
+   * All IDs in `#recorded`. They are reserved, because a replay by another version of the code may generate one of them
+   * for a different object.
    */
+  readonly #reserved = new Set<string>();
+  /** The recorded IDs that a replay used instead of the generated ID. The generator may still produce them later. */
+  readonly #outOfStep = new Set<string>();
+  /** A callback for each value that the cluster assigns by itself: IDs, and the nodes, addresses and ports of tasks. */
   listener: ((purpose: string, id: string) => void) | undefined;
 
   /**
@@ -40,7 +40,7 @@ export class GivenIds {
     }
   }
 
-  /** True if callers must supply the purpose of each ID. */
+  /** True if IDs are being recorded or replayed, so callers must supply the purpose of each ID. */
   get matters(): boolean {
     return this.listener !== undefined || this.replays || this.#outOfStep.size > 0;
   }
@@ -57,7 +57,7 @@ export class GivenIds {
     }
   }
 
-  /** Drops the recorded IDs, so that all further IDs are new. */
+  /** Drops the recorded IDs, so that all further IDs are newly generated. */
   forget(): void {
     this.#recorded.clear();
     this.#reserved.clear();
@@ -73,7 +73,7 @@ export class GivenIds {
     return id;
   }
 
-  /** Returns the recorded ID, or else the drawn one. Reverses a drawn ID that belongs to another object. */
+  /** Returns the recorded ID, or else the generated one, with its digits reversed if it belongs to another object. */
   #chosen(recorded: string | undefined, drawn: string): string {
     if (recorded === undefined) {
       const isTaken = this.#reserved.has(drawn) || this.#outOfStep.has(drawn);
@@ -84,8 +84,8 @@ export class GivenIds {
   }
 
   /**
-   * Takes the next value recorded for a purpose. The caller checks that it is still available, and then calls
-   * `listener`.
+   * Takes the next recorded value for a purpose in a replay. The caller checks that it is still available, and then
+   * calls `listener`.
    */
   recorded(purpose: string): string | undefined {
     return this.#recorded.get(purpose)?.shift();

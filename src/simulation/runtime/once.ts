@@ -1,6 +1,6 @@
 /**
- * Memoizes a projection per object. This is safe because stored objects are immutable, and pays because tasks share
- * their specs and networks.
+ * Memoizes a function per argument object. This is safe because stored objects are immutable, and saves work because
+ * tasks share their specs and networks.
  */
 export function once<A extends object, B>(project: (from: A) => B): (from: A) => B {
   const made = new WeakMap<A, B>();

@@ -1,4 +1,4 @@
-// Records the things that a simulation only assumed or imitated. They aren't part of its stored state.
+// Records what a simulation only assumed or imitated, without checking it. This list isn't part of the stored state.
 import type { LabUnchecked } from '../../api/lab-unchecked';
 
 /** The limit on entries, so that a long-running swarm's list stays bounded. */
@@ -7,7 +7,7 @@ const most = 1_000;
 const noted = new WeakMap<object, Map<string, LabUnchecked>>();
 
 /**
- * Records an assumed or imitated thing once. `subject` must be a name, never a whole command, which may contain a
+ * Records an assumption or imitation once. `subject` must be a name, never a whole command, which may contain a
  * password.
  */
 export function noteUnchecked(sim: object, kind: LabUnchecked['kind'], subject: string): void {

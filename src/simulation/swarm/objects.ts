@@ -34,8 +34,8 @@ export interface StoredNode extends Omit<Node, 'ManagerStatus'> {
   /** The actual role, by the node's certificate; `Spec.Role` is the desired one (CTRL-20). */
   readonly Role: NodeRole;
   /**
-   * Set by every node update, because the Engine API doesn't carry the membership. Filters for accepted nodes then miss
-   * the node.
+   * Every node update sets this field, because the Engine API doesn't carry the membership. The filter
+   * `membership=accepted` then misses the node.
    */
   readonly Membership?: 'pending';
   /** Load balancer addresses, ingress first (ALLOC-42). */
@@ -45,7 +45,7 @@ export interface StoredNode extends Omit<Node, 'ManagerStatus'> {
 }
 
 export interface StoredService extends Omit<Service, 'ServiceStatus'> {
-  /** `Version` at the last change of the spec; tasks of another version are candidates for an update (ORCH-80). */
+  /** The service's `Version` at the last change of its spec. Tasks of another version may need an update (ORCH-80). */
   readonly SpecVersion: Version;
   readonly PreviousSpecVersion?: Version;
   /** True once the allocator has allocated `Endpoint` (ALLOC-2). */
@@ -64,7 +64,7 @@ export interface StoredTask extends Task {
   /** The service's spec version when the task was created (ORCH-16). Absent for network attachments. */
   readonly SpecVersion?: Version;
   readonly ServiceAnnotations: Annotations;
-  /** Copy of the service's endpoint at allocation time (ALLOC-40). */
+  /** A copy of the service's endpoint at the time of the task's allocation (ALLOC-40). */
   readonly Endpoint?: Endpoint;
   /** The log driver that the task gets: its spec's, else the cluster's default (ORCH-16). */
   readonly LogDriver?: Driver;

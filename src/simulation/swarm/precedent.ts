@@ -1,11 +1,11 @@
-// The task fields that precedents match. In a copy of a real swarm, a precedent records a real task's outcome, and
-// overrides the simulation of its program.
+// Precedents: in a copy of a real swarm, a precedent records a real task's outcome. It overrides the simulated program
+// of the tasks whose fields match.
 import type { ContainerSpec, Endpoint, Task } from '../../api';
 import { sameSpec } from './orchestrator/spec-equality';
 
 type Subject = Pick<Task, 'Spec' | 'NodeID'> & { readonly Endpoint?: Endpoint };
 
-/** Returns the parts of a task that may decide whether it runs. */
+/** Returns a task's traits: the fields that may decide whether it runs. */
 export const traitsOf = ({ Spec, NodeID, Endpoint }: Subject) => ({
   ...(Spec.ContainerSpec as ContainerSpec),
   ContainerSpec: Spec.ContainerSpec,
@@ -25,18 +25,19 @@ export type Outcome =
   /** The task's program exits right after starting. */
   | { readonly Kind: 'exits'; readonly ExitCode: number }
   /**
-   * `starts`: the node accepts the `Waived` settings. `healthy`: the health check passes too. `runs`: a plain server
-   * also replaces the program; without `Waived`, that server has none of these settings.
+   * The task starts. With `starts`, the node accepts the `Waived` settings. With `healthy`, the health check passes
+   * too. With `runs`, a placeholder server also replaces the program, and drops all `NodeSetting`s if `Waived` is
+   * absent.
    */
   | { readonly Kind: 'starts' | 'healthy' | 'runs'; readonly Waived?: readonly NodeSetting[] };
 
 /** The settings of a container that a real node may accept although the simulation refuses them. */
 export type NodeSetting = 'LogConfig' | 'Sysctls' | 'Ulimits';
 
-/** The outcome of a service's tasks that have these traits. Null stands for a trait that isn't set. */
+/** The outcome of those tasks of a service whose fields match `When`. Null stands for a field that isn't set. */
 export type Precedent = Outcome & { readonly When: Readonly<Partial<Record<Trait, unknown>>> };
 
-/** Creates a precedent for all tasks that have the same `shared` traits as this task. */
+/** Creates a precedent that applies to all tasks whose `shared` fields equal this task's. */
 export function precedentOf(task: Subject, shared: readonly Trait[], outcome: Outcome): Precedent {
   const traits = traitsOf(task);
   return { ...outcome, When: Object.fromEntries(shared.map((name) => [name, traits[name] ?? null])) };

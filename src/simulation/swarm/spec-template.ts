@@ -17,7 +17,10 @@ export interface TemplateValues {
   readonly task: { readonly id: string; readonly name: string; readonly slot: string };
 }
 
-/** The template functions `secret`, `config` and `env` of payloads. Each returns undefined for an unknown name. */
+/**
+ * The template functions `secret`, `config` and `env`, for the contents of secrets and configs. Each returns undefined
+ * for an unknown name.
+ */
 export type PayloadFunctions = Readonly<Record<string, (name: string) => string | undefined>>;
 
 /** SwarmKit's `join` template function, which takes the separator first. */

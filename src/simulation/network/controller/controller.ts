@@ -92,7 +92,7 @@ export class Controller implements NetworkController, SandboxHost {
     this.#local.restore(stored.networks, stored.promised);
     this.gateway.restore(stored.gateway);
     for (const { network } of stored.networks) {
-      // Stale endpoints of engines before swarm mode keep their addresses.
+      // Before swarm mode, the stale endpoints of a crashed engine keep their addresses allocated.
       for (const { node, address } of this.surroundings.old?.staleOn(network.id) ?? [])
         if (node === this.#node.number) this.#local.takeAddress(network.id, address);
     }
@@ -297,7 +297,7 @@ export class Controller implements NetworkController, SandboxHost {
     try {
       this.#local.add({ ...old, options }, wanted);
     } catch (error) {
-      // Keep the old subnet if another network has the new one. A real engine would refuse to start.
+      // Keep the old subnet if another network already uses the requested one. A real engine would refuse to start.
       if (!(error instanceof NetworkError)) throw error;
       this.#local.add({ ...old, options }, old.subnets);
     }

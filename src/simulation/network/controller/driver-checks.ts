@@ -16,7 +16,7 @@ export function checkDrivers(
   interfaces: readonly string[],
 ): void {
   if (network.configOnly) return;
-  // The older engine skips the default bridge in this check, so another network can also take docker0.
+  // Older engines skip the default bridge in the check for conflicts, so another network can also use docker0.
   const others = checksNetworks ? networks : networks.filter(({ name }) => name !== 'bridge');
   if (network.driver === 'bridge') checkBridge(network, subnets, others);
   if (network.driver === 'macvlan')

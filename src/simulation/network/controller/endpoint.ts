@@ -39,7 +39,7 @@ export interface StoredEndpoint {
   readonly links?: Readonly<Record<string, string>>;
   readonly priority?: number;
   readonly interface?: readonly [index: number, name: string];
-  /** Defaults to the container's name. */
+  /** The name under which the network lists the endpoint. Defaults to the container's name. */
   readonly listedName?: string;
   /** True if the endpoint has a record in the endpoint table. */
   readonly published?: boolean;
@@ -85,7 +85,7 @@ export function recordOf(options: SandboxOptions, endpoint: Endpoint, address: s
   return endpoint.address6 ? { ...record, endpointIP6: hostOf(endpoint.address6) } : record;
 }
 
-/** The bytes that VXLAN and ESP each add to a packet. */
+/** The number of bytes that VXLAN and ESP each add to a packet. */
 const vxlanHeader = 50;
 const espHeader = 26;
 

@@ -26,7 +26,7 @@ export class Endpoints {
   readonly #node: number;
   readonly #local: LocalNetworks;
   readonly #newId: () => string;
-  /** Endpoints by network ID and owner key. */
+  /** The endpoints by network ID, then by the key of their owner (a container or load balancer). */
   readonly #listed = new Map<string, Map<string, Endpoint>>();
   /** The last interface index. The first indexes belong to the machine's own interfaces. */
   #interfaces = 4;
@@ -38,7 +38,7 @@ export class Endpoints {
     this.#newId = newId;
   }
 
-  /** Returns a network's endpoints by owner key. */
+  /** Returns a network's endpoints by the key of their owner (a container or load balancer). */
   on(networkID: string): ReadonlyMap<string, Endpoint> {
     return this.#listed.get(networkID) ?? nothing;
   }
@@ -73,7 +73,7 @@ export class Endpoints {
     return stored;
   }
 
-  /** Restores an endpoint and claims its address. `record` builds its published record if no table has it. */
+  /** Restores an endpoint and claims its address. The `record` callback builds its DNS record if no table has one. */
   restore(
     stored: StoredEndpoint,
     network: LocalNetwork,
@@ -133,7 +133,7 @@ export class Endpoints {
         : (options.address ?? '');
     const address6 = this.#local.get(network.id) ? this.#local.takeSecondAddress(network.id, options.address6) : '';
     const id = this.#newId();
-    // Overlays route by docker_gwbridge, never by their own gateway.
+    // Containers on an overlay reach the outside through docker_gwbridge, never through the overlay's own gateway.
     const gateway = isNodeLocal(network) ? gatewayOf(network, address.includes(':')) : '';
     const endpoint: Endpoint = {
       id,
@@ -189,7 +189,7 @@ export class Endpoints {
     old.addStale({ key, network, address, node: this.#node, containerID, containerName });
   }
 
-  /** Writes the endpoint's record, or deletes it. */
+  /** Writes the endpoint's record to its network's table, or deletes it if the endpoint isn't published. */
   publish({ network, published, id }: Endpoint): void {
     const { db, sim, old } = this.#surroundings;
     if (isNodeLocal(network)) this.#local.write(network.id, id, this.#node, published, sim.now);

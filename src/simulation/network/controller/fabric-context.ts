@@ -28,7 +28,7 @@ export interface FabricContext {
   readonly upstream: Upstream;
   /** The service discovery of engines before swarm mode. Undefined in swarm mode. */
   readonly old: LegacyDiscovery | undefined;
-  /** /etc/resolv.conf of every node. */
+  /** The /etc/resolv.conf that all nodes have. */
   hostResolvConf: HostResolvConf;
   /** The random stream reserved for answer order and query IDs. */
   readonly dnsRandom: Random;

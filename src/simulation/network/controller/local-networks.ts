@@ -23,7 +23,7 @@ interface LocalEntry {
 /** The stored form of a node-local network, with its endpoint table. */
 export interface StoredLocalNetwork {
   readonly network: LocalNetwork;
-  /** Omitted if the endpoint table was never written to. */
+  /** The network's endpoint table. Omitted if it was never written to. */
   readonly table?: StoredTable;
 }
 
@@ -45,7 +45,7 @@ export class LocalNetworks {
     this.#ipam = new Ipam({
       defaults: localDefaultPools,
       defaults6: [{ base: ownPrefix, size: 64 }],
-      // An engine avoids the subnet of its own interface, as Docker-in-Docker does.
+      // An engine avoids the subnet of its machine's own address, as happens with Docker-in-Docker.
       reserved: address.startsWith('172.') ? [`${address}/32`] : [],
       profile,
     });
@@ -68,7 +68,7 @@ export class LocalNetworks {
     for (const { network, table } of networks) {
       this.add(network, network.subnets);
       const local = this.#networks.get(network.id)!;
-      // Keep the stored object, which records the settings that its creator left open.
+      // Keep the stored network object, because it records which settings the node chose itself.
       local.network = network;
       if (table) local.table.restore(table);
     }
@@ -183,7 +183,7 @@ export class LocalNetworks {
     }
   }
 
-  /** Throws if a subnet is already in use, which also keeps an overlay off the node (recorded). */
+  /** Throws if a subnet overlaps a local network's. Such an overlap also keeps an overlay off the node (recorded). */
   refuseOverlap(wanted: readonly SubnetRequest[]): void {
     const given = prefixesOf(wanted);
     for (const [index, prefix] of given.entries()) {

@@ -1,7 +1,9 @@
 import type { Micros } from '../../runtime';
 import { millisecond, second } from '../../runtime';
 
-/** The recorded durations for which a real kernel lets a connection to a vanished address hang (DISC-112). */
+/**
+ * The time for which a connection to an address that no longer exists hangs, as recorded on a real kernel (DISC-112).
+ */
 const hangs = { virtualIP: 10_300 * millisecond, container: 34 * second };
 
 /** The ARP cache size above which the kernel drops unused entries (`gc_thresh1`). */
@@ -9,11 +11,11 @@ const mostEntries = 128;
 
 interface Neighbour {
   readonly kind: keyof typeof hangs;
-  /** The time at which the kernel gives up, once a connection has found no container. */
+  /** The time at which the kernel gives up on the address. Set once a connection finds no container there. */
   readonly failsAt?: Micros;
 }
 
-/** The ARP entries of a container on its overlays. While one lasts, the kernel sends to a dead address without an error. */
+/** A container's ARP cache for its overlays. While an entry lasts, sending to a dead address causes no error. */
 export class NeighbourCache {
   readonly #entries: Map<string, Neighbour>;
 

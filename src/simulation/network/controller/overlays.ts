@@ -35,7 +35,7 @@ export interface StoredOverlays {
     readonly gateway?: StoredEndpoint | Micros;
   }[];
   readonly marks: StoredMarks;
-  /** The last destination of each virtual server, by network and service. */
+  /** The backend that each virtual server picked last, by network and service. */
   readonly pointers: readonly (readonly [key: string, destination: string])[];
 }
 
@@ -268,6 +268,6 @@ function balancerRecord(owner: EndpointOwner, address: string): EndpointRecord {
 
 const balancerOwner = once(({ ingress, name }: LocalNetwork): EndpointOwner => {
   const key = ingress ? `${name}-sbox` : `lb-${name}`;
-  // docker_gwbridge shows the sandbox's real ID where the key is too long.
+  // If the ingress key exceeds 12 characters, docker_gwbridge lists the sandbox by its real ID instead.
   return { key, name: `${name}-endpoint`, sandboxID: ingress && key.length > 12 ? 'ingress_sbox' : key };
 });

@@ -90,7 +90,7 @@ export class Router {
       return refusal(`connection refused: ${node} has no IPVS`);
     }
     const { table, tableView } = this.#view(network);
-    // A task that has ended has closed its connections, even before its node has reported that.
+    // Skip backends whose task has ended: their connections are closed, even if their node hasn't reported that yet.
     const backends = destinations(table, tableView, serviceID).filter(
       ({ record }) => !record.serviceDisabled || this.#surroundings.locate(network.id, record.endpointIP),
     );

@@ -44,13 +44,16 @@ export interface SandboxHost {
   records(network: LocalNetwork): ServiceRecords | undefined;
   /** Returns the endpoint table of a local or key-value-store network, or undefined for a swarm overlay. */
   table(network: LocalNetwork): EndpointTable | undefined;
-  /** Returns the time until which this node's records of a network stay unchanged, barring new writes. */
+  /** Returns the time until which this node's DNS records of a network stay unchanged, unless there are new writes. */
   steadyUntil(network: LocalNetwork): Micros;
   closed(sandbox: ContainerSandbox): void;
   sandbox(containerID: string): Sandbox | undefined;
 }
 
-/** A cached resolver context with its inputs. `quiet` is a variant for lookups without side effects. */
+/**
+ * A cached resolver context, with the inputs it was built from. `quiet` is the variant for lookups without side
+ * effects.
+ */
 interface CachedContext extends ResolverContext {
   readonly quiet: ResolverContext;
   readonly endpoints: readonly Endpoint[];
@@ -129,11 +132,11 @@ export class ContainerSandbox implements Sandbox {
   /** True if the embedded resolver keeps running, whichever networks the container leaves (recorded). */
   #keepsResolver = false;
   /**
-   * The interface name counters, created when a running container gains or loses an interface. Until then the existing
-   * interfaces imply them.
+   * The counters for interface names. Created only when a running container gains or loses an interface; until then
+   * they follow from the existing interfaces.
    */
   #names: InterfaceNames | undefined;
-  /** The text of /etc/hosts after a disconnect that may remove more than that network's own lines. */
+  /** The text of /etc/hosts after a disconnect, which may have removed more than that network's own lines. */
   #hostsLeft: string | undefined;
   #arp: NeighbourCache | undefined;
 
@@ -218,7 +221,7 @@ export class ContainerSandbox implements Sandbox {
       throw new NetworkError('forbidden', 'cannot create endpoint on configuration-only network');
     }
     const endpoint = this.#host.nodeEndpoints.create(network, this.#owner(), options);
-    // `concat` saves memory: a spread would allocate 16 spare slots.
+    // `concat` saves memory: a spread would allocate 16 spare array slots.
     this.#endpoints = this.#endpoints.concat(endpoint);
     if (this.#hostsLeft !== undefined) this.#hostsLeft += this.#ownHosts([endpoint]);
     this.#nameInterfaces(this.#updateGateway());
@@ -369,8 +372,8 @@ export class ContainerSandbox implements Sandbox {
   }
 
   /**
-   * Removes the /etc/hosts lines that end in a name on the network being left, except the container's own name. On a
-   * local network its other names, such as the short ID, resolve until it has left.
+   * Removes the /etc/hosts lines whose name resolves on the network being left, except the container's own name. On a
+   * local network, the container's other names, such as its short ID, still resolve at this point.
    */
   #pruneHosts(network: LocalNetwork): void {
     const { profile, old } = this.#host.surroundings;
@@ -415,7 +418,7 @@ export class ContainerSandbox implements Sandbox {
 
   #describe(endpoint: Endpoint): SandboxEndpoint {
     const names = hasDiscovery(endpoint.network) && endpoint !== this.#gateway;
-    // `concat` saves memory: a spread would allocate 16 spare slots, which ended containers would keep.
+    // `concat` saves memory: a spread would allocate 16 spare array slots, which ended containers would keep.
     const dnsNames = names ? [this.#options.containerName].concat(taskAliases(this.#options, endpoint.aliases)) : [];
     return toSandboxEndpoint(endpoint, dnsNames);
   }
@@ -463,7 +466,7 @@ export class ContainerSandbox implements Sandbox {
   #nameInterfaces(gone?: Endpoint): void {
     const withInterface = this.#interfaces();
     if (this.#host.surroundings.profile.interfacesAsJoined) {
-      // docker_gwbridge is removed only after its replacement has joined, so its name is still taken.
+      // The old docker_gwbridge interface is removed only after the new one is added, so its name is still taken.
       const isTaken = (name: string) =>
         gone?.interfaceName === name || withInterface.some(({ interfaceName }) => interfaceName === name);
       for (const endpoint of withInterface) {
@@ -545,7 +548,8 @@ export class ContainerSandbox implements Sandbox {
       node: this.#host.nodeName,
       sandboxID: this.id,
       embedded: this.#embedded(),
-      // The kernel would choose these two ports. Here they are derived from the sandbox's ID.
+      // The embedded resolver's UDP and TCP ports. The kernel would choose them; here they derive from the sandbox's
+      // ID.
       socket: { udp: 32_768 + (socket % 28_000), tcp: 32_768 + ((socket * 7 + 1) % 28_000) },
       networks: byNetworkType(this.#sortedEndpoints())
         .filter((endpoint) => hasDiscovery(endpoint.network))
@@ -554,7 +558,7 @@ export class ContainerSandbox implements Sandbox {
           ipv6: endpoint.network.ipv6,
           links: endpoint.links,
           place: explainOrder(endpoint),
-          // A getter, so that each lookup sees the current records.
+          // Use a getter, so that each lookup sees the current records.
           get records() {
             return here.records(endpoint.network);
           },

@@ -26,7 +26,7 @@ export class OverlayTunnel implements Tunnel {
     const nodes = { from: this.from.name, to: this.to.name };
     if (!membership.isAlive(b) || !underlay.areConnected(nodes.from, nodes.to))
       return [{ kind: 'node-unreachable', ...nodes }];
-    // Outdated keys can also separate nodes whose ports are open.
+    // Check the ports themselves, because outdated encryption keys can also separate two nodes.
     const isClosed = (plane: LabPlane) => !underlay.areConnected(nodes.from, nodes.to, plane);
     const found: Trouble[] = [];
     if (!membership.connected(a, b) && isClosed('gossip')) found.push({ kind: 'gossip-port-closed', ...nodes });
@@ -38,7 +38,7 @@ export class OverlayTunnel implements Tunnel {
 
   get badChecksum(): Trouble | undefined {
     const { badCards, underlay } = this.surroundings.dataPlane;
-    // The kernel computes checksums itself before it encrypts.
+    // Encrypted networks avoid faulty checksum offloading, because the kernel computes checksums before it encrypts.
     if (this.network.encrypted) return undefined;
     const bad = [this.from, this.to].find(({ name }) => badCards.has(name) && underlay.cardOf(name).offloads !== false);
     return bad && { kind: 'checksum-offload', node: bad.name };
@@ -53,7 +53,7 @@ export class OverlayTunnel implements Tunnel {
     if (met.length === 0) return undefined;
     const largest = Math.min(...met.map((limit) => limit.largest));
     const packet = Math.min(bytes(), mtuOf(this.network)) + overheadOf(this.network);
-    // A sender that knows of the small MTU makes smaller packets.
+    // A sender whose own network card has a small MTU sends smaller packets.
     const sent = Math.min(packet, underlay.cardOf(from).mtu ?? packet);
     return sent > largest ? { kind: 'large-packets', from, to, network: this.network.name, largest } : undefined;
   }

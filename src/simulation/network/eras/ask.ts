@@ -56,7 +56,8 @@ export function ask(from: LegacyQueryContext, name: string, type: string, usual:
   }
   const { reply, trace } = usual();
   const [asked, ...others] = trace;
-  // A 1.9 trace has no network hops, so the store's hops come first. In 1.10 each follows its network's hop.
+  // A Docker 1.9 trace has no network hops, so the key-value store's hops come first. In 1.10, each follows its
+  // network's hop.
   const first = from.old.era === '1.9' ? from.networks.map((network) => storeHop(from, node, network, name)) : [];
   return { reply, trace: [asked!, hosts, ...first, ...others.flatMap((hop) => withStore(from, node, hop))] };
 }

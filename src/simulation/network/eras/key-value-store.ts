@@ -13,10 +13,10 @@ interface StoreEntry {
   readonly record: EndpointRecord;
 }
 
-/** One engine's copy of a network's endpoints: its own, and those read from the store. */
+/** One engine's copy of a network's endpoints: its own, and those read from the key-value store. */
 interface View {
   readonly table: EndpointTable;
-  /** True if the engine has read the store since it started. */
+  /** True if the engine has read the key-value store since it started. */
   loaded: boolean;
 }
 
@@ -117,7 +117,7 @@ export class KeyValueStore {
     return this.#running && !this.#cut.has(node);
   }
 
-  /** Sets whether the store runs, and which nodes can't reach it. Nodes that regain access synchronize with it. */
+  /** Sets whether the key-value store runs, and which nodes can't reach it. Nodes that regain access synchronize. */
   change(running: boolean, cut: ReadonlySet<number>): void {
     const missed = new Set<number>();
     for (const { views } of this.#networks.values()) {
@@ -207,7 +207,7 @@ export class KeyValueStore {
     return global && this.#view(global, node).table;
   }
 
-  /** Drops a dead engine's cached copies. Its entries stay in the store. */
+  /** Drops a dead engine's cached endpoint tables. Its entries stay in the key-value store. */
   forgetNode(node: number): void {
     for (const { views } of this.#networks.values()) views.delete(node);
   }

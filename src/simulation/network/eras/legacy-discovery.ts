@@ -12,7 +12,7 @@ export interface StaleEndpoint {
   readonly node: number;
   readonly containerID: string;
   readonly containerName: string;
-  /** The address in CIDR notation, which stays allocated. */
+  /** The stale endpoint's address in CIDR notation, which stays allocated. */
   readonly address: string;
   /** The time at which the endpoint's engine died. */
   readonly since: Micros;

@@ -22,7 +22,7 @@ interface DeadInterval {
   until: Micros;
 }
 
-/** The stored form of an era. The first era has no `start`. */
+/** The stored form of an era, a period of unchanged connectivity. The first era has no `start`. */
 interface StoredEra {
   readonly start?: Micros;
   /** Each node's connected component. Omitted if all are in the same component. */
@@ -36,7 +36,7 @@ export interface StoredMembership {
   readonly dead: readonly number[];
   readonly retired: readonly number[];
   readonly eras: readonly StoredEra[];
-  /** `until` is null while `node` still considers `other` dead. */
+  /** The periods in which `node` considered `other` dead. `until` is null if it still does. */
   readonly judgements: readonly (readonly [node: number, other: number, from: Micros, until: Micros | null])[];
   readonly loss: readonly StoredLoss[];
 }
@@ -122,14 +122,14 @@ export class Membership {
     this.#retired.add(node);
   }
 
-  /** Returns a node's connected component during an era. */
+  /** Returns a node's connected component during an era (a period of unchanged connectivity). */
   componentOf(node: number, era: number): number {
     const component = this.#eras[era]!.component;
     if (!component) return 0;
     return component[node] ?? 0;
   }
 
-  /** Returns the end of an era, or infinity for the current era. */
+  /** Returns the end of an era (a period of unchanged connectivity), or infinity for the current era. */
   endOf(era: number): Micros {
     return this.#eras[era + 1]?.start ?? Number.POSITIVE_INFINITY;
   }
@@ -203,7 +203,7 @@ export class Membership {
     return now + packetTime + Math.floor(fractionOf(this.#seed, low * 65_536 + high, now % 1e9, 3) * interval);
   }
 
-  /** Clears the failure records by and about a node that a new node of the same name replaced (DISC-88). */
+  /** Clears the failures recorded by and about a node, after a new node of the same name replaced it (DISC-88). */
   forget(node: number): void {
     this.#judgements[node]!.clear();
     for (const judgements of this.#judgements) judgements.delete(node);
@@ -230,7 +230,7 @@ export class Membership {
         return false;
       }
       if (!known || known.until <= now) return true;
-      // The link failed again before they reconnected, so the target stays dead for this observer.
+      // The link failed again before the two nodes reconnected, so the observer still considers the target dead.
       known.until = Number.POSITIVE_INFINITY;
       return false;
     });
@@ -249,7 +249,7 @@ export class Membership {
   #scheduleReconnect(observer: number, target: number, now: Micros): void {
     const judgement = this.#judgements[observer]!.get(target);
     if (!judgement || judgement.until !== Number.POSITIVE_INFINITY) return;
-    // The target was only suspected so far, so it refutes the suspicion without consequences (DISC-104).
+    // The target node was only suspected so far, so it refutes the suspicion and is never declared dead (DISC-104).
     if (judgement.from > now) this.#judgements[observer]!.delete(target);
     else judgement.until = this.reconnectTime(observer, target, now);
   }

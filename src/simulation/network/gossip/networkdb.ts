@@ -14,8 +14,8 @@ interface Member {
   readonly joinedAt: Micros;
   readonly era: number;
   /**
-   * The time from which the member has the entries written before a partition. Infinity while it can't reach a node
-   * that has them.
+   * The time from which the member has the full table, including entries written before a partition. Infinity while it
+   * can't reach a node that has them.
    */
   fullAt: Micros;
   /** The number of undeleted entries that the member owns. */
@@ -39,7 +39,7 @@ interface NetworkState {
   readonly salt: number;
   readonly table: EndpointTable;
   readonly members: Map<number, Member>;
-  /** The writes in order. The first `settled` of them have reached all members. */
+  /** The recent writes, in order. The first `settled` of them have reached all members. */
   recent: PendingWrite[];
   settled: number;
   readonly tombstones: PendingWrite[];
@@ -63,7 +63,7 @@ export interface NetworkDbEntry {
 /** A network's stored gossip state. Nodes are identified by number. */
 export interface StoredNetworkNames extends StoredTable {
   readonly id: string;
-  /** `fullAt` is null while the node can't reach a member with the full table. */
+  /** The network's members. `fullAt` is null while the node can't reach a member with the full table. */
   readonly members: readonly (readonly [node: number, joinedAt: Micros, era: number, fullAt: Micros | null])[];
   readonly witnessed: number;
 }
@@ -295,7 +295,7 @@ export class NetworkDb {
       if (!member) continue;
       this.#settle(network, now);
       for (const entry of network.table.entries.values()) {
-        // A node's stale copy hides the original entry.
+        // Skip an entry of which this node has a stale copy, because the copy hides the original.
         if (network.table.entries.get(`${entry.key}@${node}`)?.head.record) continue;
         const seen = this.#see(network, member, entry, now);
         const key = entry.key.replace(/@.*/, '');
@@ -315,12 +315,12 @@ export class NetworkDb {
     return result;
   }
 
-  /** Settles the writes that all members have. Call it before the connected components change. */
+  /** Marks the writes that all members have as fully spread. Call it before the connected components change. */
   partsWillChange(now: Micros): void {
     for (const network of this.#all()) this.#settle(network, now);
   }
 
-  /** Continues to spread the unsettled writes within the new connected components. */
+  /** Continues to spread, within the new connected components, the writes that haven't reached all members. */
   partsChanged(now: Micros): void {
     for (const network of this.#all()) {
       this.#syncLateJoiners(network, now);
@@ -404,7 +404,7 @@ export class NetworkDb {
     return undefined;
   }
 
-  /** Returns when a version reaches a member, or infinity while it can't. */
+  /** Returns when a version of an entry reaches a member, or infinity while a partition prevents that. */
   #arrival(network: NetworkState, member: Member, entry: TableEntry, version: Version): Micros {
     const { node } = member;
     if (node === entry.owner) return version.at;
@@ -418,14 +418,13 @@ export class NetworkDb {
     );
   }
 
-  /**
-   * Returns when a version arrives within the connected component that it was written in, while that component lasted.
-   */
+  /** Returns when a version reaches a member in the writer's own connected component, before connectivity changes. */
   #directArrival(network: NetworkState, member: Member, entry: TableEntry, version: Version, bySync: boolean): Micros {
     const { node } = member;
     const membership = this.#membership;
     if (bySync && version.era !== member.era) {
-      // The version predates the member's era: either all nodes had it, or `#relayedArrival` handles it.
+      // The version was written before connectivity last changed for this member. Either all nodes had it by then, or
+      // `#relayedArrival` handles it.
       return version.settled || version.spreads === undefined ? member.fullAt : Number.POSITIVE_INFINITY;
     }
     if (!membership.connected(node, entry.owner, version.era)) return Number.POSITIVE_INFINITY;
@@ -433,7 +432,7 @@ export class NetworkDb {
     return at < membership.endOf(version.era) || version.spreads === undefined ? at : Number.POSITIVE_INFINITY;
   }
 
-  /** Returns when a version arrives from the nodes that had it when the connected components changed. */
+  /** Returns when a write reaches a member through the nodes that had it when the connected components changed. */
   #relayedArrival(network: NetworkState, member: Member, version: Version): Micros {
     let first = Number.POSITIVE_INFINITY;
     for (const spread of version.spreads ?? []) {
@@ -449,8 +448,8 @@ export class NetworkDb {
   }
 
   /**
-   * Returns a gossip arrival time. If `relayed`, the version spreads from a whole component, which `origin` merely
-   * identifies.
+   * Returns when gossip from `origin` reaches `node`. If `relayed`, a whole connected component is the source, and
+   * `origin` only identifies that component.
    */
   #gossipArrival(
     network: NetworkState,
@@ -483,7 +482,10 @@ export class NetworkDb {
     return parts;
   }
 
-  /** Keeps a version spreading in each component where a member has it. Merged components first wait to reconnect. */
+  /**
+   * Continues to spread a write in each connected component where a member has it. Components that just merged first
+   * wait to reconnect.
+   */
   #continueSpreading(
     network: NetworkState,
     { entry, version }: PendingWrite,
@@ -528,7 +530,7 @@ export class NetworkDb {
   }
 
   /**
-   * Settles the writes that all members have: drops older versions, and removes tombstones from the index and later
+   * Cleans up the writes that all members have: drops older versions, and removes tombstones from the index and later
    * from the table.
    */
   #settle(network: NetworkState, now: Micros): void {

@@ -1,6 +1,5 @@
 /**
- * Stateless randomness: each draw is a function of the seed and its subject. Querying a node's knowledge therefore
- * can't change later events.
+ * Stateless random numbers: each is a hash of the seed and its arguments, so querying a node can't change later events.
  */
 
 function mix(value: number): number {

@@ -30,7 +30,7 @@ export class BitSet {
     return ((chunk.words[at >>> 5]! >>> (at & 31)) & 1) === 1;
   }
 
-  /** Returns false if the number was already in the set. */
+  /** Adds a number. Returns false if it was already in the set. */
   add(number: number): boolean {
     const key = Math.floor(number / chunkSize);
     let chunk = this.#chunks.get(key);
@@ -49,7 +49,7 @@ export class BitSet {
     return true;
   }
 
-  /** Returns false if the number wasn't in the set. */
+  /** Removes a number. Returns false if it wasn't in the set. */
   delete(number: number): boolean {
     if (!this.has(number)) return false;
     const key = Math.floor(number / chunkSize);

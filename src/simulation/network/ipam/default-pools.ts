@@ -50,7 +50,7 @@ export class DefaultPools {
   /** The index, across all blocks, of the subnet that next-fit tries first. */
   #cursor = 0;
 
-  /** Throws if a pool's base isn't valid CIDR. */
+  /** Parses the pools. Throws if a pool's base isn't valid CIDR. */
   constructor(
     pools: readonly DefaultPool[],
     readonly choice: 'lowest' | 'next-fit',

@@ -25,7 +25,10 @@ export interface IpamOptions {
   readonly reserved?: readonly string[];
   /** True to reject IPv6 subnets. */
   readonly withoutIPv6?: boolean;
-  /** True if a subnet with a range may overlap others (ALLOC-15). A node's driver rejects the overlap later. */
+  /**
+   * True to let a subnet with an IP range overlap other subnets (ALLOC-15). The node's driver rejects the overlap
+   * later.
+   */
   readonly rangesOverlap?: boolean;
 }
 
@@ -68,8 +71,9 @@ export class Ipam {
   }
 
   /**
-   * Claims `subnet`, or the next default one (ALLOC-13). With `range`, addresses come from there; networks with
-   * different ranges may share a subnet. Throws for an overlap (ALLOC-15), used-up defaults (ALLOC-14), bad CIDRs.
+   * Claims `subnet`, or the next default subnet (ALLOC-13). With `range`, addresses come from that range, and networks
+   * with different ranges may share a subnet. Throws on an overlap (ALLOC-15), if no default subnet is left (ALLOC-14),
+   * or for an invalid CIDR.
    */
   requestPool(
     request: { readonly subnet?: string; readonly range?: string; readonly ipv6?: boolean } = {},

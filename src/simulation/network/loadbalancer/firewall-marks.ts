@@ -4,18 +4,18 @@ import type { Binding } from '../records/endpoint-record';
 import type { BindingReader } from '../records/endpoint-table';
 import { EndpointTable } from '../records/endpoint-table';
 
-/** The period from a node's joining a network to its leaving. */
+/** The period from the time a node joins a network until it leaves. */
 interface NetworkSession {
   readonly name: string;
   readonly table: EndpointTable;
   readonly joinedAt: Micros;
-  /** The bindings that had no mark yet when the node left the network. */
+  /** The service bindings that had no firewall mark yet when the node left the network. */
   unread?: readonly Binding[];
 }
 
 export interface StoredMarks {
   readonly next: number;
-  /** The networks that the node is on. `read` counts the bindings that are already marked or skipped. */
+  /** The networks that the node is on. `read` counts the service bindings that already got a mark or were skipped. */
   readonly networks: readonly {
     readonly id: string;
     readonly name?: string;
@@ -23,12 +23,15 @@ export interface StoredMarks {
     readonly read: number;
     readonly marks: readonly (readonly [serviceID: string, mark: number])[];
   }[];
-  /** The start times of unmarked services on networks that the node has left. Each still uses up a mark. */
+  /**
+   * The start times of services that had no firewall mark yet when the node left their network. Each still uses up a
+   * mark.
+   */
   readonly left: readonly Micros[];
 }
 
 const firstMark = 256;
-/** The number of left networks that may wait for their marks, unless the node is on even more networks. */
+/** Firewall marks are assigned eagerly once the node has left more networks than this, and more than it is still on. */
 const maxPendingNetworks = 64;
 
 /**
@@ -37,9 +40,9 @@ const maxPendingNetworks = 64;
  */
 export class FirewallMarks implements BindingReader {
   readonly #joined = new Map<string, NetworkSession>();
-  /** The sessions that are current or still have unmarked bindings, in join order. */
+  /** The network sessions that are current or still have services without a firewall mark, in join order. */
   readonly #sessions = new Set<NetworkSession>();
-  /** The marks of open bindings, and of some that have closed since. */
+  /** The firewall marks of open service bindings, and of some that have closed since. */
   readonly #marks = new Map<Binding, number>();
   #next = firstMark;
 
@@ -120,7 +123,7 @@ export class FirewallMarks implements BindingReader {
     for (const stay of this.#sessions) {
       const { name, table, joinedAt, unread } = stay;
       for (const binding of unread ?? table.unread(this)) {
-        // Skip services that ended before the node joined.
+        // Skip services that ended before the node joined the network.
         if (binding.closedAt < joinedAt) continue;
         fresh.push({ binding, at: Math.max(binding.openedAt, joinedAt), name, here: !unread });
       }

@@ -20,7 +20,7 @@ export function destinations(table: EndpointTable, tableView: NodeTableView, ser
 export class RoundRobin {
   readonly #last = new Map<string, string>();
 
-  /** The last destination by network and service. */
+  /** The backend that each virtual server picked last, by network and service. */
   get state(): readonly (readonly [key: string, destination: string])[] {
     return [...this.#last];
   }
@@ -75,7 +75,7 @@ export function serviceOfVip(
       if (!seen) continue;
       if (seen.record.virtualIP === address) return seen;
       if (table.identityOf(backends.serviceID, tableView.joinedAt)?.record.virtualIP === address) former ??= seen;
-      // A service's backends share one virtual IP, so the first that isn't dnsrr decides.
+      // A service's backends share one virtual IP, so it is enough to check the first backend that has one.
       if (seen.record.virtualIP !== '') break;
     }
   }

@@ -6,7 +6,7 @@ export interface EndpointRecord {
   /** The container's name, which reverse lookups return (DISC-56). */
   readonly name: string;
   readonly containerID: string;
-  /** Empty for a container that doesn't belong to a service. */
+  /** The service's name. Empty for a container that doesn't belong to a service. */
   readonly serviceName: string;
   readonly serviceID: string;
   /** The service's virtual IP. Empty in dnsrr mode. */
@@ -23,8 +23,8 @@ export interface EndpointRecord {
   /** True while the task shuts down: it has no DNS names, and weight 0 in the balancer (DISC-61). */
   readonly serviceDisabled: boolean;
   /**
-   * For a stale record, the node on which the ended task ran. Only the entry's owner has the record, having missed the
-   * deletion (DISC-79).
+   * The node on which the ended task ran, if this record is stale. Only the entry's owner, which missed the deletion,
+   * has such a record (DISC-79).
    */
   readonly staleFrom?: number;
 }
@@ -34,16 +34,16 @@ export interface Version {
   readonly record: EndpointRecord | undefined;
   readonly at: Micros;
   readonly lamport: number;
-  /** The position in the table's log of writes. */
+  /** The version's position in the table's log of writes. */
   readonly sequence: number;
   /** The previous version, kept while some node may still have it. */
   previous: Version | undefined;
-  /** The network's member count and the gossip era (src/simulation/network/gossip) at the time of the write. */
+  /** The network's member count and the gossip era (period of unchanged connectivity) at the time of the write. */
   readonly members: number;
   readonly era: number;
   /** True once every member has this version. Nodes that join later get it by bulk sync. */
   settled: boolean;
-  /** The components in which this version resumed spreading after connectivity changed. */
+  /** The connected components in which gossip resumed spreading this version after connectivity changed. */
   spreads: { readonly era: number; readonly component: number; readonly at: Micros }[] | undefined;
 }
 
@@ -83,7 +83,7 @@ export interface TableEntry {
   /** The sequence number of the entry's first write. */
   readonly first: number;
   head: Version;
-  /** The records under whose names the entry is indexed. Undefined until it is indexed. */
+  /** The records whose names the name index maps to this entry. Undefined until the entry is indexed. */
   indexed: EndpointRecord[] | undefined;
 }
 
@@ -106,15 +106,15 @@ export interface NodeTableView {
 /** The virtual IP and aliases that a group of a service's backends share. */
 export interface ServiceIdentity {
   readonly record: EndpointRecord;
-  /** The node that wrote the first such backend, and the time of that write. */
+  /** The node that wrote the first backend with this virtual IP and these aliases, and the time of that write. */
   readonly owner: number;
   readonly since: Micros;
   backends: number;
-  /** The time at which the last such backend was removed, or infinity. */
+  /** The time at which the last backend with this virtual IP and these aliases was removed, or infinity. */
   until: Micros;
 }
 
-/** A stored service identity. `until` is omitted while it has backends. */
+/** The stored form of a service's virtual IP and aliases. `until` is omitted while backends have them. */
 export type StoredServiceIdentity = Omit<ServiceIdentity, 'until'> & { readonly until?: Micros };
 
 export function storedIdentity({ until, ...identity }: ServiceIdentity): StoredServiceIdentity {
@@ -136,16 +136,18 @@ export interface Binding {
   readonly serviceID: string;
   readonly openedAt: Micros;
   /**
-   * The service's identities in write order. Cleared on closing, because a crash-looping service leaves many closed
-   * bindings.
+   * The service's identities (virtual IP and aliases) in write order. Cleared when the binding closes, because a
+   * crash-looping service leaves many closed bindings.
    */
   faces: ServiceIdentity[];
   backends: number;
-  /** Infinity while the binding is open. */
+  /** The time at which the service lost its last backend on the network, or infinity while it has one. */
   closedAt: Micros;
 }
 
-/** Returns the identity that a node adopts: the oldest that still had backends when the node joined. */
+/**
+ * Returns the virtual IP and aliases that a node uses for a service: the oldest that still had backends when it joined.
+ */
 export function identityAtJoin(faces: readonly ServiceIdentity[], joinedAt: Micros): ServiceIdentity | undefined {
   return faces.find((identity) => identity.until > joinedAt);
 }

@@ -14,9 +14,9 @@ import { Leftovers } from './leftovers';
 import type { Backends } from './name-index';
 import { MultiMap, NameIndex } from './name-index';
 
-/** A consumer of a table's bindings, which assigns firewall marks to them. */
+/** A consumer of an endpoint table's service bindings, which assigns firewall marks to them. */
 export interface BindingReader {
-  /** Consumes the unread bindings of all its tables. Called before closed bindings are discarded. */
+  /** Consumes the unread service bindings of all the reader's tables. Called before closed bindings are discarded. */
   read(): void;
 }
 
@@ -32,7 +32,7 @@ export interface StoredEntry {
 export interface StoredTable {
   readonly sequence: number;
   readonly entries: readonly StoredEntry[];
-  /** The log of bindings. Closed bindings have no identities. */
+  /** The log of service bindings. Closed bindings have no identities. */
   readonly bindings: readonly (Omit<Binding, 'faces' | 'closedAt'> & {
     readonly faces: readonly StoredServiceIdentity[];
     readonly closedAt?: Micros;
@@ -47,8 +47,8 @@ export type TableSnapshot = Omit<StoredTable, 'entries'> & { readonly entries: I
 const isImmutable = ({ settled, previous }: Version): boolean => settled && previous === undefined;
 
 /**
- * Copies a version chain, which later writes may truncate. It runs for all entries at once, so it copies as little as
- * possible.
+ * Copies an entry's chain of versions, which later writes may truncate. A snapshot calls this for every entry, so it
+ * copies as little as possible.
  */
 function noted(version: Version): Version {
   const { record, at, lamport, sequence, previous, members, era, settled, spreads } = version;
@@ -86,7 +86,7 @@ export class EndpointTable {
   readonly entries = new Map<string, TableEntry>();
   readonly #index = new NameIndex();
   readonly #bindings = new Map<string, Binding>();
-  /** Open bindings by lower-case alias. An alias outlives the backends that had it. */
+  /** The open service bindings by lower-case alias. An alias outlives the backends that had it. */
   readonly #aliased = new MultiMap<Binding>();
   readonly #leftovers = new Leftovers();
   /**
@@ -94,12 +94,12 @@ export class EndpointTable {
    * pruned in batches.
    */
   #log: Binding[] = [];
-  /** Each reader's position in the log of bindings. */
+  /** Each reader's position in the log of service bindings. */
   readonly #readers = new Map<BindingReader, number>();
   /** The entries that aren't indexed yet. The index is built lazily. */
   #unindexed: TableEntry[] = [];
   #sequence = 0;
-  /** An upper bound on the dropped entries that are still in `#unindexed`. */
+  /** An upper bound on the number of dropped entries that are still in `#unindexed`. */
   #dropped = 0;
 
   get state(): StoredTable {
@@ -200,7 +200,7 @@ export class EndpointTable {
     this.#updateBinding(record, undefined, 0, 0);
   }
 
-  /** Registers a reader of bindings, starting at position `read` of the log. */
+  /** Registers a reader of service bindings, starting at position `read` of the log. */
   attach(reader: BindingReader, read = 0): void {
     this.#readers.set(reader, read);
   }
@@ -213,13 +213,13 @@ export class EndpointTable {
     return this.#bindings.values();
   }
 
-  /** Unregisters a reader, and returns the bindings that it may have read. */
+  /** Unregisters a reader, and returns the service bindings that it may have read. */
   detach(reader: BindingReader): readonly Binding[] {
     this.#readers.delete(reader);
     return this.#log;
   }
 
-  /** Returns a reader's unread bindings, and advances its position. */
+  /** Returns a reader's unread service bindings, and advances its position. */
   unread(reader: BindingReader): readonly Binding[] {
     const from = this.#readers.get(reader) ?? 0;
     if (from === this.#log.length) return none;
@@ -227,7 +227,7 @@ export class EndpointTable {
     return this.#log.slice(from);
   }
 
-  /** Prunes closed bindings once there are many, after letting all readers catch up. */
+  /** Prunes closed service bindings once there are many, after letting all readers catch up. */
   #forgetClosed(): void {
     if (this.#log.length < 256 + 2 * this.#bindings.size) return;
     for (const reader of this.#readers.keys()) reader.read();
@@ -239,7 +239,10 @@ export class EndpointTable {
     return this.#bindings.get(serviceID);
   }
 
-  /** Returns a service's identity for a node that joined at `joinedAt`, or undefined if no backend is left. */
+  /**
+   * Returns a service's virtual IP and aliases as seen by a node that joined at `joinedAt`, or undefined without
+   * backends.
+   */
   identityOf(serviceID: string, joinedAt: Micros): ServiceIdentity | undefined {
     return identityAtJoin(this.#bindings.get(serviceID)?.faces ?? [], joinedAt);
   }
@@ -328,7 +331,7 @@ export class EndpointTable {
   }
 }
 
-/** Finds the identity that has backends and matches a record's virtual IP and aliases. */
+/** Finds the service identity that still has backends and has the same virtual IP and aliases as a record. */
 function findIdentity(
   faces: readonly ServiceIdentity[],
   { virtualIP, aliases }: EndpointRecord,

@@ -13,7 +13,7 @@ interface ClosedBinding {
   readonly serviceID: string;
   readonly faces: readonly ServiceIdentity[];
   readonly closedAt: Micros;
-  /** The deleted records, each as "name address". */
+  /** The DNS records that the last backend deleted, each as "name address". */
   readonly deleted: Set<string>;
 }
 
@@ -69,7 +69,7 @@ export class Leftovers {
       this.#keep({ ...rest, faces: faces.map(restoredIdentity), deleted: new Set(deleted) });
   }
 
-  /** Yields a name's leftovers on a node that joined the network at `joinedAt`. */
+  /** Yields the virtual IPs of ended services that a name still resolves to, on a node that joined at `joinedAt`. */
   *of(name: string, joinedAt: Micros): Generator<Leftover> {
     for (const { serviceID, faces, closedAt, deleted } of this.#closed.get(name)) {
       const identity = closedAt > joinedAt ? identityAtJoin(faces, joinedAt) : undefined;

@@ -98,7 +98,8 @@ export class ServiceRecords {
         if (!record.serviceDisabled && namesService(record, wanted)) {
           put(addressOf(seen, record.endpointIP, 'service tasks', entry.key));
         }
-        // Backends are in write order, so the first few show since when the virtual IP is known.
+        // Stop early for a large service: backends are in write order, so the first few tell when the virtual IP became
+        // known.
       } else if (backends.entries.size > 64 && (isNamed || this.#keepsFirstAliases)) break;
     }
     if (!first) return;

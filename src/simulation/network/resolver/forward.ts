@@ -51,7 +51,10 @@ export function forwarders({ conf, internalOnly, profile }: ResolverContext): re
   return conf.servers.slice(0, maxServers).filter((server) => !internalOnly || !server.hostLoopback);
 }
 
-/** Returns when the query may be sent. Newer engines wait for a free slot, and get undefined on timeout (DISC-26). */
+/**
+ * Returns the time at which a query may be forwarded. Newer engines wait for a free slot; undefined means a timeout
+ * (DISC-26).
+ */
 function nextFreeSlot({ context }: Query, now: Micros): Micros | undefined {
   if (context.profile.overflow === 'next server') return now;
   const room = context.outstanding.roomAt(now);
@@ -114,7 +117,10 @@ function isFinal({ rcode, authoritative }: UpstreamAnswer, nextOnNxdomain: boole
   return rcode !== 'SERVFAIL' && rcode !== 'REFUSED';
 }
 
-/** Only the embedded resolver can answer SERVFAIL. Without it the client gets silence. */
+/**
+ * Returns the result of a query that no upstream answered. Only the embedded resolver can send SERVFAIL; without it the
+ * client gets no reply.
+ */
 function unanswered(embedded: boolean, code: 'silence' | 'SERVFAIL'): 'silence' | 'SERVFAIL' {
   return embedded ? code : 'silence';
 }

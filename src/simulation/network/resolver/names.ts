@@ -107,7 +107,7 @@ function missReason(known: number, empty: boolean): string {
   return empty ? 'the name has no address of this family' : 'no address of this family: forwarded on an IPv6 network';
 }
 
-/** True if a name that has addresses only in the other family ends the search (DISC-13). */
+/** Returns true if the resolver answers empty for a name that has addresses only in the other IP family (DISC-13). */
 function isAnsweredEmpty(query: Query, network: ResolverNetwork): boolean {
   if (query.context.profile.emptyForMissingFamily === 'always') return true;
   return query.type === 'AAAA' && !network.ipv6;

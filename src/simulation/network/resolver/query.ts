@@ -6,7 +6,7 @@ import type { ResolvConf } from './resolv-conf';
 import type { Trace } from './trace';
 import type { Upstream } from './upstream';
 
-/** One network of a sandbox, as its resolver uses it. Lists of these are in the order of DISC-38. */
+/** One network of a sandbox, as its resolver sees it. Arrays of these are in DNS lookup order (DISC-38). */
 export interface ResolverNetwork {
   readonly name: string;
   readonly ipv6: boolean;
@@ -23,7 +23,10 @@ export interface ResolverContext {
   readonly container: string;
   readonly node: string;
   readonly sandboxID: string;
-  /** False on the default bridge, host and none, where queries go directly to the node's servers (DISC-1). */
+  /**
+   * True if the container has the embedded resolver. On the default bridge, host and none, queries go directly to the
+   * node's servers (DISC-1).
+   */
   readonly embedded: boolean;
   /** The ports on which the embedded resolver really listens, as in `127.0.0.11:48120`. */
   readonly socket: { readonly udp: number; readonly tcp: number };
@@ -52,7 +55,7 @@ export interface Query {
   readonly edns: boolean;
   readonly transport: 'udp' | 'tcp';
   readonly context: ResolverContext;
-  /** Undefined if the caller needs no trace. */
+  /** The query's trace, or undefined if the caller needs none. */
   readonly trace: Trace | undefined;
 }
 
@@ -78,7 +81,7 @@ export function local(answers: readonly DnsRecord[]): Outcome {
   return { rcode: 'NOERROR', answers, authority: [], forwarded: false, took: 0 };
 }
 
-/** Builds the outcome for the resolver's own error or silence. */
+/** Builds the outcome of a query that the resolver itself fails or leaves unanswered. */
 export function failure(rcode: DnsRcode | 'silence', took: Micros = 0): Outcome {
   return { rcode, answers: [], authority: [], forwarded: false, took };
 }

@@ -9,8 +9,8 @@ export interface HostResolvConf {
 export interface ExternalServer {
   readonly address: string;
   /**
-   * True if the node queries this server, not the container. Newer engines do that for all of the node's own servers
-   * (DISC-4, DISC-30).
+   * True if the server is queried from the node's network, not the container's. Newer engines do that for all of the
+   * node's own servers (DISC-4, DISC-30).
    */
   readonly hostLoopback: boolean;
 }

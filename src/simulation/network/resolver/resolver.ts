@@ -123,7 +123,7 @@ function replyTo(query: Query, outcome: Outcome, options: QueryOptions): DnsRepl
   };
 }
 
-/** True if the resolver itself reports the failure. Such replies lack its usual flags. */
+/** True if the resolver itself, not an upstream, reports the failure. Such replies lack the resolver's usual flags. */
 function isOwnFailure({ forwarded, rcode }: Outcome): boolean {
   return !forwarded && rcode !== 'NOERROR' && rcode !== 'silence';
 }

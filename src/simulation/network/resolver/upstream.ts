@@ -20,13 +20,13 @@ export interface UpstreamAnswer {
 }
 
 export interface Exchange {
-  /** Undefined if no answer arrives. */
+  /** The server's answer, or undefined if none arrives. */
   readonly answer: UpstreamAnswer | undefined;
   /** The time until the answer or an error arrives. Infinity if the query is lost. */
   readonly took: Micros;
 }
 
-/** Whether the upstream servers answer (`on`), fail at once (`off`) or drop queries (`silent`). */
+/** The behaviour of the upstream servers: they answer (`on`), fail at once (`off`) or drop queries (`silent`). */
 export type UpstreamMode = 'on' | 'off' | 'silent';
 
 /** The names that the upstream resolvers of the recorded clusters served. */

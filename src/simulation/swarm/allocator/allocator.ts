@@ -14,13 +14,13 @@ import { LoadBalancerAllocations } from './load-balancers';
 import type { NetworkAllocation } from './networks';
 import { NetworkAllocations } from './networks';
 
-/** Default pool and subnet size of swarm networks (ALLOC-10). */
+/** The default address pool and subnet size of swarm networks (ALLOC-10). */
 export const defaultAddressPool: readonly string[] = ['10.0.0.0/8'];
 export const defaultSubnetSize = 24;
 
 const retryInterval: Micros = 5 * minute;
 
-/** A task's allocation, waiting to be written with the current batch. */
+/** A task's allocated addresses, waiting to be written with the current batch. */
 interface TaskAllocation {
   readonly attachments: readonly NetworkAttachment[];
   readonly endpoint: Endpoint | undefined;
@@ -269,7 +269,7 @@ export class Allocator implements ControlLoop {
     results.touchedNodes.add(id);
   }
 
-  /** Computes the attachments of each touched node, once per batch. */
+  /** Computes the network attachments of each node that the batch of changes affects, once per batch. */
   #collectNodes(memory: AllocatorState, results: Results): void {
     for (const id of results.touchedNodes) {
       const before = this.#context.store.get('node', id)?.Attachments ?? [];
@@ -287,8 +287,8 @@ export class Allocator implements ControlLoop {
   }
 
   /**
-   * Retries networks, then services, then tasks (ALLOC-2). Among tasks with the same blocker, stops at the first
-   * failure.
+   * Retries the failed allocations of networks, then services, then tasks (ALLOC-2). Among tasks that wait for the same
+   * object, stops at the first failure.
    */
   #retry(memory: AllocatorState, results: Results): void {
     memory.somethingWasDeallocated = false;
@@ -381,7 +381,7 @@ function withAllocation(network: StoredNetwork, result: NetworkAllocation | stri
   return { ...rest, ...result, Allocated: true };
 }
 
-/** Returns the attachment with the version of its network that the same transaction writes. */
+/** Returns the attachment with its network replaced by the version written in the same transaction, if any. */
 function withWrittenNetwork(
   attachment: NetworkAttachment,
   written: ReadonlyMap<string, StoredNetwork>,

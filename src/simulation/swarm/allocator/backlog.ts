@@ -31,7 +31,10 @@ export class Backlog {
     return [...this.#waiting.keys()];
   }
 
-  /** Returns a live view of a blocker's tasks: iteration skips deleted tasks and visits added ones last. */
+  /**
+   * Returns a live view of the tasks that wait for a network or service: iteration skips deleted tasks and visits added
+   * ones last.
+   */
   waitingFor(blockedBy: string): Iterable<string> {
     return this.#waiting.get(blockedBy) ?? [];
   }

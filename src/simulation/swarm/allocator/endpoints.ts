@@ -98,7 +98,7 @@ export class EndpointAllocations {
       try {
         held.set(NetworkID, this.#virtualIP(NetworkID, Addr));
       } catch {
-        // The service stays unsettled, and gets a new address in the second pass.
+        // The virtual IP is taken, so the service gets a new one after all stored allocations are restored.
       }
     }
     if (held.size > 0) this.#virtualIPs.set(service.ID, held);
@@ -106,7 +106,7 @@ export class EndpointAllocations {
     try {
       if (ports.length > 0) this.#ports.allocate(service.ID, ports, undefined);
     } catch {
-      // The service stays unsettled, and its ports are allocated in the second pass.
+      // A port is taken, so the service's ports are allocated after all stored allocations are restored.
     }
   }
 

@@ -3,7 +3,7 @@ import type { NodeLoadBalancer, StoredNode, StoredTask } from '../objects';
 import type { HeldAddress, NetworkAllocations } from './networks';
 
 /**
- * Returns the networks on which a task requires a load balancer on its node. That starts once the task is allocated
+ * Returns the networks on which a task's node needs a load balancer for it; none until the task is allocated
  * (ALLOC-42).
  */
 function usedNetworks(task: StoredTask | undefined): readonly string[] {
@@ -51,9 +51,12 @@ export class LoadBalancerAllocations {
   readonly #attachments = new Map<string, readonly NodeLoadBalancer[]>();
   /** The networks on which each node needs an address but has none. */
   readonly #missing = new Map<string, readonly string[]>();
-  /** Each node's pending changes in network use. */
+  /** The networks that each node started or stopped using, and whose addresses aren't updated yet. */
   readonly #usageChanges = new Map<string, UsageChange>();
-  /** The nodes that are up to date apart from their pending changes, with the ingress network's ID at that time. */
+  /**
+   * The nodes whose addresses are allocated except for their pending changes, each with the ingress network's ID at
+   * that time.
+   */
   readonly #upToDate = new Map<string, string | undefined>();
 
   constructor(networks: NetworkAllocations) {
@@ -72,7 +75,7 @@ export class LoadBalancerAllocations {
     return changed;
   }
 
-  /** Returns true if the node lacks an address on a network that may have one free. */
+  /** Returns true if the node lacks an address on a network that may have a free one. */
   lacks(nodeID: string): boolean {
     const missing = this.#missing.get(nodeID);
     if (missing) for (const id of missing) if (!this.#networks.isFull(id)) return true;
@@ -93,7 +96,7 @@ export class LoadBalancerAllocations {
     this.#usageChanges.delete(node.ID);
     const inLine = this.#upToDate.has(node.ID) && this.#upToDate.get(node.ID) === ingressID;
     if (!inLine || this.lacks(node.ID)) return this.#allocateAll(node, ingressID);
-    // Process only the changes, since a node may be on many networks. It still lacks addresses on the full ones.
+    // Process only the changes, since a node may be on many networks. Networks that were full are still full.
     if (!turn) return false;
     const held = this.#held.get(node.ID);
     const still = (id: string) => !turn.begun.has(id) && (id === ingressID || !turn.ceased.has(id));
@@ -174,11 +177,11 @@ export class LoadBalancerAllocations {
       const held = this.#held.get(nodeID);
       if (held) held.set(networkID, entry);
       else this.#held.set(nodeID, new Map([[networkID, entry]]));
-      // The history keeps every version of this list, and `concat` leaves no spare capacity.
+      // Use `concat`, which leaves no spare capacity, because the history keeps every version of this array.
       this.#attachments.set(nodeID, (this.#attachments.get(nodeID) ?? none).concat(entry.told));
       return true;
     } catch {
-      // The claim is retried only on the node's next event (ALLOC-42).
+      // The failed address request is retried only on the node's next event (ALLOC-42).
       return false;
     }
   }
@@ -196,7 +199,7 @@ export class LoadBalancerAllocations {
   }
 
   #noteUsageChange(nodeID: string, networkID: string, began: boolean): void {
-    // A node that isn't up to date gets a full allocation anyway.
+    // Don't track changes for a node that isn't up to date, since all its addresses will be recomputed anyway.
     if (!this.#upToDate.has(nodeID)) return;
     let turn = this.#usageChanges.get(nodeID);
     if (!turn) {

@@ -60,7 +60,7 @@ export class PortAllocations {
 
   /**
    * Returns true if `allocated` matches the spec's ports and the service holds its ingress ports. Host ports are
-   * compared by target only.
+   * compared by target port only.
    */
   settled(serviceID: string, wanted: readonly PortConfig[], allocated: readonly PortConfig[]): boolean {
     if (wanted.length !== allocated.length) return false;

@@ -8,7 +8,7 @@ import { defaultClusterSpec } from './cluster';
 const renewedAt = { least: 0.5, most: 0.8 };
 
 interface Certificate {
-  /** The issue time of the last certificate that the simulation tracked. Silent renewals since then aren't counted. */
+  /** The issue time of the last tracked certificate. Later routine renewals aren't simulated, and don't update it. */
   issued: Micros;
   life: Micros;
   /** The interval at which the node renews its certificate. */
@@ -57,7 +57,7 @@ export class Certificates {
     if (!held || reachable === (held.expires === undefined) || this.hasExpired(nodeID)) return;
     const { now } = this.#context.sim;
     if (reachable) {
-      // Catch up on a missed renewal at once.
+      // The node is reachable again, so issue at once any renewal that it missed.
       if (now >= held.issued + held.renewal) this.#issue(nodeID);
       held.expires = undefined;
       return;

@@ -127,7 +127,7 @@ function newCluster(
     },
     TLSInfo,
     RootRotationInProgress: false,
-    // Empty if no pool is given (recorded); the allocator then uses its default (ALLOC-10).
+    // The address pools stay empty if none is given (recorded); the allocator then uses its default (ALLOC-10).
     DefaultAddrPool: request.DefaultAddrPool ?? [],
     SubnetSize: request.SubnetSize || 24,
     DataPathPort: request.DataPathPort || 4789,

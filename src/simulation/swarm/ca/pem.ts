@@ -15,7 +15,7 @@ export function pemBlocks(text: string): PemBlock[] {
     try {
       return [{ label, body, bytes: fromBase64(body) }];
     } catch {
-      return []; // invalid base64
+      return []; // The block isn't valid base64.
     }
   });
 }

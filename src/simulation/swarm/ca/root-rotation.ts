@@ -8,7 +8,7 @@ import { newJoinToken } from './tokens';
 
 /** The interval at which the leader checks for nodes with a certificate of the old root. */
 const checkInterval: Micros = 3 * second;
-/** The number of nodes that the leader asks to renew at a time. */
+/** The number of nodes that the leader asks at a time to renew their certificates. */
 const batch = 30;
 /** The duration of a renewal: a node waits half a second before its request, which is served quickly. */
 const renewalDuration: readonly [Micros, Micros] = [550 * millisecond, 900 * millisecond];
@@ -117,7 +117,7 @@ export class RootRotation implements ControlLoop {
     }
     const next = others.filter(({ ID }) => !this.#renewalRequested.has(ID)).slice(0, batch);
     for (const { ID } of next) this.#renewalRequested.add(ID);
-    // Unreachable nodes renew when they return, so they need no polling.
+    // Unreachable nodes renew their certificates when they return, so they need no polling.
     const present = others.filter(({ Status }) => Status.State === 'ready');
     for (const { ID } of present) if (this.#renewalRequested.has(ID)) this.#describeLater(ID, renewalDuration);
     if (present.length > 0 || others.some(({ ID }) => !this.#renewalRequested.has(ID))) this.#scheduleCheck();

@@ -17,7 +17,7 @@ export function randomBase64(random: Random, bytes: number): string {
   const digits = Math.ceil((bytes * 8) / 6);
   let text = '';
   for (let index = 0; index < digits; index++) {
-    // The last digit holds only the remaining bits.
+    // The last base64 digit holds only the remaining bits.
     const spare = index === digits - 1 ? digits * 6 - bytes * 8 : 0;
     text += alphabet[(random.integer(0, 63) >> spare) << spare]!;
   }

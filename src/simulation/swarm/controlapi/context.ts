@@ -30,8 +30,8 @@ export function required<K extends ObjectKind>({ store }: ControlContext, kind: 
 }
 
 /**
- * Converts a client's version index to the version to write with. An update that was current stays current in a replay,
- * where the index may differ because the managers wrote more or less.
+ * Returns the version to write with, given the client's version index. A request whose index was current still counts
+ * as current in a replay, where the managers may have made more or fewer writes.
  */
 export function versionOf({ random }: ControlContext, { Version }: StoredObjects[ObjectKind], Index: number) {
   const known = random.given.give('version', Index === Version.Index ? 'present' : 'other');

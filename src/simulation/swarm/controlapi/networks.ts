@@ -13,7 +13,7 @@ const drivers: ReadonlySet<string> = new Set(['', 'overlay', 'bridge', 'host', '
 
 /**
  * Creates a network; the allocator adds its subnets later, if it can (ALLOC-15). `hasDriver` is true if the manager has
- * a plugin for the driver. `id` comes from a backup. Throws StatusError (ALLOC-18).
+ * a plugin for the driver. `id` is set when restoring a backup. Throws StatusError (ALLOC-18).
  */
 export function createNetwork(
   context: ControlAPIContext,

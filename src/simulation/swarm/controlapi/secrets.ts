@@ -12,8 +12,8 @@ const maxSecretSize = 512_000;
 const maxConfigSize = 1_024_000;
 
 /**
- * Creates a secret. Throws StatusError for an invalid name or size (API-26, API-29) or a taken name (CTRL-17). `id`
- * comes from a backup.
+ * Creates a secret. Throws StatusError for an invalid name or size (API-26, API-29) or a taken name (CTRL-17). `id` is
+ * set when restoring a backup.
  */
 export function createSecret(context: ControlAPIContext, Spec: SecretSpec, id?: string): Secret {
   validateObjectName(Spec.Name);
@@ -80,7 +80,7 @@ function sizeOfBase64(text: string): number {
   return Math.floor((text.replace(/[=\s]+/g, '').length * 3) / 4);
 }
 
-/** Applies new labels. In a swarm's copy, also fills in contents that were unknown. */
+/** Applies new labels to a secret or config. In a copy of a real swarm, also fills in contents that were unknown. */
 function relabelled<T extends SecretSpec>(before: T, { Labels = {}, Data }: SecretSpec): T {
   return { ...before, Labels, ...(before.Data === unknownContents && Data ? { Data } : {}) };
 }

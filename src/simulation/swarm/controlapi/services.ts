@@ -10,8 +10,8 @@ import { checkTaskLimit } from './task-limit';
 import { checkReferences, modeKind, validateNetworks, validateServiceSpec } from './validate-service';
 
 /**
- * Creates a service; control loops add its tasks, ports and addresses later. `id` comes from a backup. Throws
- * StatusError in the order of API-25.
+ * Creates a service; control loops add its tasks, ports and addresses later. `id` is set when restoring a backup.
+ * Throws StatusError in the order of API-25.
  */
 export function createService(context: ControlAPIContext, Spec: ServiceSpec, id?: string): StoredService {
   const { store, random, sim } = context;

@@ -7,7 +7,7 @@ import { invalid } from './names';
  */
 export const mostTasks = 200_000;
 
-/** Services with at most this many tasks skip the check, since it takes thousands of them to reach the limit. */
+/** Services with at most this many tasks skip the task limit check, since thousands of them are needed to reach it. */
 const few = 100;
 
 /** Refuses more tasks than the simulation can hold. A real engine would accept them and run out of memory later. */

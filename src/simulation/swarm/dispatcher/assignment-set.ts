@@ -4,7 +4,7 @@ import type { StoredTask } from '../objects';
 import type { Store } from '../store';
 import type { Assignments } from './ports';
 
-/** Fields that the agent itself reports, or that change with every write. */
+/** The task fields that the agent itself reports, or that change with every write. */
 const own: ReadonlySet<string> = new Set(['Status', 'Version', 'UpdatedAt']);
 
 /**
@@ -22,7 +22,10 @@ function differsNowhere(a: StoredTask, b: StoredTask): boolean {
   return true;
 }
 
-/** Returns true from ASSIGNED on. Finished tasks still concern the agent, as their containers stay until removed. */
+/**
+ * Returns true if a task's state is ASSIGNED or later. That includes finished tasks, whose containers the agent keeps
+ * until they are removed.
+ */
 export function concernsAgent(task: StoredTask): boolean {
   return compareTaskStates(task.Status.State, 'assigned') >= 0;
 }

@@ -5,7 +5,7 @@ import type { Store } from '../store';
 import { completeAssignments, concernsAgent, incrementalAssignments, sameForAgent } from './assignment-set';
 import type { Agent } from './ports';
 
-/** A batch is sent after this long without changes, or when it is full (ORCH-124). */
+/** A batch of assignments is sent after this long without changes, or when it is full (ORCH-124). */
 const batchingWaitTime = 100 * millisecond;
 const modificationBatchLimit = 100;
 
@@ -21,7 +21,7 @@ export class AssignmentStream {
   #due: Micros = 0;
   #begun = false;
   #held = false;
-  /** True if the stream was restored while held, so its pending changes are lost. */
+  /** True if the stream was restored while its node was unreachable, so its pending changes are lost. */
   #missed = false;
   #ended = false;
 
@@ -37,7 +37,7 @@ export class AssignmentStream {
     return !this.#begun || this.#held || this.#changes.size > 0;
   }
 
-  /** Resumes a restored stream. An agent that was behind gets the complete set once the stream isn't held. */
+  /** Resumes a restored stream. An agent that missed assignments gets the complete set once its node is reachable. */
   resume(behind: boolean): void {
     if (!behind) this.#begun = true;
     else if (this.#held) this.#missed = true;

@@ -34,7 +34,7 @@ interface NodeSession extends Session {
   /** The timer that marks the node DOWN. It runs only while heartbeats are lost. */
   expiry: Timer | undefined;
   expiresAt: Micros;
-  /** Statuses that wait until the node is reachable again. */
+  /** The task statuses that wait until the node is reachable again. */
   unsent: TaskStatusReport[];
   ended: boolean;
   /** True if the agent closed the session, so it gets no more messages. */
@@ -346,7 +346,7 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
     if (!this.#writeStates(nodeIDs, 'down', message)) {
       const term = this.#watch;
       this.#context.sim.after(retryInterval, () => {
-        if (!term || this.#watch !== term) return; // a new leader decides for itself
+        if (!term || this.#watch !== term) return; // don't retry after a change of leader
         // Skip the nodes that have reconnected in the meantime.
         this.#nodesDown(
           nodeIDs.filter((id) => this.#sessions.get(id)?.expiresAt !== Number.POSITIVE_INFINITY),
@@ -409,7 +409,7 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
     for (const { taskID, status } of reports) {
       if (store.get('task', taskID)?.NodeID !== nodeID) continue;
       const waiting = this.#taskUpdates.get(taskID);
-      if (waiting && compareTaskStates(status.State, waiting.State) < 0) continue; // a state never goes back (ORCH-12)
+      if (waiting && compareTaskStates(status.State, waiting.State) < 0) continue; // a task's state never moves backwards (ORCH-12)
       this.#taskUpdates.set(taskID, status);
     }
     if (this.#taskUpdates.size >= maxBatchItems) this.#processUpdates();
@@ -443,7 +443,7 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
         if (next) tx.update('node', next);
       });
     if (!written) {
-      // Requeue the failed updates; newer updates take precedence.
+      // Requeue the updates whose write failed; newer updates take precedence.
       this.#taskUpdates = new Map([...taskUpdates, ...this.#taskUpdates]);
       this.#nodeUpdates = new Map([...nodeUpdates, ...this.#nodeUpdates]);
       this.#armBatch(retryInterval);
@@ -509,7 +509,9 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
   }
 }
 
-/** Returns true if a status advances or changes the stored one. A state never goes back (ORCH-12). */
+/**
+ * Returns true if a reported status advances or changes the task's stored one. A state never moves backwards (ORCH-12).
+ */
 function isStatusChange(task: StoredTask, status: TaskStatus): boolean {
   const known = task.Status;
   const order = compareTaskStates(status.State, known.State);

@@ -40,8 +40,8 @@ export interface Session {
    */
   report(reports: readonly TaskStatusReport[]): void;
   /**
-   * Closes the session when the engine stops gracefully. The node becomes DISCONNECTED, or DOWN if it leaves the swarm
-   * (ORCH-105).
+   * Closes the session when the engine stops gracefully. The node is marked DOWN once its heartbeats are missed
+   * (ORCH-101, ORCH-105).
    */
   close(): void;
 }

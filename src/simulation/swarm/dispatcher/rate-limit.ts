@@ -4,11 +4,11 @@ import { second } from '../../runtime';
 const period = 8 * second;
 const most = 3;
 
-/** Refuses a node's registrations beyond 3 in 8 s (ORCH-108). */
+/** Refuses more than 3 registrations of a node in 8 s (ORCH-108). */
 export class RateLimit {
   readonly #recent = new Map<string, Micros[]>();
 
-  /** Returns false if the node registered too often. A refused attempt doesn't count towards the limit. */
+  /** Counts a node's registration, or returns false if it registered too often. A refused attempt doesn't count. */
   admit(nodeID: string, now: Micros): boolean {
     const recent = (this.#recent.get(nodeID) ?? []).filter((at) => now - at < period);
     if (recent.length >= most) return false;

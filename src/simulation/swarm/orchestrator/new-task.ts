@@ -35,7 +35,7 @@ export function newTask(
     DesiredState: 'running',
     Endpoint: Spec.EndpointSpec ? endpointOf(Spec.EndpointSpec) : noEndpoint,
   };
-  // Assign instead of spreading, so that tasks of the same shape share one hidden class.
+  // Assign instead of spreading, so that tasks of the same shape share one V8 hidden class.
   if (slot > 0) task.Slot = slot;
   if (nodeID) task.NodeID = nodeID;
   if (logDriver) task.LogDriver = logDriver;

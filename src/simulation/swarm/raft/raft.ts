@@ -179,7 +179,7 @@ export class Raft {
     return reachable >= quorum(this.#members.size - 1);
   }
 
-  /** Removes a manager. Throws if it isn't a member, or if the quorum would be lost (CTRL-6). */
+  /** Removes a manager from raft. Throws if it isn't a member, or if the quorum would be lost (CTRL-6). */
   removeMember(nodeID: string): void {
     this.check();
     if (!this.#members.has(nodeID)) throw raftError(raftErrors.memberUnknown);

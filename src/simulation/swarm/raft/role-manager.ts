@@ -12,7 +12,10 @@ import type { Raft } from './raft';
 const retryInterval = 5 * second;
 const promotionDuration: readonly [Micros, Micros] = [second, 3 * second];
 const demotionDuration: readonly [Micros, Micros] = [second / 200, second / 30];
-/** The time from a node's new certificate to its raft membership. Its requests are refused meanwhile (CTRL-62). */
+/**
+ * The time from a promoted node's new certificate to its raft membership. The node refuses requests meanwhile
+ * (CTRL-62).
+ */
 const managerStartDuration: Micros = second / 5;
 /**
  * The number of extra writes to a node just after its role changed, as it requests a certificate, receives it and
@@ -26,7 +29,7 @@ const managerPort = 2377;
 /**
  * Reconciles each node's actual role with its desired role; no other loop changes the actual role (CTRL-20 to 22). A
  * promotion takes 1 to 3 s, for the certificate and the manager's start. A demotion finishes before the next command. A
- * manager that isn't a raft member yet has still to start and join.
+ * promoted node becomes a raft member only after its manager has started.
  */
 export class RoleManager implements ControlLoop {
   readonly #context: ControlContext;
@@ -113,7 +116,7 @@ export class RoleManager implements ControlLoop {
     if (this.#raft.isMember(node.ID)) {
       if (!this.#raft.canRemoveMember(node.ID)) return retryInterval;
       if (this.#raft.leader === node.ID) {
-        // The next leader's role manager does the rest (CTRL-22).
+        // Transfer leadership first; the next leader finishes the demotion (CTRL-22).
         return this.#raft.transferLeadership() ? undefined : retryInterval;
       }
       this.#raft.removeMember(node.ID);

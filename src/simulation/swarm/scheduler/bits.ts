@@ -18,7 +18,7 @@ export function lowestBit(word: number): number {
   return 31 - Math.clz32(word & -word);
 }
 
-/** Returns the bit set, grown to at least `words` words. */
+/** Returns the bit set, grown to at least `words` 32-bit words. */
 export function withWords(bits: Bits, words: number): Bits {
   if (bits.length >= words) return bits;
   const larger = new Uint32Array(words);

@@ -20,16 +20,16 @@ export class Candidates {
   /** The nodes that pass the filters that depend only on the node object. */
   readonly #suitable: Bits;
   readonly #asksHeld: boolean;
-  /** The nodes to skip in the order by total tasks, because they come later or were already yielded. */
+  /** The nodes to skip when searching by total task count, because they rank last or were already yielded. */
   #skip: Bits | undefined;
   #given: Set<number> | undefined;
   readonly #once: boolean;
-  /** The total task count of the level being searched, or undefined after the last level. */
+  /** The total task count of the nodes being searched, or undefined once all counts were searched. */
   #count: number | undefined = 0;
   readonly #start: number;
   #rest: Heap<NodeInfo> | undefined;
 
-  /** `once` promises that no node changes between calls, as when a single task is placed. */
+  /** Set `once` only if no node changes between calls, as when a single task is placed. */
   constructor(set: NodeSet, task: Requirements, ranking: Ranking, suitable: Bits, start: number, once: boolean) {
     this.#set = set;
     this.#task = task;

@@ -4,7 +4,7 @@ import type { Requirements } from './requirements';
 
 export interface SchedulerRun {
   readonly at: Micros;
-  /** The node set that the run used. Each new leader has its own. */
+  /** The node set that the scheduler run used. Each new leader has its own. */
   readonly set: NodeSet;
 }
 

@@ -33,7 +33,7 @@ export class Failures {
     nodes.set(node, recent);
   }
 
-  /** Returns the nodes that rank last for this group, with their numbers of recent failures. */
+  /** Returns the nodes that rank last for a service and spec version, with their numbers of recent failures. */
   poorNodes(groupKey: string, now: Micros): ReadonlyMap<number, number> {
     const nodes = this.#groups.size > 0 ? this.#groups.get(groupKey) : undefined;
     if (!nodes) return none;
@@ -45,7 +45,7 @@ export class Failures {
     return poor;
   }
 
-  /** Forgets groups whose failures are all too old to count. */
+  /** Forgets the service versions whose failures are all too old to count. */
   #sweep(now: Micros): void {
     for (const [key, nodes] of this.#groups) {
       const recent = [...nodes.values()].some((times) => times.some((at) => now - at <= monitorFailures));

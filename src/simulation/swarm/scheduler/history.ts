@@ -2,7 +2,7 @@ import type { Micros } from '../../runtime';
 import type { StoredNode } from '../objects';
 import type { Footprint } from './requirements';
 
-/** A failure of a task of one group on a node (SCHED-41). */
+/** A task's failure on a node, recorded for its service and spec version (SCHED-41). */
 export interface FailureRecord {
   readonly groupKey: string;
   readonly at: Micros;
@@ -18,7 +18,7 @@ export type Step =
 
 const kinds = ['held', 'released', 'activated', 'deactivated', 'node', 'failed'] as const;
 
-/** The number of steps kept per placed task. */
+/** The number of history steps kept per placed task. */
 const perTask = 16;
 
 /**

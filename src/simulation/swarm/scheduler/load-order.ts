@@ -13,7 +13,7 @@ export interface Level {
  * number of tasks.
  */
 export class LoadOrder {
-  /** The non-empty levels, in ascending order of task count. */
+  /** The non-empty sets of nodes with equal task counts, in ascending order of that count. */
   readonly #levels: Level[] = [];
   readonly #spare: Level[] = [];
   #words = 4;
@@ -43,7 +43,7 @@ export class LoadOrder {
     this.#spare.push(level);
   }
 
-  /** Moves a node that gained or lost one task to the adjacent level. */
+  /** Moves a node that gained or lost one task to the set of nodes with its new task count. */
   move(index: number, from: number, to: number): void {
     const position = this.#position(from);
     const level = this.#levels[position]!;
@@ -71,12 +71,12 @@ export class LoadOrder {
     return -1;
   }
 
-  /** Returns the first non-empty level with at least `count` active tasks. */
+  /** Returns the least loaded non-empty set of nodes that have at least `count` active tasks. */
   from(count: number): Level | undefined {
     return this.#levels[this.#position(count)];
   }
 
-  /** Returns the index at which the level for `count` is, or would be inserted. */
+  /** Returns the index of the set of nodes with `count` tasks, or the index at which it would be inserted. */
   #position(count: number): number {
     const levels = this.#levels;
     let low = 0;

@@ -31,7 +31,7 @@ export class NodeInfo implements NodeView {
     readonly volumes: VolumeSet,
   ) {}
 
-  /** Adds (`by` 1) or subtracts (`by` -1) a task's footprint. */
+  /** Adds (`by` 1) or subtracts (`by` -1) the resources and ports that a task occupies. */
   apply(footprint: Footprint, by: 1 | -1): void {
     this.usedCPUs += by * footprint.nanoCPUs;
     this.usedMemory += by * footprint.memoryBytes;

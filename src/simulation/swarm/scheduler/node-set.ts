@@ -13,7 +13,7 @@ import { VolumeSet } from './volumes';
 
 /** The resources that one task holds on its node. Empty while the task has no node. */
 export interface Holding {
-  /** The load of the task's service, set once the task has had a node. */
+  /** The per-node task counts of the task's service. Set once the task has had a node. */
   load: ServiceLoad | undefined;
   info: NodeInfo | undefined;
   footprint: Footprint;
@@ -69,7 +69,7 @@ export class NodeSet {
     return this.#services.get(serviceID);
   }
 
-  /** Returns a service's load, creating it if necessary. */
+  /** Returns a service's per-node task counts, creating them if necessary. */
   serviceFor(serviceID: string): ServiceLoad {
     let load = this.#services.get(serviceID);
     if (!load) {
@@ -79,7 +79,7 @@ export class NodeSet {
     return load;
   }
 
-  /** Drops the load of a service that has no active or waiting tasks. */
+  /** Drops the task counts of a service that has no active or waiting tasks. */
   forgetIdle(load: ServiceLoad): void {
     if (load.size > 0 || load.groups > 0 || !load.listed) return;
     load.listed = false;
@@ -175,7 +175,7 @@ export class NodeSet {
     return true;
   }
 
-  /** Returns the generic resources that a task with this footprint would get on a node now. */
+  /** Returns the generic resources that a task with these reservations would get on a node now. */
   claim(info: NodeInfo, footprint: Footprint): GenericResource[] {
     const inUse = this.#named.get(info.index);
     return claimGeneric(info.node, footprint.generic, (kind, name) => inUse?.has(`${kind}=${name}`) ?? false);
@@ -185,7 +185,7 @@ export class NodeSet {
     const before = info.activeTasks;
     info.activeTasks = active ? before + 1 : before - 1;
     if (!info.removed) this.order.move(info.index, before, info.activeTasks);
-    // The service's load may have been dropped while none of its tasks was active.
+    // The service's task counts may have been dropped while none of its tasks was active.
     if (!held.load!.listed) held.load = this.serviceFor(held.load!.id);
     const load = held.load!;
     load.add(info.index, active ? 1 : -1);

@@ -11,7 +11,9 @@ export function firstFailure(task: Requirements, view: NodeView, serviceTasks: n
   return filters.findIndex((filter) => filter.enabled(task) && !filter.check(task, view, serviceTasks));
 }
 
-/** Returns true if a filter must be rerun after each placement. */
+/**
+ * Returns true if the filters' result for a task depends on the other tasks on a node, so each placement changes it.
+ */
 export function dependsOnHeld(task: Requirements): boolean {
   return task.footprint !== noFootprint || task.maxReplicas > 0 || task.volumes.length > 0;
 }

@@ -1,10 +1,10 @@
 import type { NodeInfo } from './node-info';
 import type { ServiceLoad } from './service-load';
 
-/** The data by which nodes are ranked for one group (SCHED-40). */
+/** The data by which nodes are ranked for the tasks of one service and spec version (SCHED-40). */
 export interface Ranking {
   readonly load: ServiceLoad;
-  /** The failure counts of nodes with five or more recent failures of the group. */
+  /** The failure counts of the nodes on which this service version failed five or more times recently. */
   readonly poor: ReadonlyMap<number, number>;
 }
 

@@ -51,7 +51,7 @@ export interface Requirements {
   readonly fateKey: string | undefined;
 }
 
-/** Returns a task's footprint, or the shared `noFootprint` if it is empty. */
+/** Returns the resources and ports that a task occupies, or the shared `noFootprint` if there are none. */
 export function footprintOf(task: StoredTask): Footprint {
   const reservations = task.Spec.Resources?.Reservations;
   const ports = task.Endpoint?.Ports ?? task.Endpoint?.Spec?.Ports;

@@ -5,7 +5,7 @@ import { count } from './node-info';
 import type { NodeSet } from './node-set';
 import type { VolumeSet } from './volumes';
 
-/** A node's state at an earlier moment, with the counts for one group. */
+/** A node's state at an earlier moment, with its task and failure counts for one service and spec version. */
 export interface PastNode extends NodeView {
   readonly index: number;
   readonly totalTasks: number;

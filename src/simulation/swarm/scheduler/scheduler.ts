@@ -52,7 +52,7 @@ export class Scheduler implements ControlLoop {
   readonly #context: ControlContext;
   readonly #historyLimit: number | undefined;
   readonly #tasksAtOnce: number;
-  /** The scheduler's entries, indexed by each task's place in the store. */
+  /** The scheduler's entry for each task, by the task's row number in the store. */
   #entries: (TaskEntry | undefined)[] = [];
   #set: NodeSet;
   #queue: TaskQueue;
@@ -72,7 +72,7 @@ export class Scheduler implements ControlLoop {
    */
   #written: StoredTask[] = [];
   #returned = 0;
-  /** True if only this run has changed the store, so the entries' tasks are current. */
+  /** True if only the current scheduler run has changed the store, so the cached tasks are current. */
   #upToDate = false;
   #thisRun: SchedulerRun;
   #assigned: Ruling;
@@ -81,7 +81,7 @@ export class Scheduler implements ControlLoop {
   #firstCommit: Micros = 0;
   #lastCommit: Micros = 0;
   #tickRequired = false;
-  /** The group at which an interrupted run continues. */
+  /** The group of tasks at which an interrupted run continues. */
   #next: WaitingGroup | undefined;
 
   /**
@@ -249,7 +249,7 @@ export class Scheduler implements ControlLoop {
     let entry = known;
     if (!entry) {
       entry = new TaskEntry(place, task);
-      // Fill the gap, because an array with large holes becomes a slow dictionary.
+      // Fill the gap, because V8 turns an array with large holes into a slow dictionary.
       while (this.#entries.length < place) this.#entries.push(undefined);
       this.#entries[place] = entry;
     }
@@ -291,7 +291,7 @@ export class Scheduler implements ControlLoop {
     this.#assigned = { run: this.#thisRun, outcome: 'assigned', message: assignedMessage };
     this.#confirmed = { run: this.#thisRun, outcome: 'confirmed', message: confirmedMessage };
     if (this.#preassigned.size > 0) this.#confirmPreassigned();
-    // Restart from the first group after a change, which may affect groups that were already processed.
+    // Restart from the first task group after a change, which may affect groups that were already processed.
     const first = this.#tickRequired || !this.#next?.isWaiting ? this.#queue.first : this.#next;
     if (this.#tickRequired || this.#next) {
       this.#tickRequired = false;
@@ -303,7 +303,7 @@ export class Scheduler implements ControlLoop {
   #confirmPreassigned(): void {
     for (const waiting of this.#preassigned.values()) {
       const task = this.#context.store.get('task', waiting.task.ID);
-      if (task !== waiting.task) continue; // the watch is about to report the task's change
+      if (task !== waiting.task) continue; // the task has changed, and the watch will report that
       const { requirements } = waiting;
       const info = this.#set.find(task.NodeID ?? '');
       if (!info || waiting.failedAt === this.#set.generation) continue;
@@ -349,7 +349,7 @@ export class Scheduler implements ControlLoop {
     });
   }
 
-  /** Returns a waiting task's newest state, or undefined if it no longer waits. */
+  /** Returns a queued task's newest state, or undefined if it no longer waits for a node. */
   #waiting(entry: TaskEntry): StoredTask | undefined {
     const task = this.#upToDate ? entry.seen : this.#context.store.at('task', entry.place);
     return task && !task.NodeID && task.Status.State === 'pending' && task.ID === entry.id ? task : undefined;

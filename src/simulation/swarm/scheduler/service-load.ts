@@ -11,10 +11,10 @@ const many = 16;
  */
 export class ServiceLoad {
   readonly id: string;
-  /** The number of the service's waiting groups, and the first of them that has a spec version. */
+  /** The number of the service's task groups in the queue, and the first such group that has a spec version. */
   groups = 0;
   waiting: WaitingGroup | undefined = undefined;
-  /** True while the node set lists this service, which it does only if it has active or waiting tasks. */
+  /** True while the node set tracks this service, which it does only if the service has active or waiting tasks. */
   listed = true;
   #node = -1;
   #tasks = 0;

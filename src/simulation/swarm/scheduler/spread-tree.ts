@@ -6,7 +6,9 @@ import type { ServiceLoad } from './service-load';
 
 /** A branch of the spread tree: the nodes that share their values for the first spread preferences (SCHED-51). */
 export interface Branch {
-  /** The service's active tasks on all the branch's nodes, usable or not, before the group was scheduled. */
+  /**
+   * The number of the service's active tasks on all nodes of this spread-tree branch, usable or not, before this run.
+   */
   readonly tasks: number;
   readonly nodes: Bits;
   /** The child branches, in the order in which their first node joined. Empty for a leaf. */
@@ -73,8 +75,8 @@ function finish(branch: BranchDraft): Branch {
 }
 
 /**
- * Splits `n` tasks among the branches to even out the service's totals, and returns the number placed (SCHED-52,
- * SCHED-53). `place` puts up to its `n` tasks on a leaf's nodes, and returns how many fit.
+ * Splits `n` tasks among the spread tree's branches to even out the service's totals, and returns the number placed
+ * (SCHED-52, SCHED-53). The `place` callback puts tasks on a leaf's nodes, and returns how many fit.
  */
 export function placeOnBranches(branch: Branch, n: number, place: (leaf: Branch, n: number) => number): number {
   if (branch.branches.length === 0) return place(branch, n);

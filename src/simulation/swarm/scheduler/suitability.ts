@@ -4,18 +4,18 @@ import { fixedFilters } from './filters';
 import type { NodeInfo } from './node-info';
 import type { Requirements } from './requirements';
 
-/** The maximum number of distinct requirements in the cache. */
+/** The maximum number of distinct sets of requirements in the cache. */
 const maxCached = 512;
 
 interface CacheEntry {
   bits: Bits;
-  /** The number of node changes that `bits` reflects. */
+  /** The number of node changes that were already applied to `bits`. */
   seen: number;
 }
 
 /**
- * Caches, per distinct requirements, which nodes pass the filters that depend only on the node object. Changed nodes
- * are rechecked on the next query.
+ * Caches, for each distinct set of requirements, which nodes pass the filters that depend only on the node object.
+ * Changed nodes are rechecked on the next query.
  */
 export class Suitability {
   readonly #nodes: readonly NodeInfo[];

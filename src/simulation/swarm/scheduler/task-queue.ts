@@ -18,13 +18,13 @@ export class WaitingGroup implements Group {
   /** The group's spec version. Undefined for the single-task group of a task that has none. */
   readonly specIndex: number | undefined;
   readonly requirements: Requirements;
-  /** The node set's generation at which no node suited the group, or -1. */
+  /** The value of the node set's change counter when no node suited this group of tasks, or -1. */
   failedAt = -1;
   /** The group's neighbours in the queue, and the next group of the same service. */
   before: WaitingGroup | undefined = undefined;
   after: WaitingGroup | undefined = undefined;
   sibling: WaitingGroup | undefined = undefined;
-  /** The first task is stored inline, since most groups have only one and need no set. */
+  /** The group's first task, stored inline because most groups have only one and need no set. */
   #first: TaskEntry | undefined;
   #others: Set<TaskEntry> | undefined = undefined;
 
@@ -86,7 +86,7 @@ export class TaskQueue {
   /** Queues a task, unless it is already queued. */
   add(entry: TaskEntry, task: StoredTask): void {
     if (entry.group) {
-      // Recheck the group of a task that is no longer wanted, even if no node changed, so that it is shut down
+      // If a task is no longer meant to run, recheck its group even if no node changed, so that it is shut down
       // (SCHED-28).
       if (compareTaskStates(task.DesiredState, 'complete') > 0) entry.group.failedAt = -1;
       return;
@@ -114,7 +114,7 @@ export class TaskQueue {
     return true;
   }
 
-  /** Removes a group whose only task no longer waits. */
+  /** Removes a task group from the queue when its only task no longer waits for a node. */
   end(group: WaitingGroup, only: TaskEntry): void {
     only.group = undefined;
     this.#unlink(group);

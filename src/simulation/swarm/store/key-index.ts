@@ -8,20 +8,23 @@ const nothing: ReadonlyMap<string, never> = new Map<string, never>();
 
 /**
  * Indexes a table's objects by a key, and optionally by a second key within it. Objects with the same key keep their
- * insertion order. The index stores only places, so it changes only when a key does.
+ * insertion order. The index stores only row numbers, so it changes only when a key does.
  */
 export class KeyIndex<T extends Meta> {
   readonly #objects: readonly (T | undefined)[];
   readonly #keyOf: KeyOf<T>;
   readonly #partOf: KeyOf<T> | undefined;
-  /** The place of each key's first object. */
+  /** The row number of each key's first object. */
   readonly #firsts = new Map<Key, number>();
   readonly #rings = new Rings();
-  /** The first places by second key, built lazily for the keys that were queried that way. */
+  /**
+   * The row number of the first object for each key and second key. Built lazily, for the keys that were queried that
+   * way.
+   */
   readonly #parts = new Map<Key, Map<Key, number>>();
   readonly #partRings = new Rings();
 
-  /** `objects` is the table's array, indexed by place. */
+  /** `objects` is the table's array, indexed by row number. */
   constructor(objects: readonly (T | undefined)[], keyOf: KeyOf<T>, partOf?: KeyOf<T>) {
     this.#objects = objects;
     this.#keyOf = keyOf;

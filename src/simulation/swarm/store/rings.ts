@@ -1,6 +1,6 @@
 /**
- * Circular linked lists of table places, each place in at most one list. A list is identified by its first member and
- * has no overhead. A member takes twelve bytes in typed arrays, which the garbage collector doesn't scan.
+ * Circular linked lists of a table's row numbers, with each row in at most one list. A list is identified by its first
+ * member and has no overhead. A member takes twelve bytes in typed arrays, which the garbage collector doesn't scan.
  */
 export class Rings {
   /** Each member's previous and next member. The last member links to the first. */

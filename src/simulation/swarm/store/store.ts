@@ -9,7 +9,7 @@ import type { Writable } from './task-copy';
 import { copyOfTask } from './task-copy';
 
 const copyOf = <K extends ObjectKind>(kind: K, object: StoredObjects[K]): StoredObjects[K] =>
-  // Avoid spreading: a spread object that later gets more fields has its own hidden class.
+  // Avoid spreading: V8 gives a spread object its own hidden class if it later gets more fields.
   kind === 'task' ? (copyOfTask(object as StoredTask) as StoredObjects[K]) : Object.assign({}, object);
 
 /** A committed transaction's change to one object. */
@@ -25,7 +25,7 @@ export type Change = {
     | { readonly kind: K; readonly action: 'remove'; readonly object: StoredObjects[K]; readonly previous?: undefined };
 }[ObjectKind];
 
-/** A change with its object's place: a small number that stays the same while the object exists. */
+/** A change with its object's row number in the table (`place`), which stays the same while the object exists. */
 export type Committed = Change & { readonly place: number };
 
 export interface Watch {
@@ -43,7 +43,10 @@ export interface Transaction {
   create<K extends ObjectKind>(kind: K, object: NewObject<K>): StoredObjects[K];
   /** Stores a copy of the object. Throws `sequence conflict` unless its `Version` matches the stored one (CTRL-16). */
   update<K extends ObjectKind>(kind: K, object: StoredObjects[K]): StoredObjects[K];
-  /** Like `update`, but takes ownership of the object instead of copying it. Passing its `place` saves a lookup. */
+  /**
+   * Like `update`, but takes ownership of the object instead of copying it. Passing its row number `place` saves a
+   * lookup.
+   */
   replace<K extends ObjectKind>(kind: K, object: StoredObjects[K], place?: number): StoredObjects[K];
   /** Removes and returns an object. Throws `not found`. */
   remove<K extends ObjectKind>(kind: K, id: string): StoredObjects[K];
@@ -59,11 +62,11 @@ interface OpenTransaction {
 interface Watcher {
   readonly kinds: number;
   inbox: readonly Committed[];
-  /** The number of the inbox's changes that were already delivered. */
+  /** The number of changes in the watcher's inbox that were already delivered. */
   heard: number;
-  /** True if the inbox is this watcher's own copy, not a commit's shared list. */
+  /** True if the watcher's array of pending changes is its own copy, not a commit's shared array. */
   own: boolean;
-  /** True if a delivery is scheduled or waiting. */
+  /** True if a delivery of changes to the watcher is scheduled or waiting. */
   due: boolean;
   readonly deliver: () => void;
   /** The event callback that delivers changes, once the managers can write. */
@@ -145,7 +148,7 @@ export class Store {
   readonly #freeze: boolean;
   #index = 10;
   #open: OpenTransaction | undefined;
-  /** One object serves all transactions, as they don't nest. */
+  /** The one transaction object that all transactions share, as they don't nest. */
   readonly #transaction: Transaction = {
     create: (kind, object) => this.#create(kind, object),
     update: (kind, object) => this.#replace(kind, copyOf(kind, object)),
@@ -178,12 +181,12 @@ export class Store {
     return this.#tables[kind].get(id) as StoredObjects[K] | undefined;
   }
 
-  /** Returns an object's place (see `Committed`), or -1 if the ID is unknown. */
+  /** Returns an object's row number in its table, or -1 if the ID is unknown. */
   placeOf(kind: ObjectKind, id: string): number {
     return this.#tables[kind].place(id);
   }
 
-  /** Returns the object at a place. Places are reused after a removal, so callers must check the ID. */
+  /** Returns the object with this row number. Rows are reused after a removal, so callers must check the ID. */
   at<K extends ObjectKind>(kind: K, place: number): StoredObjects[K] | undefined {
     return this.#tables[kind].at(place) as StoredObjects[K] | undefined;
   }

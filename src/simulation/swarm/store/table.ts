@@ -3,13 +3,13 @@ import type { KeyOf } from './key-index';
 import { KeyIndex } from './key-index';
 
 /**
- * Stores all objects of one kind by ID, and maintains their indexes. Each object keeps one place, a small number that
- * avoids lookups by ID, for its whole life. Iteration is in insertion order, so it is deterministic.
+ * Stores all objects of one kind by ID, and maintains their indexes. Each object keeps one row number (its `place`) for
+ * its whole life, which avoids lookups by ID. Iteration is in insertion order, so it is deterministic.
  */
 export class Table<T extends Meta> {
   readonly #places = new Map<string, number>();
   readonly #objects: (T | undefined)[] = [];
-  /** The places of removed objects, free for reuse. */
+  /** The row numbers of removed objects, free for reuse. */
   readonly #free: number[] = [];
   readonly #indexes: KeyIndex<T>[] = [];
 
@@ -34,7 +34,7 @@ export class Table<T extends Meta> {
     return place === undefined ? undefined : this.#objects[place];
   }
 
-  /** Returns the place of the object with this ID, or -1 if there is none. */
+  /** Returns the row number of the object with this ID, or -1 if there is none. */
   place(id: string): number {
     return this.#places.get(id) ?? -1;
   }
@@ -54,7 +54,7 @@ export class Table<T extends Meta> {
     return all;
   }
 
-  /** Inserts an object or replaces the one with its ID, and returns its place. */
+  /** Inserts an object or replaces the one with its ID, and returns its row number. */
   put(object: T): number {
     const known = this.#places.get(object.ID);
     if (known !== undefined) {

@@ -14,7 +14,8 @@ export class ConstraintEnforcer implements ControlLoop {
   #watch: Watch | undefined;
   #observation: Watch | undefined;
   /**
-   * Nodes whose tasks all comply. An entry is dropped when the node, or a task or service with requirements, changes.
+   * The nodes whose tasks all meet their constraints and reservations. An entry is dropped when the node changes, or a
+   * task or service with such requirements does.
    */
   readonly #settled = new Set<string>();
   readonly #constrainedServices = new Set<string>();
@@ -41,7 +42,8 @@ export class ConstraintEnforcer implements ControlLoop {
         if (!isAlike(object, previous)) this.#settled.delete(object.ID);
         nodes.add(object.ID);
       }
-      // Skip settled nodes: a node changes whenever it joins or leaves a network, which doesn't affect its tasks.
+      // Skip nodes whose tasks are known to comply: joining or leaving a network changes a node, but doesn't affect its
+      // tasks.
       for (const id of nodes) if (!this.#settled.has(id)) this.#enforce(store.get('node', id));
     });
   }
@@ -68,7 +70,7 @@ export class ConstraintEnforcer implements ControlLoop {
       } else if (change.kind === 'service' && change.object.Spec !== change.previous?.Spec) {
         if (change.action === 'remove') this.#constrainedServices.delete(change.object.ID);
         else this.#note(change.object);
-        // A new service has no tasks yet.
+        // A new service has no tasks yet, so no node needs to be checked again.
         if (change.action !== 'create') this.#settled.clear();
       }
     }
@@ -122,14 +124,14 @@ export class ConstraintEnforcer implements ControlLoop {
         continue;
       }
       const held = task.GenericResources ?? [];
-      // The older engine has this test inverted (ORCH-76).
+      // Older engines invert this test, and reject a task whose generic resource is available (ORCH-76).
       if (held.some((resource) => available.has(resource) === profile.enforcerInvertsGenericTest)) {
         rejected.push(task);
         break;
       }
       available.claim(held);
     }
-    // Tasks that already failed are being replaced anyway.
+    // Don't reject tasks that already failed, since they are being replaced anyway.
     return rejected.filter((task) => !isPast(task, 'complete'));
   }
 

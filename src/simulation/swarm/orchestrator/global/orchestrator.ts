@@ -86,7 +86,7 @@ export class GlobalOrchestrator extends ServiceOrchestrator {
   protected restart(tx: Transaction, service: StoredService, task: StoredTask): void {
     const { store } = this.context;
     const node = task.NodeID ? store.get('node', task.NodeID) : undefined;
-    // On an invalid node, the handler of the node's change shuts the task down.
+    // If the node is missing, DOWN or drained, the handler of the node's change shuts the task down.
     if (isInvalidNode(node)) return;
     if (node && (node.Spec.Availability === 'pause' || !meetsConstraints(service.Spec, node))) {
       // The task may not run on this node now, so it isn't replaced (ORCH-33).

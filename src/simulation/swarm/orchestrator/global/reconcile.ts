@@ -58,8 +58,8 @@ export function reconcileGlobal(
 }
 
 /**
- * Gives a changed, eligible node one clean task of each service and shuts its dirty tasks down, ignoring the updater's
- * parallelism and delay (ORCH-35).
+ * Gives a changed, eligible node one up-to-date task of each global service and shuts its outdated tasks down, ignoring
+ * the updater's parallelism and delay (ORCH-35).
  */
 export function reconcileNode(
   context: ControlContext,

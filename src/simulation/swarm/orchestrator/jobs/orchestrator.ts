@@ -73,7 +73,8 @@ export class JobsOrchestrator implements ControlLoop {
     if (!task.ServiceID || !isPast(task, 'running') || !isLiveInJob(task)) return;
     const service = this.#context.store.get('service', task.ServiceID);
     if (!service || !isJob(service)) return;
-    // Reconcile once per failure: the first pass may abandon a task, whose node the second pass then finds free.
+    // Reconcile separately for each failure: one pass may give up on a task, and the next then creates a new one on its
+    // node.
     if (isGlobalJob(service) && isPast(task, 'complete') && this.#toReconcile.has(service.ID)) this.#tick();
     this.#toReconcile.add(service.ID);
   }

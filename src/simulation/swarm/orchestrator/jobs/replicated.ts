@@ -42,7 +42,7 @@ export function reconcileReplicatedJob(
     }
   }
   const { maxConcurrent, total } = jobSize(service);
-  // Negative if more tasks run than the job now allows; no task is created then (ORCH-41).
+  // The number of tasks to create. It is negative if more tasks run than the job now allows (ORCH-41).
   const missing = Math.min(maxConcurrent - running, total - complete - running);
   if (missing <= 0 && toRestart.length + toRemove.length === 0) return;
   store.update((tx) => {

@@ -52,7 +52,7 @@ export function reconcileReplicated(
   }
 }
 
-/** Creates tasks in the lowest slots that are not live; dead slots that are used again keep their tasks (ORCH-23). */
+/** Creates tasks in the lowest slots without a live task. A reused slot keeps its old tasks as history (ORCH-23). */
 function addTasks(
   context: ControlContext,
   tx: Transaction,

@@ -11,7 +11,7 @@ interface DelayedStart {
   readonly taskID: string;
   readonly timers: Timer[];
   delayPassed: boolean;
-  /** True once the start waits only for its delay. */
+  /** True once the old task no longer blocks the start, so only the delay remains. */
   oldTaskGone: boolean;
   readonly oldTaskID: string | undefined;
   readonly oldNodeID: string | undefined;
@@ -29,7 +29,7 @@ export class DelayedStarts {
   readonly #byOldTask = new Map<string, Set<DelayedStart>>();
   readonly #byOldNode = new Map<string, Set<DelayedStart>>();
 
-  /** `release` starts a waiting task. It is called outside transactions. */
+  /** `release` is the callback that starts a waiting task. It is called outside transactions. */
   constructor(store: Store, release: (taskID: string) => void) {
     this.#store = store;
     this.#release = release;
@@ -117,7 +117,7 @@ export class DelayedStarts {
     this.#starts.delete(start.taskID);
     if (start.oldTaskID) unlink(this.#byOldTask, start.oldTaskID, start);
     if (start.oldNodeID) unlink(this.#byOldNode, start.oldNodeID, start);
-    // Defer the callback, since a start may be cancelled inside a transaction.
+    // Defer the callback, since a delayed start may be cancelled inside a transaction.
     if (start.whenOver) this.#store.after(0, start.whenOver);
   }
 }

@@ -40,8 +40,8 @@ export class RestartHistory {
   }
 
   /**
-   * Returns true if a task has restart attempts left (ORCH-53, ORCH-54). `nodeID` distinguishes instances of slot 0.
-   * Jobs are looked up without it, so attempts don't limit global jobs (ORCH-43).
+   * Returns true if a task has restart attempts left (ORCH-53, ORCH-54). `nodeID` identifies the instance of a task
+   * without a slot. Jobs don't pass it, so MaxAttempts doesn't limit global jobs (ORCH-43).
    */
   allows(task: StoredTask, nodeID: string | undefined): boolean {
     const { maxAttempts, window } = restartPolicyOf(task.Spec);

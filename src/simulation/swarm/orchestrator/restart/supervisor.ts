@@ -80,9 +80,9 @@ export class RestartSupervisor {
   }
 
   /**
-   * Returns the tasks that keep a slot live (ORCH-21): those meant to run, or else the newest if it must not be
-   * restarted. An empty list means a dead slot. A task still stopping after a scale-down may be that newest one, so
-   * scaling up too soon yields fewer replicas, as in a real engine.
+   * Returns the tasks that keep a slot occupied (ORCH-21): those meant to run, or else the newest task if it must not
+   * be restarted. An empty array means a dead slot. A task that is still stopping after a scale-down can occupy its
+   * slot, so scaling up too soon yields fewer replicas, as in a real engine.
    */
   updatableTasks(slot: Slot, service: StoredService): Slot {
     const live = slot.filter(isLive);

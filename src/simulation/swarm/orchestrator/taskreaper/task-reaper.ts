@@ -11,7 +11,7 @@ import { historyLimit, surplusOf } from './history';
 /** The time for which the reaper collects marked slots and tasks before processing them (ORCH-72). */
 const batchingInterval: Micros = 250 * millisecond;
 
-/** With more marks than this, the reaper runs at once (ORCH-72). */
+/** The reaper runs at once if more slots and tasks than this are marked for checking (ORCH-72). */
 const maxMarks = 1000;
 
 /** The default number of tasks that a slot keeps (ORCH-70). */
@@ -35,7 +35,7 @@ export class TaskReaper implements ControlLoop {
   readonly #context: ControlContext;
   #watch: Watch | undefined;
   #timer: Timer | undefined;
-  /** The slots to check: those with a new task, and deferred slots that changed. */
+  /** The slots whose history must be checked: those with a new task, and deferred slots that changed. */
   readonly #dirty = new Map<string, SlotMark>();
   /**
    * Slots that stay marked because several tasks may still run in them. Each is rechecked only when one of its tasks
@@ -85,7 +85,7 @@ export class TaskReaper implements ControlLoop {
     this.#deferred.clear();
   }
 
-  /** Marks a task's slot for checking if it was deferred. */
+  /** Marks a task's slot for checking, if an earlier check of that slot was deferred. */
   #touch(task: StoredTask): void {
     if (this.#deferred.size === 0 || !task.ServiceID) return;
     const key = slotKey(task.ServiceID, task.Slot, task.NodeID);

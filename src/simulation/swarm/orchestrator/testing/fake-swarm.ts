@@ -11,13 +11,13 @@ import { isInvalidNode, meetsConstraints } from '../node-validity';
 
 /** Test images, whose names determine how their containers behave. */
 export const images = {
-  /** The container runs until it is stopped. */
+  /** An image whose container runs until it is stopped. */
   good: 'good',
-  /** The container starts and fails at once. */
+  /** An image whose container starts and fails at once. */
   crashing: 'crashing',
-  /** The task is rejected while it is prepared. */
+  /** An image whose task is rejected while it is being prepared. */
   missing: 'missing',
-  /** The container starts, and exits with 0 after a second. */
+  /** An image whose container starts, and exits with 0 after a second. */
   finishing: 'finishing',
 } as const;
 
@@ -357,7 +357,7 @@ export class FakeSwarm {
     const Status = { ...task.Status, State: 'assigned' as const, Timestamp: this.sim.timestamp };
     const NodeID = best.ID;
     this.store.update((tx) => tx.update('task', { ...task, NodeID, Status }));
-    // Count the task now, since the watch reports the change only later.
+    // Count the task on its node now, since the watch reports the change only later.
     this.#add(NodeID, service.ID, 1);
     this.#counted.set(task.ID, NodeID);
   }

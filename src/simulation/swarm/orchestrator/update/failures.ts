@@ -21,7 +21,7 @@ export class UpdateFailures {
     this.#created.set(taskID, now);
   }
 
-  /** Records that a task went past RUNNING. Returns true if this failure exceeds the allowed ratio. */
+  /** Records that a task of the update has ended. Returns true if this failure exceeds the allowed ratio. */
   exceededBy(taskID: string, now: Micros, monitor: Micros): boolean {
     if (this.#failed.has(taskID) || !this.#created.has(taskID)) return false;
     const since = this.#created.get(taskID);

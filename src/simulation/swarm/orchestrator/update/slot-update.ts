@@ -22,7 +22,7 @@ export interface UpdateContext {
 }
 
 /**
- * Updates one slot: keeps an existing clean task or creates one, and shuts the others down in the configured order
+ * Updates one slot: keeps an existing up-to-date task or creates one, and shuts the others down in the configured order
  * (ORCH-87, ORCH-88). Finishes when the new task runs or fails, with no timeout (ORCH-89). Like the engine, it uses a
  * snapshot of the slot from the update's start.
  */
@@ -50,7 +50,7 @@ export class SlotUpdate {
     this.#check();
   }
 
-  /** Finishes because the created task was deleted, for example with its node. */
+  /** Finishes the slot's update because its new task was deleted, for example with its node. */
   taskRemoved(): void {
     this.#finish();
   }
@@ -95,8 +95,8 @@ export class SlotUpdate {
 
   /**
    * Returns true if all these tasks were shut down since the update began, for example by a restart. The engine then
-   * skips the slot. With start-first it doesn't, and the slot has an extra task until the next reconciliation (seen on
-   * a real engine).
+   * skips the slot, except with start-first, where the slot gets an extra task until the next reconciliation (seen on a
+   * real engine).
    */
   #isOvertaken(tasks: Slot): boolean {
     const { store } = this.#tools.context;

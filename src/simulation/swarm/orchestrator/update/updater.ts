@@ -41,7 +41,7 @@ export class Updater {
    */
   readonly #byTask = new Map<string, SlotUpdate>();
   readonly #active = new Set<SlotUpdate>();
-  /** Failures seen while workers finish. They are evaluated when monitoring begins. */
+  /** The tasks that failed while the last slots were being updated. They are evaluated when monitoring begins. */
   #unjudged: string[] = [];
 
   /** `ended` is called when the update completes or stops, but not when it is cancelled. */
@@ -123,7 +123,7 @@ export class Updater {
     this.#delays.add(timer);
   }
 
-  /** Gives a worker the next slot, or ends the worker if none is left. */
+  /** Gives one of the update's parallel workers the next slot, or ends the worker if none is left. */
   #take(): void {
     const slot = this.#phase === 'feeding' ? this.#slots[this.#next] : undefined;
     if (!slot) {
@@ -138,7 +138,7 @@ export class Updater {
     update = new SlotUpdate(this.#tools as UpdateContext, slot, () => {
       ended = true;
       if (update) this.#forget(update);
-      // Each worker waits for the delay after each slot, including its last (ORCH-86).
+      // Each of the update's workers waits for the delay after each slot, including its last (ORCH-86).
       this.#later(this.#config.delay, () => this.#take());
     });
     if (ended) return;
@@ -151,7 +151,7 @@ export class Updater {
     if (update.taskID) this.#byTask.delete(update.taskID);
   }
 
-  /** Starts the monitoring period after all workers have finished (ORCH-93). */
+  /** Starts the update's monitoring period, once all slots in progress have finished (ORCH-93). */
   #drained(): void {
     if (this.#stopped) {
       this.#end();
@@ -186,7 +186,7 @@ export class Updater {
       this.#stopped = true;
       pauseUpdate(this.#context, ID, `update paused due to failure or early termination of task ${taskID}`);
     } else if (UpdateStatus?.State === 'rollback_started') {
-      // Like the engine, don't mark the updater stopped, so it completes later (ORCH-92).
+      // Like the engine, don't mark the updater as stopped, so the paused rollback later completes (ORCH-92).
       pauseUpdate(this.#context, ID, `rollback paused due to failure or early termination of task ${taskID}`);
     } else {
       this.#stopped = true;
