@@ -1,4 +1,5 @@
-// The action's last step, with a stand-in for the program that prints its arguments. test/install.mjs runs the real one.
+// Tests the GitHub action's last step with a stub program that prints its arguments. test/install.mjs runs the real
+// program.
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -21,22 +22,22 @@ function run(inputs: Record<string, string>) {
   return { status, lines: stdout.trimEnd().split('\n') };
 }
 
-describe.runIf(process.platform === 'linux')('the action', () => {
+describe.runIf(process.platform === 'linux')('the GitHub action', () => {
   it.each([
     ['deploy/**/*.yml', ['deploy/a.yml', 'deploy/x/y/b c.yml']],
     ['deploy/**.yml', ['deploy/a.yml', 'deploy/x/y/b c.yml']],
     ['deploy/x/**', ['deploy/x/y/b c.yml']],
     ['deploy/*.yml \r\n\r\ndeploy/[d].yaml\n', ['deploy/a.yml', 'deploy/[d].yaml']],
-  ])('checks all files of %j', (FILES, files) => {
+  ])('the action checks every file that matches %j', (FILES, files) => {
     expect(run({ FILES })).toEqual({ status: 0, lines: ['check', '--', ...files] });
   });
 
-  it('fails when one pattern matches nothing', () => {
+  it('the action fails when one of its patterns matches no file', () => {
     const { status, lines } = run({ FILES: 'deploy/*.yml\nstacks/**/*.yml' });
     expect([status, lines[0]]).toEqual([2, '::error::No file matches stacks/**/*.yml']);
   });
 
-  it('passes the variables on', () => {
+  it('the action passes its variables file to the program as --variables', () => {
     expect(run({ FILES: 'deploy/a.yml', VARIABLES: 'p.env' }).lines.join(' ')).toContain('--variables p.env --');
   });
 });

@@ -1,4 +1,4 @@
-// The allocator with the real address space: neither floor may import the other, so what they do together is tested here.
+// Tests the allocator together with the real IPAM. The test is here because neither layer may import the other.
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { ProfileName, ServiceSpec } from '../src/api';
 import { profiles } from '../src/api';
@@ -56,13 +56,13 @@ function swarm(profileName: ProfileName, freeze = true) {
   return { sim, store, api, node, network, config, service, tasks };
 }
 
-describe('engine 20.10, as recorded', () => {
+describe('the allocator with Engine 20.10, compared with recordings', () => {
   let one: ReturnType<typeof swarm>;
   beforeEach(() => {
     one = swarm('20.10');
   });
 
-  it('ALLOC-13, ALLOC-17: subnets and VXLAN ids go on, taken subnets are skipped', () => {
+  it('ALLOC-13, ALLOC-17: new networks get increasing subnets and VXLAN IDs, and skip subnets in use', () => {
     one.network('collabnet', [{ Subnet: '10.0.3.0/24' }]);
     const a = one.network('a');
     for (const name of ['b', 'c', 'd']) one.network(name);
@@ -78,7 +78,7 @@ describe('engine 20.10, as recorded', () => {
     expect(vxlan).toEqual({ 'com.docker.network.driver.overlay.vxlanid_list': '4102' });
   });
 
-  it('ALLOC-16: gateways of ranges, of subnets with host bits, of IPv6; none in a subnet of one address', () => {
+  it("ALLOC-16: IP ranges, subnets with host bits and IPv6 subnets get a gateway; a /32 isn't allocated", () => {
     one.network('range', [{ Subnet: '10.51.0.0/16', Range: '10.51.5.0/24' }]);
     one.network('host30', [{ Subnet: '10.58.0.5/24' }]);
     one.network('v6', [{ Subnet: 'fd00:1::/64' }]);
@@ -89,7 +89,7 @@ describe('engine 20.10, as recorded', () => {
     expect(one.store.named('network', 'tiny')?.Allocated).toBeUndefined();
   });
 
-  it('ALLOC-42, ALLOC-43: the addresses of a proxy story', () => {
+  it('ALLOC-42, ALLOC-43: services, a task and a node get the recorded addresses on two overlay networks', () => {
     expect(one.store.get('node', one.node.ID)?.Attachments?.[0]?.Address).toBe('10.0.0.2/24');
     const [proxy, demo] = [one.network('proxy'), one.network('go-demo')];
     const db = one.service('go-demo-db', [demo!]);
@@ -104,7 +104,7 @@ describe('engine 20.10, as recorded', () => {
     expect([vips.get(demo!), vips.get(proxy!)]).toEqual(['10.0.2.5/24', '10.0.1.2/24']);
   });
 
-  it('ALLOC-20, ALLOC-42: after a new ingress the service has its first address', () => {
+  it('ALLOC-20, ALLOC-42: a published service gets the first address of a re-created ingress network', () => {
     one.api.removeNetwork(one.store.named('network', 'ingress')!.ID);
     one.sim.runUntilQuiet();
     const IPAMOptions = { Configs: [{ Subnet: '10.11.0.0/16', Gateway: '10.11.0.2' }] };
@@ -117,8 +117,8 @@ describe('engine 20.10, as recorded', () => {
   });
 });
 
-describe('engine 28', () => {
-  it('ALLOC-13: a removed network’s subnet is the next one', () => {
+describe('the allocator with Engine 28', () => {
+  it('ALLOC-13: Engine 28 reuses the subnet of a removed network for the next network', () => {
     const one = swarm('28');
     const a = one.network('a');
     one.network('b');
@@ -128,7 +128,7 @@ describe('engine 28', () => {
     expect(one.config('c')).toEqual([{ Subnet: '10.0.1.0/24', Gateway: '10.0.1.1' }]);
   });
 
-  it('ALLOC-1, ALLOC-22: a wide network gives 20,000 tasks an address each', () => {
+  it('ALLOC-1, ALLOC-22: each of 20,000 tasks on a /8 network gets its own address', () => {
     const one = swarm('28', false);
     const wide = one.network('wide', [{ Subnet: '11.0.0.0/8' }]);
     const all = one.tasks(one.service('s', [wide]).ID, 20_000);

@@ -1,4 +1,4 @@
-// Cluster volumes (CSI) at the door: made, published, used, taken back, deleted.
+// Tests cluster volumes (CSI) through the Engine API: creating, publishing, using, unpublishing and deleting them.
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Node, SwarmVolume, Task, TaskExplanation } from '../src/api';
 import { Lab } from '../src/simulation/engine/testing/lab';
@@ -21,7 +21,7 @@ async function volume(Name: string, spec: object = {}, Driver = driver): Promise
 
 const inspect = (name: string): Promise<SwarmVolume> => lab.get(`/volumes/${name}`);
 
-/** A service whose tasks mount a cluster volume. */
+/** Creates a service whose tasks mount a cluster volume, and returns its ID. */
 async function user(
   name: string,
   Source: string,
@@ -36,8 +36,8 @@ async function user(
 const errors = async (service: string) => (await lab.tasks(service)).map(({ Status }) => Status.Err ?? Status.State);
 const none = 'no suitable node (cannot fulfill requested CSI volume mounts on 3 nodes)';
 
-describe('the object', () => {
-  it('ORCH-130: create, list and inspect show what was asked for, and what the driver made', async () => {
+describe('the API for cluster volumes', () => {
+  it("ORCH-130: create, list and inspect show a cluster volume's spec and the driver's volume info", async () => {
     const spec = { Group: 'g', CapacityRange: { RequiredBytes: 1000, LimitBytes: 2000 } };
     const made = await volume('data', spec);
     expect(made).toMatchObject({ Name: 'data', Driver: driver, Scope: 'global', Mountpoint: '' });
@@ -53,12 +53,12 @@ describe('the object', () => {
     const { Volumes } = await lab.get('/volumes');
     expect(Volumes.map(({ Name }: SwarmVolume) => Name)).toEqual(['own', 'data']);
     expect((await lab.get(`/volumes/${made.ClusterVolume.ID}`)).Name).toBe('data');
-    // Workers and older clients know of the engine's own volumes only.
+    // Workers and older API versions list only the engine's local volumes.
     expect((await lab.get('/volumes', 'swarm-2')).Volumes).toEqual([]);
     expect((await lab.get('/v1.41/volumes')).Volumes).toHaveLength(1);
   });
 
-  it('ORCH-130: what is missing or taken is refused', async () => {
+  it('ORCH-130: a cluster volume with a missing field, an unknown secret or a duplicate name is refused', async () => {
     const refused = async (body: object) => {
       const { status, json } = await lab.ask('POST', '/volumes/create', { Driver: driver, ...body });
       return `${status} ${json.message}`;
@@ -81,7 +81,7 @@ describe('the object', () => {
     expect((await lab.ask('GET', '/volumes/nosuch')).json.message).toBe('volume nosuch not found');
   });
 
-  it('ORCH-130: availability can be updated, with the right version; removal waits for the driver', async () => {
+  it("ORCH-130: a cluster volume's availability is updated only with its current version, and it can be removed", async () => {
     await volume('data');
     const { ID, Version } = (await inspect('data')).ClusterVolume;
     const body = { Spec: { Availability: 'pause' } };
@@ -96,7 +96,7 @@ describe('the object', () => {
     expect((await lab.ask('GET', '/volumes/data')).status).toBe(404);
   });
 
-  it('ORCH-130: a volume whose driver is on no node waits for one; nodes tell their drivers', async () => {
+  it('ORCH-130: a cluster volume waits while no node has its driver, and nodes report their CSI drivers', async () => {
     await volume('data', {}, 'nosuch');
     await lab.run(60);
     expect((await inspect('data')).ClusterVolume).not.toHaveProperty('Info');
@@ -111,7 +111,7 @@ describe('the object', () => {
 });
 
 describe('tasks with cluster volumes', () => {
-  it('SCHED-10, SCHED-26: without the volume a task is pending, and is placed once it is there', async () => {
+  it('SCHED-10, SCHED-26: a task stays pending until its cluster volume exists, and then runs', async () => {
     await user('web', 'data');
     expect(await errors('web')).toEqual([none]);
     await volume('data');
@@ -123,7 +123,7 @@ describe('tasks with cluster volumes', () => {
     expect(ClusterVolume.PublishStatus).toEqual([{ NodeID: task.NodeID, State: 'published' }]);
   });
 
-  it('ORCH-130: in use it is not removed; taken back after the task, then deleted', async () => {
+  it("ORCH-130: a cluster volume can't be removed while in use, but can once its service is gone", async () => {
     await volume('data');
     const id = await user('web', 'data');
     expect((await lab.ask('DELETE', '/volumes/data')).json.message).toBe(
@@ -137,7 +137,7 @@ describe('tasks with cluster volumes', () => {
     expect((await lab.get('/volumes')).Volumes).toEqual([]);
   });
 
-  it('SCHED-26: access modes: one task, one node, one writer, readers only', async () => {
+  it("SCHED-26: the scheduler enforces a volume's access mode: one task, one node, one writer or read-only", async () => {
     await volume('alone');
     await user('a', 'alone', { replicas: 2 });
     expect((await errors('a')).sort()).toEqual([none, 'running']);
@@ -162,7 +162,7 @@ describe('tasks with cluster volumes', () => {
     expect(new Set((await lab.tasks('g')).map(({ NodeID }) => NodeID)).size).toBe(1);
   });
 
-  it('SCHED-26: availability; a group offers any of its volumes; the explanation names the reason and the remedy', async () => {
+  it('SCHED-26: a task waits, with an explanation, until a volume of its group is available', async () => {
     await volume('one', { Group: 'pool', Availability: 'drain' });
     const id = await user('web', 'group:pool');
     const [task] = (await lab.tasks('web')) as [Task];

@@ -16,25 +16,31 @@ const examples = fs
   .sort();
 const read = (file: string) => fs.readFileSync(path.join(root, file), 'utf8');
 
-/** What we ship must do what it says. */
-describe('examples', () => {
-  it.each(examples.filter((file) => file.endsWith('.swarmtest.yml')))('%s holds', async (file) => {
-    const { cluster, tests, problems } = readScenario(read(file));
-    expect(problems).toEqual([]);
-    const files = {
-      folder: path.dirname(path.join(root, file)),
-      env: {},
-      read: (name: string): Promise<Uint8Array> => fs.promises.readFile(name),
-    };
-    for (const test of tests) {
-      const { failure } = await runTest(cluster, test, { host: nodeTimers, files });
-      expect(failure && `${test.name}: ${failure.message}`).toBeUndefined();
-    }
-  });
+/** The shipped examples must work as they claim. */
+describe('the shipped examples', () => {
+  it.each(examples.filter((file) => file.endsWith('.swarmtest.yml')))(
+    'all tests in the example %s pass',
+    async (file) => {
+      const { cluster, tests, problems } = readScenario(read(file));
+      expect(problems).toEqual([]);
+      const files = {
+        folder: path.dirname(path.join(root, file)),
+        env: {},
+        read: (name: string): Promise<Uint8Array> => fs.promises.readFile(name),
+      };
+      for (const test of tests) {
+        const { failure } = await runTest(cluster, test, { host: nodeTimers, files });
+        expect(failure && `${test.name}: ${failure.message}`).toBeUndefined();
+      }
+    },
+  );
 
-  it.each(examples.filter((file) => !file.endsWith('.swarmtest.yml')))('%s has no error', (file) => {
-    const folder = path.dirname(path.join(root, file));
-    const stack = loadStack({ files: [{ name: file, text: read(file) }], folder, env: {}, keepUnset: true });
-    expect(checkStacks([{ stack }], {}).filter(({ severity }) => severity === 'error')).toEqual([]);
-  });
+  it.each(examples.filter((file) => !file.endsWith('.swarmtest.yml')))(
+    'checking the example stack %s finds no errors',
+    (file) => {
+      const folder = path.dirname(path.join(root, file));
+      const stack = loadStack({ files: [{ name: file, text: read(file) }], folder, env: {}, keepUnset: true });
+      expect(checkStacks([{ stack }], {}).filter(({ severity }) => severity === 'error')).toEqual([]);
+    },
+  );
 });

@@ -1,4 +1,4 @@
-// The rules of the house that no linter knows, checked cheaply.
+// Cheap checks of the project's conventions that no linter covers.
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -9,19 +9,19 @@ const root = path.resolve(import.meta.dirname, '..');
 const read = (file: string) => fs.readFileSync(path.join(root, file), 'utf8');
 const exists = (file: string) => fs.existsSync(path.join(root, file));
 
-/** Every committed file, or one about to be. */
+/** Every committed or staged file. */
 const files = execFileSync('git', ['ls-files', '--cached'], { cwd: root, encoding: 'utf8' })
   .split('\n')
   .filter((file) => file && exists(file) && fs.statSync(path.join(root, file)).isFile());
 
-/** Files with text that a person reads or writes, with their contents. */
+/** The human-readable text files, with their contents. */
 const texts = files
   .filter((file) => /\.(ts|mjs|cjs|js|json|md|ya?ml|sh|css|svg|txt)$|^[^.]+$|^\./.test(file))
   .filter((file) => file !== 'package-lock.json')
   .map((file) => ({ file, text: read(file) }));
 const sources = texts.filter(({ file }) => /^src\/.*\.ts$/.test(file));
 
-/** `file:line: text` of every line that a pattern matches. */
+/** Returns `file:line: text` for every line that matches the pattern. */
 function lines(among: typeof texts, pattern: RegExp): string[] {
   return among.flatMap(({ file, text }) =>
     text
@@ -30,8 +30,8 @@ function lines(among: typeof texts, pattern: RegExp): string[] {
   );
 }
 
-describe('sources', () => {
-  it('have at most 600 lines in a file', () => {
+describe('source files', () => {
+  it('no source file has more than 600 lines', () => {
     const long = sources
       .filter(({ file }) => !file.endsWith('.generated.ts'))
       .map(({ file, text }) => ({ file, lines: text.split('\n').length }))
@@ -39,7 +39,7 @@ describe('sources', () => {
     expect(long).toEqual([]);
   });
 
-  it('export no variable that changes: the build copies exports once', () => {
+  it('no source file exports a mutable variable, because the build copies exports once', () => {
     expect(
       lines(
         sources.filter(({ file }) => !file.includes('/testing/')),
@@ -48,18 +48,18 @@ describe('sources', () => {
     ).toEqual([]);
   });
 
-  it('show notifications only through notify.ts, which keeps them apart', () => {
+  it('only notify.ts shows notifications', () => {
     const others = sources.filter(({ file }) => !/ui\/notify\.ts$|\.test\.ts$/.test(file));
     expect(
       lines(others, /\.show(Information|Warning|Error)Message\((?!.*modal)|ProgressLocation\.Notification/),
     ).toEqual([]);
   });
 
-  it('name no path of a developer machine and no package host', () => {
-    const here = 'test/house.test.ts'; // which has to spell out what it looks for
+  it("no file contains a developer machine's path or a package registry's host name", () => {
+    const here = 'test/house.test.ts'; // This file has to contain the strings that it searches for.
     const among = texts.filter(({ file }) => file !== here && file !== '.npmrc');
     expect(lines(among, /(^|[^a-z.])\/work\//)).toEqual([]);
-    // Simulated containers have a /tmp and a /root of their own, and their commands and tests name them.
+    // Simulated containers have their own /tmp and /root, so their commands and tests may use these paths.
     const outside = among.filter(
       ({ file }) =>
         !/^(src\/(simulation\/(unix|daemon|engine)|imitations\/(guests|machine-tools)|terminal|stack|trials|site)|test\/conformance)\//.test(
@@ -71,7 +71,7 @@ describe('sources', () => {
     expect(lines(among, hosts)).toEqual([]);
   });
 
-  it('take time and chance from the simulation below the listeners', () => {
+  it("the simulation's core never reads the real clock or uses unseeded randomness", () => {
     const core = sources.filter(
       ({ file }) =>
         /^src\/(api|formats|simulation|imitations\/guests)\//.test(file) &&
@@ -82,20 +82,20 @@ describe('sources', () => {
     expect(calls.filter((line) => !/:\d+: (\*|\/\/)/.test(line))).toEqual([]);
   });
 
-  it('ask only src/api/profile.ts how the imitated engines differ', () => {
+  it('only src/api/profile.ts compares or spells out the names of engine profiles', () => {
     const elsewhere = sources.filter(({ file }) => !/^src\/api\/profile|\.test\.ts$|\/testing\//.test(file));
     const names = profileNames.map((name) => name.replace('.', '\\.')).join('|');
     expect(lines(elsewhere, new RegExp(`['"\x60](?:${names})['"\x60]|\\bprofile\\.name\\s*[!=]==?`))).toEqual([]);
   });
 
-  it('escape other characters than ASCII in regular expressions, as the built program is read as Latin-1', () => {
+  it('regular expressions escape non-ASCII characters, because the built program is read as Latin-1', () => {
     const built = sources.filter(({ file }) => !file.endsWith('.test.ts'));
     expect(lines(built, /^(?! *\/?\*)(?:.*[ (=!]\/(?![/*])[^ ]*| +\/(?![/*]).*)\P{ASCII}.*\/[gimsuy]*[.,;)]/u)).toEqual(
       [],
     );
   });
 
-  it('cite rules that are in docs/rules', () => {
+  it('every rule number that a file cites is defined in docs/rules', () => {
     const pages = texts.filter(({ file }) => file.startsWith('docs/rules/'));
     const rules = new Set(
       pages.flatMap(({ text }) => [...text.matchAll(/^(?:- \*\*|\| )([A-Z]+-\d+)\b/gm)].map(([, rule]) => rule)),
@@ -108,19 +108,19 @@ describe('sources', () => {
     expect(cited.filter(({ rule }) => !rules.has(rule))).toEqual([]);
   });
 
-  it('import types with import declarations, which the check of the floors sees', () => {
+  it('types are imported only with import declarations, which the layering check can see', () => {
     expect(lines(sources, /\bimport\((['"])[^'"]+\1\)\s*\.\s*[A-Z]|\btypeof import\(/)).toEqual([]);
   });
 });
 
 describe('documentation', () => {
-  it('is listed whole in the table of README.md', () => {
+  it('the table in README.md lists every page of the documentation', () => {
     const pages = files.filter((file) => /^docs\/(?:[^/]+|[^/]+\/README)\.md$/.test(file));
     const linked = new Set([...read('README.md').matchAll(/^\| \[[^\]]+\]\(([^)]+)\) \|/gm)].map(([, page]) => page));
     expect(pages.filter((page) => !linked.has(page))).toEqual([]);
   });
 
-  it('has no link that leads nowhere', () => {
+  it('the documentation has no broken links to files or headings', () => {
     const pages = texts.filter(({ file }) => /^(docs\/.*|[^/]+)\.md$/.test(file));
     const links = pages.flatMap(({ file, text }) =>
       [...text.matchAll(/\]\((?!\w+:)([^)#\s]*)(?:#([^)\s]*))?\)/g)].map(([, to = '', part]) => ({ file, to, part })),
@@ -142,7 +142,7 @@ describe('documentation', () => {
 });
 
 describe('package-lock.json', () => {
-  it('names no host to download from', () => {
+  it('package-lock.json contains no download URLs', () => {
     const lock = JSON.parse(read('package-lock.json')) as {
       packages: Record<string, { resolved?: string; link?: boolean }>;
     };
@@ -150,7 +150,7 @@ describe('package-lock.json', () => {
     expect(resolved.map(([name]) => name)).toEqual([]);
   });
 
-  it('has exact versions of all dependencies', () => {
+  it('package.json pins every dependency to an exact version', () => {
     const { dependencies, devDependencies } = JSON.parse(read('package.json')) as Record<
       string,
       Record<string, string>
@@ -167,7 +167,7 @@ const manifestText = read('package.json');
 const manifest = JSON.parse(manifestText) as Manifest;
 
 describe('package.json', () => {
-  it('has a title for every command, and each command once', () => {
+  it('package.json declares each command once, with a title', () => {
     const commands = manifest.contributes?.commands ?? [];
     expect(commands.filter(({ title }) => !title)).toEqual([]);
     const names = commands.map(({ command }) => command);
@@ -178,18 +178,21 @@ describe('package.json', () => {
 describe('translations', () => {
   const nls = (file: string) => JSON.parse(read(file)) as Record<string, string>;
 
-  it.skipIf(!exists('package.nls.json'))('of package.json are all used, and there in both languages', () => {
-    const used = new Set([...manifestText.matchAll(/"%([^%"]+)%"/g)].map(([, key]) => key));
-    const english = Object.keys(nls('package.nls.json'));
-    expect(
-      english.filter((key) => !used.has(key)),
-      'not used',
-    ).toEqual([]);
-    expect(
-      [...used].filter((key) => !english.includes(String(key))),
-      'not defined',
-    ).toEqual([]);
-    const chinese = Object.keys(nls('package.nls.zh-cn.json'));
-    expect(chinese.sort()).toEqual(english.sort());
-  });
+  it.skipIf(!exists('package.nls.json'))(
+    'every translation key of package.json is used, and defined in English and Chinese',
+    () => {
+      const used = new Set([...manifestText.matchAll(/"%([^%"]+)%"/g)].map(([, key]) => key));
+      const english = Object.keys(nls('package.nls.json'));
+      expect(
+        english.filter((key) => !used.has(key)),
+        'not used',
+      ).toEqual([]);
+      expect(
+        [...used].filter((key) => !english.includes(String(key))),
+        'not defined',
+      ).toEqual([]);
+      const chinese = Object.keys(nls('package.nls.zh-cn.json'));
+      expect(chinese.sort()).toEqual(english.sort());
+    },
+  );
 });

@@ -1,10 +1,13 @@
-// A cluster in which nothing happens costs nothing, however large it is and whatever runs on it.
+// An idle cluster must use almost no processor time, regardless of its size and its services.
 import { describe, expect, it } from 'vitest';
 import { Cluster } from '../src/simulation/engine/cluster';
 import { defaultConfig } from '../src/simulation/engine/config';
 import { hour, minute } from '../src/simulation/runtime';
 
-/** Events of a virtual hour, after a replicated service with a port and a global one came to run. */
+/**
+ * Returns the number of simulation events per virtual hour, once a published replicated service and a global service
+ * are running.
+ */
 function idleEvents(nodes: number, replicas: number): number {
   const node = { cpus: 64, memoryBytes: 64 * 1024 ** 3 };
   const cluster = new Cluster({ ...defaultConfig, nodes: Array.from({ length: nodes }, () => node) });
@@ -31,7 +34,7 @@ function idleEvents(nodes: number, replicas: number): number {
 }
 
 describe('an idle cluster', () => {
-  it('runs no more events in an hour on 40 nodes with 200 tasks than on 3 with 6, and hardly any', () => {
+  it('an idle cluster runs at most 2 events an hour, with 40 nodes and 200 tasks as with 3 nodes', () => {
     const small = idleEvents(3, 3);
     const large = idleEvents(40, 160);
     expect(large).toBeLessThanOrEqual(2);

@@ -1,7 +1,7 @@
-// Installs the program as users do, each time into an empty folder with an empty cache of npm, and runs its main jobs.
+// Installs the program as users do, each time into an empty folder with an empty npm cache, and runs its main commands.
 //   node test/install.mjs
-// The steps of action.yml install a package that `npm pack` makes in a clean checkout; a long test takes a git address. Then the
-// recipes of docs/ci.md run as shell, with their installation left out.
+// The steps of action.yml install a package that `npm pack` makes in a clean checkout. Another, slower test installs
+// from a git address. Then the recipes of docs/ci.md run as shell scripts, without their installation steps.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -9,14 +9,17 @@ import os from 'node:os';
 import path from 'node:path';
 import { parse } from 'yaml';
 
-os.setPriority(Math.max(os.getPriority(), 7)); // other tests run beside it, and go first
+os.setPriority(Math.max(os.getPriority(), 7)); // Other tests run in parallel and have priority.
 
 const root = path.resolve(import.meta.dirname, '..');
-const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'swarmscope install ü ')); // people's folders have such names
+const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'swarmscope install ü ')); // Users' folder names have spaces and umlauts too.
 const checkout = path.join(scratch, 'checkout');
 const hasDocker = spawnSync('docker', ['--version']).status === 0;
 
-/** Runs lines of shell with what is installed below `home` first on the PATH; throws with its output when they fail. */
+/**
+ * Runs a shell script with the programs installed under `home` first on the PATH. Throws with the output on an
+ * unexpected exit code.
+ */
 function shell(lines, home, { env = {}, status = 0 } = {}) {
   const bin = path.join(home, 'npm/bin');
   const own = { npm_config_prefix: path.join(home, 'npm'), npm_config_cache: path.join(home, 'cache') };
@@ -33,19 +36,19 @@ function shell(lines, home, { env = {}, status = 0 } = {}) {
 function emptyHome(name) {
   const home = path.join(scratch, name);
   fs.mkdirSync(home);
-  // The docker command of Debian 12 wants a version.
+  // Debian 12's docker CLI requires a `version` key.
   const stack = 'version: "3.8"\nservices:\n  web: {image: nginx, deploy: {replicas: 2}}\n';
   fs.writeFileSync(path.join(home, 'stack.yml'), stack);
   return home;
 }
 
 const tests = {
-  'the action installs the program and checks files': () => {
+  'the GitHub action installs the program and checks files': () => {
     const home = emptyHome('action');
     const { inputs, runs } = parse(fs.readFileSync(path.join(root, 'action.yml'), 'utf8'));
     fs.writeFileSync(path.join(home, 'bad stack.yml'), 'services:\n  web: {image: nginx, ports: [x]}\n');
     const [install, check] = runs.steps.filter(({ run }) => run).map(({ run }) => run);
-    // The job's own Node is too old, and stays its Node.
+    // The job's own Node is too old, and the action must not replace it for later steps.
     assert.ok(runs.steps.every(({ uses, run }) => !uses && !/GITHUB_(PATH|ENV)/.test(run)));
     const [old, cached] = ['old', 'tools/node/99/x64/bin'].map((folder) => path.join(home, folder));
     for (const folder of [old, cached]) fs.mkdirSync(folder, { recursive: true });
@@ -60,7 +63,7 @@ const tests = {
     fs.symlinkSync(process.execPath, path.join(cached, 'node'));
     shell(install, home, { env: job });
     assert.equal(fs.readFileSync(job.GITHUB_OUTPUT, 'utf8'), `bin=${cached}\n`);
-    // As in a release: npm warns of packages with scripts of their own.
+    // As in a release, the manifest must have no scripts, because npm warns about packages that have some.
     const manifest = fs.readFileSync(path.join(home, 'npm/lib/node_modules/swarmscope/package.json'), 'utf8');
     assert.ok(!/scripts|ependencies"/.test(manifest.replace('peerDependencies', '')), manifest);
     assert.equal(shell(`git -C "${checkout}" status --porcelain`, home), '');
@@ -78,13 +81,13 @@ const tests = {
     );
   },
 
-  'a git address installs the program': () => {
+  'npm installs the program from a git address': () => {
     const home = emptyHome('git');
     shell(`npm install --global "git+file://${encodeURI(checkout)}"`, home);
     assert.match(shell("swarmscope sh -c 'docker node ls | grep -c swarm-'", home), /^3$/m);
   },
 
-  'each command of the installed program runs': () => {
+  'the installed program runs check, plan, chaos, test and sh': () => {
     const home = path.join(scratch, 'action');
     fs.writeFileSync(
       path.join(home, 'shop.swarmtest.yml'),
@@ -95,12 +98,12 @@ const tests = {
     assert.match(shell("swarmscope sh -c 'docker node ls | grep -c swarm-'", home), /^3$/m);
   },
 
-  'the recipes for CI give their steps a swarm': () => {
+  'the CI recipes start a simulated swarm that later steps can use': () => {
     const home = path.join(scratch, 'action');
     const blocks = [...fs.readFileSync(path.join(root, 'docs/ci.md'), 'utf8').matchAll(/```yaml\n(.*?)```/gs)];
     const [, github, gitlab] = blocks.map(([, text]) => parse(text));
     const isJob = (line) => line && !/npm install|apt-get/.test(line) && (hasDocker || !line.startsWith('docker'));
-    // Each step of GitHub is a shell of its own, which gets what the ones before wrote into GITHUB_ENV.
+    // GitHub runs each step in its own shell, with the variables that earlier steps wrote to GITHUB_ENV.
     const steps = github.jobs.deploy.steps.map(({ run }) => run).filter(isJob);
     const { before_script: before, script } = gitlab.deploy;
     for (const lines of [
@@ -115,7 +118,7 @@ const tests = {
     }
   },
 
-  'the recipes for CI plan for a swarm that runs, and find what differs': () => {
+  'the CI recipes for plan, drift and snapshot work against a running swarm': () => {
     const home = path.join(scratch, 'action');
     const blocks = [...fs.readFileSync(path.join(root, 'docs/ci.md'), 'utf8').matchAll(/```yaml\n(.*?)```/gs)];
     const recipes = blocks.map(([, text]) => parse(text));
@@ -126,7 +129,8 @@ const tests = {
       ...[...job('snapshot').steps, ...job('review').steps].map(({ run }) => run),
       ...recipes.find(({ plan }) => plan).plan.script,
     ];
-    // What gets the program and the way to the manager, or tells others, needs a build server.
+    // Runs only the steps that call swarmscope. The others install it, connect to the manager or send notifications,
+    // and need a CI server.
     const own = steps.filter((run) => run?.includes('swarmscope '));
     assert.equal(own.length, 7);
     const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'ci-'));
@@ -149,7 +153,8 @@ const tests = {
 
 let failed = 0;
 try {
-  // Also where this folder is an unpacked archive. .gitignore leaves out what else is made.
+  // Makes a fresh git checkout, which also works if this folder is an unpacked archive. .gitignore excludes other
+  // generated files.
   const isMade = (file) => /^(\.git|\.vscode-test|coverage|dist|node_modules|out)$/.test(path.relative(root, file));
   fs.cpSync(root, checkout, { recursive: true, filter: (file) => !isMade(file) });
   const commit = 'git init -q && git add -A && git -c user.name=test -c user.email=test@localhost commit -qm test';

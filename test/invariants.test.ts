@@ -1,4 +1,4 @@
-// What must hold on a whole cluster, whatever is asked of it and whatever breaks: random histories through the door.
+// Checks the invariants of a whole cluster under random sequences of API requests and faults.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { NodeSpec, RestartPolicy, ServiceMode, ServiceSpec, TaskSpec, TaskState, UpdateConfig } from '../src/api';
@@ -19,7 +19,7 @@ import type { Store } from '../src/simulation/swarm/store';
 const cpus = 4;
 const limit = 3;
 
-/** One thing that somebody does, or that happens. Numbers pick among what is there. */
+/** One user action or fault. `which` and `node` are indexes into the existing services, tasks or nodes. */
 type Step =
   | { readonly do: 'create'; readonly kind: Kind; readonly replicas: number; readonly reserve: number }
   | { readonly do: 'scale'; readonly which: number; readonly replicas: number }
@@ -54,7 +54,7 @@ type Kind = (typeof kinds)[number];
 const commands = ['serve', 'crash', 'finish', 'other image', 'sick'] as const;
 type Command = (typeof commands)[number];
 
-/** What is asked of an engine, or time that passes. */
+/** A request to an engine, or a span of virtual time to let pass. */
 type Action =
   | { readonly node: string; readonly method: string; readonly path: string; readonly body?: unknown }
   | { readonly pass: Micros };
@@ -111,7 +111,7 @@ const waits: fc.Arbitrary<Step>[] = [
   fc.record({ do: is('wait'), time: fc.integer({ min: 0, max: 40 * second }) }),
   fc.record({ do: is('wait'), time: fc.integer({ min: 0, max: 3 * second }) }),
 ];
-/** Two services, and then up to as many steps; time passes after every third or so. */
+/** Generates a history: two services, then up to `maxLength` random steps, of which about a third let time pass. */
 function history(maxLength: number, steps: readonly fc.Arbitrary<Step>[]): fc.Arbitrary<Step[]> {
   const begin: Step[] = [
     { do: 'create', kind: 'vip', replicas: 4, reserve: 1 },
@@ -134,7 +134,7 @@ function nth<T>(items: readonly T[], index: number): T | undefined {
   return items.length > 0 ? items[index % items.length] : undefined;
 }
 
-/** A cluster and who asks it. */
+/** Wraps a cluster and turns steps into requests for it. */
 class World {
   #services = 0;
 
@@ -148,7 +148,7 @@ class World {
     return [...this.store.all('service')];
   }
 
-  /** The requests that a step comes to now. */
+  /** Yields the actions that perform a step in the cluster's current state. */
   *actions(step: Step): Generator<Action> {
     const service = 'which' in step ? nth(this.services, step.which) : undefined;
     const machine = 'node' in step ? nth(this.cluster.engines, step.node)! : undefined;
@@ -221,7 +221,7 @@ class World {
     }
   }
 
-  /** Ends all trouble: everything is up and active, every service is asked for something that works, and time passes. */
+  /** Heals all faults, activates all nodes, updates every service to a working spec, and lets time pass. */
   *settle(round: number): Generator<Action> {
     yield* this.actions({ do: 'heal' });
     yield { pass: minute };
@@ -236,7 +236,7 @@ class World {
     yield { pass: 4 * minute };
   }
 
-  /** The last machine stays on: there must be somebody to ask for the others. */
+  /** Powers off a node, unless it is the last one running: one node must stay to receive requests. */
   *powerOff(node: string): Generator<Action> {
     const others = this.cluster.engines.filter(({ name, power }) => name !== node && power === 'on');
     if (others.length > 0) yield this.ask('POST', '/lab/faults', { kind: 'node down', node });
@@ -252,7 +252,7 @@ class World {
     return this.ask('POST', `/services/${ID}/update?version=${Version.Index}${options}`, { ...Spec, ...change });
   }
 
-  /** Asks the first manager that is there. */
+  /** Builds a request to the first running manager, or else to any running node. */
   ask(method: string, path: string, body?: unknown): Action {
     const manager = this.cluster.engines.find((engine) => engine.power === 'on' && engine.isManager);
     const asked = manager ?? this.cluster.engines.find((engine) => engine.power === 'on');
@@ -271,7 +271,8 @@ class World {
         ContainerSpec: { Image: 'nginx:1', StopGracePeriod: 3e9 },
         RestartPolicy,
         Networks: [{ Target: network }],
-        // What finished tasks of jobs reserve makes these engines reject others (ORCH-75).
+        // Jobs reserve no CPU, because these engines count a finished job task's reservation and then reject other
+        // tasks (ORCH-75).
         Resources: { Reservations: { NanoCPUs: kind.endsWith('job') ? 0 : reserve * 1e9 } },
         ...(kind === 'spread' && {
           Placement: { MaxReplicas: 2, Preferences: [{ Spread: { SpreadDescriptor: 'node.labels.zone' } }] },
@@ -309,12 +310,12 @@ function withCommand(template: TaskSpec, command: Command): TaskSpec {
   };
 }
 
-/** Watches each commit of a cluster's managers for what must never be. */
+/** Checks each commit to the managers' store, and throws if it violates an invariant. */
 function watch({ cluster, store }: World, calm: boolean): void {
   const forward = (from: TaskState, to: TaskState) => compareTaskStates(from, to) <= 0;
-  /** When the specs of services changed. */
+  /** The time of the last spec change, by service ID. */
   const changedAt = new Map<string, Micros>();
-  /** Services that were to start first once: two tasks in a slot are what they want for a while. */
+  /** Services that have ever used start-first, for which two tasks in a slot are temporarily correct. */
   const startFirst = new Set<string>();
   const quietSince = (task: StoredTask) => cluster.sim.now - (changedAt.get(task.ServiceID ?? '') ?? 0) > 6 * second;
   store.observe(['task', 'service', 'node', 'network'], (changes) => {
@@ -334,9 +335,10 @@ function watch({ cluster, store }: World, calm: boolean): void {
 }
 
 /**
- * Updates here stop first: a slot never has two tasks that are to run, nor, while nothing breaks, two that do. Not
- * waited for are: on a node that changed, old tasks of a global service (ORCH-35); what scaling removes; and what the
- * update before the last is still stopping, which is why the last change of the service must be a while ago.
+ * Checks that with stop-first updates, a slot never has two tasks with desired state running, nor (without faults) two
+ * running tasks. Swarm doesn't wait for three kinds of old tasks: those of a global service on a changed node
+ * (ORCH-35), those removed by scaling, and those that the previous update is still stopping. So the second check
+ * applies only some time after the service's last change.
  */
 function checkSlot(store: Store, { ServiceID, Slot, NodeID }: StoredTask, calm: boolean): void {
   if (!ServiceID) return;
@@ -352,7 +354,7 @@ function checkSlot(store: Store, { ServiceID, Slot, NodeID }: StoredTask, calm: 
   if (calm && Slot && running.length > 1) throw new Error(`${running.length} tasks run in slot ${Slot ?? NodeID}`);
 }
 
-/** No more tasks of a job at once than it wants, nor more completed ones. */
+/** Throws if a job exceeds its maximum of concurrent tasks or its total completions. */
 function checkJob(store: Store, { ID, JobStatus, Spec }: StoredService): void {
   const { MaxConcurrent = 1, TotalCompletions = 1 } = Spec.Mode!.ReplicatedJob!;
   const tasks = [...store.tasksOfService(ID).values()].filter(
@@ -366,7 +368,7 @@ function checkJob(store: Store, { ID, JobStatus, Spec }: StoredService): void {
   if (complete > TotalCompletions) throw new Error(`job ${ID} completed ${complete} times`);
 }
 
-/** No node over its resources, no host port twice. */
+/** Throws if a node's CPUs are over-reserved or one of its host ports is used twice. */
 function checkNode(store: Store, nodeID: string): void {
   let reserved = 0;
   const ports = new Set<number>();
@@ -382,7 +384,9 @@ function checkNode(store: Store, nodeID: string): void {
   if (reserved > cpus * 1e9) throw new Error(`${reserved / 1e9} CPUs are reserved on ${nodeID}`);
 }
 
-/** Addresses of tasks that may run, virtual IPs, and load balancers: each once in its network; ports of the mesh too. */
+/**
+ * Throws if live tasks, virtual IPs or load balancers share an address in a network, or services share an ingress port.
+ */
 function checkAddresses(store: Store): void {
   const held = new Map<string, string>();
   const hold = (what: string, holder: string) => {
@@ -411,7 +415,7 @@ function checkAddresses(store: Store): void {
 
 const apiServer = new ApiServer(allRoutes());
 
-/** Does a whole history at once, and watches. */
+/** Runs a whole history on a new cluster while checking the invariants. */
 function play(config: ClusterConfig, steps: readonly Step[], calm = false): World {
   const world = new World(new Cluster(config));
   watch(world, calm);
@@ -446,7 +450,7 @@ function act(world: World, actions: Iterable<Action>): void {
     const { method, path, body } = action;
     const request = { method, path, body, headers: { 'content-type': 'application/json' } };
     const answer = apiServer.open(engine, request).begin(request);
-    // Those that take time are not waited for; the others must not fail in a way that nobody foresaw.
+    // Asynchronous responses aren't awaited. The others must not be unexpected server errors.
     if (!(answer instanceof Promise)) checkAnswer(answer);
   }
 }
@@ -457,7 +461,7 @@ function checkAnswer({ status, json }: EngineResponse): void {
     throw new Error(`${status} ${message}`);
 }
 
-/** Everything that the managers and the engines show, as text. */
+/** Serializes the managers' store and the engines' containers for comparison. */
 function dump(cluster: Cluster): string {
   const { store } = cluster.engines[0]!.membership!.swarm;
   const tables = (['cluster', 'node', 'service', 'task', 'network'] as const).map((kind) => [...store.all(kind)]);
@@ -473,7 +477,7 @@ function liveTasks(store: Store, serviceID: string): StoredTask[] {
   return [...store.tasksOfService(serviceID).values()].filter((task) => task.DesiredState === 'running');
 }
 
-/** A service has what it asks for; what it lacks waits for room that is nowhere. */
+/** Checks that each service has all its tasks, and that a task is pending only if no node has room for it. */
 function checkConverged(world: World): void {
   const { store, cluster } = world;
   const withoutMesh = cluster.engines.filter(({ daemon }) => !daemon.networks.list().some(({ ingress }) => ingress));
@@ -499,7 +503,7 @@ function checkConverged(world: World): void {
   }
 }
 
-/** Every task of the job's last iteration that there should be has completed, unless it has nowhere to run. */
+/** Checks that the job's last iteration has all its completions, unless a task is pending for lack of resources. */
 function checkJobDone(store: Store, { ID, Spec, JobStatus }: StoredService): void {
   const tasks = [...store.tasksOfService(ID).values()].filter(
     ({ JobIteration }) => (JobIteration?.Index ?? 0) === JobStatus!.JobIteration.Index,
@@ -531,8 +535,8 @@ function hasRoom(store: Store, nodeID: string, wanted: StoredTask): boolean {
   );
 }
 
-describe('a whole cluster over random histories', () => {
-  it('ORCH-12, ORCH-13, ORCH-56, ORCH-87, SCHED-12, SCHED-16, ALLOC-42: nothing twice, nothing over its limit', () => {
+describe('a whole cluster under random histories', () => {
+  it('ORCH-12, ORCH-13, ORCH-56, ORCH-87, SCHED-12, SCHED-16, ALLOC-42: random requests never double-book a slot, port, address or CPU', () => {
     fc.assert(
       fc.property(config, history(25, requests), (given, steps) => {
         play(given, steps, true);
@@ -541,14 +545,14 @@ describe('a whole cluster over random histories', () => {
     );
   });
 
-  it('ORCH-22, ORCH-30, ORCH-71, CTRL-8: after every trouble services converge if they can, with history as limited', () => {
+  it('ORCH-22, ORCH-30, ORCH-71, CTRL-8: services converge after random faults, and task history stays within its limit', () => {
     fc.assert(
       fc.property(config, history(25, [...requests, ...faults]), (given, steps) => {
         const world = play(given, steps);
         act(world, world.settle(1));
         checkConverged(world);
         checkAddresses(world.store);
-        // A node is gone for so long that its tasks are given up (ORCH-103), and comes back.
+        // A node stays down until its tasks are orphaned (ORCH-103), and then comes back.
         act(world, [...world.actions({ do: 'power', node: 1 }), { pass: 25 * hour }]);
         checkAddresses(world.store);
         act(world, world.settle(2));
@@ -556,7 +560,7 @@ describe('a whole cluster over random histories', () => {
         for (const task of world.store.all('task')) {
           if (!task.ServiceID || task.DesiredState !== 'running' || task.Status.State !== 'running') continue;
           const slot = world.store.tasksInSlot(task.ServiceID, task.Slot, task.NodeID);
-          // The task before the last may still be stopping when the reaper looks.
+          // Allows one extra task, because the previous task may still be stopping when the reaper runs.
           expect(slot.size).toBeLessThanOrEqual(limit + 1);
         }
       }),
@@ -564,7 +568,7 @@ describe('a whole cluster over random histories', () => {
     );
   });
 
-  it('ORCH-27, ORCH-73, ALLOC-33: when all services are deleted, nothing of them is left', () => {
+  it('ORCH-27, ORCH-73, ALLOC-33: deleting all services after a random history leaves no tasks or containers', () => {
     fc.assert(
       fc.property(config, history(15, [...requests, ...faults]), (given, steps) => {
         const world = play(given, steps);
@@ -581,18 +585,18 @@ describe('a whole cluster over random histories', () => {
     );
   });
 
-  it('the same seed and journal give the same bytes', async () => {
+  it("replaying a random history's journal with the same seed restores exactly the same cluster", async () => {
     await fc.assert(
       fc.asyncProperty(config, history(15, [...requests, ...faults]), async (given, steps) => {
         const live = await LiveCluster.create({ config: given, host: nodeTimers, paused: true });
         const world = new World(live.cluster);
-        // The journal leaves out a last bit of time that is shorter than a millisecond.
+        // Ends with a wait, because the journal omits a final time span shorter than a millisecond.
         for (const step of [...steps, { do: 'wait', time: second } as const]) {
           for (const action of world.actions(step)) {
             if ('pass' in action) await live.pacer.advanceTo(live.cluster.sim.now + action.pass);
             else {
               const { node: asked, ...request } = action;
-              // Not waited for: some answers take time, and some machines are off.
+              // The response isn't awaited, because some responses take virtual time and some nodes are off.
               void live.request(asked, request).catch(() => {});
               await live.pacer.advanceTo(live.cluster.sim.now);
             }

@@ -1,4 +1,5 @@
-// Networks of the swarm that are no overlays, and overlays where a node has their subnet already; all as asked of a real 20.10.
+// Tests swarm networks with drivers other than overlay, and overlays whose subnet a node already uses. All cases were
+// checked on a real Engine 20.10.
 import { beforeEach, describe, expect, it } from 'vitest';
 import { Lab } from '../src/simulation/engine/testing/lab';
 
@@ -12,8 +13,8 @@ const errors = async (service: string) => [
   ...new Set((await lab.tasks(service)).map(({ Status }) => Status.Err ?? '')),
 ];
 
-describe('a swarm network of another driver than overlay', () => {
-  it('ALLOC-12, ALLOC-31: each node makes one of its own, with its own addresses and no names of services', async () => {
+describe('a swarm network with a driver other than overlay', () => {
+  it("ALLOC-12, ALLOC-31: each node has its own copy of a swarm bridge network, where service names don't resolve", async () => {
     const { Id } = await make({ Name: 'own', Driver: 'bridge', Scope: 'swarm' });
     expect((await lab.get('/networks/own')).IPAM).toEqual({ Driver: '', Options: null, Config: [] });
     const Ports = [{ TargetPort: 80, PublishedPort: 8080 }];
@@ -30,7 +31,7 @@ describe('a swarm network of another driver than overlay', () => {
     expect(here!.node).not.toBe(there!.node);
     const { output } = await lab.exec(here!, ['ip', '-o', '-4', 'addr']);
     expect(output).toContain(`inet ${own.IPAM.Config[0].Gateway.replace(/1$/, '2')}/16`);
-    // Networks with a way out come before those without, whatever their names (DISC-38).
+    // Networks with external connectivity get their interfaces first, regardless of their names (DISC-38).
     expect(output).toMatch(/eth0 +inet 172\./);
     const known = async (name: string) => (await lab.get(`/lab/dns?from=${here!.id}&name=${name}`)).answers.length;
     expect([await known('web'), await known('tasks.web'), await known(here!.name), await known(there!.name)]).toEqual([
@@ -43,7 +44,7 @@ describe('a swarm network of another driver than overlay', () => {
     expect((await lab.get('/networks', 'swarm-2')).map(({ Name }: { Name: string }) => Name)).not.toContain('own');
   });
 
-  it('ALLOC-12: it takes the configuration of a network that each node has to have', async () => {
+  it("ALLOC-12: a macvlan swarm network uses the node's config-only network, and tasks fail on a node without it", async () => {
     const IPAM = { Config: [{ Subnet: '192.168.7.0/24', Gateway: '192.168.7.1' }] };
     await make({ Name: 'settings', ConfigOnly: true, IPAM });
     await make({ Name: 'lan', Driver: 'macvlan', Scope: 'swarm', ConfigFrom: { Network: 'settings' } });
@@ -59,7 +60,7 @@ describe('a swarm network of another driver than overlay', () => {
     expect(await errors('two')).toContain('configuration network "settings" does not exist');
   });
 
-  it('ALLOC-12: host exists once, and null is no driver of the swarm', async () => {
+  it('ALLOC-12: a second host network rejects its tasks, and a swarm network with the null driver is refused', async () => {
     await make({ Name: 'other', Driver: 'host', Scope: 'swarm' });
     await lab.service('web', {}, { networks: ['other'] });
     await lab.run(2);
@@ -71,8 +72,8 @@ describe('a swarm network of another driver than overlay', () => {
   });
 });
 
-describe('an overlay', () => {
-  it('ALLOC-15: does not come to a node where a network has its subnet; tasks there are rejected', async () => {
+describe('an overlay network', () => {
+  it('ALLOC-15: a node rejects tasks whose overlay network overlaps one of its local subnets', async () => {
     const on = (subnet: string) => ({ IPAM: { Config: [{ Subnet: subnet }] } });
     await make({ Name: 'mine', ...on('10.101.0.0/24') }, 'swarm-2');
     await make({ Name: 'net', Driver: 'overlay', Attachable: true, ...on('10.101.0.0/16') });
@@ -85,14 +86,14 @@ describe('an overlay', () => {
     await lab.service('lost', {}, { networks: ['docker0'] });
     await lab.run(10);
     expect(await lab.states('lost')).not.toContain('running');
-    // The other way round the node refuses its own.
+    // In the opposite order, the node refuses the local network.
     expect(await lab.ask('POST', '/networks/create', { Name: 'late', ...on('10.101.7.0/24') })).toMatchObject({
       status: 403,
       json: { message: 'Pool overlaps with other one on this address space' },
     });
   });
 
-  it('ALLOC-10: what its creator told the address manager stays', async () => {
+  it('ALLOC-10: an overlay network keeps the IPAM options that it was created with', async () => {
     await make({ Name: 'told', Driver: 'overlay', IPAM: { Options: { a: 'b' } } });
     expect((await lab.get('/networks/told')).IPAM.Options).toEqual({
       a: 'b',
@@ -100,7 +101,7 @@ describe('an overlay', () => {
     });
   });
 
-  it('CTRL-60: a local network of a scope that does not exist asks for a store that is not there', async () => {
+  it('CTRL-60: creating a network with scope global fails with "This node is not a swarm manager"', async () => {
     const { status, json } = await lab.ask('POST', '/networks/create', { Name: 'x', Scope: 'global' });
     expect([status, json.message]).toEqual([500, expect.stringMatching(/^This node is not a swarm manager\. Use /)]);
   });

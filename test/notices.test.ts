@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 
-// A script has no types.
+// The cast is needed because the .mjs script has no type declarations.
 const { notices } = await import('../scripts/build/notices.mjs' as string);
 
 const root = path.resolve(import.meta.dirname, '..');
@@ -13,8 +13,8 @@ const bundle = (inputs: Record<string, number>) => ({
   },
 });
 
-describe('notices', () => {
-  it('tell name, version, licence and licence text of each package that is in a bundle, and of no other', () => {
+describe('third-party notices', () => {
+  it('the notices list the name, version, licence and licence text of bundled packages only', () => {
     const text = notices(
       [bundle({ 'src/a.ts': 9, 'node_modules/yaml/dist/index.js': 9, 'node_modules/ipaddr.js/lib/ipaddr.js': 0 })],
       root,
@@ -24,7 +24,7 @@ describe('notices', () => {
     expect(text).not.toContain('ipaddr.js');
   });
 
-  it('tell of packages that a package has in its own files', () => {
+  it('the notices include packages that a dependency has bundled into its own files', () => {
     const text = notices([bundle({ 'node_modules/just-bash/dist/bundle/browser.js': 9 })], root);
     expect(text).toMatch(/^- just-bash /m);
     expect(text).toMatch(/^- re2js /m);

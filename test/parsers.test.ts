@@ -18,14 +18,17 @@ import { readCluster } from '../src/stack/checks/cluster/read-cluster';
 import type { Path, YamlValue } from '../src/stack/yaml/values';
 import { readScenario } from '../src/trials/scenario/read-scenario';
 
-/** `npm run fuzz` gives each parser its share of the time, and another seed each time; else a few texts are quick. */
+/**
+ * `npm run fuzz` splits its time among the parsers and uses a new seed each run. Otherwise a few inputs with a fixed
+ * seed keep the test fast.
+ */
 const minutes = Number(process.env.FUZZ_MINUTES ?? 0) / 17;
 const runs = minutes > 0 ? { numRuns: 1e9, interruptAfterTimeLimit: minutes * 60_000 } : { seed: 1, numRuns: 150 };
 
 const example = (file: string): string => fs.readFileSync(`examples/${file}`, 'utf8');
 const stack = example('scenarios/shop-stack.yml');
 
-/** Each parser with a text that it reads. */
+/** Each parser, with valid sample inputs. */
 const parsers: Readonly<Record<string, readonly [parse: (text: string) => unknown, ...texts: string[]]>> = {
   'stack files': [
     (text) => {
@@ -98,7 +101,7 @@ const values = [
   '😀',
 ];
 
-/** Changes of a text: a piece of it goes, comes again elsewhere, or gives way to something odd. */
+/** A random mutation of a text: a piece is deleted, duplicated, or replaced with an unusual token. */
 const change = fc.tuple(fc.nat(1_000), fc.nat(30), fc.constantFrom('', 'again', ...pieces, ...values));
 type Change = typeof change extends fc.Arbitrary<infer One> ? One : never;
 
@@ -114,7 +117,7 @@ function changed(text: string, changes: readonly Change[]): string {
   }, text);
 }
 
-/** Forms of YAML that stack files have, often or seldom. */
+/** Samples of common and rare YAML syntax in stack files. */
 const forms = [
   stack,
   `---
@@ -162,16 +165,16 @@ function* pathsIn(value: YamlValue | undefined, path: Path = []): Generator<Path
   for (const [key, item] of Object.entries(value)) yield* pathsIn(item, [...path, Array.isArray(value) ? +key : key]);
 }
 
-describe('what we parse may be any text', () => {
+describe('fuzzing the parsers', () => {
   it.each(Object.entries(parsers))(
-    '%s are read, or refused with a message',
+    'the parser for %s accepts mutated input or refuses it with a message, and never crashes',
     (_, [parse, ...texts]) => {
       const property = fc.property(fc.constantFrom(...texts), fc.array(change, { maxLength: 4 }), (text, changes) => {
         const given = textOf(new TextEncoder().encode(changed(text, changes)));
         try {
           parse(given);
         } catch (error) {
-          // A refusal says what is wrong; these come of faults of our own.
+          // These error types indicate a bug in the parser, not a deliberate refusal.
           expect(
             [TypeError, RangeError, ReferenceError].some((kind) => error instanceof kind),
             String(error),
@@ -185,7 +188,7 @@ describe('what we parse may be any text', () => {
   );
 
   it(
-    'the quick reader of YAML says the same as the thorough one',
+    'the fast YAML parser returns the same values, problems and positions as the full parser',
     () => {
       const property = fc.property(fc.constantFrom(...forms), fc.array(change, { maxLength: 3 }), (text, changes) => {
         const given = changed(text, changes);
@@ -201,7 +204,7 @@ describe('what we parse may be any text', () => {
   );
 
   it(
-    'a file may have any octets',
+    'decoding a file as text accepts arbitrary bytes',
     () => {
       fc.assert(
         fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {

@@ -1,8 +1,9 @@
-// Vitest reads each import through a getter, and through one more for each index file on the way. Plain values in their place
-// save a fifth of the tests' time. Only the helpers in `testing` folders have exports that change.
+// Replaces Vitest's export getters with plain values, which saves a fifth of the test time. Vitest reads each import
+// through one getter, plus one for each index file that re-exports it. Helpers in `testing` folders are skipped,
+// because only their exports change.
 import { beforeAll } from 'vitest';
 
-// This file runs again for each test file of a worker.
+// The set is global, because this file runs again for each test file of a worker.
 globalThis.plainExports ??= new WeakSet();
 const done = globalThis.plainExports;
 

@@ -11,7 +11,7 @@ const publish = (...ports: number[]) => ({
   EndpointSpec: { Ports: ports.map((port) => ({ Protocol: 'tcp', TargetPort: port, PublishedPort: port })) },
 });
 
-/** The cluster of the talk: go-demo behind three proxies, whose routes are kept in a consul on swarm-1. */
+/** Builds the talk's cluster: go-demo behind three proxies, which store their routes in Consul on swarm-1. */
 async function talk(): Promise<Lab> {
   const lab = await Lab.create();
   await lab.run(10);
@@ -45,17 +45,17 @@ const http = (lab: Lab, url: string, more: object = {}): Promise<LabHttpResponse
   lab.must('POST', '/lab/http', { url, ...more });
 const reconfigure = '/v1/docker-flow-proxy/reconfigure?serviceName=go-demo&servicePath=/demo&port=8080';
 
-describe('TALK-17: the proxy', () => {
+describe('TALK-17: docker-flow-proxy', () => {
   let lab: Lab;
   beforeAll(async () => {
     lab = await talk();
   });
 
-  it('has no route at first: 503 from the proxy itself', async () => {
+  it('the proxy responds with 503 while it has no route', async () => {
     expect(await http(lab, 'http://swarm-2/demo/hello')).toMatchObject({ outcome: 'answer', status: 503 });
   });
 
-  it('is told by any node; consul keeps the route and every replica writes it down', async () => {
+  it("a route sent to the proxy on any node is stored in Consul and in every replica's haproxy.cfg", async () => {
     const told = await http(lab, `http://swarm-3:8080${reconfigure}`);
     expect(told).toMatchObject({ outcome: 'answer', status: 200 });
     expect(JSON.parse(told.body!)).toMatchObject({ Status: 'OK', ServiceName: 'go-demo', Port: '8080', Mode: 'swarm' });
@@ -71,7 +71,7 @@ describe('TALK-17: the proxy', () => {
     expect(files[0]).toContain('use_backend go-demo-be if url_go-demo');
   });
 
-  it('sends a request to port 80 of any node by mesh, proxy and VIP to a task, and back', async () => {
+  it('a request to port 80 of any node reaches a task through the routing mesh, the proxy and the VIP', async () => {
     const vip = (await lab.get('/services/go-demo')).Endpoint.VirtualIPs;
     const seen = new Set<string>();
     for (const node of ['swarm-1', 'swarm-2', 'swarm-3', 'swarm-1', '192.168.99.102', 'swarm-3']) {
@@ -87,7 +87,7 @@ describe('TALK-17: the proxy', () => {
     expect([...seen].sort()).toEqual(['go-demo.1', 'go-demo.2', 'go-demo.3']);
   });
 
-  it('tries again where a task does not answer: no request is lost while a node cannot be reached', async () => {
+  it("the proxy retries when a task doesn't respond, so no request fails while a node is unreachable", async () => {
     const running = (await lab.containers()).filter(({ state }) => state === 'running');
     const proxy = running.find(({ name }) => name.startsWith('proxy.'))!;
     const task = running.find(({ name, node }) => /^go-demo\.\d/.test(name) && node !== proxy.node)!;
@@ -101,7 +101,7 @@ describe('TALK-17: the proxy', () => {
     expect(Math.max(...tries)).toBeGreaterThan(1);
   });
 
-  it('gives a replica that starts later the routes from consul', async () => {
+  it('a proxy replica that starts later loads its routes from Consul', async () => {
     await lab.change('proxy', (spec) => {
       spec.Mode.Replicated.Replicas = 4;
     });
@@ -110,7 +110,7 @@ describe('TALK-17: the proxy', () => {
     expect((await lab.exec(fourth, ['cat', '/cfg/haproxy.cfg'])).output).toContain('server go-demo go-demo:8080');
   });
 
-  it('loses no request during a rolling update', async () => {
+  it('no request through the proxy fails during a rolling update', async () => {
     await lab.change('go-demo', (spec) => {
       spec.TaskTemplate.ContainerSpec.Image = 'vfarcic/go-demo:1.1';
       spec.UpdateConfig = { Parallelism: 1, Delay: 5e9, Order: 'stop-first' };
@@ -132,7 +132,7 @@ describe('TALK-17: the proxy', () => {
     expect(images).toEqual(Array(3).fill(expect.stringContaining('vfarcic/go-demo:1.1')));
   });
 
-  it('refuses what would change the meaning of haproxy.cfg, and changes nothing', async () => {
+  it('the proxy refuses incomplete or unsafe route parameters, and leaves haproxy.cfg unchanged', async () => {
     const before = await http(lab, 'http://swarm-1:8080/v1/docker-flow-proxy/config');
     for (const bad of [
       'serviceName=a%0Abackend+x&servicePath=/a&port=80',
@@ -149,19 +149,22 @@ describe('TALK-17: the proxy', () => {
     expect((await http(lab, 'http://swarm-1:8080/v1/docker-flow-proxy/config')).body).toBe(before.body);
   });
 
-  it.skipIf(!hasHaproxy && !process.env.CI)('writes a file that a real haproxy accepts (needs haproxy)', async () => {
-    const more =
-      '/v1/docker-flow-proxy/reconfigure?serviceName=shop&servicePath=/cart,/pay&serviceDomain=shop.example&port=80&srcPort=8443';
-    expect((await http(lab, `http://swarm-1:8080${more}`)).status).toBe(200);
-    const { body } = await http(lab, 'http://swarm-1:8080/v1/docker-flow-proxy/config');
-    expect(body).toContain('acl domain_shop hdr(host) -i shop.example');
-    const file = path.join(mkdtempSync(path.join(tmpdir(), 'haproxy-')), 'haproxy.cfg');
-    writeFileSync(file, body!);
-    // Throws with haproxy's words when it does not accept the file.
-    execFileSync('haproxy', ['-c', '-f', file], { encoding: 'utf8', stdio: 'pipe' });
-  });
+  it.skipIf(!hasHaproxy && !process.env.CI)(
+    'the proxy writes a haproxy.cfg that the real haproxy accepts (needs haproxy)',
+    async () => {
+      const more =
+        '/v1/docker-flow-proxy/reconfigure?serviceName=shop&servicePath=/cart,/pay&serviceDomain=shop.example&port=80&srcPort=8443';
+      expect((await http(lab, `http://swarm-1:8080${more}`)).status).toBe(200);
+      const { body } = await http(lab, 'http://swarm-1:8080/v1/docker-flow-proxy/config');
+      expect(body).toContain('acl domain_shop hdr(host) -i shop.example');
+      const file = path.join(mkdtempSync(path.join(tmpdir(), 'haproxy-')), 'haproxy.cfg');
+      writeFileSync(file, body!);
+      // Throws with haproxy's error message if the file is invalid.
+      execFileSync('haproxy', ['-c', '-f', file], { encoding: 'utf8', stdio: 'pipe' });
+    },
+  );
 
-  it('forgets a service in every replica and in consul', async () => {
+  it('removing a service from the proxy deletes its route from every replica and from Consul', async () => {
     expect((await http(lab, 'http://swarm-2:8080/v1/docker-flow-proxy/remove?serviceName=go-demo')).status).toBe(200);
     const answers = await Promise.all([1, 2, 3].map((n) => http(lab, `http://swarm-${n}/demo/hello`)));
     expect(answers.map(({ status }) => status)).toEqual([503, 503, 503]);
@@ -171,7 +174,7 @@ describe('TALK-17: the proxy', () => {
 });
 
 describe('POST /lab/http', () => {
-  it('DISC-70: says how the name was resolved, which backend was chosen, and what did not answer', async () => {
+  it('DISC-70: POST /lab/http reports the DNS lookup and the response, or why the request failed', async () => {
     const lab = await Lab.create();
     await lab.run(10);
     await lab.network('net');

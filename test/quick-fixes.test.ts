@@ -1,4 +1,4 @@
-// Every quick fix on every fixture, in each way that people lay YAML out.
+// Applies every quick fix to every fixture, in each common YAML layout.
 import { isDeepStrictEqual } from 'node:util';
 import { expect, it } from 'vitest';
 import { isCollection, parseDocument, visit } from 'yaml';
@@ -39,7 +39,7 @@ function read(text: string, cluster?: string) {
   return { document: stack.sources[0]!.document, found };
 }
 
-/** The paths at which two values differ; a list counts as one node. */
+/** Returns the paths at which two values differ. An array counts as a single value. */
 function changes(a: unknown, b: unknown, path: string[] = []): string[][] {
   if (isDeepStrictEqual(a, b)) return [];
   if ([a, b].some((one) => typeof one !== 'object' || one === null || Array.isArray(one))) return [path];
@@ -52,11 +52,11 @@ const fixable = fixtures.filter(({ bad, cluster }) => read(bad, cluster).found.s
 
 it.each<[string, (text: string) => string]>([
   ['as written', (text) => text],
-  ['in blocks', (text) => restyled(text, false)],
-  ['in brackets', (text) => restyled(text, true)],
-  ['with comments and flat lists', (text) => restyled(text, false, false).replace(/(?<=[\w:"])$/gm, ' # a, b')],
-  ['from Windows', (text) => restyled(text, false).trimEnd().replaceAll('\n', '\r\n')],
-])('a quick fix leaves valid YAML, changes only its own node and ends its finding: %s', (_, layout) => {
+  ['in block style', (text) => restyled(text, false)],
+  ['in flow style', (text) => restyled(text, true)],
+  ['with comments and unindented lists', (text) => restyled(text, false, false).replace(/(?<=[\w:"])$/gm, ' # a, b')],
+  ['with CRLF line ends', (text) => restyled(text, false).trimEnd().replaceAll('\n', '\r\n')],
+])('each quick fix resolves its finding, keeps the YAML valid and changes nothing else, in files %s', (_, layout) => {
   const faults: string[] = [];
   let tried = 0;
   for (const { bad, cluster } of fixable) {
@@ -75,7 +75,7 @@ it.each<[string, (text: string) => string]>([
           const { key, value } = before.document.locate(path);
           return ranges.some(({ start }) => start >= (key ?? value).start && start <= value.end);
         };
-        // A fix may add to the service of its finding, declare an object, and raise the version.
+        // A fix may also add keys to its finding's service, declare a top-level object, and raise the file's version.
         const isOwn = (path: string[]) => {
           const adds =
             !before.document.has(path) || /^(?:networks|volumes|secrets|configs|version)$/.test(path.at(-1)!);

@@ -1,9 +1,9 @@
 // Runs the extension tests inside a VS Code extension host. Expects `npm run build` to have been run.
 //   node test/runTest.mjs [--oldest] [PART OF A TEST'S NAME]
-// --oldest runs the short part for the oldest VS Code that package.json allows, in its own offline host.
-// In a desktop VS Code where a window can open and one is found or can be downloaded at once; else, on Linux x64, in the
-// offline host of test/host. VSCODE_PATH names the desktop VS Code to use, VSCODE_DOWNLOAD=1 insists on a downloaded one,
-// VSCODE_OFFLINE=1 on the offline host.
+// --oldest runs a short smoke test in the oldest VS Code that package.json allows, in its own offline host.
+// The tests run in a desktop VS Code if there is a display and VS Code is installed or can be downloaded right away.
+// Otherwise, on Linux x64, they run in the offline host of test/host. VSCODE_PATH names the desktop VS Code to use,
+// VSCODE_DOWNLOAD=1 forces a downloaded one, and VSCODE_OFFLINE=1 forces the offline host.
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -14,7 +14,7 @@ import { hostSupported, installHost, repo } from './host/host.mjs';
 const isOldest = process.argv.includes('--oldest');
 const [part = ''] = process.argv.slice(2).filter((word) => word !== '--oldest');
 
-/** The executable to run, or nothing for one that @vscode/test-electron downloads. */
+/** Returns VS Code's executable, or undefined to let @vscode/test-electron download one. */
 async function executable() {
   if (isOldest) {
     process.env.VSCODE_HOST_DIR = installHost({ oldest: true });
@@ -34,12 +34,12 @@ const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'swarmscope-host-'));
 const folder = path.join(scratch, 'talk');
 const resultFile = path.join(scratch, 'result.json');
 if (isOldest) fs.mkdirSync(folder);
-else fs.cpSync(path.join(repo, 'examples/talk'), folder, { recursive: true }); // tests may write into the workspace
+else fs.cpSync(path.join(repo, 'examples/talk'), folder, { recursive: true }); // Uses a copy, because tests may write into the workspace.
 let broken = false;
 try {
   await runTests({
     vscodeExecutablePath: await executable(),
-    version: process.env.VSCODE_VERSION, // only for the download
+    version: process.env.VSCODE_VERSION, // Only used for the download.
     extensionDevelopmentPath: repo,
     extensionTestsPath: path.join(repo, 'out/host'),
     launchArgs: [folder],
@@ -51,7 +51,7 @@ try {
 }
 const result = fs.existsSync(resultFile) ? JSON.parse(fs.readFileSync(resultFile, 'utf8')) : { passed: 0, failed: 1 };
 if (result.error) console.error(result.error);
-// A host that ends badly after its tests passed is a failure too.
+// A host that exits with an error counts as a failure, even if its tests passed.
 if (broken && result.failed === 0) result.failed = 1;
 fs.rmSync(scratch, { recursive: true, force: true });
 console.log(`${result.passed} passed, ${result.failed} failed`);

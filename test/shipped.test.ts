@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import { marked } from 'marked';
 import { expect, it } from 'vitest';
 
-// A script has no types.
+// The cast is needed because the .mjs script has no type declarations.
 const { forOtherPages } = await import('../scripts/release/shipped.mjs' as string);
 
 const address = 'https://example.com/swarmscope';
@@ -19,7 +19,7 @@ it.each(['README.md', 'CHANGELOG.md'])('the packaged %s has no dead link, with o
   }
 });
 
-it('shows a picture from the repository, and its text without one', () => {
+it('the packaged README links its picture to the repository, or replaces it with text if there is none', () => {
   const text = '![DNS](docs/discovery.gif)\n\nSee [the site](docs/site.md#publish-it), [below](#limits).\n';
   expect(targetsIn(forOtherPages(text, 'README.md', address))).toEqual([
     `${address}/raw/HEAD/docs/discovery.gif`,

@@ -4,7 +4,7 @@ import { Lab } from '../src/simulation/engine/testing/lab';
 let lab: Lab;
 beforeAll(async () => {
   lab = await Lab.create();
-  // A new cluster's docker_gwbridge is to come.
+  // Waits until the new cluster has created docker_gwbridge.
   await lab.run(2);
   await lab.askFor(60, 'POST', '/images/create?fromImage=alpine&tag=latest');
 });
@@ -14,14 +14,14 @@ async function started(name: string, body: object = {}): Promise<void> {
   expect((await lab.askFor(1, 'POST', `/containers/${name}/start`)).status).toBe(204);
 }
 
-it('API-36: subnets that somebody chose come first, with the gateway if that was chosen as well', async () => {
+it('API-36: network inspect lists user-specified subnets first, without an automatically assigned gateway', async () => {
   const Config = [{ Subnet: 'fd00:9::/64' }];
   await lab.must('POST', '/networks/create', { Name: 'mixed', EnableIPv6: true, IPAM: { Config } });
   const shown = (await lab.get('/networks/mixed')).IPAM.Config;
   expect(shown).toEqual([{ Subnet: 'fd00:9::/64' }, { Subnet: expect.any(String), Gateway: expect.any(String) }]);
 });
 
-it('API-42: a container can have an address outside the range from which a network takes them', async () => {
+it("API-42: a container can have a static address outside its network's IP range", async () => {
   const Config = [{ Subnet: '172.40.0.0/24', IPRange: '172.40.0.64/26' }];
   await lab.must('POST', '/networks/create', { Name: 'ranged', IPAM: { Config } });
   const EndpointsConfig = { ranged: { IPAMConfig: { IPv4Address: '172.40.0.200' } } };
@@ -30,14 +30,14 @@ it('API-42: a container can have an address outside the range from which a netwo
   expect(Networks.ranged.IPAddress).toBe('172.40.0.200');
 });
 
-describe('a container that starts', () => {
+describe('a container that is starting', () => {
   it.each([
     ['POST', 'stop?t=0', 204, 'exited'],
     ['POST', 'kill', 204, 'exited'],
     ['POST', 'pause', 204, 'paused'],
     ['POST', 'start', 304, 'running'],
     ['GET', 'top', 200, 'running'],
-  ])('API-42: %s %s waits until it has started', async (method, what, status, state) => {
+  ])('API-42: %s %s on a starting container waits until it has started', async (method, what, status, state) => {
     const name = `slow-${what.replace(/\W.*/, '')}`;
     await lab.must('POST', `/containers/create?name=${name}`, { Image: 'alpine', Cmd: ['sleep', '1000'] });
     const start = lab.ask('POST', `/containers/${name}/start`);
@@ -49,8 +49,8 @@ describe('a container that starts', () => {
   });
 });
 
-describe('networks of a node', () => {
-  it('API-37: all that is wrong with subnets is said at once', async () => {
+describe('node-local networks', () => {
+  it('API-37: network create reports all subnet errors in one message', async () => {
     const Config = [{ Subnet: '10.9.1.0/16', Gateway: '10.8.0.1' }, { Subnet: 'x' }];
     expect(await lab.ask('POST', '/networks/create', { Name: 'wrong', IPAM: { Config } })).toMatchObject({
       status: 400,
@@ -65,7 +65,7 @@ describe('networks of a node', () => {
     });
   });
 
-  it('API-37: one with IPv6 has a subnet of its own for it, and its containers have both addresses', async () => {
+  it('API-37: a network with IPv6 gets an IPv6 subnet, and its containers get IPv4 and IPv6 addresses', async () => {
     await lab.must('POST', '/networks/create', { Name: 'six', EnableIPv6: true });
     const { Config } = (await lab.get('/networks/six')).IPAM;
     expect(Config.map(({ Subnet }: { Subnet: string }) => Subnet)).toEqual([
@@ -79,7 +79,7 @@ describe('networks of a node', () => {
     expect(output).toContain(`inet6 ${GlobalIPv6Address}/64`);
   });
 
-  it('API-42: settings that a network cannot give are refused when a container is made', async () => {
+  it("API-42: container create refuses endpoint settings that the network doesn't support", async () => {
     const EndpointsConfig = { bridge: { IPAMConfig: { IPv4Address: '172.17.0.300' }, Aliases: ['a'] } };
     const body = { Image: 'alpine', NetworkingConfig: { EndpointsConfig } };
     const { status, json } = await lab.ask('POST', '/containers/create', body);
@@ -96,7 +96,7 @@ describe('networks of a node', () => {
   });
 });
 
-it('API-41: of a range of ports on the machine the first free one is taken', async () => {
+it('API-41: a container published on a range of host ports gets the first free port', async () => {
   const PortBindings = { '80/tcp': [{ HostPort: '8080-8081' }] };
   const ports: string[] = [];
   for (const name of ['first', 'second']) {
@@ -108,13 +108,13 @@ it('API-41: of a range of ports on the machine the first free one is taken', asy
   expect((await lab.askFor(1, 'POST', '/containers/third/start')).status).toBe(500);
 });
 
-it('API-80: `/info` has the fields of the version asked for', async () => {
+it('API-80: `/info` returns only the fields of the requested API version', async () => {
   const fields = async (version: string) => Object.keys(await lab.get(`/v${version}/info`));
   expect(await fields('1.49')).toContain('FirewallBackend');
   expect(await fields('1.48')).not.toContain('FirewallBackend');
 });
 
-it('API-41: columns of `docker top` are those of `ps`', async () => {
+it('API-41: `docker top` shows the columns that its `ps` options select', async () => {
   await started('box');
   const top = (words: string) => lab.get(`/containers/box/top?ps_args=${encodeURIComponent(words)}`);
   expect(await top('-eo pid,cmd=WHAT')).toMatchObject({
@@ -125,7 +125,7 @@ it('API-41: columns of `docker top` are those of `ps`', async () => {
   expect((await top('-e')).Titles).toEqual(['PID', 'TTY', 'TIME', 'CMD']);
 });
 
-it('programs ask whether their output is a terminal', async () => {
+it('programs in a container detect whether their output is a terminal', async () => {
   const { output } = await lab.exec(await lab.container('box'), [
     'sh',
     '-c',
@@ -134,7 +134,7 @@ it('programs ask whether their output is a terminal', async () => {
   expect(output).toBe('/etc  /usr\n/etc\n/usr\nyes\n');
 });
 
-it('CTRL-43: a node is found where it says, and others join there', async () => {
+it('CTRL-43: a manager reports its advertised address, and another node joins through it', async () => {
   const own = await Lab.create({ init: false });
   await own.must('POST', '/swarm/init', { ListenAddr: '0.0.0.0:2377', AdvertiseAddr: '10.0.0.1' });
   const { Swarm } = await own.get('/info');
@@ -152,7 +152,7 @@ it('CTRL-43: a node is found where it says, and others join there', async () => 
   expect(await own.get('/nodes')).toHaveLength(2);
 });
 
-describe('what a machine cannot give a container', () => {
+describe("containers that can't start", () => {
   it.each([
     [
       { Devices: [{ PathOnHost: '/nosuch' }] },
@@ -163,7 +163,7 @@ describe('what a machine cannot give a container', () => {
       /^could not select device driver "" with capabilities: \[\[gpu\]\]$/,
     ],
     [{ Links: ['alone:db'] }, /^container [\da-f]{64} not attached to default bridge network$/],
-  ])('API-42: is said when it starts: %j', async (HostConfig, why) => {
+  ])("API-42: container start fails with the engine's error for the host config %j", async (HostConfig, why) => {
     if ('Links' in HostConfig) await started('alone', { HostConfig: { NetworkMode: 'none' } });
     const { Id } = await lab.must('POST', '/containers/create', { Image: 'alpine', HostConfig });
     expect(await lab.askFor(1, 'POST', `/containers/${Id}/start`)).toMatchObject({
@@ -172,14 +172,14 @@ describe('what a machine cannot give a container', () => {
     });
   });
 
-  it('a folder is no program', async () => {
+  it('a container whose command is a directory fails to start', async () => {
     const { Id } = await lab.must('POST', '/containers/create', { Image: 'alpine', Cmd: ['/etc'] });
     const { json } = await lab.askFor(1, 'POST', `/containers/${Id}/start`);
     expect(json.message).toMatch(/exec: "\/etc": is a directory: permission denied/);
   });
 });
 
-it('an image of a container keeps its ports and how it is stopped', async () => {
+it('an image committed from a container keeps its exposed ports, stop signal and volumes', async () => {
   const config = { Image: 'alpine', ExposedPorts: { '80/tcp': {} }, StopSignal: 'SIGINT', Volumes: { '/v': {} } };
   await lab.must('POST', '/containers/create?name=model', config);
   await lab.must('POST', '/commit?container=model&repo=copy');
@@ -190,7 +190,7 @@ it('an image of a container keeps its ports and how it is stopped', async () => 
   });
 });
 
-it('API-70: a volume has the file system that its options name', async () => {
+it('API-70: a volume with tmpfs driver options is mounted as a tmpfs', async () => {
   const DriverOpts = { type: 'tmpfs', device: 'tmpfs', o: 'size=1m' };
   await lab.must('POST', '/volumes/create', { Name: 'quick', DriverOpts });
   await started('mounted', { HostConfig: { Binds: ['quick:/t'] } });
@@ -202,20 +202,20 @@ it('API-70: a volume has the file system that its options name', async () => {
   ]);
 });
 
-it('API-60: an image may have nothing but a program that ends', async () => {
+it('API-60: a container of an image with only one program (tianon/true) runs and exits with code 0', async () => {
   await lab.askFor(60, 'POST', '/images/create?fromImage=tianon/true&tag=latest');
   await lab.must('POST', '/containers/create?name=tiny', { Image: 'tianon/true', Cmd: ['/true'] });
   await lab.askFor(2, 'POST', '/containers/tiny/start');
   expect((await lab.get('/containers/tiny/json')).State).toMatchObject({ Status: 'exited', ExitCode: 0 });
 });
 
-it('API-60: a file of an image is no program', async () => {
+it('API-60: a container whose command is a non-executable file fails to start', async () => {
   const { Id } = await lab.must('POST', '/containers/create', { Image: 'alpine', Cmd: ['/etc/passwd'] });
   const { json } = await lab.askFor(1, 'POST', `/containers/${Id}/start`);
   expect(json.message).toMatch(/exec: "\/etc\/passwd": permission denied/);
 });
 
-it('an image goes with the layers that no other has, and stays while one of its containers runs', async () => {
+it('removing an image deletes its unshared layers, but only untags it while a container runs it', async () => {
   await lab.askFor(60, 'POST', '/images/create?fromImage=redis&tag=7');
   await lab.must('POST', '/containers/create?name=user', { Image: 'redis:7' });
   await lab.askFor(1, 'POST', '/containers/user/start');
@@ -229,7 +229,7 @@ it('an image goes with the layers that no other has, and stays while one of its 
   expect(steps.map((step: object) => Object.keys(step)[0])).toEqual(['Untagged', 'Untagged', 'Deleted', 'Deleted']);
 });
 
-it('API-42: a container sees the limits that it has', async () => {
+it('API-42: a container sees its ulimits and its memory, CPU, shm and tmpfs limits', async () => {
   const Ulimits = [{ Name: 'nofile', Soft: 100, Hard: 200 }];
   const Tmpfs = { '/t': 'size=1m,mode=700' };
   const HostConfig = { Memory: 64 * 1024 ** 2, NanoCpus: 5e8, ShmSize: 1024 ** 2, Ulimits, Tmpfs };
@@ -249,7 +249,7 @@ it('API-42: a container sees the limits that it has', async () => {
   ]);
 });
 
-it('API-42: a container is stopped with the signal that the client names', async () => {
+it('API-42: container stop sends the signal that the request names', async () => {
   await started('killed', { Cmd: ['sh', '-c', 'trap "exit 3" TERM; while :; do sleep 1; done'] });
   await lab.askFor(2, 'POST', '/v1.51/containers/killed/stop?signal=KILL');
   expect((await lab.get('/containers/killed/json')).State.ExitCode).toBe(137);

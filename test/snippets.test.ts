@@ -20,7 +20,7 @@ function read(name: string): [string, Snippet][] {
   );
 }
 
-/** The text that an editor inserts when a person accepts every default and the first of each choice. */
+/** Returns the text that a snippet inserts if the user accepts every default and the first option of each choice. */
 function expand(body: readonly string[]): string {
   return body
     .join('\n')
@@ -31,12 +31,12 @@ function expand(body: readonly string[]): string {
 }
 
 describe('snippets', () => {
-  it.each(read('stack.json'))('%s is YAML, and stays out of completion', (_, snippet) => {
+  it.each(read('stack.json'))('the stack snippet %s is valid YAML and has no completion prefix', (_, snippet) => {
     expect(parse(expand(snippet.body))).toBeTypeOf('object');
     expect(snippet).not.toHaveProperty('prefix');
   });
 
-  it.each(read('shell.json'))('%s is a script that bash accepts', (_, snippet) => {
+  it.each(read('shell.json'))('the shell snippet %s is valid bash, with a translated description', (_, snippet) => {
     const text = expand(snippet.body);
     expect(() => execFileSync('bash', ['-n'], { input: text, stdio: ['pipe', 'pipe', 'pipe'] })).not.toThrow();
     expect(snippet.word).toMatch(/^docker-/);
@@ -44,12 +44,12 @@ describe('snippets', () => {
     expect(text).not.toMatch(/\$\{\d/);
   });
 
-  it('have no prefix twice', () => {
+  it('no two shell snippets have the same prefix', () => {
     const prefixes = read('shell.json').map(([, snippet]) => snippet.word);
     expect(new Set(prefixes).size).toBe(prefixes.length);
   });
 
-  it('TALK-9…18: the commands of the talk come out as they were typed', () => {
+  it('TALK-9…18: the shell snippets expand to the commands typed in the talk', () => {
     const bodies = new Map(read('shell.json').map(([, snippet]) => [snippet.word, expand(snippet.body)]));
     expect(bodies.get('docker-service-vip')).toContain(
       'docker service create \\\n  --name wordpressapp \\\n  --replicas 5 \\\n  --publish 80:80/tcp',

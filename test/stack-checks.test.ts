@@ -3,30 +3,30 @@ import { loadStack } from '../src/stack';
 import { checkStacks, english } from '../src/stack/checks';
 import { publicStacks } from './conformance/stacks';
 
-/** What is wrong with stacks as people publish them, and why it is true. All else would be a false alarm. */
+/** The correct findings in each public-style stack, as "line code". Any other finding is a false alarm. */
 const defended: Readonly<Record<string, readonly string[]>> = {
   'features.yml': [
     '34 ignored-key',
-    // A volume without a name, on purpose.
+    // The file deliberately has an anonymous volume.
     '49 anonymous-volume',
-    // A host port, start-first and as many replicas as the smallest cluster has nodes.
+    // The service has a host port, start-first, and as many replicas as the smallest cluster has nodes.
     '80 update-deadlock',
   ],
-  // A swarm ignores shm_size, and the quotes stay in the variable.
+  // Swarm ignores shm_size, and the quotes become part of the variable's value.
   'print-shop.yml': ['5 ignored-key', '7 kept-quotes'],
-  // Its nginx has no settings, so it listens on 80 alone.
+  // This stack's nginx has no configuration, so it listens only on port 80.
   'map-tiles.yml': ['13 port-not-served', '13 port-not-served'],
-  // Docker Hub had these images until 2025.
+  // These images were on Docker Hub only until 2025.
   'redis-sentinel.yml': ['4 gone-image', '10 gone-image', '19 gone-image'],
   'spark.yml': ['4 gone-image', '8 gone-image'],
 };
 
-/** True in most of them: their data is gone when a node is lost, unless somebody takes care of it. */
+/** Findings that are correct for most of these stacks: without extra precautions, they lose their data with a node. */
 const expected: ReadonlySet<string> = new Set(['local-data']);
 
 describe('stacks in the style of public ones', () => {
   for (const { name, files } of publicStacks()) {
-    it(`${name} gives no false alarm`, () => {
+    it(`the stack checks raise no false alarm for ${name}`, () => {
       const text = files[name]!;
       const stack = loadStack({ files: [{ name, text }], folder: '/stack', env: {}, keepUnset: true });
       const found = checkStacks([{ stack }]).filter(

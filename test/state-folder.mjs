@@ -1,4 +1,5 @@
-// Shells keep their history and the originals of changed files in the user's state folder. Tests and their programs get another one.
+// Gives tests and their child processes a temporary state folder. Otherwise shells would store their history and
+// backups of changed files in the user's state folder.
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';

@@ -1,4 +1,4 @@
-// Rules of the swarm that are seen at the door only: whole clusters, asked as clients ask.
+// Tests the swarm rules that are visible only through the Engine API, on whole clusters.
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Node, RestartPolicy, Service, ServiceSpec, Swarm, SystemInfo, Task, TaskExplanation } from '../src/api';
 import { Cluster } from '../src/simulation/engine/cluster';
@@ -27,7 +27,7 @@ function ask(method: string, path: string, body?: unknown, node = 'swarm-1'): En
 
 const get = <T>(path: string, node?: string): T => ask('GET', path, undefined, node).json as T;
 
-/** Status and message of a refusal. */
+/** Sends a request that should fail, and returns its status and error message. */
 function refused(method: string, path: string, body?: unknown, node?: string): [number, string] {
   const { status, json } = ask(method, path, body, node);
   return [status, (json as { message: string }).message];
@@ -51,7 +51,7 @@ function create(spec: Partial<ServiceSpec> = {}): string {
 beforeEach(() => form());
 
 describe('joining, leaving, locking', () => {
-  it('CTRL-25: leaving without a swarm, and a second swarm', () => {
+  it("CTRL-25: a node can't leave when it is in no swarm, nor init when it is already in one", () => {
     form({ init: false });
     expect(refused('POST', '/swarm/leave')).toEqual([503, 'This node is not part of a swarm']);
     form();
@@ -61,7 +61,7 @@ describe('joining, leaving, locking', () => {
     ]);
   });
 
-  it('CTRL-43: managers are reached on port 2377, data on 4789', () => {
+  it('CTRL-43: a new swarm uses port 2377 for managers and port 4789 for data', () => {
     const info = get<{ Swarm: { RemoteManagers: { Addr: string }[] } }>('/info').Swarm;
     expect(info.RemoteManagers.map(({ Addr }) => Addr)).toEqual(['192.168.99.101:2377']);
     expect(get<{ DataPathPort: number }>('/swarm').DataPathPort).toBe(4789);
@@ -69,7 +69,7 @@ describe('joining, leaving, locking', () => {
     expect(manager?.ManagerStatus?.Addr).toBe('192.168.99.101:2377');
   });
 
-  it('CTRL-51: a locked manager tells so, and takes the right key only', () => {
+  it('CTRL-51: a locked manager refuses requests until it is unlocked with the right key', () => {
     expect(refused('POST', '/swarm/unlock', { UnlockKey: 'x' })).toEqual([409, 'swarm is not locked']);
     const swarm = get<{ Version: { Index: number }; Spec: object }>('/swarm');
     const EncryptionConfig = { AutoLockManagers: true };
@@ -96,7 +96,7 @@ describe('joining, leaving, locking', () => {
     expect(ask('GET', '/services').status).toBe(200);
   });
 
-  it('CTRL-70: two managers are warned of', () => {
+  it('CTRL-70: /info warns about a swarm with two managers', () => {
     expect((get<SystemInfo>('/info').Swarm as { Warnings?: string[] }).Warnings ?? []).toEqual([]);
     form({ managers: 2 });
     expect((get<SystemInfo>('/info').Swarm as { Warnings?: string[] }).Warnings).toEqual([
@@ -125,7 +125,7 @@ describe('certificates', () => {
     expect(ask('POST', update, { ...Spec, CAConfig: { ...Spec.CAConfig, ...CAConfig } }).status).toBe(200);
   }
 
-  /** What `docker node ls` makes of a node's certificate. */
+  /** Returns each node's TLS status as `docker node ls` would show it, sorted by host name. */
   function statuses(): string[] {
     const wanted = JSON.stringify(swarm().TLSInfo);
     return get<Node[]>('/nodes')
@@ -133,7 +133,7 @@ describe('certificates', () => {
       .map((node) => (JSON.stringify(node.Description.TLSInfo) === wanted ? 'Ready' : 'Needs Rotation'));
   }
 
-  it('CTRL-40: a root rotation gives a new certificate to each node, then new join tokens', () => {
+  it('CTRL-40: a root CA rotation issues a new certificate to each node, and then new join tokens', () => {
     const before = swarm();
     configure({ ForceRotate: 1 });
     const during = swarm();
@@ -158,7 +158,7 @@ describe('certificates', () => {
     expect(statuses()).toEqual(['Ready', 'Ready', 'Ready']);
   });
 
-  it('goes over to the root that is given, back again at once, and shows neither it nor its key', () => {
+  it('the swarm rotates to a supplied root CA, keeps it out of the spec, and cancels a rotation that is reverted', () => {
     const first = swarm().TLSInfo;
     configure({ SigningCACert: `some text\n${certificateOne}`, SigningCAKey: keyOne });
     expect(swarm()).toMatchObject({ RootRotationInProgress: true, TLSInfo: { TrustRoot: first.TrustRoot } });
@@ -178,14 +178,14 @@ describe('certificates', () => {
     ]);
   });
 
-  it('keeps external authorities in the spec, as recorded', () => {
+  it('the swarm spec and /info show external CAs, as on a real engine', () => {
     configure({ ExternalCAs: [{ Protocol: 'cfssl', URL: 'https://ca.example/sign' }] });
     const shown = { ExternalCAs: [{ Protocol: 'cfssl', URL: 'https://ca.example/sign', CACert: '' }] };
     expect(swarm().Spec.CAConfig).toMatchObject(shown);
     expect(get<SystemInfo>('/info')).toMatchObject({ Swarm: { Cluster: { Spec: { CAConfig: shown } } } });
   });
 
-  it('a node that is away holds a root rotation up until it is back, or removed', () => {
+  it('a root CA rotation waits for an offline node until it returns or is removed', () => {
     cluster.powerOff('swarm-2');
     cluster.powerOff('swarm-3');
     cluster.sim.runFor(minute);
@@ -205,7 +205,7 @@ describe('certificates', () => {
     expect(statuses()).toEqual(['Ready', 'Ready']);
   });
 
-  it('another root rotation takes the place of the one in progress, also under another leader', () => {
+  it('a second root CA rotation replaces the one in progress, and completes after a leader change', () => {
     form({ managers: 3 });
     configure({ ForceRotate: 1 });
     cluster.sim.runFor(second);
@@ -221,7 +221,7 @@ describe('certificates', () => {
     expect(statuses()).toEqual(['Ready', 'Ready', 'Ready']);
   });
 
-  it('CTRL-42: nodes that reach their managers renew in time, and nothing happens for that', () => {
+  it('CTRL-42: connected nodes renew their certificates in time, without any simulation events', () => {
     cluster.sim.runFor(minute);
     const events = cluster.sim.executed;
     cluster.sim.runFor(1_000 * day);
@@ -233,7 +233,7 @@ describe('certificates', () => {
     expect(get<Node[]>('/nodes').map(({ Status }) => Status.State)).toEqual(['ready', 'ready', 'ready']);
   });
 
-  it('CTRL-42: a node that was away for longer than its certificate lives must join again', () => {
+  it('CTRL-42: a node whose certificate expired while it was offline must join the swarm again', () => {
     const expired = 'Swarm certificates have expired. To replace them, leave the swarm and join again.';
     cluster.powerOff('swarm-2');
     cluster.sim.runFor(91 * day);
@@ -256,7 +256,7 @@ describe('certificates', () => {
     expect(get<Node[]>('/nodes').map(({ Status }) => Status.State)).toEqual(['ready', 'down', 'ready', 'ready']);
   });
 
-  it('CTRL-42: a certificate is not renewed in the first half of its life', () => {
+  it("CTRL-42: a node's certificate isn't renewed in the first half of its lifetime", () => {
     cluster.sim.runFor(40 * day);
     cluster.powerOff('swarm-2');
     cluster.sim.runFor(51 * day);
@@ -264,7 +264,7 @@ describe('certificates', () => {
     expect(get<SystemInfo>('/info', 'swarm-2').Swarm.LocalNodeState).toBe('error');
   });
 
-  it('a root rotation asks 30 nodes at a time', () => {
+  it('a root CA rotation renews the certificates of 30 nodes at a time', () => {
     form({ nodes: Array.from({ length: 40 }, () => ({})) });
     cluster.sim.runFor(minute);
     configure({ ForceRotate: 1 });
@@ -274,7 +274,7 @@ describe('certificates', () => {
     expect(statuses().filter((status) => status === 'Ready')).toHaveLength(40);
   });
 
-  it('CTRL-42: a new expiry holds for certificates that are issued from then on', () => {
+  it('CTRL-42: a changed NodeCertExpiry applies only to certificates issued afterwards', () => {
     const away = (name: string): string => {
       cluster.powerOff(name);
       cluster.sim.runFor(2 * hour);
@@ -288,7 +288,7 @@ describe('certificates', () => {
     cluster.sim.runFor(minute);
     expect(away('swarm-2')).toBe('error');
     expect(away('swarm-1')).toBe('error');
-    // A manager that does not run is none to be careful with.
+    // A manager that isn't running may leave without --force.
     expect(ask('POST', '/swarm/leave', undefined, 'swarm-1').status).toBe(200);
   });
 });
@@ -296,7 +296,10 @@ describe('certificates', () => {
 const lostQuorum =
   "rpc error: code = Unknown desc = The swarm does not have a leader. It's possible that too few managers are online. Make sure more than half of the managers are online.";
 
-/** A request that may have to wait; its answer once there is one. */
+/**
+ * Sends a request and lets up to `seconds` pass. Returns the response and its delay in seconds, or undefined if none
+ * arrived.
+ */
 async function wait(method: string, path: string, seconds: number, body?: unknown, node = 'swarm-1') {
   const request = { method, path, body, headers: { 'content-type': 'application/json' } };
   let answer: EngineResponse | undefined;
@@ -311,10 +314,10 @@ async function wait(method: string, path: string, seconds: number, body?: unknow
   return undefined;
 }
 
-describe('the swarm itself', () => {
+describe("the swarm's own settings", () => {
   const swarm = () => get<{ Version: { Index: number }; Spec: object; DefaultAddrPool: string[] | null }>('/swarm');
 
-  it('ORCH-9: an update replaces the whole spec; another name, and nonsense, are refused', () => {
+  it('ORCH-9: a swarm update replaces the whole spec, and refuses a name other than "default"', () => {
     const path = () => `/swarm/update?version=${swarm().Version.Index}`;
     expect(refused('POST', path(), { Name: 'x' })).toEqual([400, 'swarm spec must be named "default"']);
     const Orchestration = { TaskHistoryRetentionLimit: -1 };
@@ -331,7 +334,7 @@ describe('the swarm itself', () => {
     });
   });
 
-  it('ORCH-9: an external authority is shown again, defaults of tasks are not (recorded)', () => {
+  it('ORCH-9: after a swarm update, the spec shows external CAs but not task defaults (recorded)', () => {
     const CAConfig = { ExternalCAs: [{ Protocol: 'CFSSL', URL: 'https://x' }] };
     const TaskDefaults = { LogDriver: { Name: 'json-file' } };
     const path = `/swarm/update?version=${swarm().Version.Index}`;
@@ -343,7 +346,7 @@ describe('the swarm itself', () => {
     expect(swarm().Spec).not.toHaveProperty('TaskDefaults.LogDriver');
   });
 
-  it('ALLOC-10, CTRL-8: a sole manager leads again soon after it is back, and shows the default pool from then on', () => {
+  it('ALLOC-10, CTRL-8: a restarted sole manager leads again within seconds, and then shows the default address pool', () => {
     expect(swarm().DefaultAddrPool).toBeNull();
     cluster.powerOff('swarm-1');
     cluster.sim.runFor(5 * second);
@@ -354,7 +357,7 @@ describe('the swarm itself', () => {
     expect(get<Node[]>('/nodes').map(({ Status }) => Status.State)).toEqual(['ready', 'ready', 'ready']);
   });
 
-  it('ALLOC-10, CTRL-43: pools, subnet size and data path port of a new swarm (recorded)', async () => {
+  it('ALLOC-10, CTRL-43: swarm init validates the address pools, subnet size and data path port (recorded)', async () => {
     const init = async (request: object): Promise<[number, unknown]> => {
       form({ init: false });
       const { status, json } = (await wait('POST', '/swarm/init', 5, { ListenAddr: '0.0.0.0:2377', ...request }))!;
@@ -384,7 +387,7 @@ describe('the swarm itself', () => {
     expect(shown()).toEqual([['10.0.0.0/8'], 24, '10.0.0.0/24']);
   });
 
-  it('CTRL-51: a sealed manager does not know who it is', () => {
+  it("CTRL-51: a locked manager's /info has no node ID and no remote managers", () => {
     const { Version, Spec } = swarm();
     const EncryptionConfig = { AutoLockManagers: true };
     ask('POST', `/swarm/update?version=${Version.Index}`, { ...Spec, EncryptionConfig });
@@ -399,7 +402,7 @@ describe('the swarm itself', () => {
   });
 });
 
-describe('without a leader', () => {
+describe('a swarm without a leader', () => {
   const loseQuorum = () => {
     form({ managers: 3 });
     for (const name of ['swarm-2', 'swarm-3']) cluster.powerOff(name);
@@ -410,7 +413,7 @@ describe('without a leader', () => {
   };
   const spec = { Name: 'web', TaskTemplate: { ContainerSpec: { Image: 'nginx' } } };
 
-  it('CTRL-5: until the leader steps down it answers reads; a write fails then', async () => {
+  it('CTRL-5: a leader without quorum serves reads, and fails a pending write when it steps down', async () => {
     loseQuorum();
     cluster.sim.runFor(5 * second);
     expect(get<Node[]>('/nodes').map(({ ManagerStatus }) => ManagerStatus?.Reachability)).toEqual([
@@ -426,7 +429,7 @@ describe('without a leader', () => {
     ]);
   });
 
-  it('CTRL-5: a write that waits is done once, when the others are back before the leader stepped down', async () => {
+  it('CTRL-5: a pending write is applied once if the quorum returns before the leader steps down', async () => {
     loseQuorum();
     const answer = wait('POST', '/services/create', 30, spec);
     cluster.sim.runFor(5 * second);
@@ -435,7 +438,7 @@ describe('without a leader', () => {
     expect(get<Service[]>('/services')).toHaveLength(1);
   });
 
-  it('CTRL-4, CTRL-5: requests wait out their 20 s at first, reads and writes alike, and change nothing', async () => {
+  it('CTRL-4, CTRL-5: just after the leader is lost, reads and writes time out after 20 s and change nothing', async () => {
     loseLeader();
     const late = { message: 'rpc error: code = DeadlineExceeded desc = context deadline exceeded' };
     expect(await wait('GET', '/services', 19)).toBeUndefined();
@@ -448,7 +451,7 @@ describe('without a leader', () => {
     expect(get('/services')).toEqual([]);
   });
 
-  it('CTRL-3, CTRL-5: later all that goes through the leader is refused at once, reads too', async () => {
+  it('CTRL-3, CTRL-5: 30 s after the quorum is lost, swarm reads and writes fail immediately', async () => {
     loseQuorum();
     cluster.sim.runFor(30 * second);
     for (const path of [
@@ -469,7 +472,7 @@ describe('without a leader', () => {
     expect(ask('GET', '/networks').status).toBe(200);
   });
 
-  it('CTRL-7: GET /info waits as well, then tells the error and a cluster that holds nothing', async () => {
+  it('CTRL-7: without a leader, GET /info first waits 20 s, and later reports the error and an empty cluster', async () => {
     loseLeader();
     const answer = (await wait('GET', '/info', 30))!;
     expect(answer).toMatchObject({ after: 20, status: 200 });
@@ -480,7 +483,7 @@ describe('without a leader', () => {
     for (const absent of ['Nodes', 'Managers']) expect(Swarm).not.toHaveProperty(absent);
   });
 
-  it('CTRL-9: a forced new cluster keeps all objects, and replaces the tasks of its node', async () => {
+  it('CTRL-9: --force-new-cluster keeps all objects, and replaces the tasks on its own node', async () => {
     form({ managers: 3 });
     create({ Mode: { Replicated: { Replicas: 3 } } });
     for (const name of ['swarm-2', 'swarm-3']) cluster.powerOff(name);
@@ -503,7 +506,7 @@ describe('without a leader', () => {
     });
   });
 
-  it('CTRL-9, CTRL-50: a forced new cluster takes the wishes that come with it, and keeps the rest', async () => {
+  it("CTRL-9, CTRL-50: --force-new-cluster applies the request's autolock setting, and keeps the rest of the spec", async () => {
     form({ managers: 1 });
     const spec = () => get<Swarm>('/swarm').Spec;
     const { Version, Spec } = get<Swarm>('/swarm');
@@ -518,7 +521,7 @@ describe('without a leader', () => {
     expect(spec()).toMatchObject({ Labels: { a: 'b' }, Orchestration, EncryptionConfig: { AutoLockManagers: false } });
   });
 
-  it('CTRL-4, CTRL-8: a write waits for the next leader, and is done then', async () => {
+  it('CTRL-4, CTRL-8: a write during an election waits for the new leader and then succeeds', async () => {
     form({ managers: 3 });
     cluster.powerOff('swarm-1');
     const answer = (await wait('POST', '/services/create', 30, spec, 'swarm-2'))!;
@@ -529,7 +532,7 @@ describe('without a leader', () => {
     expect(refused('POST', '/services/create', create, 'swarm-3')[0]).toBe(409);
   });
 
-  it('CTRL-62: a promoted node is told so until its manager has joined', () => {
+  it('CTRL-62: a promoted node responds "Manager is being prepared" until its manager has joined', () => {
     const { ID, Spec, Version } = get<Node>('/nodes/swarm-2');
     ask('POST', `/nodes/${ID}/update?version=${Version.Index}`, { ...Spec, Role: 'manager' });
     const heard = new Set<string>();
@@ -547,7 +550,7 @@ describe('without a leader', () => {
 });
 
 describe('nodes', () => {
-  it('ORCH-2: a node shows its wish, its description and its state; workers have no manager status', () => {
+  it('ORCH-2: a node shows its spec, description and status, and a worker has no manager status', () => {
     const nodes = get<Node[]>('/nodes');
     const worker = nodes.find((node) => node.Description.Hostname === 'swarm-2')!;
     expect(worker).toMatchObject({
@@ -559,14 +562,14 @@ describe('nodes', () => {
       Status: { State: 'ready', Addr: '192.168.99.102' },
     });
     expect(worker).not.toHaveProperty('ManagerStatus');
-    // What only the managers keep is not shown.
+    // The API hides the managers' internal fields.
     for (const hidden of ['Role', 'Attachments']) expect(worker).not.toHaveProperty(hidden);
     const { Version, Spec, ID } = worker;
     ask('POST', `/nodes/${ID}/update?version=${Version.Index}`, { ...Spec, Role: 'manager' });
     expect(get<Node>(`/nodes/${ID}`).Spec.Role).toBe('manager');
   });
 
-  it('SCHED-61: resources follow the machine', () => {
+  it("SCHED-61: a node reports its machine's CPUs and memory as its resources", () => {
     form({ nodes: [{ cpus: 3, memoryBytes: 5 * 2 ** 30 }] });
     expect(get<Node[]>('/nodes')[0]?.Description.Resources).toMatchObject({
       NanoCPUs: 3e9,
@@ -574,7 +577,7 @@ describe('nodes', () => {
     });
   });
 
-  it('SCHED-62: plugins are sorted by type, then name, with the built-in ones', () => {
+  it('SCHED-62: a node lists its plugins, including the built-in ones, sorted by type and name', () => {
     const Plugins = get<Node[]>('/nodes')[0]!.Description.Engine!.Plugins!;
     const names = Plugins.map(({ Type, Name }) => `${Type} ${Name}`);
     expect(names).toEqual([...names].sort());
@@ -584,7 +587,7 @@ describe('nodes', () => {
     expect(names).toContain('Volume local');
   });
 
-  it('CTRL-26: availability changes also while the node is away; nonsense is refused', () => {
+  it("CTRL-26: a down node's availability can be changed, and an invalid availability or role is refused", () => {
     cluster.powerOff('swarm-3');
     cluster.sim.runFor(30 * second);
     const node = get<Node>('/nodes/swarm-3');
@@ -596,7 +599,7 @@ describe('nodes', () => {
     expect(get<Node>('/nodes/swarm-3').Spec.Availability).toBe('drain');
   });
 
-  it('ORCH-100: pause keeps what runs, drain moves it, and active moves nothing back', () => {
+  it("ORCH-100: pausing a node keeps its tasks, draining moves them, and activating doesn't move them back", () => {
     const id = create({ Mode: { Replicated: { Replicas: 3 } } });
     const node = get<Node>('/nodes/swarm-2');
     const set = (Availability: string) => {
@@ -615,7 +618,7 @@ function tasksOf(service: string): Task[] {
 }
 
 describe('services, tasks, networks', () => {
-  it('ORCH-5, ORCH-6: what a task template says is kept, and a task shows it with where it runs', () => {
+  it('ORCH-5, ORCH-6: a service keeps its task template, and its task shows the spec, node and addresses', () => {
     ask('POST', '/networks/create', { Name: 'net', Driver: 'overlay' });
     const { Id } = get<{ Id: string }>('/networks/net');
     const TaskTemplate = {
@@ -651,7 +654,7 @@ describe('services, tasks, networks', () => {
     expect(get<Task>(`/tasks/${task!.ID}`).Version.Index).toBeGreaterThan(before);
   });
 
-  it('ORCH-86, ORCH-90: a command that ends at once runs for a moment, so an update takes the next slots before it pauses', () => {
+  it('ORCH-86, ORCH-90: an update whose tasks exit immediately still replaces the next batch before it pauses', () => {
     const UpdateConfig = { Parallelism: 2, FailureAction: 'pause' } as const;
     const TaskTemplate = { ContainerSpec: { Image: 'nginx' }, RestartPolicy: { Condition: 'none' } } as const;
     const id = create({ Mode: { Replicated: { Replicas: 4 } }, UpdateConfig, TaskTemplate });
@@ -663,7 +666,7 @@ describe('services, tasks, networks', () => {
     expect(get<Task[]>('/tasks').filter(({ Status }) => Status.State === 'failed')).toHaveLength(4);
   });
 
-  it('ORCH-97: what a client asks again and again while it waits for a service changes nothing', () => {
+  it("ORCH-97: polling a service, its tasks and the nodes during an update doesn't change the store", () => {
     const id = create({ Mode: { Replicated: { Replicas: 2 } } });
     const { Version, Spec } = get<Service>(`/services/${id}`);
     ask('POST', `/services/${id}/update?version=${Version.Index}`, {
@@ -683,13 +686,13 @@ describe('services, tasks, networks', () => {
       get(`/services?status=true`);
     }
     expect(store.index).toBe(before);
-    // The update goes its way, looked at or not.
+    // The update proceeds whether or not a client polls it.
     expect(get<Service>(`/services/${id}`).UpdateStatus?.State).toBe('updating');
     cluster.sim.runFor(60 * second);
     expect(get<Service>(`/services/${id}`).UpdateStatus?.State).toBe('completed');
   });
 
-  it('SCHED-28, ORCH-88: a task that fitted nowhere ends when it is replaced, and does not hold its successor up', () => {
+  it("SCHED-28, ORCH-88: an unschedulable task shuts down when it is replaced, and doesn't delay its replacement", () => {
     const Placement = { Constraints: ['node.labels.disk==ssd'] };
     const id = create({ TaskTemplate: { ContainerSpec: { Image: 'nginx' }, Placement } });
     expect(tasksOf(id)[0]!.Status.Err).toContain('scheduling constraints not satisfied on 3 nodes');
@@ -706,7 +709,7 @@ describe('services, tasks, networks', () => {
     ]);
   });
 
-  it('ORCH-3, ORCH-44: the first iteration of a job is shown as an empty version, later ones by their number', () => {
+  it("ORCH-3, ORCH-44: a job's first JobIteration is an empty object, and later ones have an index", () => {
     const TaskTemplate = { ContainerSpec: { Image: 'alpine', Command: ['true'] } };
     const id = create({ Name: 'job', TaskTemplate, Mode: { ReplicatedJob: {} } });
     expect(get<Service>(`/services/${id}`).JobStatus?.JobIteration).toEqual({});
@@ -716,7 +719,7 @@ describe('services, tasks, networks', () => {
     expect(get<Service>(`/services/${id}`).JobStatus?.JobIteration).toEqual({ Index: 1 });
   });
 
-  it('ORCH-15: containers are named by service, slot and task; by the node where there is no slot, also the first of a job', () => {
+  it("ORCH-15: a task's container is named SERVICE.SLOT.TASK, with the node ID if the slot is missing or 0", () => {
     const TaskTemplate = { ContainerSpec: { Image: 'alpine', Command: ['sleep', '999'] } };
     const replicated = create({ Name: 'web', TaskTemplate });
     const global = create({ Name: 'agent', TaskTemplate, Mode: { Global: {} } });
@@ -731,7 +734,7 @@ describe('services, tasks, networks', () => {
     expect(tasksOf(job).map(({ Slot }) => Slot ?? 0)).toEqual(expect.arrayContaining([0, 1]));
   });
 
-  it('ORCH-3: how many tasks run, are wanted and are done is told on request only', () => {
+  it('ORCH-3: the service list has running, desired and completed task counts only with status=true', () => {
     create({ Mode: { Replicated: { Replicas: 2 } } });
     const TaskTemplate = { ContainerSpec: { Image: 'alpine', Command: ['true'] } };
     create({ Name: 'job', TaskTemplate, Mode: { ReplicatedJob: { MaxConcurrent: 1, TotalCompletions: 3 } } });
@@ -743,7 +746,7 @@ describe('services, tasks, networks', () => {
     });
   });
 
-  it('ORCH-32, ORCH-52, ORCH-102: what becomes of tasks on a node without power, and when it is back (as recorded)', () => {
+  it("ORCH-32, ORCH-52, ORCH-102: a powered-off node's tasks are replaced by restart policy, and fail when it returns (recorded)", () => {
     const replicated = (Name: string, RestartPolicy: RestartPolicy): string =>
       create({
         Name,
@@ -774,7 +777,7 @@ describe('services, tasks, networks', () => {
     expect(states()).toEqual([back, 'running:running running:running shutdown:failed', back, back]);
   });
 
-  it('ORCH-8: networks in tasks have the shape of swarm objects, with the VXLAN ID', () => {
+  it("ORCH-8: a task's network attachment contains the full swarm network object, with its VXLAN ID", () => {
     ask('POST', '/networks/create', { Name: 'net', Driver: 'overlay', Attachable: true });
     const id = create({ TaskTemplate: { ContainerSpec: { Image: 'nginx' }, Networks: [{ Target: 'net' }] } });
     expect(tasksOf(id)[0]!.NetworksAttachments![0]!.Network).toMatchObject({
@@ -785,7 +788,7 @@ describe('services, tasks, networks', () => {
     expect(get<object>('/networks/net')).toHaveProperty('Scope', 'swarm');
   });
 
-  it('ORCH-115: a bind mount without its source is rejected, again and again', () => {
+  it("ORCH-115: tasks whose bind mount source doesn't exist are rejected repeatedly", () => {
     const Mounts = [{ Type: 'bind' as const, Source: '/no/such', Target: '/data' }];
     const id = create({ TaskTemplate: { ContainerSpec: { Image: 'nginx', Mounts } } });
     const rejected = tasksOf(id).filter((task) => task.Status.State === 'rejected');
@@ -795,7 +798,7 @@ describe('services, tasks, networks', () => {
     );
   });
 
-  it('ALLOC-36: networks of one node are not for services', () => {
+  it('ALLOC-36: service create refuses a node-local network', () => {
     ask('POST', '/networks/create', { Name: 'local', Driver: 'bridge' });
     const TaskTemplate = { ContainerSpec: { Image: 'nginx' }, Networks: [{ Target: 'local' }] };
     expect(refused('POST', '/services/create', { Name: 'web', TaskTemplate })).toEqual([
@@ -809,7 +812,7 @@ describe('services, tasks, networks', () => {
     ]);
   });
 
-  it('CTRL-63: overlay networks need a manager', () => {
+  it("CTRL-63: creating an overlay network fails on a node that isn't a swarm manager", () => {
     form({ init: false });
     expect(refused('POST', '/networks/create', { Name: 'net', Driver: 'overlay' })).toEqual([
       403,
@@ -818,7 +821,7 @@ describe('services, tasks, networks', () => {
   });
 });
 
-describe('explanations', () => {
+describe('task explanations', () => {
   function explained(service: string): TaskExplanation[] {
     const filters = encodeURIComponent(JSON.stringify({ service: [service] }));
     return get<Task[]>(`/tasks?filters=${filters}`).map(({ ID }) => get(`/lab/tasks/${ID}/explain`));
@@ -835,7 +838,7 @@ describe('explanations', () => {
     Mode: { Replicated: { Replicas: 8 } },
   });
 
-  it('ALLOC-24, ORCH-114: a full subnet is named by tasks that are NEW and by those that wait on their node', () => {
+  it('ALLOC-24, ORCH-114: the explanations of new and assigned tasks name the subnet that is full', () => {
     network('tiny', '10.77.0.0/29');
     create(on('tiny'));
     const full = 'remove tasks or services from the network tiny: 10.77.0.0/29 has no address left';
@@ -847,7 +850,7 @@ describe('explanations', () => {
     }
   });
 
-  it('a task is found by the name that docker service ps gives it, and the newest of its slot is meant', () => {
+  it('the explain route accepts a task name like web.2, and explains the newest task of that slot', () => {
     create({ TaskTemplate: { ContainerSpec: { Image: 'nginx' } }, Mode: { Replicated: { Replicas: 2 } } });
     cluster.sim.runFor(10 * second);
     const newest = (): TaskExplanation => get('/lab/tasks/web.2/explain');
@@ -860,7 +863,7 @@ describe('explanations', () => {
     expect(ask('GET', '/lab/tasks/web.3/explain').status).toBe(404);
   });
 
-  it('ALLOC-15: an overlapping network is named with what is wrong with it', () => {
+  it("ALLOC-15: a task's explanation names its overlapping network and suggests another subnet", () => {
     network('first', '10.78.0.0/24');
     network('second', '10.78.0.0/25');
     create(on('second'));
@@ -872,7 +875,7 @@ describe('explanations', () => {
     });
   });
 
-  it('SCHED-12: nobody is told to free what a node never had', () => {
+  it('SCHED-12: a task that needs more CPUs than any node has gets the remedy to reserve less or add a node', () => {
     const Reservations = { NanoCPUs: 1_000 * 1e9 };
     create({ TaskTemplate: { ContainerSpec: { Image: 'nginx' }, Resources: { Reservations } } });
     const [{ nodes, remedies }] = explained('web') as [TaskExplanation];

@@ -31,7 +31,7 @@ afterAll(async () => {
   await session.close();
 });
 
-/** Opens a terminal on a node. The result types keys, and waits until the screen has got a text since. */
+/** Opens a terminal on a node. Returns a function that types keys and waits until the new output matches a pattern. */
 function open(node = 'swarm-1'): (keys: string, wanted: RegExp) => Promise<unknown> {
   const [env, { clock }] = [{ HOME: cwd, DOCKER_CONFIG: `${cwd}/.docker` }, session];
   const { files, sync } = terminalFiles({ env, folders: [cwd], machine: node, simulation: () => lab, now: clock.now });
@@ -69,7 +69,7 @@ function open(node = 'swarm-1'): (keys: string, wanted: RegExp) => Promise<unkno
   };
 }
 
-it('a login only looks in the past, and hints name the machines and the passwords', async () => {
+it('ssh works while the past is shown, and hints explain an unknown machine and a short password', async () => {
   const type = open();
   await type('', /^swarm-1 /);
   session.moment = (await lab.clock()).now;
@@ -80,7 +80,7 @@ it('a login only looks in the past, and hints name the machines and the password
   await type('docker login -u me -p short\r', /password\n# .* 9 or more characters/);
 });
 
-it('a login ends with its machine, and Ctrl-C ends the client of a command', async () => {
+it('an ssh session ends when its machine reboots or powers off, and Ctrl-C ends a remote command', async () => {
   const type = open();
   await type('ssh swarm-2\r', /me@swarm-2:~\$ /);
   await type('mkdir far; cd far; touch away.yml; echo $((6 * 7))\r', /42\n.*far\$ /s);
@@ -94,7 +94,7 @@ it('a login ends with its machine, and Ctrl-C ends the client of a command', asy
   await type('\x03', /\[130\]/);
 });
 
-it('other terminals know the name and the Gluster pool of a machine', async () => {
+it("a machine's new host name and Gluster volumes are visible in other terminals", async () => {
   const made = 'gluster peer probe swarm-3; gluster volume create gv swarm-3:/b force';
   await open()(`sudo -i\rhostname boss; apt-get install -y glusterfs-server; ${made}\r`, /access data\n.*boss/s);
   await open()('hostname; sudo gluster volume list\r', /boss\ngv\n.*boss /s);
@@ -104,7 +104,7 @@ it('other terminals know the name and the Gluster pool of a machine', async () =
   await type('sudo docker info -f {{.Name}}\r', /far\n/);
 });
 
-it("an idle terminal runs containers' docker after a reset", async () => {
+it('docker inside a container still works after a reset while a terminal is idle', async () => {
   await open()('docker version > /dev/null; echo $((6 * 7))\r', /42\n/);
   await lab.reset();
   const { containers, transport } = session.client();
@@ -117,7 +117,7 @@ it("an idle terminal runs containers' docker after a reset", async () => {
   await expect.poll(state, { timeout: 10_000 }).toMatchObject({ Status: 'exited', ExitCode: 0 });
 });
 
-it("a page's block runs without its output, and hints explain its names", async () => {
+it('a pasted tutorial block runs without its output lines, and hints explain common mistakes', async () => {
   const type = open();
   await type(
     "\x1b[200~root@a:~# docker node ps db\rit's output\x1b[201~\r",
@@ -138,7 +138,7 @@ it("a page's block runs without its output, and hints explain its names", async 
   await type(`mkdir wide; touch wide/{a,b,${'c'.repeat(90)}}; ls wide\r`, /a {2}b {2}c+\n/);
 });
 
-it("a container's docker has the terminal of docker exec", async () => {
+it('docker run -it works from a shell inside another container', async () => {
   const type = open();
   await type('docker run -it -v /var/run/docker.sock:/var/run/docker.sock docker sh\r', /\/ # /);
   await type('docker run -it -h inner alpine sh\r', /newer image.*\/ # /s);

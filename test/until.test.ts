@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 
 const { until } = await import('./ui/until.mjs' as string);
 
-it('gives what the probe found, however often that takes', async () => {
+it('until() retries the probe after errors and falsy results, and returns its first truthy result', async () => {
   let asked = 0;
   const probe = async () => {
     asked += 1;
@@ -12,10 +12,10 @@ it('gives what the probe found, however often that takes', async () => {
   expect(await until(probe, 'it', 5_000)).toBe('found');
 });
 
-it('tells what it waited for in vain, and what the probe said last', async () => {
+it("until() times out with an error that names the condition and the probe's last result", async () => {
   await expect(until(() => 0, 'a number', 50)).rejects.toThrow('waited in vain for a number; last: 0');
 });
 
-it('ends when the probe never answers', async () => {
+it('until() times out even if the probe never returns', async () => {
   await expect(until(() => new Promise(() => {}), 'an answer', 50)).rejects.toThrow('an answer; last: no answer');
 });

@@ -1,6 +1,6 @@
-// Runs each command of the built program on the Node of Windows, in a folder with a space in its name.
+// Runs each command of the built program on Node for Windows, in a folder with a space in its name.
 //   npm run test:windows
-// On Linux it starts itself again under Wine. micromamba installs that Node, unless WINDOWS_NODE has the path of a node.exe.
+// On Linux, this script restarts itself under Wine. micromamba installs node.exe, unless WINDOWS_NODE has its path.
 import assert from 'node:assert/strict';
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -17,7 +17,7 @@ const at = (name) => path.join(shop, name);
 const read = (name) => fs.readFileSync(at(name), 'utf8');
 let started = 0;
 
-/** Under Wine, Node takes only files for its standard streams. */
+/** Starts a process with its output in a log file, because Node under Wine accepts only files as standard streams. */
 function start(command, args, options) {
   const log = path.join(scratch, `${++started}.log`);
   const [input, output] = [fs.openSync(`${log}.in`, 'w+'), fs.openSync(log, 'w')];
@@ -68,7 +68,7 @@ async function until(isTrue, why) {
   for (const end = Date.now() + 60_000; !isTrue(); await setTimeout(200)) assert.ok(Date.now() < end, why());
 }
 
-/** Serves the stored swarm while `use` runs, and then kills it. */
+/** Runs `swarmscope serve` on the stored swarm while `use` runs, and then kills the server. */
 async function served(address, use) {
   const { child, ended, output } = swarmscope(['serve', '--nodes', '1', '--journal', at('swarm'), '--host', address]);
   try {
@@ -99,21 +99,24 @@ const given = {
 };
 
 const tests = {
-  check: () => expectRun(['check', at('shop.yml')], /0 errors|No problems/i),
-  plan: () => expectRun(['plan', at('shop.yml')], /shop_web/),
-  'plan of a mount with a drive': () => expectRun(['plan', 'drive.yml'], /invalid bind mount source/, 1),
-  chaos: () => expectRun(['chaos', '--for', '5s', '.\\shop.yml'], /Nothing was violated/),
-  test: () => expectRun(['test', at('shop.swarmtest.yml')], /1 passed/),
-  sh: () => expectRun(['sh', '--nodes', '1', at('up.sh'), at('shop.yml')], /welcome \/[a-z]\/.*\/home/),
-  plugin: () => expectRun(['plugin', 'install'], /swarmscope plan --context/, 1),
-  async restore() {
+  'check accepts a stack file with CRLF line ends': () => expectRun(['check', at('shop.yml')], /0 errors|No problems/i),
+  'plan reads a stack file from a Windows path': () => expectRun(['plan', at('shop.yml')], /shop_web/),
+  'plan refuses a bind mount source with a drive letter': () =>
+    expectRun(['plan', 'drive.yml'], /invalid bind mount source/, 1),
+  'chaos accepts a relative path with a backslash': () =>
+    expectRun(['chaos', '--for', '5s', '.\\shop.yml'], /Nothing was violated/),
+  'test runs a scenario file': () => expectRun(['test', at('shop.swarmtest.yml')], /1 passed/),
+  'sh runs a script that takes Windows paths': () =>
+    expectRun(['sh', '--nodes', '1', at('up.sh'), at('shop.yml')], /welcome \/[a-z]\/.*\/home/),
+  'plugin install fails and suggests --context': () => expectRun(['plugin', 'install'], /swarmscope plan --context/, 1),
+  async 'restore brings back the files that a script changed'() {
     const script = `docker run -q -v "$PWD:/w" python:3 sh -c 'python -c "print(6 * 7)" >/w/notes.txt'; rm -r bin`;
     await expectRun(['sh', '--write-files', '-c', script], /restore/);
     assert.equal(read('notes.txt'), '42\n');
     await expectRun(['restore'], /notes\.txt/);
     for (const name of ['notes.txt', 'bin/ask.sh']) assert.equal(read(name), given[name]);
   },
-  'serve, and the commands that read a swarm': () =>
+  'sh, lab, diff, export, doctor and snapshot work against serve': () =>
     served('tcp://127.0.0.1:0', async (host) => {
       await expectRun(['sh', ...host, '-c', 'docker stack deploy -q --detach=false -c shop.yml shop'], /shop_web/);
       await expectRun(['lab', ...host, 'clock'], /"now"/);
@@ -127,7 +130,7 @@ const tests = {
         () => 'the journal was not compacted',
       );
     }),
-  async 'a stored swarm opens again, also behind half a line'() {
+  async 'a stored swarm reopens even if its journal ends in a truncated line'() {
     fs.appendFileSync(at('swarm'), '{"t":1');
     const script = 'docker volume create later; docker exec $(docker ps -q) cat /usr/share/nginx/html/index.html';
     await served('tcp://127.0.0.1:0', (host) => expectRun(['sh', ...host, '-c', script], /welcome/));
@@ -135,11 +138,11 @@ const tests = {
       expectRun(['sh', ...host, '-c', 'docker volume ls'], /later/),
     );
   },
-  async "the checkout's scripts start the programs of packages"() {
+  async "the checkout's scripts can start an npm package's program"() {
     const { ended, output } = start(process.execPath, [bin('mocha'), '--version']);
     assert.equal((await ended)[0], 0, output());
   },
-  async 'no command is left out'() {
+  async 'these tests have run every command that --help lists'() {
     const commands = (await expectRun(['--help'], /Usage/)).match(/(?<=^ {2})[a-z]+/gm);
     assert.deepEqual(
       commands.filter((name) => !tried.has(name)),

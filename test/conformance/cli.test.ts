@@ -4,8 +4,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Served } from './serve';
 
 /**
- * Commands of the docker CLI in the order in which they were typed at a real engine of 20.10, with what came of them.
- * Those without an outcome only prepare, or say what no two engines have alike: numbers of processes, folders, times.
+ * A docker CLI command and its result, recorded in order on a real Engine 20.10. A command without a result only
+ * prepares the next ones, or prints values that differ between engines: process IDs, folders and times.
  */
 interface Typed {
   readonly line: string;
@@ -20,7 +20,7 @@ const docker = (process.env.PATH ?? '')
   .some((folder) => fs.existsSync(path.join(folder, 'docker')));
 if (!docker) console.log('no docker CLI on the PATH: the recorded commands are left out');
 
-/** Identities, times and addresses are each engine's own. */
+/** Masks IDs, times and addresses, which differ between engines. */
 function mask(text: string): string {
   return text
     .replace(/\b[0-9a-f]{64}\b/g, '<id64>')
@@ -42,7 +42,7 @@ describe.skipIf(!docker)('the docker CLI (needs docker)', () => {
   afterAll(() => served.stop());
 
   for (const [index, { line, exit, out, err }] of typed.entries()) {
-    it(`${index + 1}: ${line}`, async () => {
+    it(`recorded command ${index + 1} behaves as on a real engine: ${line}`, async () => {
       const outcome = await served.run('bash', ['-c', line], 15_000);
       if (exit === undefined) return;
       const { exit: code, ...streams } = outcome;

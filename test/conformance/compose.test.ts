@@ -6,19 +6,19 @@ import { runShell, steady } from './shell/run';
 const folder = path.join(import.meta.dirname, 'shell');
 
 /**
- * What docker-compose 1.29.2 printed for the same commands on the same project, speaking with `swarmscope serve`. Containers
- * that are started, stopped or pulled together end in any order.
+ * The output of docker-compose 1.29.2 for the same commands and project, run against `swarmscope serve`. Containers
+ * that are started, stopped or pulled together finish in any order.
  */
 const recorded = fs.readFileSync(path.join(folder, 'docker-compose.recorded.txt'), 'utf8');
 
-/** The steps by their command, each with its lines; those of things done together are sorted. */
+/** Splits a transcript into the output of each command. Sorts the lines of commands that work in parallel. */
 function steps(text: string): Map<string, string> {
   const result = new Map<string, string>();
   for (const [index, step] of text.split(/^=== /m).slice(1).entries()) {
     const [command = '', ...lines] = step.split('\n');
     const kept = lines
       .filter((line) => !/^Pulling \w+ +\.\.\. (?!done)\w/.test(line))
-      // The real one ran other servers, which wrote other logs.
+      // Drops container logs, because the recording ran other servers with other logs.
       .filter((line) => !/^\W*(?:\d+m)?\w+_\d+ +\|/.test(line))
       .map((line) =>
         line.replace(/[0-9a-f]{64}|^[0-9a-f]{12}$/g, 'ID').replace(/^(\w+ +)\d+ +\d+ +0 +\d\d:\d\d/, '$1…'),
@@ -28,7 +28,7 @@ function steps(text: string): Map<string, string> {
   return result;
 }
 
-it('TALK-22: docker-compose prints what the real one printed', async () => {
+it('TALK-22: the built-in docker-compose prints the same as the recorded real one', async () => {
   const commands = [...recorded.matchAll(/^=== (.*)$/gm)].map(
     ([, command]) => `echo "=== ${command}"; ${command}; echo "--- $?"`,
   );
@@ -38,7 +38,7 @@ it('TALK-22: docker-compose prints what the real one printed', async () => {
   for (const [command, lines] of theirs) expect({ command, lines: ours.get(command) }).toEqual({ command, lines });
 });
 
-it('TALK-22: Ctrl-C stops the containers and leaves them and their network; down takes them away, -v the volume', async () => {
+it('TALK-22: Ctrl-C in docker-compose up only stops containers; down removes them, and down -v the volume', async () => {
   const list =
     'docker ps -a --format "{{.Names}} {{.Status}}"; docker network ls | grep shop; docker volume ls -q | grep shop';
   const script = `timeout -s INT 60 docker-compose up 2>&1 | grep -v Pull; ${list}; docker-compose down 2>&1 | tail -1; ${list}; docker-compose down -v`;
@@ -52,16 +52,16 @@ it('TALK-22: Ctrl-C stops the containers and leaves them and their network; down
   expect(text).toContain('Removing volume shop_data');
 });
 
-it('TALK-20: anonymous volumes outlive down, and go with down -v if their containers are still there', async () => {
+it('TALK-20: docker-compose down keeps anonymous volumes, and down -v removes those of existing containers', async () => {
   const count = 'docker volume ls -q | wc -l';
   const up = 'docker-compose up -d 2>/dev/null';
   const script = `${up}; ${count}; docker-compose down 2>/dev/null; ${count}; ${up}; docker-compose down -v 2>/dev/null; ${count}`;
   const text = await runShell(['-c', script], [path.join(folder, 'docker-compose.yml')]);
-  // As the real docker-compose left them.
+  // The real docker-compose left the same numbers of volumes.
   expect(text.match(/^\d$/gm)).toEqual(['3', '3', '2']);
 });
 
-it('docker-compose config prints each entry as the real one did, in all its forms', async () => {
+it('docker-compose config prints every form of each entry the same as the real tool', async () => {
   const forms = path.join(folder, 'forms');
   const files = ['docker-compose.yml', 'a.env'].map((name) => path.join(forms, name));
   const text = await runShell(['-c', 'docker-compose config | sed "s#$PWD#/FOLDER#g"'], files);
@@ -69,19 +69,19 @@ it('docker-compose config prints each entry as the real one did, in all its form
   expect(text).toBe(`${expected}exit status 0\n`);
 });
 
-it('docker compose does and tells what version 2.36 does', async () => {
+it('the built-in docker compose behaves and prints like Compose 2.36', async () => {
   const plugin = path.join(folder, 'plugin');
   const lines = fs.readFileSync(path.join(plugin, 'commands.sh'), 'utf8').trim().split('\n').slice(1);
   const script = lines.map(
     (line) => `echo ${JSON.stringify(`=== ${line}`).replaceAll('$', '\\$')}; ${line}; echo "--- $?"`,
   );
   const text = await runShell(['-c', script.join('\n')], [path.join(plugin, 'compose.yaml')]);
-  // How often a pull tells of itself is a matter of time.
+  // Drops the pull's progress lines, whose number depends on timing.
   const kept = steady(text).replace(/^ \w+ (?:Downloading|Extracting|Pulling fs layer|Verifying Checksum).*\n/gm, '');
   await expect(kept.replace(/\/\S*\/shop\//g, '/FOLDER/')).toMatchFileSnapshot(path.join(plugin, 'expected.txt'));
 });
 
-it('TALK-22: Ctrl-C during docker compose up stops the containers and leaves them; a second one kills those that do not want to', async () => {
+it('TALK-22: Ctrl-C in docker compose up stops the containers, and a second Ctrl-C kills those still running', async () => {
   const stubborn =
     'services: {a: {image: alpine, command: "sh -c \'trap : TERM; while :; do sleep 1; done\'", stop_grace_period: 1h}}';
   const script = [
@@ -89,7 +89,7 @@ it('TALK-22: Ctrl-C during docker compose up stops the containers and leaves the
     'docker compose ps -a --format "{{.Name}} {{.Status}}"',
     'docker compose down >/dev/null 2>&1',
     `echo ${JSON.stringify(stubborn)} > stubborn.yml`,
-    // The second signal comes while the first one's stop is waited for.
+    // The second signal arrives while Compose still waits for the container to stop.
     'docker compose -f stubborn.yml up & sleep 20; kill -INT $!; sleep 5; kill -INT $!; wait $!; echo "--- $?"',
     'docker compose -f stubborn.yml ps -a --format "{{.Name}} {{.State}} {{.ExitCode}}"',
   ].join('\n');
@@ -101,7 +101,7 @@ it('TALK-22: Ctrl-C during docker compose up stops the containers and leaves the
   );
 });
 
-it('docker compose joins all networks, keeps anonymous volumes when it replaces a container, and removes orphans on request', async () => {
+it('docker compose joins all networks, keeps anonymous volumes on re-creation, and removes orphans on request', async () => {
   const service = '{image: nginx, networks: [one, two], volumes: [/data]}';
   const script = `
     printf 'services:\\n  a: ${service}\\n  b: {image: nginx, networks: [one]}\\nnetworks: {one: {}, two: {}}\\n' > two.yml
@@ -120,7 +120,7 @@ it('docker compose joins all networks, keeps anonymous volumes when it replaces 
   expect(rest.slice(0, 2)).toEqual(['no such service: nosuch', 'shop-a-1']);
 });
 
-it('both Composes wait as long as --timeout says before they kill, whatever the file says', async () => {
+it('docker compose and docker-compose wait for --timeout, not stop_grace_period, before they kill', async () => {
   const script = `
     echo 'services: {a: {image: alpine, command: "sh -c \\"trap : TERM; while :; do sleep 1; done\\"", stop_grace_period: 1h}}' > a.yml
     for compose in 'docker compose' docker-compose; do
@@ -139,7 +139,7 @@ it('both Composes wait as long as --timeout says before they kill, whatever the 
   expect(tens).toEqual([...expected, ...expected]);
 });
 
-it('docker compose port and exec mean the same container: those of run come last; config names no docker when it refuses', async () => {
+it('docker compose port and exec pick the same container, one-off ones last; config refuses an unknown service', async () => {
   const script = `
     printf 'services: {a: {image: nginx, ports: [80], deploy: {replicas: 2}}}' > a.yml
     export COMPOSE_FILE=a.yml
@@ -164,7 +164,7 @@ it('docker compose port and exec mean the same container: those of run come last
   expect(refusal).toBe('no such service: nosuch');
 });
 
-it('docker compose pulls what is missing, or what the project says', async () => {
+it('docker compose pulls a missing image by default, and otherwise follows pull_policy', async () => {
   const one = (policy: string, image: string) =>
     `printf 'services: { web: { image: ${image}, pull_policy: ${policy} } }' > ${policy}.yaml; ` +
     `docker compose -p ${policy} -f ${policy}.yaml up -d 2>&1 | grep -cE 'web Pulled'`;

@@ -1,4 +1,4 @@
-// A container's resolver on a real port, asked by dig and by raw messages.
+// Tests a container's DNS resolver on a real port, with dig and with raw DNS messages.
 import { execFile, spawnSync } from 'node:child_process';
 import dgram from 'node:dgram';
 import net from 'node:net';
@@ -33,7 +33,7 @@ async function run(name: string): Promise<void> {
 beforeAll(async () => {
   live = await LiveCluster.create({ config, host: nodeTimers, openDns: dnsOpener, speed: 1 });
   const pulled = ask('POST', '/images/create?fromImage=nginx&tag=latest');
-  // Answered when the registry has answered; the image comes after that.
+  // The response arrives once the registry has answered. The image is downloaded after that.
   await pulled;
   await live.pacer.advanceTo(live.cluster.sim.now + 60 * second);
   await ask('POST', '/networks/create', {
@@ -52,7 +52,7 @@ afterAll(() => live.close());
 
 const port = () => Number(resolver.address.split(':')[1]);
 
-/** Sends messages and waits for as many replies, or for a little while. */
+/** Sends DNS messages over UDP, and waits for `wanted` replies or a short timeout. */
 async function udp(messages: readonly Uint8Array[], wanted = messages.length): Promise<Buffer[]> {
   const socket = dgram.createSocket('udp4');
   const replies: Buffer[] = [];
@@ -68,7 +68,7 @@ async function udp(messages: readonly Uint8Array[], wanted = messages.length): P
   return replies;
 }
 
-/** Sends messages over one connection, and gathers what comes back until as many replies are there. */
+/** Sends DNS messages over one TCP connection, and returns the first `wanted` replies in hex. */
 async function tcp(messages: readonly Uint8Array[], wanted: number): Promise<string[]> {
   const socket = net.connect(port(), '127.0.0.1');
   const replies: string[] = [];
@@ -101,22 +101,22 @@ function dig(...args: readonly string[]): Promise<string> {
 
 const bytes = (hex: string) => Buffer.from(hex, 'hex');
 
-describe('raw messages', () => {
-  it('DISC-10, DISC-11: are answered by UDP as recorded', async () => {
+describe('raw DNS messages', () => {
+  it('DISC-10, DISC-11: the resolver answers raw UDP messages with the recorded replies', async () => {
     for (const [what, message, reply] of recorded) {
       const [got] = await udp([bytes(message)], reply === undefined ? 0 : 1);
       expect([what, got?.toString('hex')]).toEqual([what, reply]);
     }
   });
 
-  it('DISC-11: many on one connection are answered one after the other, and silence keeps it open', async () => {
+  it('DISC-11: the resolver answers queries on one TCP connection in order, also after a message that it ignores', async () => {
     const good = recorded.filter(([what]) => what === 'plain' || what === 'AAAA' || what === 'qd2');
     const silent = recorded.find(([what]) => what === 'qr')!;
     const messages = [good[0]!, silent, good[1]!, good[2]!].map(([, message]) => bytes(message));
     expect(await tcp(messages, 3)).toEqual(good.map(([, , reply]) => reply));
   });
 
-  it('DISC-11: clients that ask at the same time get the answers to their own questions, also those that take longer', async () => {
+  it('DISC-11: concurrent DNS clients each get the replies to their own queries, slow ones included', async () => {
     const asked = recorded.filter(([, , reply]) => reply !== undefined);
     const clients = Array.from({ length: 8 }, (_, client) =>
       Array.from({ length: 50 }, (_, index) => {
@@ -130,33 +130,33 @@ describe('raw messages', () => {
     expect(replies.map(ids)).toEqual(clients.map(ids));
   });
 
-  it('a flood of them is survived, and the host goes on meanwhile', async () => {
+  it('the resolver survives a flood of invalid messages, and the API keeps responding meanwhile', async () => {
     const noise = Array.from({ length: 3_000 }, (_, index) => Buffer.alloc(index % 300, index));
     const [, answered] = await Promise.all([udp(noise, 0), ask('GET', '/lab/clock')]);
     expect(answered.status).toBe(200);
     const plain = recorded[0]!;
     expect((await udp([bytes(plain[1])]))[0]?.toString('hex')).toBe(plain[2]);
-    // The flood is through before the next test: this engine drops those above 1,024 at a time (DISC-26).
+    // Lets the flood drain before the next test, because this engine drops queries beyond 1,024 at a time (DISC-26).
     await live.pacer.advanceTo(live.cluster.sim.now + 60 * second);
   });
 });
 
 describe.skipIf(!hasDig && !process.env.CI)('dig (needs dig)', () => {
-  it('DISC-11, DISC-12: an alias of two containers, with the flags and TTL of the engine', async () => {
+  it("DISC-11, DISC-12: dig resolves an alias to both containers, with the engine's flags and TTL", async () => {
     const text = await dig('DwA');
     expect(text).toContain(';; flags: qr rd ra; QUERY: 1, ANSWER: 2, AUTHORITY: 0, ADDITIONAL: 0');
     expect(text.match(/^DwA\.\t+600\tIN\tA\t172\.19\.0\.[23]$/gm)).toHaveLength(2);
   });
 
-  it('DISC-15: the other way round', async () => {
+  it("DISC-15: dig -x resolves a container's address to its name", async () => {
     expect(await dig('-x', '172.19.0.3', '+short')).toBe('dw-bc2.dw-br.\n');
   });
 
-  it('DISC-28: falls back to TCP when told that an answer was cut', async () => {
+  it('DISC-28: dig falls back to TCP and gets all records when the UDP reply is truncated', async () => {
     expect((await dig('big.example.test', '+noedns', '+short')).trim().split('\n')).toHaveLength(60);
   });
 
-  it('DISC-21: what the upstream says, whose zone can be put', async () => {
+  it("DISC-21: dig gets the upstream server's records, which PUT /lab/upstream replaces", async () => {
     expect(await dig('nosuch')).toContain('status: NXDOMAIN');
     const records = [
       { name: 'db.corp.test', type: 'SRV', data: '1 2 5432 a.corp.test.' },
@@ -171,8 +171,8 @@ describe.skipIf(!hasDig && !process.env.CI)('dig (needs dig)', () => {
   });
 });
 
-describe('the routes', () => {
-  it('list, refuse and close', async () => {
+describe('the /lab/resolvers routes', () => {
+  it('/lab/resolvers lists and closes resolvers, and refuses a bad container, network or address', async () => {
     expect((await ask('GET', '/lab/resolvers')).json).toEqual([resolver]);
     expect((await ask('POST', '/lab/resolvers', { container: 'nobody' })).status).toBe(404);
     expect((await ask('POST', '/lab/resolvers', { container: 'dw-bc', network: 'other' })).status).toBe(400);
@@ -183,7 +183,7 @@ describe('the routes', () => {
     expect((await ask('DELETE', `/lab/resolvers/${second.id}`)).status).toBe(404);
   });
 
-  it('no journal tells of them, nor of what was asked', () => {
+  it('the journal records no requests to /lab/resolvers', () => {
     expect(live.journal.join('\n')).not.toContain('/lab/resolvers');
   });
 });

@@ -17,13 +17,13 @@ function hasLibrary(): boolean {
 const there = hasLibrary();
 if (!there && !process.env.CI) console.log('there is no docker library for Python: its tour is left out');
 
-/** Where tests count, the library is installed; elsewhere it may be missing. */
+/** In CI the library must be installed. Elsewhere the test is skipped without it. */
 describe.skipIf(!there && !process.env.CI)('docker-py (needs python3-docker)', () => {
   let served: Served | undefined;
   afterEach(() => served?.stop());
 
   for (const profile of ['20.10', '28']) {
-    it(`finds an engine of ${profile} as a real one answered the same program`, async () => {
+    it(`a docker-py program gets the same results from a simulated Engine ${profile} as from a real one`, async () => {
       served = await Served.start('--profile', profile, '--registry', 'offline', '--speed', '4');
       const program = path.resolve('test/conformance/programs/docker-py.py');
       const { exit, out, err } = await served.run(python, [program, `unix://${served.sockets[0]}`]);

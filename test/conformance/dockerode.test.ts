@@ -3,9 +3,9 @@ import Docker from 'dockerode';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Served } from './serve';
 
-/** dockerode, as a program that shows or drives a swarm uses it. A real engine answered the same calls alike. */
+/** Calls dockerode the way a program that displays or controls a swarm does. A real engine gave the same responses. */
 for (const profile of ['20.10', '28']) {
-  describe(`dockerode with an engine of ${profile}`, () => {
+  describe(`dockerode with Engine ${profile}`, () => {
     let served: Served;
     let docker: Docker;
 
@@ -25,7 +25,7 @@ for (const profile of ['20.10', '28']) {
       return new Promise((resolve) => stream.on('end', () => resolve(result)));
     };
 
-    it('reads what a visualizer polls', async () => {
+    it('dockerode lists nodes, services, tasks and networks, as a swarm visualizer does', async () => {
       const service = await docker.createService({
         Name: 'seen',
         TaskTemplate: { ContainerSpec: { Image: 'alpine', Command: ['sleep', '1000'] } },
@@ -47,7 +47,7 @@ for (const profile of ['20.10', '28']) {
       await docker.getService('seen').remove();
     });
 
-    it('runs a container to its end, with both streams', async () => {
+    it('dockerode runs a container to completion, and gets its stdout, stderr and exit code', async () => {
       const container = await docker.createContainer({
         Image: 'alpine',
         Cmd: ['sh', '-c', 'echo out; echo err >&2; exit 5'],
@@ -60,7 +60,7 @@ for (const profile of ['20.10', '28']) {
       await container.remove();
     });
 
-    it('types into an exec, with a terminal and without', async () => {
+    it("dockerode writes to an exec's stdin, and reads exec output with and without a terminal", async () => {
       const container = await docker.createContainer({ Image: 'alpine', Cmd: ['sleep', '1000'] });
       await container.start();
       const plain = await container.exec({ Cmd: ['cat'], AttachStdin: true, AttachStdout: true, AttachStderr: true });
@@ -79,7 +79,7 @@ for (const profile of ['20.10', '28']) {
       await container.remove({ force: true });
     });
 
-    it('hears events until it goes', async () => {
+    it("dockerode receives a volume's create event on the event stream", async () => {
       const events = await docker.getEvents({ filters: { type: ['volume'] } });
       const heard = new Promise<string>((resolve) => events.once('data', (data) => resolve(String(data))));
       await docker.createVolume({ Name: 'heard' });
@@ -88,7 +88,7 @@ for (const profile of ['20.10', '28']) {
       await docker.getVolume('heard').remove();
     });
 
-    it('follows a log', async () => {
+    it("dockerode follows a container's log until the container exits", async () => {
       const container = await docker.createContainer({ Image: 'alpine', Cmd: ['sh', '-c', 'echo 1; sleep 1; echo 2'] });
       await container.start();
       const log = await container.logs({ follow: true, stdout: true, stderr: true });
@@ -96,7 +96,7 @@ for (const profile of ['20.10', '28']) {
       await container.remove();
     });
 
-    it('keeps secrets, configs and networks', async () => {
+    it('dockerode creates, inspects and removes a secret and a network, and gets 404 for an unknown service', async () => {
       const secret = await docker.createSecret({ Name: 'kept', Data: 'aGlkZGVu' });
       expect((await docker.getSecret(secret.id).inspect()).Spec).toMatchObject({ Name: 'kept' });
       await docker.getSecret(secret.id).remove();

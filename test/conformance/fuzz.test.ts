@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { Lab } from '../../src/simulation/engine/testing/lab';
 
-/** Every route that takes a body, with one that it accepts: each field in turn gets a value that it cannot have. */
+/** Every route that takes a body, each with a valid body. The tests set one field at a time to an invalid value. */
 const bodies: readonly (readonly [string, Record<string, unknown>])[] = [
   [
     '/services/create',
@@ -83,7 +83,7 @@ const bodies: readonly (readonly [string, Record<string, unknown>])[] = [
   ['/exec/nosuch/start', { Detach: false, Tty: false }],
 ];
 
-/** Copies of a value, each with one place taken by something else. */
+/** Yields copies of a value, each with one member (or the whole value) replaced by `put`. */
 function* broken(value: unknown, put: unknown): Iterable<unknown> {
   if (typeof value === 'object' && value !== null) {
     for (const [key, member] of Object.entries(value)) {
@@ -97,7 +97,9 @@ function* broken(value: unknown, put: unknown): Iterable<unknown> {
   yield put;
 }
 
-/** Of a type that no field in the bodies has at its place, or that some have: both must end well. */
+/**
+ * Replacement values. Each has the wrong type for some or all fields, and the engine must handle both cases cleanly.
+ */
 const odd: readonly unknown[] = [
   null,
   true,
@@ -114,7 +116,7 @@ const odd: readonly unknown[] = [
   { __proto__: 1 },
 ];
 
-describe('requests that nobody should send', () => {
+describe('malformed API requests', () => {
   let lab: Lab;
   const state = async () => {
     const lists = [
@@ -133,7 +135,7 @@ describe('requests that nobody should send', () => {
     const bytes = typeof body === 'string' ? new TextEncoder().encode(body) : body;
     const headers = { 'content-type': 'application/json' };
     const answer = lab.live.request('swarm-1', { method, path, body: bytes, headers });
-    // A swarm that begins anew takes a moment of virtual time.
+    // Initializing a new swarm takes a moment of virtual time.
     const soon = new Promise((resolve) => setTimeout(resolve, 20, 'soon'));
     if (path === '/swarm/init' && (await Promise.race([answer, soon])) === 'soon') await lab.run(1);
     return answer;
@@ -144,7 +146,7 @@ describe('requests that nobody should send', () => {
   });
 
   for (const [path, body] of bodies) {
-    it(`${path}: any field with any type is accepted or refused in Docker's form, and a refusal changes nothing`, async () => {
+    it(`${path} accepts a field of any type or refuses it with a Docker error, and a refusal changes nothing`, async () => {
       for (const put of odd) {
         for (const bad of broken(body, put)) {
           const before = await state();
@@ -162,7 +164,7 @@ describe('requests that nobody should send', () => {
     }, 120_000);
   }
 
-  it('any bytes as a body are refused with 4xx', async () => {
+  it('the API refuses a body of random bytes with an error message, and changes nothing', async () => {
     const before = await state();
     await fc.assert(
       fc.asyncProperty(
@@ -179,7 +181,7 @@ describe('requests that nobody should send', () => {
     expect(await state()).toBe(before);
   });
 
-  it('any path and query is answered', async () => {
+  it('the API responds to requests with a random method, path and query', async () => {
     const word = fc.oneof(
       fc.webPath(),
       fc.constantFrom('/services', '/containers/json', '/tasks', '/events', '/images/json'),
@@ -200,7 +202,7 @@ describe('requests that nobody should send', () => {
     );
   });
 
-  it('nesting without end is refused', async () => {
+  it('the API refuses JSON that is nested 100,000 levels deep, without a stack overflow', async () => {
     const deep = '['.repeat(100_000);
     for (const text of [deep, `{"Labels":${deep}${']'.repeat(100_000)}}`]) {
       const { status, json } = await send('POST', '/services/create', text);

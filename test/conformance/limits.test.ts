@@ -1,4 +1,4 @@
-// The limits of docs/limits.md: all below them works with little memory, and what is above them is refused.
+// Tests the limits in docs/limits.md: input within a limit works with little memory, and input beyond it is refused.
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -12,7 +12,7 @@ const docker = async (...words: string[]) => {
   const { exit, out, err } = await served.run('docker', words);
   return exit === 0 ? out.trim() : `${exit} ${err.trim()}`;
 };
-/** Makes a file of so many MiB. */
+/** Creates a file of `size` MiB and returns its path. */
 function fileOf(size: number, name: string): string {
   const file = path.join(served.folder, name);
   fs.writeFileSync(file, '');
@@ -20,7 +20,7 @@ function fileOf(size: number, name: string): string {
   return file;
 }
 
-it('archives of 256 MiB go in and out without standing in memory', async () => {
+it('docker cp streams archives of up to 256 MiB with little memory, and refuses larger ones', async () => {
   served = await Served.within(128);
   await docker('run', '-d', '--name', 'box', 'alpine', 'sleep', '10000');
   const file = fileOf(255, 'large');
@@ -33,7 +33,7 @@ it('archives of 256 MiB go in and out without standing in memory', async () => {
   expect(served.peak).toBeLessThan(300);
 });
 
-it('200,000 tasks are taken, and one more is refused and changes nothing', async () => {
+it('a swarm accepts 200,000 tasks, and refuses a service that exceeds this limit', async () => {
   served = await Served.within(1_500, '--speed', '0.001');
   const create = (name: string, count: number) =>
     docker('service', 'create', '--detach', '--name', name, '--replicas', String(count), 'nginx');
@@ -43,7 +43,7 @@ it('200,000 tasks are taken, and one more is refused and changes nothing', async
   expect(await docker('service', 'ls', '--format', '{{.Name}}')).toBe('all');
 });
 
-it('containers have long files of zeros, write 16 MiB of their own, and keep 2,000 writes of their log', async () => {
+it('a container can hold large files of zeros, write 16 MiB of data, and keep its last 2,000 log writes', async () => {
   served = await Served.within(256, '--speed', '1000');
   const shell = (line: string) => docker('run', '--rm', 'alpine', 'sh', '-c', line);
   expect(
@@ -60,7 +60,7 @@ it('containers have long files of zeros, write 16 MiB of their own, and keep 2,0
   expect(served.peak).toBeLessThan(600);
 });
 
-it('2,000 nodes form a swarm', async () => {
+it('serve starts a swarm of 2,000 nodes, and refuses 2,001', async () => {
   served = await Served.within(512, '--nodes', '2000');
   expect((await docker('node', 'ls', '-q')).split('\n')).toHaveLength(2_000);
   const { exit, err } = await served.run(process.execPath, [
@@ -73,7 +73,7 @@ it('2,000 nodes form a swarm', async () => {
   expect(exit).not.toBe(0);
 });
 
-it('YAML files have 400,000 values', async () => {
+it('check accepts a YAML file with up to 400,000 values, and refuses a larger one', async () => {
   served = await Served.within(128);
   const check = async (values: number) => {
     const file = path.join(served.folder, `${values}.yml`);
@@ -85,7 +85,7 @@ it('YAML files have 400,000 values', async () => {
   expect(await check(401_000)).toMatch(/excessive aliasing.*\n1 error,/);
 });
 
-it('containers see 5,000 files and folders of the user, and 16 MB', async () => {
+it("a bind mount of the user's folder is refused above 5,000 entries or 16 MB", async () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'mounted-'));
   served = await Served.within(256, '--files', folder);
   const mount = () => docker('run', '--rm', '-v', `${folder}:/d`, 'alpine', 'sh', '-c', 'ls /d | wc -l');
@@ -99,7 +99,7 @@ it('containers see 5,000 files and folders of the user, and 16 MB', async () => 
   fs.rmSync(folder, { recursive: true });
 });
 
-it('commands in containers have 20,000 words', async () => {
+it('a command in a container fails with "Argument list too long" above 20,000 arguments', async () => {
   served = await Served.within(128);
   const count = (words: number) =>
     docker('run', '--rm', 'alpine', 'sh', '-c', `{ echo $(seq ${words}) | wc -w; } 2>&1`);

@@ -10,7 +10,7 @@ import { files, root } from '../../scripts/lib.mjs';
 
 const stack = 'services:\n  web:\n    image: nginx:1.27\n    deploy: {replicas: 2}\n';
 
-/** The files that the examples name. */
+/** The input files that the manual's examples refer to. */
 const inputs = {
   'stack.yml': stack,
   'base.yml': stack,
@@ -81,7 +81,7 @@ function sandbox(name) {
 const prod = `unix://${base}/prod.sock`;
 const counts = { passed: 0, failed: 0 };
 
-/** Returns the reason why an example is wrong, or undefined. */
+/** Returns the reason why an example failed, or undefined if it passed. */
 function mistakeOf({ command, shown }, { code, output }) {
   const isCompared = !command.includes('--context');
   const missing = isCompared ? shown.filter((line) => !output.includes(line.trim())) : [];
@@ -96,7 +96,8 @@ async function runPage(page, examples) {
   const started = [];
   for (const example of examples) {
     const all = example.map(({ command }) => command).join('\n');
-    // An example without the program is one script on a swarm of its own. In the others, `prod` stands for the user's engine.
+    // An example that doesn't call `swarmscope` runs as one script on its own swarm. In the other examples, `prod`
+    // stands for the user's engine.
     const usesProgram = all.includes('swarmscope ');
     const steps = usesProgram ? example : [{ command: all, shown: [] }];
     for (const step of steps.filter(({ command }) => !command.startsWith('npm '))) {

@@ -1,4 +1,5 @@
-// Compares dist/ThirdPartyNotices.txt with the files of a development build, without the account that the notices are made from.
+// Checks dist/ThirdPartyNotices.txt against the files of a development build, independently of the package list that
+// the notices are generated from.
 import fs from 'node:fs';
 import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
@@ -7,7 +8,7 @@ import { files, root } from '../../scripts/lib.mjs';
 const read = (file) => fs.readFileSync(path.join(root, file));
 const built = files('dist', (file) => !file.startsWith('dist/site/'));
 
-/** Packed files have no source maps: a text of each package shows that it is in them. */
+/** Compressed bundles have no source maps, so each package in them is detected by a string from its code. */
 const traces = {
   'just-bash': 'ArithmeticExpression',
   re2js: 'RE2JS',

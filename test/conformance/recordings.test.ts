@@ -8,14 +8,14 @@ import { nodeTimers } from '../../src/simulation/engine/listeners/host-timers';
 import { millisecond, second } from '../../src/simulation/runtime';
 import { alike } from './recordings/alike';
 
-/** One request to a real engine and what it answered. Without a status the request only prepares the next ones. */
+/** A request to a real engine, and the recorded response. A step without a status only prepares later steps. */
 interface Step {
   readonly node: string;
   readonly ask: string;
   readonly body?: unknown;
   readonly text?: string;
   readonly headers?: Readonly<Record<string, string | null>>;
-  /** Values of the answer that later requests use as `$NAME`, by their place in the JSON. */
+  /** Maps a JSON path in the response to a name. Later requests use the saved value as `$NAME`. */
   readonly save?: Readonly<Record<string, string>>;
   readonly status?: number;
   readonly json?: unknown;
@@ -33,7 +33,7 @@ const files = fs.readdirSync(folder).filter((name) => name.endsWith('.json'));
 let live: LiveCluster | undefined;
 afterEach(() => live?.close());
 
-/** An answer that takes virtual time, which passes only as long as it is not there; at most a minute of it. */
+/** Advances virtual time until the response arrives, and returns it. Throws after one virtual minute. */
 async function inTime<T>(answer: Promise<T>, pass: (time: number) => Promise<void>): Promise<T> {
   let there = false;
   const noted = () => {
@@ -50,7 +50,7 @@ async function inTime<T>(answer: Promise<T>, pass: (time: number) => Promise<voi
   return answer;
 }
 
-/** What the recorded requests come to here: one line for each that is answered otherwise. */
+/** Replays a recording in the simulation, and returns one entry for each response that differs. */
 async function differences(recording: Recording): Promise<string[]> {
   const config = { ...defaultConfig, profile: profileFor(recording.engine), registry: 'offline' as const };
   const cluster = await LiveCluster.create({ config, host: nodeTimers, paused: true });
@@ -93,20 +93,20 @@ async function differences(recording: Recording): Promise<string[]> {
 }
 
 describe('requests recorded from real engines', () => {
-  it.each(files)('API-1 to API-31: %s is answered alike', async (name) => {
+  it.each(files)('API-1 to API-31: the simulation answers the requests in %s like the real engine', async (name) => {
     const recording = JSON.parse(fs.readFileSync(path.join(folder, name), 'utf8')) as Recording;
     expect(recording.steps.length).toBeGreaterThan(0);
     expect(await differences(recording)).toEqual([]);
   });
 
-  it('tells what is answered otherwise', async () => {
+  it('replaying a recording reports a response that differs from the recorded one', async () => {
     const steps = [{ node: 'swarm-1', ask: 'GET /nosuch', status: 200 }];
     expect(await differences({ engine: '28', steps })).toHaveLength(1);
   });
 });
 
-describe('likeness', () => {
-  it('passes over IDs and times, and over nothing else', () => {
+describe('comparing responses', () => {
+  it('the comparison of responses ignores IDs and timestamps, and nothing else', () => {
     const id = (one: string) => `service ${one.padEnd(25, one)} is there`;
     expect(alike({ message: id('1a') }, { message: id('2b') })).toBe(true);
     expect(alike({ CreatedAt: '2026-11-24T21:02:05.97Z' }, { CreatedAt: '2026-11-25T01:02:05Z' })).toBe(true);

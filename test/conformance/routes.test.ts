@@ -1,4 +1,5 @@
-// The table of routes beside the official descriptions of the Engine API, and for versions newer than these beside Docker's own client.
+// Compares our route table with the official Engine API descriptions, and with Docker's Go client for newer API
+// versions.
 import fs from 'node:fs';
 import path from 'node:path';
 import zlib from 'node:zlib';
@@ -7,29 +8,32 @@ import { profileNames, profiles } from '../../src/api';
 import { Router } from '../../src/simulation/engine/router/router';
 import { allRoutes } from '../../src/simulation/engine/routes';
 
-/** `scripts/test/api-descriptions.mjs` puts them there. */
+/** `scripts/test/api-descriptions.mjs` puts the API descriptions and the client's source into this cache. */
 const cache = path.resolve('node_modules/.cache/docker-doc/usr/share');
 const folder = path.join(cache, 'doc/docker-doc/api');
 const client = path.join(cache, 'gocode/src/github.com/moby/moby/client');
 
-/** Routes of the engine that no description has. */
+/** Engine routes that are missing from every API description. */
 const hidden = [
   'POST /build/cancel',
   'POST /grpc',
-  // Experimental engines alone have these.
+  // Only experimental engines have the checkpoint routes.
   'GET /containers/{}/checkpoints',
   'POST /containers/{}/checkpoints',
   'DELETE /containers/{}/checkpoints/{}',
-  // Other spellings.
+  // Alternative spellings of documented routes.
   'GET /networks/',
   'DELETE /containers/{}/{}',
 ];
 
-/** Parameters have other names in every version: `{}` stands for each. */
+/** Replaces each path parameter with `{}`, because parameter names differ between API versions. */
 const plain = (route: string) => route.replace(/\{[^}]*\}|\([^)]*\)/g, '{}');
 const minorOf = (version: string) => Number(version.split('.')[1]);
 
-/** The operations of a version: those of 1.24 are headings of a text, later ones lines of a schema that isn't always valid YAML. */
+/**
+ * Yields the operations of one API description. Version 1.24 lists them as headings in a text. Later versions are
+ * schemas, read line by line because they aren't always valid YAML.
+ */
 function* operationsOf(file: string): Generator<string> {
   const text = zlib.gunzipSync(fs.readFileSync(path.join(folder, file))).toString();
   if (file.startsWith('v1.24.')) {
@@ -45,7 +49,10 @@ function* operationsOf(file: string): Generator<string> {
   }
 }
 
-/** The operations that Docker's client calls, each with the version that its function asks for before anything else. */
+/**
+ * Yields the operations that Docker's Go client calls, each with the minimum API version that its function checks
+ * first, if any.
+ */
 function* operationsOfClient(): Generator<[string, number | undefined]> {
   for (const file of fs.readdirSync(client).filter((name) => /(?<!_test)\.go$/.test(name))) {
     for (const body of fs.readFileSync(path.join(client, file), 'utf8').split(/^func /m)) {
@@ -60,7 +67,7 @@ function* operationsOfClient(): Generator<[string, number | undefined]> {
   }
 }
 
-/** Every operation with the first and the last version that has it. */
+/** Returns every documented operation, with the first and last API version that has it. */
 function describedRoutes() {
   const files = fs.readdirSync(folder).filter((file) => /^v1\./.test(file));
   const minors = new Map(files.map((file) => [Number(/^v1\.(\d+)/.exec(file)![1]), file]));
@@ -82,7 +89,7 @@ function describedRoutes() {
 const isThere = fs.existsSync(folder) && fs.existsSync(client);
 if (!isThere) console.log('the descriptions of the Engine API are missing: routes are not compared');
 
-describe.skipIf(!isThere)('API-2: routes by version of the API (needs the API descriptions from Debian)', () => {
+describe.skipIf(!isThere)('API-2: routes by API version (needs the API descriptions from Debian)', () => {
   let described: ReturnType<typeof describedRoutes>;
   beforeAll(() => {
     described = describedRoutes();
@@ -92,7 +99,7 @@ describe.skipIf(!isThere)('API-2: routes by version of the API (needs the API de
   const routeFor = (method: string, route: string) => router.match(method, route.replaceAll('{}', 'x'))?.route;
 
   for (const name of profileNames) {
-    it(`Docker ${name} has every route of its newest version, and none from later`, () => {
+    it(`the simulated Docker ${name} has every route of its newest API version, and no later route`, () => {
       const newest = minorOf(profiles[name].apiVersion);
       const wrong = described.filter(({ method, route, first, last }) => {
         const ours = routeFor(method, route);
@@ -103,7 +110,7 @@ describe.skipIf(!isThere)('API-2: routes by version of the API (needs the API de
     });
   }
 
-  it('a route that says since when it is there says what the description says', () => {
+  it("each route's minimum API version matches the official API descriptions", () => {
     const told = routes.filter(({ since }) => since !== undefined);
     const firsts = told.map(
       ({ method, path: own }) => described.find((one) => one.method === method && one.route === plain(own))?.first,
@@ -111,7 +118,7 @@ describe.skipIf(!isThere)('API-2: routes by version of the API (needs the API de
     expect(told.map(({ since }) => since)).toEqual(firsts);
   });
 
-  it('only the engine’s hidden routes are in no description', () => {
+  it("all our Engine API routes are in the official descriptions, except Docker's undocumented ones", () => {
     const known = new Set(described.map(({ method, route }) => `${method} ${route}`));
     const others = routes
       .map(({ method, path: own }) => `${method} ${plain(own)}`)

@@ -5,7 +5,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { build } from 'esbuild';
 
-/** How a program ended. */
+/** A program's exit code and output. */
 export interface Outcome {
   readonly exit: number;
   readonly out: string;
@@ -14,7 +14,10 @@ export interface Outcome {
 
 let bundle: Promise<Uint8Array> | undefined;
 
-/** Writes the program as one file into a folder. A worker bundles it once, since that takes seconds. */
+/**
+ * Bundles the program into a single file in `folder`. Each test worker bundles only once, because bundling takes
+ * seconds.
+ */
 export async function writeProgram(folder: string): Promise<string> {
   bundle ??= build({
     entryPoints: ['src/program/main.ts'],
@@ -30,10 +33,10 @@ export async function writeProgram(folder: string): Promise<string> {
   return program;
 }
 
-/** A `swarmscope serve` of three nodes, in a process of its own. */
+/** A `swarmscope serve` child process with three nodes. */
 export class Served {
   private constructor(
-    /** A folder that goes away with it. */
+    /** A temporary folder, which `stop` deletes. */
     readonly folder: string,
     readonly sockets: readonly string[],
     private readonly process: ChildProcess,
@@ -43,7 +46,7 @@ export class Served {
     return Served.within(4_096, ...options);
   }
 
-  /** With so many megabytes at most for the program's objects. */
+  /** Starts the server with a JavaScript heap limit of `megabytes`. */
   static async within(megabytes: number, ...options: string[]): Promise<Served> {
     const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'served-'));
     const sockets = [1, 2, 3].map((number) => path.join(folder, `swarm-${number}.sock`));
@@ -63,7 +66,7 @@ export class Served {
     return new Served(folder, sockets, child);
   }
 
-  /** Runs a program or a shell's line with DOCKER_HOST at the first node. */
+  /** Runs a program with DOCKER_HOST set to the first node. */
   run(file: string, args: readonly string[], timeout = 120_000): Promise<Outcome> {
     const env = {
       ...process.env,
@@ -78,7 +81,7 @@ export class Served {
     });
   }
 
-  /** The most memory that it ever had, in megabytes. */
+  /** The server's peak resident memory, in megabytes. */
   get peak(): number {
     const status = fs.readFileSync(`/proc/${this.process.pid}/status`, 'utf8');
     return Number(/VmHWM:\s+(\d+)/.exec(status)?.[1]) / 1_024;

@@ -8,8 +8,8 @@ import type { Recorded, StackCase } from './stacks';
 import { envFile, environment, readRecordings, settled, stackCases, withoutFolders, writeRecordings } from './stacks';
 
 /**
- * `docker stack config` of version 28.2.2 and ours, byte by byte. What the docker command said is kept as data; where there is
- * one of that version it is asked again. `RECORD=1` writes anew what it says.
+ * Compares our `docker stack config` with that of docker 28.2.2, byte by byte. The real output is recorded, and is
+ * checked again if that version is installed. `RECORD=1` updates the recordings.
  */
 const recorded = readRecordings();
 const version = spawnSync('docker', ['--version'], { encoding: 'utf8' }).stdout ?? '';
@@ -42,7 +42,7 @@ async function theirs({ files }: StackCase): Promise<Recorded> {
   return { out: withoutFolders(said.out, cwd), err: settled(said.err, cwd) };
 }
 
-/** Two at a time: most of it is the start of a program. */
+/** Runs the real CLI on all cases, two at a time, because most of the time goes into starting the process. */
 async function askAll(cases: readonly StackCase[]): Promise<Record<string, Recorded>> {
   const found: Record<string, Recorded> = {};
   const waiting = [...cases];
@@ -57,17 +57,21 @@ describe('docker stack config', () => {
   const cases = stackCases();
 
   for (const one of cases) {
-    it(`${one.name}: what was recorded`, () => expect(ours(one)).toEqual(recorded[one.name]));
+    it(`stack config prints the real CLI's recorded output for ${one.name}`, () =>
+      expect(ours(one)).toEqual(recorded[one.name]));
   }
 
-  it.skipIf(!docker)('is still what was recorded (needs docker 28.2.2)', async () => {
-    if (process.env.RECORD === '1') {
-      writeRecordings(await askAll(cases));
-      return;
-    }
-    // Every fourth, to be quick.
-    const some = cases.filter((_, index) => index % 4 === 0);
-    const before = Object.fromEntries(some.map(({ name }) => [name, recorded[name]]));
-    expect(await askAll(some)).toEqual(before);
-  });
+  it.skipIf(!docker)(
+    'the real docker stack config still prints the recorded output (needs docker 28.2.2)',
+    async () => {
+      if (process.env.RECORD === '1') {
+        writeRecordings(await askAll(cases));
+        return;
+      }
+      // Checks only every fourth case, to save time.
+      const some = cases.filter((_, index) => index % 4 === 0);
+      const before = Object.fromEntries(some.map(({ name }) => [name, recorded[name]]));
+      expect(await askAll(some)).toEqual(before);
+    },
+  );
 });

@@ -11,7 +11,10 @@ import { Served } from './serve';
 import type { StackCase } from './stacks';
 import { environment, publicStacks, settled } from './stacks';
 
-/** `docker stack deploy` and ours: the same file gives the same objects, lines and refusals on the same engine (API-100). */
+/**
+ * Compares our `docker stack deploy` with the real one. On the same engine, the same file must produce the same
+ * objects, output and errors (API-100).
+ */
 const docker = (spawnSync('docker', ['--version'], { encoding: 'utf8' }).stdout ?? '').includes('version 2');
 
 type Attached = NetworkAttachmentConfig;
@@ -31,7 +34,9 @@ describe.skipIf(!docker)('docker stack deploy (needs docker)', () => {
   });
   afterAll(() => served.stop());
 
-  /** Files that stacks name are there, whatever they are called. */
+  /**
+   * Writes a stack's files into a new folder, plus a dummy for every `file:` that they refer to. Returns the folder.
+   */
   function place({ files }: StackCase): string {
     const folder = fs.mkdtempSync(path.join(served.folder, 'stack-'));
     for (const [name, text] of Object.entries(files)) {
@@ -44,7 +49,10 @@ describe.skipIf(!docker)('docker stack deploy (needs docker)', () => {
     return folder;
   }
 
-  /** Networks can be removed once all their services are gone from the store, and made again once this node has none of their names. */
+  /**
+   * Removes a stack and waits for its networks to go. A network can be removed only after its services have left the
+   * store, and created again only after this node has dropped its name.
+   */
   async function remove(stack: string): Promise<void> {
     const labelled = await client.networks.list({ label: [`com.docker.stack.namespace=${stack}`] });
     const names = new Set(labelled.map(({ Name }) => Name));
@@ -64,10 +72,10 @@ describe.skipIf(!docker)('docker stack deploy (needs docker)', () => {
       configs: (await client.configs.list(filters)).map((config) => config.Spec),
     };
     const nameOf = ({ Target = '' }: Attached) => ids.get(Target) ?? Target;
-    // Identities differ each time.
+    // Masks IDs, which differ in each run.
     const text = JSON.stringify(found, (key, value) => {
       if (key === 'SecretID' || key === 'ConfigID' || key.endsWith('vxlanid_list')) return 'ID';
-      // The engine sorts the networks of a service by their identities.
+      // The engine sorts a service's networks by ID, so sort them by name here.
       if (key === 'Networks') return value.toSorted((a: Attached, b: Attached) => (nameOf(a) < nameOf(b) ? -1 : 1));
       if (key === 'Target' && ids.has(value)) return ids.get(value);
       return key === 'Subnet' || key === 'Gateway' ? value?.replace(/^10\.0\.\d+/, '10.0.x') : value;
@@ -78,7 +86,7 @@ describe.skipIf(!docker)('docker stack deploy (needs docker)', () => {
     return Object.fromEntries(sorted);
   }
 
-  /** What is said, without what differs from one run to the next: the stack's name is one of them. */
+  /** Masks the parts of the output that differ between runs, including the stack's name. */
   const said = (text: string, folder: string, stack: string) =>
     settled(text, folder)
       .replaceAll(`${stack}_`, 's_')
@@ -124,7 +132,7 @@ describe.skipIf(!docker)('docker stack deploy (needs docker)', () => {
     return outcome(out, err, folder, stack);
   }
 
-  /** Makes what a stack expects to be there. */
+  /** Creates the external networks and secrets that a stack needs. */
   async function prepare({ files }: StackCase): Promise<void> {
     const stack = Object.entries(files).map(([name, text]) => ({ name, text }));
     const { networks, secrets } = loadStack({ files: stack, folder: '/', env: environment }).config;
@@ -136,16 +144,16 @@ describe.skipIf(!docker)('docker stack deploy (needs docker)', () => {
     }
   }
 
-  // Every third stack, to be quick; `ALL=1` takes all.
+  // Tests only every third stack, to save time. `ALL=1` tests all of them.
   const stacks = publicStacks().filter((one, at) => process.env.ALL || at % 3 === 0 || one.name === 'features.yml');
   for (const [index, one] of stacks.entries()) {
-    it(`API-101, API-104: ${one.name}`, async () => {
+    it(`API-101, API-104: our stack deploy creates and prints the same as the real CLI for ${one.name}`, async () => {
       await prepare(one);
       const folder = place(one);
       const names = Object.keys(one.files);
       const [first, second] = [`a${index}`, `b${index}`];
       const expected = await theirs(folder, names, first);
-      // A second time, on what is there already.
+      // Deploys a second time, over the existing stack.
       const again = one.name === 'features.yml' ? await theirs(folder, names, first, true) : undefined;
       await remove(first);
       expect(await ours(folder, names, second)).toEqual(expected);

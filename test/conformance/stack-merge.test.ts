@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { loadStack, printConfig } from '../../src/stack';
 import { envFile, environment, settled, withoutFolders } from './stacks';
 
-/** Entries of a service, in forms that differ in what several files make of them. */
+/** Service keys, each with values in forms that merge differently across several files. */
 const entries: Readonly<Record<string, readonly string[]>> = {
   image: ['x', 'y:1', `z@sha256:${'a'.repeat(64)}`],
   command: ['a b', '[c, d]', '""', '"e \'f g\'"', '[]'],
@@ -73,7 +73,7 @@ const sections: Readonly<Record<string, readonly string[]>> = {
   configs: ['{c: {file: ../c, labels: [x=y]}}'],
 };
 
-/** Some of the keys, each with one of its values, as lines of YAML. */
+/** Generates YAML lines for a random subset of the keys, each with one of its values. */
 function lines(of: Readonly<Record<string, readonly string[]>>, indent: string): fc.Arbitrary<string> {
   const chosen = Object.entries(of).map(([key, values]) =>
     fc
@@ -98,8 +98,8 @@ const file = fc
 const docker = (spawnSync('docker', ['--version'], { encoding: 'utf8' }).stdout ?? '').includes('28.2.2');
 
 describe.skipIf(!docker)('docker stack config with several files (needs docker 28.2.2)', () => {
-  // `SEED=2` and so on try others.
-  it('gives what ours gives, whatever is in them', async () => {
+  // Set `SEED=2` or another number to try other random files.
+  it('our stack config merges random stack files the same as the real docker CLI', async () => {
     const above = fs.mkdtempSync(path.join(os.tmpdir(), 'stacks-'));
     const cwd = path.join(above, 'folder');
     fs.mkdirSync(cwd);

@@ -1,30 +1,30 @@
 import fs from 'node:fs';
 import path from 'node:path';
 
-/** Stack files for comparisons with the docker command, and what it said about them when they were recorded. */
+/** Loads the stack files that are compared with the real docker CLI, and its recorded output for them. */
 
 const folder = path.resolve(import.meta.dirname, '../fixtures/stacks');
 
-/** Files that are given to the docker command together, by name. */
+/** A test case: stack files that are passed to docker together, keyed by file name. */
 export interface StackCase {
   readonly name: string;
   readonly files: Readonly<Record<string, string>>;
 }
 
 export interface Recorded {
-  /** What `docker stack config` prints; nothing when it refuses the files. */
+  /** The stdout of `docker stack config`. Empty if the files are refused. */
   readonly out: string;
-  /** What it says on its standard error: warnings and the refusal. */
+  /** The command's stderr: warnings and the error message. */
   readonly err: string;
 }
 
-/** Variables that the files may use, and nothing else. */
+/** The only environment variables that the stack files can use. */
 export const environment = { FULL: 'yes', EMPTY: '', TAG: '3', HOME: '/home/me' };
 
-/** A file that some of the cases name in `env_file`. */
+/** The content of the file that some cases refer to in `env_file`. */
 export const envFile = 'FOO=1\nBAR="a b"\n# a comment\n  SPACES=x y \nHOME\n';
 
-/** Whole stacks as people publish them, then small files with an oddity each. */
+/** Returns all cases: complete public-style stacks, then small files with one edge case each. */
 export function stackCases(): StackCase[] {
   return [...publicStacks(), ...oddCases()];
 }
@@ -34,7 +34,7 @@ export function publicStacks(): StackCase[] {
   return names.sort().map((name) => ({ name, files: { [name]: fs.readFileSync(path.join(folder, name), 'utf8') } }));
 }
 
-/** Cases are parted by a line of `=`, the files of one case by a line of `+`. */
+/** Reads cases.txt, in which a line of `=` separates cases and a line of `+` separates the files of one case. */
 function oddCases(): StackCase[] {
   const text = fs.readFileSync(path.join(folder, 'cases.txt'), 'utf8');
   return text.split('\n=====\n').map((files, index) => ({
@@ -53,12 +53,15 @@ export function writeRecordings(found: Readonly<Record<string, Recorded>>): void
   fs.writeFileSync(recordings, `${JSON.stringify(found, null, 1)}\n`);
 }
 
-/** A text without the names of the folder that a run was in, and of the one above it. */
+/** Replaces the working directory and its parent in a text with placeholders. */
 export function withoutFolders(text: string, cwd: string): string {
   return text.replaceAll(cwd, '<CWD>').replaceAll(`${path.dirname(cwd)}/`, '<UP>/');
 }
 
-/** Messages of a run without what is each run's own; maps have no order in Go, so neither have the messages. */
+/**
+ * Normalizes a run's messages by removing folders and timestamps. Also sorts them, because Go's maps emit them in
+ * random order.
+ */
 export function settled(text: string, cwd: string): string {
   const lines = withoutFolders(text, cwd).split('\n');
   const plain = lines.map((line) => {

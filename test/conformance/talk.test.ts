@@ -6,7 +6,10 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { writeProgram } from './serve';
 
-/** The real docker CLI against `swarmscope serve`: what the talk types. Without a docker CLI there is nothing to test. */
+/**
+ * Runs the commands of the conference talk with the real docker CLI against `swarmscope serve`. Skipped without a
+ * docker CLI.
+ */
 const docker = (process.env.PATH ?? '')
   .split(path.delimiter)
   .map((folder) => path.join(folder, 'docker'))
@@ -65,7 +68,7 @@ afterAll(async () => {
 });
 
 part('the talk, typed into the real docker CLI (needs docker)', () => {
-  it('API-114: node ls shows the leader and two workers', async () => {
+  it('API-114: docker node ls shows the leader and two workers', async () => {
     const { out } = await run(
       0,
       'node',
@@ -80,7 +83,7 @@ part('the talk, typed into the real docker CLI (needs docker)', () => {
     ]);
   });
 
-  it('API-37: a subnet without prefix length is refused, one with it becomes a network', async () => {
+  it('API-37: network create accepts a subnet only with a prefix length, and refuses a duplicate name', async () => {
     const bad = await run(0, 'network', 'create', '-d', 'overlay', 'collabnet', '--subnet', '10.0.3.0');
     expect(bad.exit).toBe(1);
     expect(bad.err).toContain('invalid subnet 10.0.3.0: invalid CIDR block notation');
@@ -101,7 +104,7 @@ part('the talk, typed into the real docker CLI (needs docker)', () => {
     expect(again.err).toContain('network with name collabnet already exists');
   });
 
-  it('API-110, API-113: service create waits until it converged, and ls counts it', async () => {
+  it('API-110, API-113: service create waits until the service has converged, and service ls shows 3/3', async () => {
     const created = await run(
       0,
       'service',
@@ -128,7 +131,7 @@ part('the talk, typed into the real docker CLI (needs docker)', () => {
     expect(out.trim()).toBe('web replicated 3/3 nginx:latest *:8080->80/tcp');
   });
 
-  it('API-112: service ps lists one task a node', async () => {
+  it('API-112: service ps lists one task on each of the three nodes', async () => {
     const { out } = await run(0, 'service', 'ps', 'web', '--format', '{{.Name}} {{.Node}} {{.DesiredState}}');
     expect(out.trim().split('\n').sort()).toHaveLength(3);
     expect(
@@ -141,7 +144,7 @@ part('the talk, typed into the real docker CLI (needs docker)', () => {
     ).toEqual(new Set(['swarm-1', 'swarm-2', 'swarm-3']));
   });
 
-  it('API-40, API-60: docker ps shows the container of its node, and exec asks its resolver', async () => {
+  it("API-40, API-60: docker ps lists only the node's container, in which the service name resolves to the VIP", async () => {
     const { out } = await run(0, 'ps', '-q', '--filter', 'name=web');
     const id = out.trim();
     expect(id).toMatch(/^[0-9a-f]{12}$/);
@@ -162,7 +165,7 @@ part('the talk, typed into the real docker CLI (needs docker)', () => {
     expect((await run(1, 'exec', id, 'true')).err).toContain('No such container');
   });
 
-  it('API-115: scale and update say what they did', async () => {
+  it('API-115: service scale reaches the new replica count, and service update completes', async () => {
     const scaled = await run(0, 'service', 'scale', '--detach', 'web=5');
     expect(scaled.out).toContain('web scaled to 5');
     await eventually(async () => (await run(0, 'service', 'ls', '--format', '{{.Replicas}}')).out.trim() === '5/5');
@@ -180,7 +183,7 @@ part('the talk, typed into the real docker CLI (needs docker)', () => {
     expect(err).toContain("Worker nodes can't be used to view or modify cluster state");
   });
 
-  it('API-81, API-80: version and info are complete for the CLI', async () => {
+  it("API-81, API-80: the real docker version and docker info print the simulated engine's details", async () => {
     expect((await run(0, 'version', '--format', '{{.Server.Version}} {{.Server.APIVersion}}')).out.trim()).toBe(
       '28.5.2 1.51',
     );
@@ -189,7 +192,7 @@ part('the talk, typed into the real docker CLI (needs docker)', () => {
     expect(out).toContain('Is Manager: true');
   });
 
-  it('API-71: events of the swarm are replayed', async () => {
+  it('API-71: docker events --since replays past swarm events', async () => {
     const now = await run(0, 'info', '--format', '{{.SystemTime}}');
     const { out } = await run(
       0,
@@ -208,7 +211,7 @@ part('the talk, typed into the real docker CLI (needs docker)', () => {
     expect(out).toContain('network create collabnet');
   });
 
-  it('service rm takes the service and its containers away', async () => {
+  it('service rm removes the service and its containers', async () => {
     expect((await run(0, 'service', 'rm', 'web')).out.trim()).toBe('web');
     await eventually(async () => (await run(0, 'ps', '-q')).out.trim() === '');
     expect((await run(0, 'network', 'rm', 'collabnet')).exit).toBe(0);

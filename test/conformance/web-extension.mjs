@@ -1,10 +1,10 @@
-// The extension as a browser gets it: without Node, and with an editor that has just what is needed to open a swarm.
+// Runs the extension's browser bundle without Node's APIs, in a stub editor that has just enough to open a swarm.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 import { root } from '../../scripts/lib.mjs';
 
-/** Anything that is asked for: a function, a class and an object in one. */
+/** A stub for any missing part of the editor's API. It works as a function, a class and an object. */
 const anything = new Proxy(class {}, {
   get: (_, name) => (typeof name === 'symbol' || name === 'then' ? undefined : name === 'prototype' ? {} : anything),
   set: () => true,
@@ -52,18 +52,21 @@ function editor(files) {
             get: (target, member) => Reflect.get(target, member) ?? (typeof member === 'symbol' ? undefined : anything),
           })
         : anything;
-  // The bundler copies a module, and keeps its prototype.
+  // The proxy is the prototype, because the bundler copies a module's properties but keeps its prototype.
   return Object.create(new Proxy({}, { get: others }));
 }
 
-/** Opens the editor on what its storage has, changes the swarm, and closes it. Gives the networks that were there. */
+/**
+ * Activates the extension on the stored files, creates a network, and deactivates it. Returns the names of the networks
+ * that existed before.
+ */
 async function visit(source, files, network) {
   const module = { exports: {} };
   const require = (name) => {
     if (name !== 'vscode') throw new Error(`a browser has no module ${name}`);
     return editor(files);
   };
-  // Node's own names are nothing in there.
+  // Node's globals, which are undefined inside the bundle.
   const hidden = ['process', 'Buffer', 'global', '__dirname', '__filename', 'setImmediate', 'clearImmediate'];
   function withoutNode(...words) {
     const text = words.pop();
@@ -86,7 +89,7 @@ async function visit(source, files, network) {
   return names;
 }
 
-// The second visit finds the swarm of the first in the editor's storage.
+// The second activation must restore the first one's swarm from the editor's storage.
 const source = fs.readFileSync(path.join(root, 'dist/extension-web.js'), 'utf8');
 const files = new Map();
 assert.ok(!(await visit(source, files, 'first')).includes('first'));

@@ -14,13 +14,13 @@ if (!actionlint) {
 }
 
 const read = (file) => fs.readFileSync(path.join(root, file), 'utf8');
-// A recipe names a runner of the user's own, whose label actionlint can't know.
+// One recipe uses a self-hosted runner, whose label actionlint can't know.
 const args = ['-no-color', '-ignore', 'label "swarm-manager" is unknown', '-'];
 const lint = (input) => spawnSync(actionlint, args, { input, encoding: 'utf8' });
 const recipes = [...read('docs/ci.md').matchAll(/```yaml\n(.*?)```/gs)].map(([, text]) => text);
 const workflows = [
   ...files('.github/workflows').map((file) => [file, read(file)]),
-  // GitLab's recipes have no key `jobs`.
+  // Skips the GitLab recipes, which have no `jobs` key.
   ...recipes.filter((text) => parse(text).jobs).map((text) => [`docs/ci.md: ${Object.keys(parse(text).jobs)}`, text]),
 ];
 

@@ -35,9 +35,9 @@ try {
   browser = await startBrowser({ profileDir: path.join(dataDir, 'chromium') });
   const { page } = browser;
   await page.exposeFunction('codeAutomationLog', (_type, args) => {
-    const text = format(...args); // arguments come as for console.log, with %s and %d
+    const text = format(...args); // The arguments are like those of console.log, with %s and %d.
     fs.appendFileSync(hostLog, `${text}\n`);
-    // Mocha indents what it prints; the workbench's own lines are not indented.
+    // Prints only indented lines, which are Mocha's. The workbench's own lines aren't indented.
     if (process.env.HOST_LOG || /^ {2}|^\t/.test(text)) console.log(text);
   });
   const exit = new Promise((done) => page.exposeFunction('codeAutomationExit', done));

@@ -19,7 +19,7 @@ const hostTimers = {
 
 let api: SwarmscopeApi;
 
-/** Asks again until `probe` gives something true. */
+/** Polls `probe` until it returns a truthy value. Fails after a minute. */
 async function until<T>(what: string, probe: () => Promise<T | undefined | false> | T | undefined | false): Promise<T> {
   const end = Date.now() + 60_000;
   for (;;) {
@@ -51,7 +51,7 @@ describe('the extension', function () {
     await run('setSpeed', { speed: 50 });
   });
 
-  it('every declared command has a handler', async () => {
+  it('every command declared in package.json has a handler', async () => {
     const { contributes } = vscode.extensions.getExtension('swarmscope.swarmscope')!.packageJSON;
     const declared = (contributes.commands as { command: string }[]).map(({ command }) => command);
     const registered = new Set(await vscode.commands.getCommands());
@@ -62,7 +62,7 @@ describe('the extension', function () {
     );
   });
 
-  it('TALK-13: begins with swarm-1, a manager, and swarm-2 and swarm-3', async () => {
+  it('TALK-13: a new swarm has the manager swarm-1 and the workers swarm-2 and swarm-3', async () => {
     await until('three nodes', () => rows('nodes').length === 3);
     assert.deepEqual(
       rows('nodes').map((node) => node.label),
@@ -73,7 +73,7 @@ describe('the extension', function () {
     assert.ok(row('networks', 'ingress'));
   });
 
-  it('TALK-9: an overlay network with a subnet and encryption; without a prefix length Docker refuses it', async () => {
+  it('TALK-9: Create Network makes an encrypted overlay network, and refuses a subnet without a prefix length', async () => {
     await assert.rejects(
       run('createNetwork', { name: 'collabnet', subnet: '10.0.3.0', encrypted: true }),
       /[Ii]nvalid subnet 10\.0\.3\.0/,
@@ -83,7 +83,7 @@ describe('the extension', function () {
     assert.match(shown.description, /overlay · 10\.0\.3\.0\/24 · encrypted/);
   });
 
-  it('TALK-10: a DNSRR service has no VIP, and refuses ports of the routing mesh', async () => {
+  it("TALK-10: a DNSRR service has no VIP, and can't publish ports on the routing mesh", async () => {
     await assert.rejects(
       run('createService', {
         name: 'rr',
@@ -142,7 +142,7 @@ describe('the extension', function () {
     );
   });
 
-  it('TALK-14: two networks, the database behind go-demo, go-demo on both', async () => {
+  it('TALK-14: Create Service applies the environment, memory reservation and two networks of go-demo', async () => {
     await run('createNetwork', { name: 'proxy' });
     await run('createNetwork', { name: 'go-demo' });
     await run('createService', {
@@ -166,7 +166,7 @@ describe('the extension', function () {
     assert.equal(Endpoint.VirtualIPs?.length, 2);
   });
 
-  it('TALK-15: a global util; from its container on each node the names answer with the virtual IP', async () => {
+  it("TALK-15: a service's name resolves to its VIP from a global service's container on every node", async () => {
     await run('createService', {
       name: 'util',
       image: 'alpine',
@@ -198,7 +198,7 @@ describe('the extension', function () {
     }
   });
 
-  it('TALK-16: scales go-demo to 5', async () => {
+  it('TALK-16: Scale Service scales to 5 replicas, and refuses a negative count or an unknown service', async () => {
     assert.deepEqual(await run('scaleService', { service: 'go-demo', replicas: 5, wait: true }), {
       service: (await service('go-demo')).ID,
       replicas: 5,
@@ -210,7 +210,7 @@ describe('the extension', function () {
     await assert.rejects(run('scaleService', { service: 'nosuch', replicas: 1 }), /service nosuch not found/);
   });
 
-  it('TALK-18: a rolling upgrade with a delay replaces the tasks; what was goes into history', async () => {
+  it('TALK-18: a rolling update replaces all tasks, lists the old ones under History, and can be rolled back', async () => {
     await run('updateImage', { service: 'go-demo', image: 'vfarcic/go-demo:1.1', updateDelay: '5s' });
     const done = await until('the update to complete', async () => {
       const now = await service('go-demo');
@@ -221,14 +221,14 @@ describe('the extension', function () {
     const shown = await until('history', () =>
       row('services', 'go-demo')?.children.find((child) => child.label === 'History'),
     );
-    // One for each slot at least: a task that failed before its database was there is history too.
+    // History has at least one task per slot. It can have more, because a task may fail before its database is up.
     const slots = new Set(shown.children.map((child) => child.label));
     assert.equal(slots.size, 5, JSON.stringify(shown.children.map((child) => [child.label, child.description])));
     await run('rollbackService', { service: 'go-demo' });
     await until('the rollback', async () => (await service('go-demo')).UpdateStatus?.State === 'rollback_completed');
   });
 
-  it('restarts all tasks of a service, whose settings stay', async () => {
+  it('Restart All Tasks replaces the tasks of a service and keeps its container spec', async () => {
     const [before, { Spec }] = [await runningTasks('util'), await service('util')];
     await run('restartService', { service: 'util' });
     await until('new tasks', async () => {
@@ -240,7 +240,7 @@ describe('the extension', function () {
     assert.deepEqual(after.TaskTemplate.ContainerSpec, Spec.TaskTemplate.ContainerSpec);
   });
 
-  it('drains a node: its tasks move; a global service is refused to scale', async () => {
+  it("a drained node loses its tasks until it is activated, and a global service can't be scaled", async () => {
     await run('drainNode', { node: 'swarm-2' });
     await until('no tasks on swarm-2', () => /^Drain · 0 tasks/.test(row('nodes', 'swarm-2')?.description ?? ''));
     await run('activateNode', { node: 'swarm-2' });
@@ -251,7 +251,7 @@ describe('the extension', function () {
     );
   });
 
-  it('says why a task waits, with what would help', async () => {
+  it('the explainTask command and the Services view show why a task is pending', async () => {
     await run('createService', { name: 'stuck', image: 'nginx', constraints: ['node.labels.disk==ssd'] });
     const task = await until('a waiting task', async () =>
       (await api.client.tasks.list({ service: ['stuck'] })).find(
@@ -271,7 +271,7 @@ describe('the extension', function () {
     await run('removeService', { service: 'stuck' });
   });
 
-  it('rotates a config in its place, and creates and removes secrets, configs and volumes', async () => {
+  it('commands rotate a config at the same target, and create and remove secrets, configs and volumes', async () => {
     const data = () =>
       api.rows('data').flatMap(({ children }) => children.map(({ label, description }) => `${label} ${description}`));
     await run('createSecret', { name: 'key', data: 'a' });
@@ -302,7 +302,7 @@ describe('the extension', function () {
     await run('removeService', { service: 'site' });
   });
 
-  it('inspect opens read-only JSON that follows the object', async () => {
+  it('Inspect opens a JSON document that updates when the service changes', async () => {
     const spec = await run<{ Spec: ServiceSpec }>('inspect', { service: 'go-demo-db' });
     assert.equal(spec.Spec.Name, 'go-demo-db');
     const document = await until('the document', () =>
@@ -313,7 +313,7 @@ describe('the extension', function () {
     await until('the fresh text', () => JSON.parse(document.getText()).Spec.Mode.Replicated.Replicas === 2);
   });
 
-  it('TALK-23: inserts and copies the aliases for each shell, with the mistake of the first pointed out', async () => {
+  it("TALK-23: aliases are inserted with their warning comment, and copied in each shell's syntax", async () => {
     const document = await vscode.workspace.openTextDocument({ language: 'shellscript', content: '' });
     await vscode.window.showTextDocument(document);
     await run('insertAliases', { shell: 'bash', names: ['drmai', 'drit'] });
@@ -332,7 +332,7 @@ describe('the extension', function () {
     }
   });
 
-  it('offers its snippets in stack files and shell scripts', async () => {
+  it('the extension offers its snippets only where they apply, in stack files and shell scripts', async () => {
     const offered = async (language: string, typed: string): Promise<string[]> => {
       const document = await vscode.workspace.openTextDocument({ language, content: typed });
       const list = await vscode.commands.executeCommand<vscode.CompletionList>(
@@ -356,7 +356,7 @@ describe('the extension', function () {
     assert.ok((await offered('shellscript', 'docker-')).includes('docker-service-update'));
   });
 
-  it('the journal replays to the same cluster, as after a reload of the window', async () => {
+  it('replaying the journal restores the same cluster, as after a window reload', async () => {
     await run('pauseTime');
     const transport = api.client.transport;
     const { body } = await transport.request({ method: 'GET', path: '/lab/journal' });
@@ -375,7 +375,7 @@ describe('the extension', function () {
     }
   });
 
-  it('time can be paused, stepped and set going', async () => {
+  it('commands pause, step and resume the simulated time, and set its speed', async () => {
     const paused = await run<{ paused: boolean; now: string }>('pauseTime');
     assert.equal(paused.paused, true);
     const stepped = await run<{ paused: boolean; now: string }>('stepTime', { milliseconds: 5_000 });
@@ -386,7 +386,7 @@ describe('the extension', function () {
     assert.equal((await run<{ paused: boolean }>('resumeTime')).paused, false);
   });
 
-  it('nodes come and go: added, switched off, on again, removed', async () => {
+  it('commands add a node, power it off and on, and remove it', async () => {
     await run('setSpeed', { speed: 50 });
     const added = await run<{ ID: string; Hostname: string }>('addNode', { role: 'worker' });
     assert.equal(added.Hostname, 'swarm-4');
@@ -401,7 +401,7 @@ describe('the extension', function () {
     await assert.rejects(run('demoteNode', { node: 'swarm-1' }), /last manager/);
   });
 
-  it('the services of a stack stand below it, or in a flat list', async () => {
+  it('the Services view groups services by stack, lists them flat, and filters them', async () => {
     const Labels = { 'com.docker.stack.namespace': 'shop' };
     await api.client.services.create({ Name: 'shop_web', Labels, TaskTemplate: { ContainerSpec: { Image: 'nginx' } } });
     await until('the stack', () => row('services', 'shop')?.children[0]?.label === 'web');
@@ -418,7 +418,7 @@ describe('the extension', function () {
     await vscode.commands.executeCommand('swarmscope.stacks.focus');
   });
 
-  it('takes no key that VS Code uses', async () => {
+  it("the extension's key bindings don't conflict with VS Code's defaults", async () => {
     const document = await vscode.workspace.openTextDocument(
       vscode.Uri.parse('vscode://defaultsettings/keybindings.json'),
     );
@@ -433,7 +433,7 @@ describe('the extension', function () {
     );
   });
 
-  it('starts over with a new cluster', async () => {
+  it('Start Over replaces the swarm with a new one of three nodes and no services', async () => {
     await run('startOver');
     assert.deepEqual(await api.client.services.list(), []);
     await until('an empty tree', () => rows('services').length === 0);

@@ -1,4 +1,5 @@
-// Starts the VS Code server and a Chromium on it; used by `npm start`, the test launcher and the browser walks.
+// Starts the VS Code server and a Chromium that connects to it. Used by `npm start`, the test launcher and the UI
+// walks.
 import { spawn, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import net from 'node:net';
@@ -9,7 +10,7 @@ export const hostDir = process.env.VSCODE_HOST_DIR ?? path.join(repo, '.vscode-t
 const node24 = path.join(hostDir, 'node/bin/node');
 const serverMain = path.join(hostDir, 'vscode/out/server-main.js');
 
-/** Settings under which the workbench shows nothing but what the test or the person asked for. */
+/** Settings that stop VS Code from showing anything that the test or the user didn't ask for. */
 export const quietSettings = {
   'telemetry.telemetryLevel': 'off',
   'update.mode': 'none',
@@ -38,16 +39,16 @@ export const quietSettings = {
   'terminal.integrated.gpuAcceleration': 'off',
 };
 
-/** Whether this machine can run the server build of VS Code at all. */
+/** True if this machine can run VS Code's server build. */
 export const hostSupported = process.platform === 'linux' && process.arch === 'x64';
 
 /**
- * Installs the server build if it is not there yet, and gives its folder; throws when that fails. `withoutCompiler`: be
- * content with a host that writes no log files when the compilers for that part are missing. `oldest`: the oldest VS Code
- * that the extension works in.
+ * Installs VS Code's server build if it is missing, and returns its folder. Throws if the installation fails.
+ * `withoutCompiler` accepts a host without log files if the compilers for its logging module are missing. `oldest`
+ * installs the oldest VS Code that the extension supports.
  */
 export function installHost({ withoutCompiler = false, oldest = false } = {}) {
-  if (process.env.VSCODE_HOST_DIR) return hostDir; // someone else's, as it is
+  if (process.env.VSCODE_HOST_DIR) return hostDir; // A host supplied by the caller is used unchanged.
   const args = [path.join(repo, 'test/host/install.sh')];
   if (withoutCompiler) args.push('--without-compiler');
   if (oldest) args.push('--oldest');
@@ -56,14 +57,14 @@ export function installHost({ withoutCompiler = false, oldest = false } = {}) {
   return oldest ? path.join(repo, '.vscode-test/host-oldest') : hostDir;
 }
 
-/** Makes Ctrl-C and a request to end take the servers of this process along. */
+/** Exits on Ctrl-C and termination signals, so that the exit handlers stop this process's servers. */
 export function exitOnSignals() {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => process.exit(130));
 }
 
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** Gives `port` if nothing listens on it, else (or for 0) a free port. */
+/** Returns `port` if it is free. Returns another free port if `port` is taken or 0. */
 function freePort(port = 0) {
   return new Promise((resolve, reject) => {
     const probe = net.createServer();
@@ -86,10 +87,10 @@ function linkBuiltIn(names, dataDir) {
 
 /**
  * Starts a server on a loopback port.
- * - dataDir: where everything of this run is kept; a short path, because unix sockets end up below it
- * - extensionsDir: the installed extensions
- * - builtIn: the names of VS Code's own extensions to load; all if left out
- * - settings: user settings on top of the quiet ones; with `keepSettings` an existing settings file is left alone
+ * - dataDir: the folder for all data of this run; must be a short path, because it will contain Unix sockets
+ * - extensionsDir: the folder of installed extensions
+ * - builtIn: the names of VS Code's own extensions to load; all by default
+ * - settings: user settings on top of `quietSettings`; with `keepSettings` an existing settings file is left alone
  * - asksForTrust: leave workspace trust to the settings, instead of trusting every folder
  * - driver: accept a development extension in the URL's payload; turns notification toasts off
  * - locale: language that extensions see, e.g. `zh-cn`; the workbench itself stays English
@@ -102,8 +103,8 @@ export async function startServer(options) {
   if (!(keepSettings && fs.existsSync(settingsFile))) {
     fs.writeFileSync(settingsFile, JSON.stringify({ ...quietSettings, ...settings }, null, 2));
   }
-  // A home of its own, since the server runs a login shell to learn the environment and a slow one blocks terminals,
-  // and a TMPDIR of its own, since the server leaves sockets there.
+  // The server gets its own home, because it runs a login shell to read the environment and a slow profile blocks
+  // terminals. It gets its own TMPDIR, because it leaves sockets there.
   const home = path.join(dataDir, 'home');
   const tmp = options.tmpDir ?? path.join(dataDir, 'tmp');
   for (const folder of [home, tmp]) fs.mkdirSync(folder, { recursive: true });
@@ -131,7 +132,7 @@ export async function startServer(options) {
   const log = fs.openSync(logFile, 'w');
   const child = spawn(node24, args, {
     stdio: ['ignore', log, log],
-    detached: true, // so that one signal to its group also ends the extension host and the terminals
+    detached: true, // One signal to the process group then also ends the extension host and the terminals.
     env: {
       ...process.env,
       HOME: home,
@@ -147,10 +148,10 @@ export async function startServer(options) {
     try {
       process.kill(-child.pid, name);
     } catch {
-      // already gone
+      // The process group has already ended.
     }
   };
-  // The group outlives a launcher that ends early; see also exitOnSignals.
+  // Kills the detached group on exit, as it would otherwise outlive the launcher. See also exitOnSignals.
   const onExit = () => signalGroup('SIGKILL');
   process.once('exit', onExit);
   /** Ends the server with its extension host and terminals; `hard` leaves them no time to save anything. */
@@ -176,9 +177,12 @@ export async function startServer(options) {
     }
     await sleep(100);
   }
-  /** The URI under which the workbench knows a path of this machine. */
+  /** Returns the workbench's URI for a local path. */
   const remote = (file) => `vscode-remote://${authority}${path.resolve(file)}`;
-  /** The address that opens a folder; `payload` is a list of pairs, see `extensionDevelopmentPath` in code-offline.mjs. */
+  /**
+   * Returns the URL that opens a folder. `payload` is an array of pairs; see `extensionDevelopmentPath` in
+   * code-offline.mjs.
+   */
   const url = (folder, payload = []) => {
     const pairs = JSON.stringify([['skipWelcome', 'true'], ['skipReleaseNotes', 'true'], ...payload]);
     return `http://${authority}/?folder=${encodeURIComponent(path.resolve(folder))}&payload=${encodeURIComponent(pairs)}`;
@@ -188,7 +192,7 @@ export async function startServer(options) {
 
 const chromiums = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome'];
 
-/** The Chromium to use, or nothing. The build without windows takes less processor time. */
+/** Returns Chromium's path, or undefined. Prefers the headless build, which uses less processor time. */
 export function findChromium({ headless = true } = {}) {
   if (process.env.CHROMIUM_PATH) return process.env.CHROMIUM_PATH;
   return [...(headless ? ['/usr/bin/chromium-headless-shell'] : []), ...chromiums].find((file) => fs.existsSync(file));
@@ -196,18 +200,18 @@ export function findChromium({ headless = true } = {}) {
 
 export const usualViewport = { width: 1280, height: 800 };
 
-/** Starts a Chromium with a profile of its own. */
+/** Starts Chromium with its own profile. */
 export async function startBrowser({ profileDir, headless = true, viewport = usualViewport }) {
   const { chromium } = await import('playwright-core');
   const args = ['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run'];
   args.push('--disable-background-networking', '--disable-component-update', '--disable-sync');
   const executablePath = findChromium({ headless });
   const ctx = await chromium.launchPersistentContext(profileDir, { executablePath, headless, viewport, args });
-  ctx.setDefaultTimeout(Number(process.env.UI_TIMEOUT_MS ?? 60_000)); // a busy two-core machine can take that long
+  ctx.setDefaultTimeout(Number(process.env.UI_TIMEOUT_MS ?? 60_000)); // A busy two-core machine can need a whole minute.
   return { ctx, page: ctx.pages()[0] ?? (await ctx.newPage()) };
 }
 
-/** Installs a .vsix into extensionsDir, over the same version if it is there. */
+/** Installs a .vsix into extensionsDir, replacing the same version if it is already installed. */
 export async function installVsix({ vsix, dataDir, extensionsDir }) {
   const where = ['--server-data-dir', dataDir, '--extensions-dir', extensionsDir];
   const args = [serverMain, ...where, '--install-extension', path.resolve(vsix), '--force'];

@@ -3,9 +3,9 @@ import * as path from 'node:path';
 import Mocha from 'mocha';
 
 /**
- * The one entry of the tests that run inside an extension host, desktop or offline: runs every bundled `*.test.js`
- * beside it, tells the launcher what came out through the file TEST_RESULT_FILE, and rejects unless all passed.
- * TEST_GREP chooses tests by a part of their name.
+ * The entry point of the tests inside an extension host, desktop or offline. Runs every bundled `*.test.js` in this
+ * folder, writes the result to TEST_RESULT_FILE for the launcher, and rejects unless all tests passed. TEST_GREP
+ * selects tests by a part of their title.
  */
 export async function run(): Promise<void> {
   const result = { passed: 0, failed: 0, error: '' };
@@ -13,7 +13,7 @@ export async function run(): Promise<void> {
     const mocha = new Mocha({ ui: 'bdd', color: false, timeout: 90_000, reporter: 'spec' });
     if (process.env.TEST_GREP) mocha.fgrep(process.env.TEST_GREP);
     for (const file of fs.readdirSync(__dirname).sort()) {
-      // The oldest VS Code runs only its own short file, and the others leave that out.
+      // The oldest VS Code runs only oldest.test.js, and all other hosts skip that file.
       const fitsHost = (file === 'oldest.test.js') === Boolean(process.env.SWARMSCOPE_OLDEST);
       if (file.endsWith('.test.js') && fitsHost) mocha.addFile(path.join(__dirname, file));
     }

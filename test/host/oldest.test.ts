@@ -6,17 +6,17 @@ import type { SwarmscopeApi } from '../../src/extension/app';
 const extension = () => vscode.extensions.getExtension<SwarmscopeApi>('swarmscope.swarmscope')!;
 const pause = (milliseconds: number) => new Promise((done) => setTimeout(done, milliseconds));
 
-/** The short part of the tests, in an empty folder of the oldest VS Code that package.json allows. */
+/** A short smoke test, run in an empty folder with the oldest VS Code version that package.json allows. */
 describe('in the oldest VS Code', function () {
   this.timeout(120_000);
 
-  it('nothing of the extension is loaded before somebody looks at it', async () => {
+  it('the extension stays inactive until the user opens it', async () => {
     assert.match(vscode.version, new RegExp(`^${engines.vscode.replace(/^\^|\.\d+$/g, '').replace('.', '\\.')}\\.`));
     await pause(3_000);
     assert.equal(extension().isActive, false);
   });
 
-  it('a swarm is there, takes a service and is drawn', async () => {
+  it('in the oldest VS Code, the extension starts a swarm, runs a service and opens the topology', async () => {
     await vscode.commands.executeCommand('swarmscope.showTopology');
     assert.equal(extension().isActive, true);
     const { ready, client, rows } = extension().exports;

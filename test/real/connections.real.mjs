@@ -1,4 +1,4 @@
-// Compares the connections that plan and doctor report as broken with the answers that real tasks get.
+// Compares the connections that `plan` and `doctor` report as broken with the connections of real tasks.
 import assert from 'node:assert/strict';
 
 const onManager = { placement: { constraints: ['node.role==manager'] } };
@@ -46,10 +46,13 @@ export default async function test(swarm, step) {
     const id = await swarm.docker('ps', '--quiet', '--filter', `name=c_${service}.`);
     return id && !id.includes('\n') ? (await swarm.tryDocker('exec', id, 'sh', '-c', `${script} 2>&1`)).out : undefined;
   };
-  // The servers have no page, so a 404 shows a connection.
+  // The servers have no pages, so a 404 response proves that the connection works.
   const connects = async (service, host) => /404/.test(await inside(service, `timeout 5 wget -O- http://${host}/`));
   const addressesOfApi = async () => (await inside('renamed', 'nslookup -type=a api.'))?.match(/^Name:/gm)?.length;
-  /** The real outcome of each client's connection. The alias works if it has one virtual IP. */
+  /**
+   * Returns true or false for each client's real connection. The alias counts as working if it resolves to exactly one
+   * virtual IP.
+   */
   const observed = async () => ({
     c_steady: await connects('steady', 'web'),
     c_moved: await connects('moved', 'app'),
@@ -66,13 +69,13 @@ export default async function test(swarm, step) {
   const doctor = async () => (await swarm.swarmscope('doctor', 'c')).out;
   let planned;
 
-  await step('reports no broken connection while all real ones work', async () => {
+  await step('doctor reports no broken connection while all real connections work', async () => {
     await deploy(sound);
     assert.deepEqual(failing(await observed()), []);
     assert.doesNotMatch(await doctor(), /→/);
   });
 
-  await step('plans the connections that a real deployment then breaks', async () => {
+  await step('plan predicts exactly the connections that the real deployment breaks', async () => {
     const file = swarm.write('broken.yml', textOf(broken));
     const { out } = await swarm.swarmscope('plan', '--stack', 'c', '--format', 'json', file);
     const { connections } = JSON.parse(out);
@@ -83,7 +86,7 @@ export default async function test(swarm, step) {
     assert.equal(await addressesOfApi(), 2);
   });
 
-  await step('finds the same connections in the running swarm', async () => {
+  await step('doctor finds the same broken connections in the running swarm that plan predicted', async () => {
     const clients = new Set((await doctor()).match(/c_\w+(?= →)/g));
     assert.deepEqual([...clients].sort(), planned);
   });

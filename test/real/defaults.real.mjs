@@ -1,4 +1,5 @@
-// A stack that was deployed from the command line with its real password, and then from the editor without it.
+// Deploys a stack from the command line with its real password, and then from the editor with the password variable
+// unset.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -33,57 +34,66 @@ export default async function test(swarm, step, workbench) {
   write('prod.env', `DB_PASSWORD=${password}\n`);
   await swarm.deploy('shop', stack(password));
 
-  await step('Deploy on the row of a stack offers its own file first, and stops at the default', async () => {
-    await workbench.openContainer('Swarmscope');
-    await connect(workbench, swarm.nodes[0].socket);
-    await workbench.rowAction('Services', /^shop/, 'Deploy');
-    assert.match((await workbench.choices('Choose the file of the stack shop'))[0], /^production\.yml/);
-    await workbench.shot('own-file');
-    await workbench.press('Enter');
-    const text = await workbench.dialogText('The variable DB_PASSWORD isn’t set');
-    assert.match(text, /default replaces another value that runs now: shop_api environment\.DB_PASSWORD/);
-    assert.doesNotMatch(text, new RegExp(`LEVEL|${password}`));
-    await workbench.shot('default');
-    await workbench.dialog('DB_PASSWORD', 'Cancel');
-    assert.match(await variables(), new RegExp(password));
-  });
+  await step(
+    "Deploy on a stack's row offers the stack's file first, and asks before a default replaces a running value",
+    async () => {
+      await workbench.openContainer('Swarmscope');
+      await connect(workbench, swarm.nodes[0].socket);
+      await workbench.rowAction('Services', /^shop/, 'Deploy');
+      assert.match((await workbench.choices('Choose the file of the stack shop'))[0], /^production\.yml/);
+      await workbench.shot('own-file');
+      await workbench.press('Enter');
+      const text = await workbench.dialogText('The variable DB_PASSWORD isn’t set');
+      assert.match(text, /default replaces another value that runs now: shop_api environment\.DB_PASSWORD/);
+      assert.doesNotMatch(text, new RegExp(`LEVEL|${password}`));
+      await workbench.shot('default');
+      await workbench.dialog('DB_PASSWORD', 'Cancel');
+      assert.match(await variables(), new RegExp(password));
+    },
+  );
 
-  await step('the plan names the default, and is outdated once the variables change', async () => {
-    await workbench.openFile('production.yml');
-    await workbench.until(async () => (await workbench.lenses()).some((lens) => /Plan/.test(lens)), 'the lenses');
-    await workbench.lens('Plan');
-    await workbench.answer('Name of the stack', 'shop');
-    await page(/would replace running values with defaults/);
-    await workbench.shot('plan');
-    await workbench.lens(/^Variables/);
-    await workbench.pick('Variables of production.yml', /prod\.env/);
-    const outdated = await page(/This plan is outdated\. The variables have changed\./);
-    await workbench.shot('outdated');
-    await outdated.locator('a', { hasText: 'Plan Again' }).click();
-    await page(/^(?![\s\S]*(outdated|defaults))/);
-  });
+  await step(
+    'the plan warns that defaults would replace running values, and is outdated once the variables change',
+    async () => {
+      await workbench.openFile('production.yml');
+      await workbench.until(async () => (await workbench.lenses()).some((lens) => /Plan/.test(lens)), 'the lenses');
+      await workbench.lens('Plan');
+      await workbench.answer('Name of the stack', 'shop');
+      await page(/would replace running values with defaults/);
+      await workbench.shot('plan');
+      await workbench.lens(/^Variables/);
+      await workbench.pick('Variables of production.yml', /prod\.env/);
+      const outdated = await page(/This plan is outdated\. The variables have changed\./);
+      await workbench.shot('outdated');
+      await outdated.locator('a', { hasText: 'Plan Again' }).click();
+      await page(/^(?![\s\S]*(outdated|defaults))/);
+    },
+  );
 
-  await step('with the variable set, the password stays, and the deployment outdates the plan', async () => {
+  await step('deploying with the variable set keeps the password, and marks the plan as outdated', async () => {
     await (await page(/Deploy/)).locator('a', { hasText: 'Deploy' }).click();
     await workbench.dialog('Deploy the stack shop?', 'Deploy');
     await page(/This plan is outdated\. The swarm has changed\./);
     assert.match(await variables(), new RegExp(password));
   });
 
-  await step('a change of the file outdates the plan, and a broken connection leads to the DNS panel', async () => {
-    write('production.yml', `${stack(`\${DB_PASSWORD}`)}    networks: [back]\nnetworks: {back: {}}\n`);
-    const outdated = await page(/production\.yml has changed/);
-    await workbench.themeOfShots('light');
-    await workbench.shot('outdated-light');
-    await outdated.locator('a', { hasText: 'Plan Again' }).click();
-    const broken = await page(/^(?![\s\S]*outdated)[\s\S]*a connection would fail/);
-    await workbench.shot('connections-light');
-    await broken.locator('a', { hasText: 'Ask DNS' }).first().click();
-    await workbench.until(
-      async () => (await (await workbench.webview('#name')).locator('#name').inputValue()) === 'db',
-      'the question in the DNS panel',
-    );
-    await workbench.themeOfShots('dark');
-    await workbench.shot('dns');
-  });
+  await step(
+    'editing the stack file marks the plan as outdated, and a broken connection links to the DNS panel',
+    async () => {
+      write('production.yml', `${stack(`\${DB_PASSWORD}`)}    networks: [back]\nnetworks: {back: {}}\n`);
+      const outdated = await page(/production\.yml has changed/);
+      await workbench.themeOfShots('light');
+      await workbench.shot('outdated-light');
+      await outdated.locator('a', { hasText: 'Plan Again' }).click();
+      const broken = await page(/^(?![\s\S]*outdated)[\s\S]*a connection would fail/);
+      await workbench.shot('connections-light');
+      await broken.locator('a', { hasText: 'Ask DNS' }).first().click();
+      await workbench.until(
+        async () => (await (await workbench.webview('#name')).locator('#name').inputValue()) === 'db',
+        'the question in the DNS panel',
+      );
+      await workbench.themeOfShots('dark');
+      await workbench.shot('dns');
+    },
+  );
 }

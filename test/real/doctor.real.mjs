@@ -1,4 +1,4 @@
-// The doctor's findings on a real swarm, each beside what the real `docker` says.
+// Checks the findings of `doctor` on a real swarm against the output of the real `docker`.
 import assert from 'node:assert/strict';
 import { until } from '../ui/until.mjs';
 
@@ -38,50 +38,59 @@ export default async function test(swarm, step) {
     return node.tryDocker('exec', container.trim(), 'sh', '-c', script);
   }
 
-  await step('finds a task that has moved away from its volume, and the fix brings the data back', async () => {
-    await create('store', '--mount', 'source=data,target=/data', 'acme/db:1');
-    await exec('store', 'echo precious > /data/file');
-    const home = await nodeOf('store');
-    assert.deepEqual(await troubles(), []);
-    await swarm.docker('node', 'update', '--availability', 'drain', home);
-    await until(async () => ![undefined, home].includes(await nodeOf('store')), 'the move');
-    await swarm.docker('node', 'update', '--availability', 'active', home);
-    assert.match((await exec('store', 'cat /data/file')).err, /No such file/);
-    const finding = await findingOf('data-left-behind', 'store');
-    assert.match(finding.message, new RegExp(`from ${home} to ${await nodeOf('store')}`));
-    await runFix(finding);
-    await until(async () => (await nodeOf('store')) === home, 'the way back');
-    assert.match((await exec('store', 'cat /data/file')).out, /precious/);
-    assert.deepEqual(await troubles(), []);
-  });
+  await step(
+    'doctor finds a task that moved away from its volume, and its fix brings the task back to the data',
+    async () => {
+      await create('store', '--mount', 'source=data,target=/data', 'acme/db:1');
+      await exec('store', 'echo precious > /data/file');
+      const home = await nodeOf('store');
+      assert.deepEqual(await troubles(), []);
+      await swarm.docker('node', 'update', '--availability', 'drain', home);
+      await until(async () => ![undefined, home].includes(await nodeOf('store')), 'the move');
+      await swarm.docker('node', 'update', '--availability', 'active', home);
+      assert.match((await exec('store', 'cat /data/file')).err, /No such file/);
+      const finding = await findingOf('data-left-behind', 'store');
+      assert.match(finding.message, new RegExp(`from ${home} to ${await nodeOf('store')}`));
+      await runFix(finding);
+      await until(async () => (await nodeOf('store')) === home, 'the way back');
+      assert.match((await exec('store', 'cat /data/file')).out, /precious/);
+      assert.deepEqual(await troubles(), []);
+    },
+  );
 
-  await step('finds a broken connection on a copy, and wget in the real task agrees', async () => {
-    await swarm.deploy('shop', shop('front'));
-    await swarm.replicas('shop_db', '1/1');
-    assert.match((await exec('shop_api', 'wget -qO- $DB_URL')).err, /bad address 'db'/);
-    const [finding, ...others] = await troubles('shop');
-    assert.deepEqual([finding.code, others], ['broken-connection', []]);
-    assert.match(`${finding.message} ${finding.evidence}`, /shop_api → db:80.*share no network.*copy/);
-    await swarm.deploy('shop', shop('front, back'));
-    await until(async () => (await exec('shop_api', 'wget -qO- $DB_URL')).status === 0, 'an answer of db');
-    assert.deepEqual(await troubles('shop'), []);
-  });
+  await step(
+    'doctor finds a broken connection on a simulated copy, and wget in the real task confirms it',
+    async () => {
+      await swarm.deploy('shop', shop('front'));
+      await swarm.replicas('shop_db', '1/1');
+      assert.match((await exec('shop_api', 'wget -qO- $DB_URL')).err, /bad address 'db'/);
+      const [finding, ...others] = await troubles('shop');
+      assert.deepEqual([finding.code, others], ['broken-connection', []]);
+      assert.match(`${finding.message} ${finding.evidence}`, /shop_api → db:80.*share no network.*copy/);
+      await swarm.deploy('shop', shop('front, back'));
+      await until(async () => (await exec('shop_api', 'wget -qO- $DB_URL')).status === 0, 'an answer of db');
+      assert.deepEqual(await troubles('shop'), []);
+    },
+  );
 
-  await step('finds attempts that an outage has used up, and the fix starts the service', async () => {
-    const attempts = ['--restart-max-attempts', '1', '--restart-delay', '1s', '--env', 'QUEUE_HOST=queue'];
-    const script = 'wget -qO- http://$QUEUE_HOST && exec serve';
-    await create('orders', '--network', 'shop_back', ...attempts, 'acme/web:1', 'sh', '-c', script);
-    await until(async () => (await tasksOf('orders', '{{.Error}}')).match(/non-zero/g)?.length === 2, 'two failures');
-    await create('queue', '--network', 'shop_back', 'acme/db:1');
-    await swarm.replicas('queue', '1/1');
-    const finding = await findingOf('crash-loop', 'orders');
-    assert.match(finding.fix, /while queue was down/);
-    assert.equal(await tasksOf('orders', '{{.ID}}', '-f', 'desired-state=running'), '');
-    await runFix(finding);
-    assert.equal((await exec('orders', 'wget -qO- http://queue')).status, 0);
-  });
+  await step(
+    'doctor finds a service that used up its restart attempts during an outage, and its fix starts it',
+    async () => {
+      const attempts = ['--restart-max-attempts', '1', '--restart-delay', '1s', '--env', 'QUEUE_HOST=queue'];
+      const script = 'wget -qO- http://$QUEUE_HOST && exec serve';
+      await create('orders', '--network', 'shop_back', ...attempts, 'acme/web:1', 'sh', '-c', script);
+      await until(async () => (await tasksOf('orders', '{{.Error}}')).match(/non-zero/g)?.length === 2, 'two failures');
+      await create('queue', '--network', 'shop_back', 'acme/db:1');
+      await swarm.replicas('queue', '1/1');
+      const finding = await findingOf('crash-loop', 'orders');
+      assert.match(finding.fix, /while queue was down/);
+      assert.equal(await tasksOf('orders', '{{.ID}}', '-f', 'desired-state=running'), '');
+      await runFix(finding);
+      assert.equal((await exec('orders', 'wget -qO- http://queue')).status, 0);
+    },
+  );
 
-  await step('names a leftover VXLAN interface, and the fix lets the task start', async () => {
+  await step('doctor finds a leftover VXLAN interface, and its fix lets the task start', async () => {
     const id = (await swarm.docker('network', 'create', '--driver', 'overlay', 'stale')).trim();
     const format = '{{index .Options "com.docker.network.driver.overlay.vxlanid_list"}}';
     const number = await until(async () => Number(await swarm.docker('network', 'inspect', '-f', format, 'stale')));
@@ -94,7 +103,7 @@ export default async function test(swarm, step) {
     await swarm.replicas('blocked', '1/1');
   });
 
-  await step("reports two services that wait for each other's names as one finding", async () => {
+  await step('doctor reports two services whose health checks wait for each other as one finding', async () => {
     await swarm.deploy('pair', pair);
     const finding = await findingOf('mutual-wait', 'pair_a');
     assert.match(finding.message, /pair_a, pair_b/);

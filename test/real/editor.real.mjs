@@ -1,4 +1,5 @@
-// An operator's way through the packaged editor. The real `docker` confirms each thing that the editor shows or does.
+// Follows an operator's workflow in the packaged extension. The real `docker` confirms everything that the editor shows
+// or does.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -25,7 +26,7 @@ const blog = `services:
 export default async function test(swarm, step, workbench) {
   const inspect = (service, template) => swarm.docker('service', 'inspect', '--format', template, service);
 
-  await step('the editor connects, and lists the nodes that docker lists', async () => {
+  await step('the editor connects to a real swarm and lists the same nodes as docker node ls', async () => {
     await swarm.deploy('shop', shop);
     await workbench.openContainer('Swarmscope');
     await connect(workbench, swarm.nodes[0].socket);
@@ -40,7 +41,7 @@ export default async function test(swarm, step, workbench) {
     );
   });
 
-  await step('a crashing service shows the exit status that docker reports', async () => {
+  await step("a crashing service's row shows the exit code that docker reports", async () => {
     await swarm.replicas('shop_web', '2/2');
     await workbench.row('Services', /^web\s*2\/2/);
     const errors = () => swarm.docker('service', 'ps', '--no-trunc', '--format', '{{.Error}}', 'shop_payments');
@@ -49,7 +50,7 @@ export default async function test(swarm, step, workbench) {
     await workbench.shot('sick');
   });
 
-  await step('Show Logs has the line that docker service logs prints', async () => {
+  await step('Show Logs shows the line that docker service logs prints', async () => {
     assert.match(await swarm.docker('service', 'logs', 'shop_payments'), /FATAL: DATABASE_URL is missing/);
     await workbench.rowAction('Services', /^payments/, 'Show Logs');
     await workbench.outputShows(/FATAL:\sDATABASE_URL\sis\smissing/);
@@ -57,7 +58,7 @@ export default async function test(swarm, step, workbench) {
     await swarm.docker('service', 'rm', 'shop_payments');
   });
 
-  await step('Scale Service changes nothing until it is confirmed, and then docker counts three tasks', async () => {
+  await step('Scale Service changes the real swarm only after the user confirms', async () => {
     await workbench.runCommand('Swarmscope: Scale Service…', 'shop_web');
     await workbench.answer('Number of tasks', '3');
     assert.match(await workbench.dialogText('Change the service shop_web?'), /2 → 3/);
@@ -67,7 +68,7 @@ export default async function test(swarm, step, workbench) {
     await workbench.row('Services', /^web\s*3\/3/);
   });
 
-  await step('Roll Back undoes an update that docker made', async () => {
+  await step('Roll Back Service undoes an update made with the docker CLI', async () => {
     const update = ['--update-parallelism', '0', '--rollback-parallelism', '0', '--image', 'acme/web:2'];
     await swarm.docker('service', 'update', '--quiet', ...update, 'shop_web');
     await workbench.row('Services', /^web\s*3\/3.*acme\/web:2/);
@@ -91,7 +92,7 @@ export default async function test(swarm, step, workbench) {
     await workbench.row('Services', /^web\s*3\/3.*acme\/web:1/);
   });
 
-  await step('Deploy makes the same spec as docker stack deploy', async () => {
+  await step('Deploy creates the same service spec as docker stack deploy', async () => {
     fs.writeFileSync(path.join(workbench.folder, 'blog-stack.yml'), blog);
     await workbench.clearNotifications();
     await workbench.openFile('blog-stack.yml');

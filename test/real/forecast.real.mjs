@@ -1,4 +1,5 @@
-// The editor's confirmations say what a change did to a copy. Each is compared with what the real swarm then does.
+// The editor's confirmation dialogs forecast a change by trying it on a simulated copy. These tests compare each
+// forecast with the real swarm.
 import assert from 'node:assert/strict';
 import { connect, forecastOf } from '../ui/real-engine.mjs';
 
@@ -33,7 +34,7 @@ export default async function test(swarm, step, workbench) {
   const forecast = (command, row, question) =>
     forecastOf(workbench, question, () => workbench.runCommand(`Swarmscope: ${command}`, row));
 
-  await step('the rollback of an update that paused at 1/2 has no outage, as its forecast says', async () => {
+  await step('rolling back a half-finished update causes no outage, as the dialog forecasts', async () => {
     await swarm.deploy('shop', shop);
     await workbench.openContainer('Swarmscope');
     await connect(workbench, swarm.nodes[0].socket);
@@ -52,7 +53,7 @@ export default async function test(swarm, step, workbench) {
     assert.ok(tasks.some(({ id }) => id === survivor.id));
   });
 
-  await step('the rollback of a completed update stops all tasks at once, as its forecast says', async () => {
+  await step('rolling back a completed update stops all tasks at once, as the dialog forecasts', async () => {
     await swarm.docker('service', 'update', '--quiet', '--update-delay', '0s', '--image', 'acme/web:2', 'shop_web');
     const text = await forecast('Roll Back Service', 'shop_web', 'Roll back the service shop_web?');
     assert.match(text, /shop_web is down until a new task runs/);
@@ -65,7 +66,7 @@ export default async function test(swarm, step, workbench) {
     assert.ok(Math.max(...stops) < Math.min(...timesOf(({ Status }) => Status.State === 'running')));
   });
 
-  await step('a promotion moves a database away from its data, as its forecast says', async () => {
+  await step('promoting a node moves a database away from its volume, as the dialog forecasts', async () => {
     const [{ node: home }] = await running('shop_db');
     const inDatabase = async (node, command) => {
       const container = await swarm.node(node).docker('ps', '--quiet', '--filter', 'name=shop_db');

@@ -1,4 +1,5 @@
-// The editor shows old data as old, within 30 s of the moment at which the real `docker node ls` fails, and recovers by itself.
+// Checks that the editor marks its data as stale within 30 s after the real `docker node ls` starts to fail, and
+// recovers by itself.
 import assert from 'node:assert/strict';
 import { connect } from '../ui/real-engine.mjs';
 import { until } from '../ui/until.mjs';
@@ -22,7 +23,7 @@ export default async function test(swarm, step, workbench) {
   const greenThings = async () =>
     (await workbench.greenIcons()) + (await greenPixels(await workbench.webview('#stage')));
 
-  /** Returns the start of the first `docker node ls` that fails or hangs. */
+  /** Waits until `docker node ls` fails or hangs, and returns the time at which that call started. */
   const nodeLsFails = () =>
     until(async () => {
       const began = Date.now();
@@ -55,7 +56,7 @@ export default async function test(swarm, step, workbench) {
     );
   }
 
-  await step('a node shows its reservations, and a waiting task shows how much is missing', async () => {
+  await step("tooltips show a node's reservations, and how much CPU a pending task lacks", async () => {
     await swarm.deploy('shop', stack);
     await swarm.docker(
       'service',
@@ -81,7 +82,7 @@ export default async function test(swarm, step, workbench) {
     await until(async () => (await greenPixels(await workbench.webview('#stage'))) > 0, 'a green service');
   });
 
-  await step('a frozen manager makes the data old, and its thaw makes it current', async () => {
+  await step('the views show stale data while the manager is frozen, and recover when it resumes', async () => {
     await manager.freeze();
     await showsOldData('Manager silent');
     await workbench.shot('frozen-dark');
@@ -89,7 +90,7 @@ export default async function test(swarm, step, workbench) {
     await recovers();
   });
 
-  await step('a stopped engine makes the data old, and the views return after its start', async () => {
+  await step('the views show stale data while the engine is stopped, and recover when it starts', async () => {
     await workbench.themeOfShots('light');
     await Promise.all([manager.stopEngine(), showsOldData('Engine unreachable')]);
     await workbench.shot('stopped-light');
@@ -97,7 +98,7 @@ export default async function test(swarm, step, workbench) {
     await recovers();
   });
 
-  await step('a lost quorum makes the data old, and Refresh explains it', async () => {
+  await step('the views show stale data after the quorum is lost, and Refresh explains why', async () => {
     await Promise.all(others.map((node) => node.powerOff()));
     await showsOldData('No quorum|No leader|Manager silent');
     await workbench.statusItem('No quorum');
@@ -110,7 +111,7 @@ export default async function test(swarm, step, workbench) {
     await workbench.shot('no-quorum-dark');
   });
 
-  await step('a reloaded window offers Diagnose, and recovers with the quorum', async () => {
+  await step('a window reloaded without quorum offers Diagnose, and recovers when the quorum returns', async () => {
     await workbench.reload();
     await workbench.statusItem('No quorum · never read');
     await workbench.row('Nodes', 'never read');
@@ -132,7 +133,7 @@ export default async function test(swarm, step, workbench) {
   });
 }
 
-/** Counts the pixels of the topology that have a green service's colour. */
+/** Counts the topology's green pixels, which indicate healthy services. */
 function greenPixels(page) {
   return page.locator('#canvas').evaluate((canvas) => {
     const { data } = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height);

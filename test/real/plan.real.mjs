@@ -26,7 +26,7 @@ export default async function test(swarm, step) {
     swarm.swarmscope('plan', '--stack', 'shop', '--strict', swarm.write('stack.yml', shop(changes)));
   const containers = async (node, name) =>
     (await swarm.node(node).docker('ps', '--quiet', '--filter', `name=${name}`)).split('\n').filter(Boolean);
-  /** Deploys a change of the client, and returns whether its new task resolves the database's name. */
+  /** Deploys a change to the client service, and returns true if its new task resolves the database's name. */
   async function resolvesAfter(changes) {
     const [old] = await containers('swarm-1', 'shop_api');
     await swarm.deploy('shop', shop(changes));
@@ -39,7 +39,7 @@ export default async function test(swarm, step) {
   await swarm.replicas('shop_db', '1/1');
   await swarm.replicas('shop_api', '1/1');
 
-  await step('passes a bind of a system file, and the connection keeps working', async () => {
+  await step('plan --strict passes a bind mount of a system file, and the real connection keeps working', async () => {
     const changes = { mounts: '["/etc/hosts:/etc/node:ro"]' };
     const { status, out } = await plan(changes);
     assert.equal(status, 0, out);
@@ -47,23 +47,26 @@ export default async function test(swarm, step) {
     assert.equal(await resolvesAfter(changes), true);
   });
 
-  await step('stops a client that loses the network of its database', async () => {
-    const changes = { mounts: '["/etc/hosts:/etc/node:ro"]', networks: '[front]' };
-    const { status, out } = await plan(changes);
-    assert.equal(status, 1, out);
-    assert.match(out, /Connections that would fail:\n.*shop_api → db:5432/);
-    assert.equal(await resolvesAfter(changes), false);
-    assert.match((await plan(changes)).out, /change nothing.*fails already/);
-  });
+  await step(
+    "plan --strict fails when a client would leave its database's network, and the real lookup then fails",
+    async () => {
+      const changes = { mounts: '["/etc/hosts:/etc/node:ro"]', networks: '[front]' };
+      const { status, out } = await plan(changes);
+      assert.equal(status, 1, out);
+      assert.match(out, /Connections that would fail:\n.*shop_api → db:5432/);
+      assert.equal(await resolvesAfter(changes), false);
+      assert.match((await plan(changes)).out, /change nothing.*fails already/);
+    },
+  );
 
-  await step('doubts start-first, which runs two databases on one volume', async () => {
+  await step('plan --strict fails a start-first update, which really runs two databases on one volume', async () => {
     const changes = { order: 'start-first', zone: 'CET' };
     const { status, out } = await plan(changes);
     assert.equal(status, 1, out);
     assert.match(out, /shop_db can use shop_data while the old one still does/);
     const [old] = await containers('swarm-2', 'shop_db');
     await swarm.deploy('shop', shop(changes));
-    // The overlap can be shorter than one look, so the containers' own times show it.
+    // The overlap can be shorter than the polling interval, so compare the containers' start and finish times.
     const [next] = await until(async () => {
       const ids = await containers('swarm-2', 'shop_db');
       return ids.length === 1 && ids[0] !== old && ids;

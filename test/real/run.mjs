@@ -1,7 +1,7 @@
-// Runs every test/real/*.real.mjs on a real swarm of its own. README.md in this folder says how to write one.
-//   node test/real/run.mjs [PART OF A FILE NAME...]   runs the tests, with the program and the package as they are built
-//   node test/real/run.mjs --build [PART...]          makes the package first
-//   node test/real/run.mjs --keep [PART...]           leaves a swarm running until Ctrl-C: a new one, or that of the last test
+// Runs every test/real/*.real.mjs on its own real swarm. README.md in this folder says how to write one.
+//   node test/real/run.mjs [PART OF A FILE NAME...]   runs the tests with the existing build and package
+//   node test/real/run.mjs --build [PART...]          builds the package first
+//   node test/real/run.mjs --keep [PART...]           leaves a swarm running until Ctrl-C: a new one, or the last test's
 //   node test/real/run.mjs --exec COMMAND...          runs a command with DOCKER_HOST set to a new swarm
 import fs from 'node:fs';
 import path from 'node:path';

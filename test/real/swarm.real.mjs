@@ -1,4 +1,4 @@
-// The other tests rely on these properties of the swarm itself.
+// Checks properties of the real test swarm that the other tests rely on.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -7,7 +7,9 @@ import path from 'node:path';
 import { until } from '../ui/until.mjs';
 import { run } from './lib/machine.mjs';
 
-/** Starts a second swarm with `--keep`. Returns its runner, its folder and the first processes of its nodes. */
+/**
+ * Starts a second swarm with `--keep`. Returns its runner process, its folder and the PID of each node's first process.
+ */
 async function keptSwarm() {
   const args = [path.join(import.meta.dirname, 'run.mjs'), '--keep'];
   const runner = spawn(process.execPath, args, { detached: true, stdio: ['ignore', 'pipe', 'inherit'] });
@@ -21,14 +23,14 @@ async function keptSwarm() {
 }
 
 export default async function test(swarm, step) {
-  await step('a node reaches the other nodes, and has no route out of their subnet', async () => {
+  await step('a test node reaches the other nodes, and has no route out of their subnet', async () => {
     const [first, second] = swarm.nodes;
     await first.docker('run', '--rm', '--network', 'host', 'busybox', 'ping', '-c', '1', second.address);
     assert.equal(await first.shell('ip route show default'), '');
     assert.equal(await swarm.hub.shell('ip route show default'), '');
   });
 
-  await step('a node that lost its power comes back with its volumes', async () => {
+  await step('a test node keeps its volumes when it is powered off and on', async () => {
     const node = swarm.node('swarm-3');
     await node.docker('volume', 'create', 'kept');
     await node.powerOff();
@@ -37,7 +39,7 @@ export default async function test(swarm, step) {
     assert.equal(await node.docker('volume', 'ls', '--quiet'), 'kept');
   });
 
-  await step('Ctrl-C leaves no process, file or control group behind', async () => {
+  await step('Ctrl-C in the test runner leaves no process, file or cgroup behind', async () => {
     const { runner, folder, pids } = await keptSwarm();
     const groups = () =>
       ['', 'memory'].filter((tree) => fs.existsSync(path.join('/sys/fs/cgroup', tree, path.basename(folder))));

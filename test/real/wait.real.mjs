@@ -1,4 +1,4 @@
-// Compares `doctor --wait` with what the real engine does. All deployments run side by side, each as its own stack.
+// Compares `doctor --wait` with the real engine's behaviour. All deployments run in parallel, each as its own stack.
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from '../ui/until.mjs';
@@ -19,25 +19,25 @@ export default async function test(swarm, step) {
   }
 
   const cases = {
-    async 'passes a service whose health check has passed'() {
+    async 'doctor --wait passes a service whose health check has passed'() {
       await deploy('fine', { web: checked });
       const { out } = await wait(0, 'fine', '--min-uptime', '1h');
       assert.doesNotMatch(out, /after 2m/);
       assert.match(lastLine(out), /rests on passed health checks \(fine_web\)/);
       assert.match(await states('fine_web'), /^Running[^\n]*$/);
     },
-    async 'passes running tasks when the timeout is shorter than the minimum uptime'() {
+    async 'doctor --wait passes running tasks when the timeout is shorter than the minimum uptime'() {
       await deploy('short', { web: { image: 'acme/web:1' } });
       await swarm.replicas('short_web', '1/1');
       const { out } = await wait(0, 'short', '--timeout', '8s', '--min-uptime', '1h');
       assert.match(lastLine(out), /rests on \w+ without a crash \(short_web/);
     },
-    async 'fails a release that crashes after 20 seconds'() {
+    async 'doctor --wait fails a release that crashes after 20 seconds'() {
       await deploy('late', { api: sh('echo ready; sleep 20; echo panic: nil pointer; exit 1') });
       assert.match((await wait(1, 'late')).out, /Log: panic: nil pointer.*--grace-period/s);
       assert.match(await states('late_api'), /Failed.*exit \(1\)/);
     },
-    async 'fails a one-shot service with an unknown name, and names the label'() {
+    async 'doctor --wait fails an unlabelled one-shot service that exits with 1, and suggests the label'() {
       const restart_policy = { condition: 'on-failure', max_attempts: 1 };
       await deploy('once', {
         reindex: { ...sh('sleep 15; echo FATAL: no index; exit 1'), deploy: { restart_policy } },
@@ -47,7 +47,7 @@ export default async function test(swarm, step) {
       assert.match(out, /FATAL: no index/);
       assert.doesNotMatch(await states('once_reindex'), /Running|Complete/);
     },
-    async 'follows the labels of a permanent service and a one-shot service'() {
+    async 'doctor --wait uses the one-shot label to tell permanent services from one-shot ones'() {
       const labelled = (condition, value) => ({
         restart_policy: { condition },
         labels: { 'swarmscope.one-shot': value },
@@ -60,7 +60,7 @@ export default async function test(swarm, step) {
       assert.match(await states('label_mailer'), /^Running/);
       assert.match(await states('label_reindex'), /^Complete/);
     },
-    async 'passes a client that crashes for a minute, until its database is ready'() {
+    async 'doctor --wait passes a client that crashes for a minute until its database is ready'() {
       await deploy('slow', {
         db: sh('sleep 60; exec serve'),
         orders: sh('wget -qO- -T2 http://tasks.db/ && exec serve'),
@@ -68,7 +68,7 @@ export default async function test(swarm, step) {
       await wait(0, 'slow');
       assert.match(await states('slow_orders'), /^Running.*Failed/s);
     },
-    async 'waits for a task that is inside its start period'() {
+    async 'doctor --wait waits for a task in its health check start period'() {
       await deploy('period', {
         db: { ...sh('sleep 25; exec serve'), healthcheck: check('test -d /www', { start_period: '2m' }) },
         app: {
@@ -79,7 +79,7 @@ export default async function test(swarm, step) {
       await wait(0, 'period', '--grace-period', '20s');
       assert.match(await states('period_app'), /^Running.*Failed/s);
     },
-    async 'fails a rollback and names its health check, and only warns of it after the next deployment'() {
+    async 'doctor --wait fails a rollback and names its health check, but only warns after a later update'() {
       const update_config = { failure_action: 'rollback' };
       const file = (test) => ({
         web: checked,

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { repo } from '../host/host.mjs';
 
-/** What axe-core finds wrong in a part of a document: one line for each rule with the elements that break it. */
+/** Runs axe-core on a part of a document. Returns one line for each violated rule, with the offending elements. */
 export async function findings(frame, selector) {
   await frame.evaluate(fs.readFileSync(path.join(repo, 'node_modules/axe-core/axe.min.js'), 'utf8'));
   const violations = await frame.evaluate(

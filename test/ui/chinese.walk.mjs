@@ -1,10 +1,11 @@
-// The extension in Chinese: palette, trees, wizard, notifications and the DNS panel. The workbench itself stays English.
+// Checks the extension in Chinese: command palette, views, wizards, notifications and DNS panel. VS Code itself stays
+// in English.
 import assert from 'node:assert/strict';
 
 export const options = { theme: 'dark', locale: 'zh-cn', settings: { 'swarmscope.speed': 10 } };
 
 export default async function walk(workbench, step) {
-  await step('views and welcome texts', async () => {
+  await step('the views and welcome texts are in Chinese', async () => {
     await workbench.openContainer('Swarmscope');
     await workbench.row('节点', 'swarm-1');
     assert.match((await workbench.rowTexts('节点'))[0], /管理者/);
@@ -13,7 +14,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('empty');
   });
 
-  await step('the palette offers everything in Chinese', async () => {
+  await step('every Swarmscope command in the palette has a Chinese title', async () => {
     const titles = (await workbench.commands('Swarmscope:')).filter((title) => title.startsWith('Swarmscope: '));
     assert.ok(titles.length >= 8, titles.join(', '));
     assert.deepEqual(
@@ -26,7 +27,7 @@ export default async function walk(workbench, step) {
     await workbench.press('Escape');
   });
 
-  await step('the wizards ask in Chinese', async () => {
+  await step('the Create Network and Create Service wizards are in Chinese', async () => {
     await workbench.runCommand('Swarmscope: 创建网络…');
     await workbench.answer('网络的名称', 'backend');
     await workbench.pick('容器', 'overlay');
@@ -57,7 +58,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('web');
   });
 
-  await step('tooltips, explanations and the DNS panel', async () => {
+  await step('tooltips, task explanations and the DNS panel are in Chinese', async () => {
     await workbench.rowAction('服务', /^web\.1/, '为何在此');
     const page = await workbench.webview('h1');
     await workbench.until(async () => /为什么|为何/.test(await page.locator('h1').innerText()), 'the explanation');
@@ -75,7 +76,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('dns');
   });
 
-  await step('the Swarm terminal greets in Chinese, and takes Chinese', async () => {
+  await step('the Swarm terminal shows a Chinese greeting and accepts Chinese input', async () => {
     await workbench.runCommand('Swarmscope: 打开 Swarm 终端');
     await workbench.terminalShows(/输入 help[\s\S]*\$$/);
     await workbench.terminalType('echo 你好,集群 | tee 文件.txt; ls');

@@ -1,4 +1,4 @@
-// What is acknowledged survives: the extension host killed at bad moments, damaged journals, two windows on one place.
+// Checks that acknowledged changes survive a killed extension host, a damaged journal, and two windows on one folder.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -13,10 +13,16 @@ export default async function walk(workbench, step) {
     await workbench.openContainer('Swarmscope');
     for (const name of names) await workbench.row('Networks', name);
   };
-  /** Notifications, without those of `createNetwork` and the progress that a slow machine shows while it opens the swarm. */
+  /**
+   * Returns the notifications, except those from `createNetwork` and the progress that a slow machine shows while
+   * opening the swarm.
+   */
   const told = async () =>
     (await workbench.notifications()).filter((text) => !/Restoring the swarm|^Network \S+ created/.test(text));
-  /** A kill in the first two seconds after a replay counts as a crash of that replay, so this waits for them to pass. */
+  /**
+   * Kills the extension host. Waits first, because a kill within two seconds after a replay counts as a crash of that
+   * replay.
+   */
   const killHost = async (meanwhile) => {
     await workbench.until(() => !fs.existsSync(`${journal()}.opening`), 'the end of the replay');
     await workbench.killExtensionHost(meanwhile);
@@ -30,27 +36,24 @@ export default async function walk(workbench, step) {
     await workbench.notification(`Network ${name} created.`);
   };
 
-  await step(
-    'the extension host is killed right after an answer, and while nothing happens: nothing is lost',
-    async () => {
-      await networks('ingress');
-      const made = [];
-      for (const [name, wait] of [
-        ['at-once', 0],
-        ['later', 1_500],
-      ]) {
-        await createNetwork(name);
-        await new Promise((done) => setTimeout(done, wait));
-        await killHost();
-        made.push(name);
-        await networks('ingress', ...made);
-        assert.deepEqual(await told(), []);
-      }
-      await workbench.shot('after-kills');
-    },
-  );
+  await step('no change is lost when the extension host is killed right after a response or while idle', async () => {
+    await networks('ingress');
+    const made = [];
+    for (const [name, wait] of [
+      ['at-once', 0],
+      ['later', 1_500],
+    ]) {
+      await createNetwork(name);
+      await new Promise((done) => setTimeout(done, wait));
+      await killHost();
+      made.push(name);
+      await networks('ingress', ...made);
+      assert.deepEqual(await told(), []);
+    }
+    await workbench.shot('after-kills');
+  });
 
-  await step('a last line that was cut off was never answered: nothing is told, nothing else is lost', async () => {
+  await step('a truncated last line of the journal is dropped silently, and nothing else is lost', async () => {
     await killHost(() => fs.appendFileSync(journal(), '{"t":17,"meth'));
     await networks('at-once', 'later');
     assert.deepEqual(await told(), []);
@@ -60,10 +63,10 @@ export default async function walk(workbench, step) {
   });
 
   await step(
-    'a line that is garbage: what is before it is restored, the file is kept aside, one sentence tells',
+    'after a corrupt journal line, earlier changes are restored, the file is set aside, and the user is notified',
     async () => {
       let damaged = '';
-      // What was done last is in no stored state yet.
+      // This last change is only in the journal, not yet in a stored snapshot.
       await createNetwork('behind-garbage');
       await killHost(() => {
         const all = lines();
@@ -82,34 +85,37 @@ export default async function walk(workbench, step) {
     },
   );
 
-  await step('a replay that never ends: the swarm opens without its entry, and names a lost change', async () => {
-    const sent = { node: 'swarm-1', headers: { 'content-type': 'application/json' }, accepted: true };
-    const body = {
-      Name: 'busy',
-      TaskTemplate: { ContainerSpec: { Image: 'python:3', Args: ['python', '-c', '9**9**9'] } },
-    };
-    const opened = killHost(() => {
-      const t = 1 + Math.max(...lines().map((line) => JSON.parse(line).t ?? 0));
-      const entries = [
-        { t, ...sent, method: 'POST', path: '/services/create', body },
-        { t: t + 3_600e6, ...sent, method: 'DELETE', path: '/networks/bridge' },
-      ];
-      for (const entry of entries) fs.appendFileSync(journal(), `${JSON.stringify(entry)}\n`);
-      fs.writeFileSync(`${journal()}.opening`, `${t} ${crc32(JSON.stringify(entries[0]))}`.padEnd(32));
-    });
-    const leaveOut = async () => {
-      const toast = await workbench.notification('didn’t get past POST /services/create');
-      await workbench.shot('stuck');
-      await toast.getByText('Open Without It').click();
-    };
-    await Promise.all([opened, leaveOut()]);
-    await workbench.notification('have no effect in the restored swarm');
-    await networks('at-once');
-    await workbench.shot('left-out');
-    await workbench.clearNotifications();
-  });
+  await step(
+    'the swarm can be opened without a journal entry whose replay hangs, and warns about ineffective changes',
+    async () => {
+      const sent = { node: 'swarm-1', headers: { 'content-type': 'application/json' }, accepted: true };
+      const body = {
+        Name: 'busy',
+        TaskTemplate: { ContainerSpec: { Image: 'python:3', Args: ['python', '-c', '9**9**9'] } },
+      };
+      const opened = killHost(() => {
+        const t = 1 + Math.max(...lines().map((line) => JSON.parse(line).t ?? 0));
+        const entries = [
+          { t, ...sent, method: 'POST', path: '/services/create', body },
+          { t: t + 3_600e6, ...sent, method: 'DELETE', path: '/networks/bridge' },
+        ];
+        for (const entry of entries) fs.appendFileSync(journal(), `${JSON.stringify(entry)}\n`);
+        fs.writeFileSync(`${journal()}.opening`, `${t} ${crc32(JSON.stringify(entries[0]))}`.padEnd(32));
+      });
+      const leaveOut = async () => {
+        const toast = await workbench.notification('didn’t get past POST /services/create');
+        await workbench.shot('stuck');
+        await toast.getByText('Open Without It').click();
+      };
+      await Promise.all([opened, leaveOut()]);
+      await workbench.notification('have no effect in the restored swarm');
+      await networks('at-once');
+      await workbench.shot('left-out');
+      await workbench.clearNotifications();
+    },
+  );
 
-  await step('a second window on the same folder shows what the first one does, and writes nothing', async () => {
+  await step('a second window on the same folder follows the swarm read-only, and can take it over', async () => {
     const owner = () => fs.readFileSync(`${journal()}.lock`, 'utf8');
     const before = owner();
     const second = await workbench.secondWindow('Swarmscope');
@@ -121,7 +127,7 @@ export default async function walk(workbench, step) {
     await shown('first-goes-on').waitFor();
     await second.screenshot({ path: path.join(workbench.shotsDir, 'second-window.png') });
 
-    // Taken over, the swarm goes on at its speed; when the window that has it is killed, the first one gets it back.
+    // The swarm keeps its speed after a takeover. When the owning window closes, the first window gets the swarm back.
     await workbench.runCommand('Swarmscope: Swarm Time…');
     await workbench.pick('Time of the swarm', /Speed…/);
     await workbench.pick('Speed of the swarm’s time', '10×');
@@ -139,7 +145,7 @@ export default async function walk(workbench, step) {
     await networks('at-once', 'first-goes-on');
   });
 
-  await step('a swarm that a later release stored stays as it is; this window starts with a new one', async () => {
+  await step('a swarm stored by a newer release is left untouched, and the window starts a new swarm', async () => {
     let later;
     await killHost(() => {
       later = fs.readFileSync(journal(), 'utf8').replace(/"swarmscope":\d+/, '"swarmscope":99');

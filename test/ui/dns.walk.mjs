@@ -1,4 +1,4 @@
-// The DNS panel as one who works with it: keyboard, completion, history, many questions, small and narrow, in all colours.
+// Uses the DNS panel: keyboard, completion, history, bulk queries, small windows and all themes.
 import assert from 'node:assert/strict';
 import { Resolver } from 'node:dns/promises';
 import path from 'node:path';
@@ -11,7 +11,7 @@ export const follows = 'first-minute';
 
 export default async function walk(workbench, step) {
   const panel = () => workbench.webview('#name');
-  /** Something in the menu of the form. */
+  /** Opens the form's menu and returns one of its elements. */
   const more = async (selector) => {
     const menu = (await panel()).locator('#more');
     if ((await menu.getAttribute('open')) === null) await menu.locator('summary').click();
@@ -26,7 +26,7 @@ export default async function walk(workbench, step) {
     await frame.locator('#summary', { hasText: sentence }).waitFor();
   };
 
-  await step('a network with a service on it', async () => {
+  await step('the side bar creates a network and a service on it for the DNS queries', async () => {
     await workbench.openContainer('Swarmscope');
     await workbench.row('Nodes', 'swarm-1');
     await makeNetwork(workbench, 'backend');
@@ -34,7 +34,7 @@ export default async function walk(workbench, step) {
     await workbench.clearNotifications();
   });
 
-  await step('names are completed, Enter asks, and Tab goes through the form in order', async () => {
+  await step('the DNS panel completes names, queries on Enter, and has the right Tab order', async () => {
     await workbench.runCommand('Swarmscope: Ask DNS…');
     const frame = await panel();
     await frame.locator('#from option').first().waitFor({ state: 'attached' });
@@ -58,7 +58,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('answer');
   });
 
-  await step('a name that nobody has is answered with NXDOMAIN; asked again from the history', async () => {
+  await step('the DNS panel shows NXDOMAIN for an unknown name, and repeats a query from its history', async () => {
     const frame = await panel();
     await frame.locator('#name').fill('nobody');
     assert.equal(await frame.locator('#summary').isVisible(), false, 'the last answer is hidden under a new name');
@@ -75,7 +75,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('history');
   });
 
-  await step('a thousand questions can be cancelled; what was answered is counted', async () => {
+  await step('a run of 1,000 DNS queries can be cancelled, and the panel counts the answers so far', async () => {
     const frame = await panel();
     await frame.locator('#name').fill('tasks.web');
     await (await more('#times')).fill('1000');
@@ -92,7 +92,7 @@ export default async function walk(workbench, step) {
     assert.equal(await frame.locator('#spread .fill').count(), 3);
   });
 
-  await step('TALK-8: the trace goes from the container to the engine and back', async () => {
+  await step('TALK-8: the DNS trace goes from the container to the engine and back', async () => {
     const frame = await panel();
     assert.deepEqual(
       (await frame.locator('#trace .place').allInnerTexts()).map((text) => text.replace(/\S+$/, '')),
@@ -102,7 +102,7 @@ export default async function walk(workbench, step) {
   });
 
   await step(
-    'every node is asked; the name is copied as dig; the resolver is opened for real dig and closed',
+    'the DNS panel queries every node, copies a dig command, and opens and closes a real resolver port',
     async () => {
       const frame = await panel();
       await (await more('#everywhere-ask')).click();
@@ -127,7 +127,7 @@ export default async function walk(workbench, step) {
     },
   );
 
-  await step('a watched name has a line for each change; a client with a cache goes on with what was', async () => {
+  await step('watching a name lists each change, and shows that a caching client keeps the old answer', async () => {
     let frame = await panel();
     await (await more('#cache')).selectOption('ttl');
     await frame.locator('#name').press('Enter');
@@ -146,7 +146,7 @@ export default async function walk(workbench, step) {
   });
 
   await step(
-    'the picture leads from the name over the virtual address to the tasks, and follows a change',
+    'the DNS diagram leads from the name through the virtual IP to the tasks, and follows scaling',
     async () => {
       const frame = await panel();
       await frame.locator('#watch-toggle').click();
@@ -169,33 +169,36 @@ export default async function walk(workbench, step) {
     },
   );
 
-  await step('a typo and a missing network have their fixes; each service has its own answer', async () => {
-    await makeNetwork(workbench, 'data');
-    await createService(workbench, { name: 'store', networks: ['data'] });
-    await workbench.row('Services', /store\s*1\/1/);
-    await workbench.clearNotifications();
-    await workbench.themeOfShots('dark');
-    const frame = await panel();
-    await ask('stoer', 'stoer doesn’t resolve');
-    await frame.getByRole('button', { name: 'Ask for store' }).click();
-    await frame.locator('.cause', { hasText: 'No shared network' }).waitFor();
-    assert.deepEqual(await workbench.accessibility('body', frame), []);
-    await workbench.shot('cause');
-    await frame.locator('#every-service').click();
-    await frame.locator('#everywhere th.good', { hasText: 'store' }).waitFor();
-    await workbench.shot('everywhere');
-    await frame.getByRole('button', { name: 'Connect web to data' }).click();
-    await workbench.dialog('Add web to the network data?', 'Add');
-    await frame
-      .locator('#everywhere tr', { has: frame.locator('th.good', { hasText: 'web' }), hasText: 'changed' })
-      .waitFor();
-    await workbench.notification('web is on the network data');
-    await workbench.clearNotifications();
-    await workbench.shot('connected');
-    await ask('web', 'the virtual address of web');
-  });
+  await step(
+    "the DNS panel offers fixes for a typo and a missing network, and shows each service's answer",
+    async () => {
+      await makeNetwork(workbench, 'data');
+      await createService(workbench, { name: 'store', networks: ['data'] });
+      await workbench.row('Services', /store\s*1\/1/);
+      await workbench.clearNotifications();
+      await workbench.themeOfShots('dark');
+      const frame = await panel();
+      await ask('stoer', 'stoer doesn’t resolve');
+      await frame.getByRole('button', { name: 'Ask for store' }).click();
+      await frame.locator('.cause', { hasText: 'No shared network' }).waitFor();
+      assert.deepEqual(await workbench.accessibility('body', frame), []);
+      await workbench.shot('cause');
+      await frame.locator('#every-service').click();
+      await frame.locator('#everywhere th.good', { hasText: 'store' }).waitFor();
+      await workbench.shot('everywhere');
+      await frame.getByRole('button', { name: 'Connect web to data' }).click();
+      await workbench.dialog('Add web to the network data?', 'Add');
+      await frame
+        .locator('#everywhere tr', { has: frame.locator('th.good', { hasText: 'web' }), hasText: 'changed' })
+        .waitFor();
+      await workbench.notification('web is on the network data');
+      await workbench.clearNotifications();
+      await workbench.shot('connected');
+      await ask('web', 'the virtual address of web');
+    },
+  );
 
-  await step('the form offers a missing network and a fix for dnsrr with a mesh port', async () => {
+  await step('Create Service offers to create a missing network and to fix dnsrr with an ingress port', async () => {
     await workbench.runCommand('Swarmscope: Create Service…');
     await workbench.question('Type a name');
     await workbench.quickInput.fill('edge nginx');
@@ -213,7 +216,7 @@ export default async function walk(workbench, step) {
   });
 
   await step(
-    'in light, dark and high contrast, low and narrow: nothing is lost, and nothing is inaccessible',
+    'the DNS panel is accessible and fits small windows in the light, dark and high-contrast themes',
     async () => {
       for (const theme of ['light', 'dark', 'contrast']) {
         await workbench.theme(theme);
@@ -234,7 +237,7 @@ export default async function walk(workbench, step) {
     },
   );
 
-  await step('the services, the asking task and the history are there after a reload', async () => {
+  await step("the services, the DNS panel's selected task and its history survive a reload", async () => {
     const services = async () => (await workbench.rowTexts('Services')).join();
     const listed = await services();
     assert.match(listed, /web/);
@@ -253,41 +256,44 @@ export default async function walk(workbench, step) {
     await workbench.shot('after-reload');
   });
 
-  await step('a real swarm gets the expected answer, and Ask for Real only where changes are allowed', async () => {
-    const socketPath = path.join(workbench.dataDir, 'dns.sock');
-    const engine = await serve(socketPath);
-    try {
-      const docker = new Docker({ socketPath });
-      await docker.createNetwork({ Name: 'shop', Driver: 'overlay' });
-      const TaskTemplate = { ContainerSpec: { Image: 'nginx' }, Networks: [{ Target: 'shop' }] };
-      await docker.createService({ Name: 'api', TaskTemplate, Mode: { Replicated: { Replicas: 2 } } });
-      const frame = await panel();
-      const button = frame.getByRole('button', { name: 'Ask for Real' });
-      for (const [access, theme] of [
-        ['Read only', 'light'],
-        ['Allow changes', 'dark'],
-      ]) {
-        await workbench.themeOfShots(theme);
-        await connect(workbench, socketPath, access);
-        await workbench.until(
-          async () => (await frame.locator('#from option', { hasText: 'api' }).count()) === 2,
-          'api',
-        );
-        await ask('api', 'which leads to 2 tasks');
-        await frame.locator('#findings h2', { hasText: 'Expected, from a copy of' }).waitFor();
-        await frame.locator('#age', { hasText: /Answered \d+ s ago/ }).waitFor();
-        await workbench.until(async () => (await button.isDisabled()) === (access === 'Read only'), 'the button');
-        await workbench.shot('expected');
+  await step(
+    'on a real swarm, the DNS panel shows the expected answer, and Ask for Real needs write access',
+    async () => {
+      const socketPath = path.join(workbench.dataDir, 'dns.sock');
+      const engine = await serve(socketPath);
+      try {
+        const docker = new Docker({ socketPath });
+        await docker.createNetwork({ Name: 'shop', Driver: 'overlay' });
+        const TaskTemplate = { ContainerSpec: { Image: 'nginx' }, Networks: [{ Target: 'shop' }] };
+        await docker.createService({ Name: 'api', TaskTemplate, Mode: { Replicated: { Replicas: 2 } } });
+        const frame = await panel();
+        const button = frame.getByRole('button', { name: 'Ask for Real' });
+        for (const [access, theme] of [
+          ['Read only', 'light'],
+          ['Allow changes', 'dark'],
+        ]) {
+          await workbench.themeOfShots(theme);
+          await connect(workbench, socketPath, access);
+          await workbench.until(
+            async () => (await frame.locator('#from option', { hasText: 'api' }).count()) === 2,
+            'api',
+          );
+          await ask('api', 'which leads to 2 tasks');
+          await frame.locator('#findings h2', { hasText: 'Expected, from a copy of' }).waitFor();
+          await frame.locator('#age', { hasText: /Answered \d+ s ago/ }).waitFor();
+          await workbench.until(async () => (await button.isDisabled()) === (access === 'Read only'), 'the button');
+          await workbench.shot('expected');
+        }
+        await button.click();
+        await workbench.dialog('Ask the DNS of the real swarm', 'Ask for Real');
+        await frame.locator('#real-answer', { hasText: 'Both answers agree' }).waitFor();
+        assert.equal((await docker.listServices()).length, 1, 'the job is removed');
+        await workbench.shot('real');
+        await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');
+        await frame.locator('#summary', { hasText: 'the virtual address of web' }).waitFor();
+      } finally {
+        engine.kill();
       }
-      await button.click();
-      await workbench.dialog('Ask the DNS of the real swarm', 'Ask for Real');
-      await frame.locator('#real-answer', { hasText: 'Both answers agree' }).waitFor();
-      assert.equal((await docker.listServices()).length, 1, 'the job is removed');
-      await workbench.shot('real');
-      await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');
-      await frame.locator('#summary', { hasText: 'the virtual address of web' }).waitFor();
-    } finally {
-      engine.kill();
-    }
-  });
+    },
+  );
 }

@@ -1,4 +1,4 @@
-// Diagnoses a sick swarm: first the simulation, then one behind a socket.
+// Diagnoses the simulation, and then an unhealthy swarm reached through a socket.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -22,7 +22,7 @@ export default async function walk(workbench, step) {
   const press = (name) => page.getByRole('button', { name }).first().click();
   const shows = (text) => page.getByText(text).first().waitFor();
 
-  await step('diagnoses and probes the simulation', async () => {
+  await step('Diagnose This Swarm finds no problems in a new simulation, and its network probe succeeds', async () => {
     await workbench.openContainer('Swarmscope');
     await workbench.row('Nodes', 'swarm-1');
     await workbench.runCommand('Swarmscope: Diagnose This Swarm');
@@ -48,28 +48,31 @@ export default async function walk(workbench, step) {
       { encoding: 'utf8' },
     );
   try {
-    await step('shows the findings of a real swarm, and offers no probe while it is read only', async () => {
-      run(sickness);
-      await connect(workbench, socket, 'Read only');
-      await workbench.row('Services', /exits with 3/);
-      await press('Diagnose Again');
-      await shows('FATAL: <b>DATABASE_URL</b> is not set');
-      await shows('It needs 64GiB');
-      assert.ok(await page.getByRole('button', { name: 'Probe the Network' }).isDisabled());
-      await press('What If');
-      await shows('db: waits for swarm-2');
-      await press('Show search');
-      await workbench.until(
-        async () => (await (await workbench.row('Services', 'search')).getAttribute('aria-selected')) === 'true',
-        'the selected row',
-      );
-      assert.deepEqual(await workbench.accessibility('main', page), []);
-      await workbench.shot('sick');
-      await workbench.themeOfShots('light');
-      await workbench.shot('sick-light');
-    });
+    await step(
+      "the doctor shows a real swarm's findings, and disables the probe on a read-only connection",
+      async () => {
+        run(sickness);
+        await connect(workbench, socket, 'Read only');
+        await workbench.row('Services', /exits with 3/);
+        await press('Diagnose Again');
+        await shows('FATAL: <b>DATABASE_URL</b> is not set');
+        await shows('It needs 64GiB');
+        assert.ok(await page.getByRole('button', { name: 'Probe the Network' }).isDisabled());
+        await press('What If');
+        await shows('db: waits for swarm-2');
+        await press('Show search');
+        await workbench.until(
+          async () => (await (await workbench.row('Services', 'search')).getAttribute('aria-selected')) === 'true',
+          'the selected row',
+        );
+        assert.deepEqual(await workbench.accessibility('main', page), []);
+        await workbench.shot('sick');
+        await workbench.themeOfShots('light');
+        await workbench.shot('sick-light');
+      },
+    );
 
-    await step('opens the DNS panel with the question of a broken connection', async () => {
+    await step("Ask DNS on a broken connection's finding opens the DNS panel with that query", async () => {
       await shows('shop and cache share no network');
       await press('Ask DNS');
       const panel = await workbench.webview('#name');
@@ -79,21 +82,24 @@ export default async function walk(workbench, step) {
       await workbench.shot('connection');
     });
 
-    await step('probes it after one question, and cleans up even when the editor leaves', async () => {
-      await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');
-      await connect(workbench, socket);
-      await press('Diagnose Again');
-      await press('Show Logs');
-      await press('Probe the Network');
-      await workbench.pick('Choose the network to probe', 'A temporary network');
-      await workbench.dialog('without root', 'Start the Probe');
-      await shows('Starting a task on each node');
-      await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');
-      await shows(/Cancelled|another swarm/);
-      await workbench.until(() => !run('docker service ls; docker network ls').includes('probe'), 'the clean-up');
-    });
+    await step(
+      'the probe of a real swarm starts after a confirmation, and cleans up when the editor disconnects',
+      async () => {
+        await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');
+        await connect(workbench, socket);
+        await press('Diagnose Again');
+        await press('Show Logs');
+        await press('Probe the Network');
+        await workbench.pick('Choose the network to probe', 'A temporary network');
+        await workbench.dialog('without root', 'Start the Probe');
+        await shows('Starting a task on each node');
+        await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');
+        await shows(/Cancelled|another swarm/);
+        await workbench.until(() => !run('docker service ls; docker network ls').includes('probe'), 'the clean-up');
+      },
+    );
 
-    await step('explains a pending task there', async () => {
+    await step("the editor explains why a real swarm's task is pending", async () => {
       await connect(workbench, socket, 'Read only');
       await workbench.row('Services', 'search');
       await workbench.runCommand('Swarmscope: Why Here, Why Pending?', /search\.1/);
@@ -102,20 +108,23 @@ export default async function walk(workbench, step) {
       await workbench.shot('why');
     });
 
-    await step('marks the report and the DNS answer as old when the swarm stops answering', async () => {
-      await workbench.runCommand('Swarmscope: Diagnose This Swarm');
-      page = await workbench.webview('#report');
-      await press('Ask DNS');
-      const panel = await workbench.webview('#name');
-      await panel.locator('#summary').waitFor();
-      engine.kill();
-      await shows('This report is from before that');
-      await panel.locator('#outage').waitFor();
-      await workbench.clearNotifications();
-      await workbench.themeOfShots('dark');
-      await workbench.shot('outage');
-      await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');
-    });
+    await step(
+      "the doctor's report and the DNS answer are marked as stale when the swarm stops responding",
+      async () => {
+        await workbench.runCommand('Swarmscope: Diagnose This Swarm');
+        page = await workbench.webview('#report');
+        await press('Ask DNS');
+        const panel = await workbench.webview('#name');
+        await panel.locator('#summary').waitFor();
+        engine.kill();
+        await shows('This report is from before that');
+        await panel.locator('#outage').waitFor();
+        await workbench.clearNotifications();
+        await workbench.themeOfShots('dark');
+        await workbench.shot('outage');
+        await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');
+      },
+    );
   } finally {
     engine.kill();
     fs.rmSync(folder, { recursive: true, force: true });

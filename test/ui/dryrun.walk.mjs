@@ -1,4 +1,4 @@
-// A real swarm beside its files: plans that only read it, what differs, and a simulated copy of it.
+// Compares a real swarm with its stack file: read-only plans, differences, and a simulated copy of the swarm.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -17,7 +17,7 @@ const stack = `services:
       replicas: 2
 `;
 
-/** Makes a Docker context in a home, as `docker context create` does. */
+/** Creates a Docker context in a home folder, as `docker context create` does. */
 function makeContext(home, name, host) {
   const folder = path.join(home, '.docker/contexts/meta', createHash('sha256').update(name).digest('hex'));
   fs.mkdirSync(folder, { recursive: true });
@@ -42,14 +42,14 @@ export default async function walk(workbench, step) {
     run('sh', ...host, '-c', line);
     run('snapshot', ...host, '-o', 'prod.json');
     makeContext(path.join(workbench.dataDir, 'home'), 'prod', `unix://${socket}`);
-    // Each plan replaces the page.
+    // Waits for the plan for this cluster. Looks up the webview each time, because each plan replaces the page.
     const plannedFor = (cluster) =>
       workbench.until(async () => {
         const page = await workbench.webview('.verdict');
         const text = await page.locator('body').innerText();
         return text.includes(`on a copy of ${cluster}.`) && page;
       }, `the plan for ${cluster}`);
-    await step('plans for a real swarm, or for one that was saved', async () => {
+    await step("Plan runs against a real swarm's context or a saved snapshot", async () => {
       await workbench.openContainer('Swarmscope');
       await workbench.row('Nodes', 'swarm-1');
       await workbench.openFile('shop-stack.yml');
@@ -65,7 +65,7 @@ export default async function walk(workbench, step) {
       await page.locator('a', { hasText: 'Another Swarm…' }).click();
       await workbench.pick('Swarm for plans', /A saved snapshot/);
       await workbench.question('Choose a snapshot');
-      // The dialog opens with a folder, and reads it before it takes another path.
+      // The file dialog opens on a folder, and accepts another path only after it has read that folder.
       const typed = workbench.quickInput;
       await workbench.until(async () => (await typed.inputValue()).startsWith('/'), 'the folder of the dialog');
       await workbench.until(async () => {
@@ -76,7 +76,7 @@ export default async function walk(workbench, step) {
       }, 'the dialog to take the file');
       await plannedFor('prod.json');
     });
-    await step('remembers the choice in the workspace', async () => {
+    await step('the workspace remembers the swarm chosen for plans after a reload', async () => {
       await workbench.reload();
       await workbench.themeOfShots('light');
       await workbench.openFile('shop-stack.yml');
@@ -86,7 +86,7 @@ export default async function walk(workbench, step) {
       await workbench.shot('remembered-light');
       await workbench.themeOfShots('dark');
     });
-    await step('shows what differs from the file', async () => {
+    await step('What Differs from the File shows a diff between the real stack and its file', async () => {
       await workbench.openContainer('Swarmscope');
       await connect(workbench, socket);
       await workbench.row('Services', /^web/);
@@ -95,10 +95,10 @@ export default async function walk(workbench, step) {
       await workbench.page.locator('.monaco-diff-editor .line-delete').first().waitFor();
       await workbench.shot('differences');
     });
-    await step('opens a copy, which is marked and works', async () => {
+    await step('Open a Copy of This Swarm runs the services in a simulation marked as a copy', async () => {
       await workbench.runCommand('Swarmscope: Open a Copy of This Swarm');
       await workbench.notification('This is a simulated copy');
-      // The mark was drawn before that message, and not only with the next minute.
+      // The status bar must show the mark before that notification, not only at the next minute's refresh.
       assert.equal(await workbench.page.locator('.statusbar-item', { hasText: 'COPY OF' }).count(), 1);
       await workbench.row('Services', /^web.*4\/4/);
       await workbench.themeOfShots('light');

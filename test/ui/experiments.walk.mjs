@@ -1,4 +1,4 @@
-// Breaking things with a guide: what to watch, whether it came, healed again; and a chaos run with its report.
+// Runs guided experiments (cause a fault, observe the outcomes, heal it), and a chaos run with its report.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -13,22 +13,25 @@ export default async function walk(workbench, step) {
   const page = () => workbench.webview('#offers');
   const shows = async (selector, text) => (await page()).locator(selector, { hasText: text }).first().waitFor();
 
-  await step('a worker is lost: the managers notice, and its tasks come back elsewhere', async () => {
-    await workbench.openContainer('Swarmscope');
-    await workbench.row('Nodes', 'swarm-1');
-    await makeWeb(workbench);
-    await workbench.clearNotifications();
-    await workbench.runCommand('Swarmscope: Guided Experiments');
-    await shows('#name', 'Lose a worker');
-    await (await page()).locator('#break').click();
-    await shows('#outcomes .seen', 'the node is Down');
-    await shows('#outcomes .seen', 'has all its tasks again');
-    await workbench.shot('worker');
-    await (await page()).locator('#heal').click();
-    await shows('#healed', 'Healed');
-  });
+  await step(
+    'the "Lose a worker" experiment shows the node going down and its tasks returning, and heals',
+    async () => {
+      await workbench.openContainer('Swarmscope');
+      await workbench.row('Nodes', 'swarm-1');
+      await makeWeb(workbench);
+      await workbench.clearNotifications();
+      await workbench.runCommand('Swarmscope: Guided Experiments');
+      await shows('#name', 'Lose a worker');
+      await (await page()).locator('#break').click();
+      await shows('#outcomes .seen', 'the node is Down');
+      await shows('#outcomes .seen', 'has all its tasks again');
+      await workbench.shot('worker');
+      await (await page()).locator('#heal').click();
+      await shows('#healed', 'Healed');
+    },
+  );
 
-  await step('what cannot be shown here says why; nothing is inaccessible in any colours', async () => {
+  await step('an experiment that needs three managers says so, and the page is accessible in every theme', async () => {
     const frame = await page();
     await frame.locator('#offers button', { hasText: 'Lose the leader' }).click();
     await frame.locator('#break').click();
@@ -40,7 +43,7 @@ export default async function walk(workbench, step) {
     }
   });
 
-  await step('chaos from a seed ends in a report', async () => {
+  await step('a chaos run with a given seed ends with a report', async () => {
     await (await page()).locator('#chaos').click();
     await workbench.pick('Duration in swarm time', '10 minutes');
     await workbench.answer('Seed', '7');
@@ -50,7 +53,7 @@ export default async function walk(workbench, step) {
   });
 
   await step(
-    'on a real swarm nothing is broken, and the page says why; back in the simulation all is offered',
+    'guided experiments are disabled with a reason on a real swarm, and enabled again in the simulation',
     async () => {
       const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'real-'));
       const socket = path.join(folder, 'd.sock');

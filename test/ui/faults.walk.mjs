@@ -1,4 +1,4 @@
-// Breaks things from the trees, and sees them listed and what follows from them.
+// Injects faults from the side bar, and checks the Faults view and the faults' effects.
 import assert from 'node:assert/strict';
 import { makeNetwork, makeWeb } from './web-service.mjs';
 
@@ -6,7 +6,7 @@ export const options = { theme: 'dark', viewport: { width: 1280, height: 900 }, 
 export const follows = 'talk';
 
 export default async function walk(workbench, step) {
-  /** Chooses from the submenu Break of a row. */
+  /** Chooses an item from the Break submenu of a row's context menu. */
   async function breakFromMenu(view, text, item) {
     await (await workbench.row(view, text)).click({ button: 'right' });
     const label = (name) => workbench.page.locator('.monaco-menu .action-label', { hasText: name });
@@ -27,7 +27,7 @@ export default async function walk(workbench, step) {
     }, 'the menu to close');
   }
 
-  await step('a service that runs on all nodes of a network', async () => {
+  await step('the Faults view is hidden at first, and a network and a service are created for the faults', async () => {
     await workbench.openContainer('Swarmscope');
     await workbench.row('Nodes', 'swarm-1');
     assert.equal(await workbench.tree('Faults').count(), 0);
@@ -36,27 +36,30 @@ export default async function walk(workbench, step) {
     await workbench.clearNotifications();
   });
 
-  await step('a node without gossip is listed, and can be told apart in the comparison', async () => {
-    await breakFromMenu('Nodes', 'swarm-3', /^Cut Node Off/);
-    await workbench.pick('Traffic that swarm-3 loses', 'Gossip (port 7946)');
-    await workbench.notification('swarm-3 is cut off: Gossip (port 7946)');
-    await workbench.row('Faults', 'swarm-3 is cut off');
-    await workbench.rowAction('Services', /^web/, 'Scale Service…');
-    await workbench.answer('Number of tasks', '4');
-    await workbench.runCommand('Swarmscope: More…', 'Compare Nodes');
-    const page = await workbench.webview('h1, h2');
-    await page.locator('h2', { hasText: 'Network backend' }).waitFor();
-    await page.locator('td', { hasText: '≠' }).first().waitFor();
-    assert.deepEqual((await page.locator('table').last().locator('th').allInnerTexts()).slice(3), [
-      'swarm-1',
-      'swarm-2',
-      'swarm-3',
-    ]);
-    await workbench.clearNotifications();
-    await workbench.shot('compared');
-  });
+  await step(
+    'a node cut off from gossip is listed under Faults, and differs from the others in Compare Nodes',
+    async () => {
+      await breakFromMenu('Nodes', 'swarm-3', /^Cut Node Off/);
+      await workbench.pick('Traffic that swarm-3 loses', 'Gossip (port 7946)');
+      await workbench.notification('swarm-3 is cut off: Gossip (port 7946)');
+      await workbench.row('Faults', 'swarm-3 is cut off');
+      await workbench.rowAction('Services', /^web/, 'Scale Service…');
+      await workbench.answer('Number of tasks', '4');
+      await workbench.runCommand('Swarmscope: More…', 'Compare Nodes');
+      const page = await workbench.webview('h1, h2');
+      await page.locator('h2', { hasText: 'Network backend' }).waitFor();
+      await page.locator('td', { hasText: '≠' }).first().waitFor();
+      assert.deepEqual((await page.locator('table').last().locator('th').allInnerTexts()).slice(3), [
+        'swarm-1',
+        'swarm-2',
+        'swarm-3',
+      ]);
+      await workbench.clearNotifications();
+      await workbench.shot('compared');
+    },
+  );
 
-  await step('faults of the network are listed', async () => {
+  await step('the Faults view lists dropped large packets, a stale address and a faulty checksum offload', async () => {
     await breakFromMenu('Nodes', 'swarm-2', /^Drop Large Packets/);
     await workbench.pick('Packets that get lost', 'Above 1400 bytes');
     await workbench.row('Faults', 'The path to swarm-2 drops large packets');
@@ -73,7 +76,7 @@ export default async function walk(workbench, step) {
     await workbench.themeOfShots('dark');
   });
 
-  await step('pulls are made slow, and those of an image fail; all heal together', async () => {
+  await step('the Faults view lists slow and failing pulls, and Heal Everything clears all faults', async () => {
     await workbench.runCommand('Swarmscope: Break Something…');
     await workbench.pick('Choose a fault', 'Slow pulls…');
     await workbench.pick('Speed of pulls', '10 times as slow');
@@ -86,7 +89,7 @@ export default async function walk(workbench, step) {
     await workbench.tree('Faults').waitFor({ state: 'hidden' });
   });
 
-  await step('a node loses IPVS', async () => {
+  await step('a node without IPVS is listed under Faults until it is healed', async () => {
     await workbench.runCommand('Swarmscope: Break Something…', /^Take IPVS/);
     await workbench.pick(/node/i, /^swarm-3/);
     await workbench.row('Faults', 'swarm-3 has no IPVS');

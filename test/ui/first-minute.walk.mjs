@@ -1,18 +1,18 @@
-// A newcomer's first minute: an example runs after one click, and the next steps are one click each.
+// A new user's first minute: one click starts an example, and each next step takes one click.
 import assert from 'node:assert/strict';
 
-/** As `npm start` does it. */
+/** The same environment variable as `npm start` sets. */
 export const options = { viewport: { width: 1440, height: 900 }, env: { SWARMSCOPE_FIRST_LOOK: '1' } };
 
 export default async function walk(workbench, step) {
-  await step('the views and the README are in front', async () => {
+  await step('the first start shows the Swarmscope views and the README', async () => {
     await workbench.row('Nodes', 'swarm-1');
     const readme = await workbench.webview('h1');
     assert.equal(await readme.locator('h1').innerText(), 'Try a swarm');
     await workbench.shot('first-look');
   });
 
-  await step('one click starts an example next to the topology, within ten seconds', async () => {
+  await step('one click starts the example stack and shows it in the topology', async () => {
     const began = Date.now();
     await workbench.welcomeButton('Services', 'Start with an Example');
     const picture = async () => {
@@ -25,7 +25,7 @@ export default async function walk(workbench, step) {
       console.log(`    from click to the running example: ${Date.now() - began} ms`);
       await workbench.shot('running');
     };
-    // On a busy machine the message may be gone before the picture is there.
+    // Waits for both at once, because on a busy machine the notification may close before the topology is drawn.
     await Promise.all([picture(), running()]);
     await workbench.shot('started');
     const [stack, ...services] = await workbench.rowTexts('Services');
@@ -33,8 +33,8 @@ export default async function walk(workbench, step) {
     assert.equal(services.length, 5);
   });
 
-  await step('scale, drain and update are one click each, and can be undone', async () => {
-    await workbench.statusItem('1×'); // time ran faster only until the example ran
+  await step('scaling, draining and updating take one click each, and scaling can be undone', async () => {
+    await workbench.statusItem('1×'); // Time was sped up only until the example was running.
     await workbench.press('Control+1');
     await workbench.lens('Scale go-demo');
     await workbench.notificationButton('has 8 replicas', 'Undo');
@@ -47,8 +47,8 @@ export default async function walk(workbench, step) {
     await workbench.shot('updated');
   });
 
-  await step('the walkthrough shows a picture, and ticks a step that is done', async () => {
-    await workbench.runCommand('View: Close All Editors'); // the pictures need room
+  await step('the walkthrough shows a picture, and ticks a completed step', async () => {
+    await workbench.runCommand('View: Close All Editors'); // The pictures need the space.
     await workbench.runCommand('Welcome: Open Walkthrough...');
     await workbench.quickInput.fill('Swarmscope');
     await workbench.press('Enter');
@@ -63,7 +63,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('ticked');
   });
 
-  await step('a lesson ticks a step when the swarm is as it wants', async () => {
+  await step('a lesson ticks a step once the swarm reaches the required state', async () => {
     await workbench.runCommand('View: Close All Editors');
     await workbench.runCommand('Swarmscope: Start a Lesson…');
     await workbench.pick('Each lesson uses a new swarm', '1. Your first service');
@@ -73,7 +73,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('lesson');
   });
 
-  await step('a new swarm takes the lesson’s ticks away', async () => {
+  await step("Start Over clears the lesson's ticks", async () => {
     await workbench.runCommand('Swarmscope: Start Over…');
     await workbench.dialog('Start over with a new swarm?', 'Start Over');
     await workbench.page.getByText('Done', { exact: true }).first().waitFor({ state: 'hidden' });

@@ -1,4 +1,4 @@
-// The shortest ways through the editor, with their clicks and entries counted, on a small screen.
+// Counts the clicks and text entries of the shortest workflows in the editor, on a small screen.
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import { connect } from './real-engine.mjs';
@@ -7,7 +7,7 @@ import { request, serveSickSwarm, sickServices } from './sick-swarm.mjs';
 export const options = { theme: 'dark', viewport: { width: 1366, height: 768 } };
 export const follows = 'doctor';
 
-/** Takes a journey, and returns the number of its clicks and entries. An entry is a typed text with its Enter. */
+/** Runs a workflow and returns its number of clicks and entries. An entry is typed text plus Enter. */
 async function countActions({ page }, journey) {
   const watch = () => {
     if (globalThis.actions === undefined) {
@@ -22,7 +22,7 @@ async function countActions({ page }, journey) {
   };
   await page.evaluate(watch);
   const frames = [page];
-  // A webview has its own events, so the journey names each one that it uses.
+  // A webview has its own events, so the workflow must register each webview that it uses.
   await journey(async (frame) => {
     frames.push(frame);
     await frame.evaluate(watch);
@@ -36,52 +36,50 @@ export default async function walk(workbench, step) {
   const labels = () => workbench.visibleLabels('Services');
   const shows = (wanted) => workbench.until(async () => `${await labels()}` === `${wanted}`, `the rows ${wanted}`);
 
+  await step('a new user gets from an empty window to a DNS answer for their own service in five actions', async () => {
+    await workbench.openContainer('Explorer');
+    const actions = await countActions(workbench, async (countIn) => {
+      await workbench.openContainer('Swarmscope');
+      await workbench.welcomeButton('Services', 'Create Service');
+      await workbench.question('Type a name');
+      await workbench.quickInput.fill('web nginx');
+      await workbench.question(/no network yet.*--name web nginx/);
+      await workbench.press('Enter');
+      await workbench.rowAction('Services', /^web/, 'Ask DNS');
+      const panel = await workbench.webview('#name');
+      await countIn(panel);
+      const fix = panel.getByRole('button', { name: 'Create a Network and Connect web' });
+      await fix.waitFor();
+      await workbench.shot('no-network');
+      await fix.click();
+      await panel.locator('#summary.good', { hasText: 'the virtual address of web, which leads to 1 task' }).waitFor();
+    });
+    assert.equal(actions, 5);
+    await workbench.shot('answered');
+  });
+
   await step(
-    'the newcomer gets from an empty window to a DNS answer for their own service in six at most',
+    'one click opens the DNS panel from the Services and Networks title bars and from the welcome text',
     async () => {
-      await workbench.openContainer('Explorer');
-      const actions = await countActions(workbench, async (countIn) => {
-        await workbench.openContainer('Swarmscope');
-        await workbench.welcomeButton('Services', 'Create Service');
-        await workbench.question('Type a name');
-        await workbench.quickInput.fill('web nginx');
-        await workbench.question(/no network yet.*--name web nginx/);
-        await workbench.press('Enter');
-        await workbench.rowAction('Services', /^web/, 'Ask DNS');
-        const panel = await workbench.webview('#name');
-        await countIn(panel);
-        const fix = panel.getByRole('button', { name: 'Create a Network and Connect web' });
-        await fix.waitFor();
-        await workbench.shot('no-network');
-        await fix.click();
-        await panel
-          .locator('#summary.good', { hasText: 'the virtual address of web, which leads to 1 task' })
-          .waitFor();
-      });
-      assert.equal(actions, 5);
-      await workbench.shot('answered');
+      const opensPanel = async (click) => {
+        await workbench.runCommand('View: Toggle Panel Visibility');
+        await workbench.page.locator('.part.panel').waitFor({ state: 'hidden' });
+        await click();
+        await workbench.webview('#name');
+      };
+      for (const view of ['Services', 'Networks']) await opensPanel(() => workbench.viewAction(view, 'Ask DNS'));
+      await workbench.runCommand('Swarmscope: Start Over…');
+      await workbench.dialog('Start over with a new swarm?', 'Start Over');
+      assert.match(await workbench.welcome('Services'), /Connect to a Real Swarm/);
+      await opensPanel(() => workbench.page.locator('.welcome-view-content a', { hasText: 'ask DNS' }).click());
+      await (await workbench.webview('#name')).locator('#age', { hasText: 'web.1 is gone' }).waitFor();
+      await workbench.shot('gone');
+      await workbench.runCommand('View: Toggle Panel Visibility');
+      await workbench.clearNotifications();
     },
   );
 
-  await step('the DNS panel is one click away in both titles, and in the welcome text', async () => {
-    const opensPanel = async (click) => {
-      await workbench.runCommand('View: Toggle Panel Visibility');
-      await workbench.page.locator('.part.panel').waitFor({ state: 'hidden' });
-      await click();
-      await workbench.webview('#name');
-    };
-    for (const view of ['Services', 'Networks']) await opensPanel(() => workbench.viewAction(view, 'Ask DNS'));
-    await workbench.runCommand('Swarmscope: Start Over…');
-    await workbench.dialog('Start over with a new swarm?', 'Start Over');
-    assert.match(await workbench.welcome('Services'), /Connect to a Real Swarm/);
-    await opensPanel(() => workbench.page.locator('.welcome-view-content a', { hasText: 'ask DNS' }).click());
-    await (await workbench.webview('#name')).locator('#age', { hasText: 'web.1 is gone' }).waitFor();
-    await workbench.shot('gone');
-    await workbench.runCommand('View: Toggle Panel Visibility');
-    await workbench.clearNotifications();
-  });
-
-  await step('the palette is short, and finds the commands behind its lists', async () => {
+  await step('the palette has at most 65 Swarmscope commands, and finds grouped commands by keyword', async () => {
     await workbench.openContainer('Swarmscope');
     await workbench.row('Nodes', 'swarm-1');
     const count = await workbench.commandCount('Swarmscope: ');
@@ -104,7 +102,7 @@ export default async function walk(workbench, step) {
   const engine = await serveSickSwarm(socket);
   const inspect = async (name) => (await request(socket, { method: 'GET', path: `/services/${name}` })).body;
   try {
-    await step('all sick services of a large swarm are in sight, with true counts', async () => {
+    await step('all unhealthy services of a large swarm are listed first, with correct task counts', async () => {
       await connect(workbench, socket, 'Read only');
       await workbench.until(
         async () => `${(await labels()).slice(0, sick.length).sort()}` === `${sick}`,
@@ -119,7 +117,7 @@ export default async function walk(workbench, step) {
       await workbench.shot('sick');
     });
 
-    await step('the operator reads the log of a crashed service after two clicks at most', async () => {
+    await step("a crashed service's log opens in at most two clicks", async () => {
       const actions = await countActions(workbench, async () => {
         await workbench.rowAction('Services', /^shop_payments/, 'Show Logs');
         await workbench.outputShows(/\d\d:\d\d:\d\d.*shop_payments.*FATAL:\sDATABASE_URL/);
@@ -128,7 +126,7 @@ export default async function walk(workbench, step) {
       await workbench.shot('log');
     });
 
-    await step('a log without lines says why', async () => {
+    await step('Show Logs explains why a service has no log lines', async () => {
       await workbench.runCommand('Swarmscope: Show Logs');
       assert.match(
         (await workbench.choices('Choose a service or a task'))[0],
@@ -140,7 +138,7 @@ export default async function walk(workbench, step) {
       await workbench.shot('no-log');
     });
 
-    await step('the operator rolls a paused update back in three, from a read-only connection', async () => {
+    await step('a paused update is rolled back in three clicks from a read-only connection', async () => {
       const before = await labels();
       const actions = await countActions(workbench, async () => {
         const { text } = await workbench.tooltip('Services', /^shop_checkout/);
@@ -162,7 +160,7 @@ export default async function walk(workbench, step) {
       await workbench.shot('rolled-back-light');
     });
 
-    await step('a finding has the button of its remedy', async () => {
+    await step("a doctor's finding has a button that starts its fix", async () => {
       await workbench.viewAction('Services', 'Diagnose This Swarm');
       const page = await workbench.webview('#report');
       await page.getByRole('button', { name: 'Edit Node Labels…' }).waitFor();
@@ -172,18 +170,21 @@ export default async function walk(workbench, step) {
       await workbench.press('Escape');
     });
 
-    await step('the filter shows only sick services, and an empty result offers to clear it', async () => {
-      await workbench.viewAction('Services', 'Filter Services');
-      await workbench.pick('Type a name, an image', 'Only sick services');
-      await shows(sick.filter((name) => name !== 'shop_checkout'));
-      await workbench.viewAction('Services', 'Clear the Filter');
-      await workbench.viewAction('Services', 'Filter Services');
-      await workbench.answer('Type a name, an image', 'nothing-like-this');
-      assert.doesNotMatch(await workbench.welcome('Services'), /no services yet/i);
-      await workbench.welcomeButton('Services', 'Clear the Filter');
-    });
+    await step(
+      'the service filter can show only unhealthy services, and an empty result offers to clear it',
+      async () => {
+        await workbench.viewAction('Services', 'Filter Services');
+        await workbench.pick('Type a name, an image', 'Only sick services');
+        await shows(sick.filter((name) => name !== 'shop_checkout'));
+        await workbench.viewAction('Services', 'Clear the Filter');
+        await workbench.viewAction('Services', 'Filter Services');
+        await workbench.answer('Type a name, an image', 'nothing-like-this');
+        assert.doesNotMatch(await workbench.welcome('Services'), /no services yet/i);
+        await workbench.welcomeButton('Services', 'Clear the Filter');
+      },
+    );
 
-    await step('the filter takes a text, and Go to Service finds a service by its port', async () => {
+    await step('the service filter matches text, and Go to Service finds a service by its port', async () => {
       await workbench.viewAction('Services', 'Filter Services');
       await workbench.answer('Type a name, an image', 'postgres ci');
       await shows(['ci_db']);

@@ -1,5 +1,5 @@
-// A cluster that grows: chaos asks which services it may copy; a simulation that needs more memory than it may take ends
-// alone, and comes back.
+// Tests large clusters. Chaos asks which services to copy, and a simulation that exceeds its memory limit stops without
+// harming the editor and can be reopened.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -16,31 +16,34 @@ export default async function walk(workbench, step) {
   const grown = (text) =>
     workbench.until(async () => (await workbench.rowTexts('Services')).some((row) => row.startsWith(text)), text);
 
-  await step('chaos on more than 500 tasks asks for services, and refuses too many', async () => {
-    await workbench.openContainer('Swarmscope');
-    await workbench.row('Nodes', 'swarm-1');
-    await workbench.viewAction('Nodes', 'Open Swarm Terminal');
-    await workbench.terminalShows(/\$$/);
-    await workbench.page.locator('.terminal-wrapper.active .xterm-helper-textarea').focus();
-    await keyboard.insertText(
-      'docker service create -d --name api nginx; docker service create -d --name web --replicas 501 nginx',
-    );
-    await keyboard.press('Enter');
-    await grown('web 501/501');
-    await workbench.runCommand('Swarmscope: More…', 'Run Chaos on a Copy…');
-    await workbench.pick('Duration in swarm time', '10 minutes');
-    await workbench.answer('Seed', '7');
-    await workbench.question('Choose the services to copy, with up to 500 tasks in total');
-    await workbench.shot('asked');
-    await workbench.pick('too large to copy', 'web');
-    // What was picked still is: another click takes it away.
-    await workbench.question('These services have 501 tasks');
-    await workbench.shot('too-many');
-    await workbench.pick('too large to copy', 'web', 'api');
-    const report = await workbench.webview('td');
-    await report.locator('h2', { hasText: 'Faults' }).waitFor();
-    await workbench.shot('report');
-  });
+  await step(
+    'a chaos run on more than 500 tasks asks which services to copy, and refuses too large a selection',
+    async () => {
+      await workbench.openContainer('Swarmscope');
+      await workbench.row('Nodes', 'swarm-1');
+      await workbench.viewAction('Nodes', 'Open Swarm Terminal');
+      await workbench.terminalShows(/\$$/);
+      await workbench.page.locator('.terminal-wrapper.active .xterm-helper-textarea').focus();
+      await keyboard.insertText(
+        'docker service create -d --name api nginx; docker service create -d --name web --replicas 501 nginx',
+      );
+      await keyboard.press('Enter');
+      await grown('web 501/501');
+      await workbench.runCommand('Swarmscope: More…', 'Run Chaos on a Copy…');
+      await workbench.pick('Duration in swarm time', '10 minutes');
+      await workbench.answer('Seed', '7');
+      await workbench.question('Choose the services to copy, with up to 500 tasks in total');
+      await workbench.shot('asked');
+      await workbench.pick('too large to copy', 'web');
+      // The earlier selection is kept, so a second click on web deselects it.
+      await workbench.question('These services have 501 tasks');
+      await workbench.shot('too-many');
+      await workbench.pick('too large to copy', 'web', 'api');
+      const report = await workbench.webview('td');
+      await report.locator('h2', { hasText: 'Faults' }).waitFor();
+      await workbench.shot('report');
+    },
+  );
 
   const scale = async () => {
     await workbench.rowMenu('Services', /^web/, 'Scale Service…');
@@ -51,7 +54,7 @@ export default async function walk(workbench, step) {
     await workbench.notification('more memory than its limit of 64 MB');
   };
 
-  await step('without memory the simulation ends, not the editor; the change that was too much is undone', async () => {
+  await step('exceeding the memory limit ends only the simulation, and Undo Last Change restores it', async () => {
     await outgrow();
     await workbench.shot('ended');
     assert.match(await workbench.welcome('Nodes'), /not running[\s\S]*Open Again/);
@@ -60,34 +63,37 @@ export default async function walk(workbench, step) {
     await workbench.press('Escape');
   });
 
-  await step('with more memory it is opened again, and nothing is lost', async () => {
-    await outgrow();
-    await workbench.press('Escape');
-    await workbench.runCommand('Preferences: Open Settings (UI)');
-    await workbench.page.locator('.settings-editor .monaco-editor').first().waitFor();
-    await keyboard.insertText('swarmscope.memoryLimit');
-    const setting = workbench.page.locator('.settings-editor .setting-item-contents', { hasText: 'Memory Limit' });
-    const limit = setting.locator('.setting-item-control input');
-    await limit.fill('2048');
-    await workbench.shot('setting');
-    // A setting is kept when the typing rests.
-    const settings = path.join(workbench.dataDir, 'data/User/settings.json');
-    await workbench.until(() => fs.readFileSync(settings, 'utf8').includes('2048'), 'the setting to be kept');
-    await workbench.until(async () => {
+  await step(
+    'after the memory limit is raised, the swarm reopens and scales without running out of memory',
+    async () => {
+      await outgrow();
       await workbench.press('Escape');
-      return (await workbench.page.locator('.settings-editor:visible').count()) === 0;
-    }, 'the settings to close');
-    await workbench.welcomeButton('Nodes', 'Open Again');
-    await workbench.row('Services', /^web/);
-    await workbench.shot('again');
-    // Where the end came before the answer, the question still stands there.
-    await workbench.press('Escape');
-    await scale();
-    await workbench.until(
-      async () => (await workbench.rowTexts('Services')).some((row) => /^web \d+\/80000/.test(row)),
-      'the service to be scaled',
-    );
-    await workbench.page.waitForTimeout(2_000);
-    assert.ok(!(await workbench.notifications()).some((text) => text.includes('more memory')));
-  });
+      await workbench.runCommand('Preferences: Open Settings (UI)');
+      await workbench.page.locator('.settings-editor .monaco-editor').first().waitFor();
+      await keyboard.insertText('swarmscope.memoryLimit');
+      const setting = workbench.page.locator('.settings-editor .setting-item-contents', { hasText: 'Memory Limit' });
+      const limit = setting.locator('.setting-item-control input');
+      await limit.fill('2048');
+      await workbench.shot('setting');
+      // VS Code saves a setting after a pause in typing.
+      const settings = path.join(workbench.dataDir, 'data/User/settings.json');
+      await workbench.until(() => fs.readFileSync(settings, 'utf8').includes('2048'), 'the setting to be kept');
+      await workbench.until(async () => {
+        await workbench.press('Escape');
+        return (await workbench.page.locator('.settings-editor:visible').count()) === 0;
+      }, 'the settings to close');
+      await workbench.welcomeButton('Nodes', 'Open Again');
+      await workbench.row('Services', /^web/);
+      await workbench.shot('again');
+      // If the simulation ended before it responded, the input box is still open.
+      await workbench.press('Escape');
+      await scale();
+      await workbench.until(
+        async () => (await workbench.rowTexts('Services')).some((row) => /^web \d+\/80000/.test(row)),
+        'the service to be scaled',
+      );
+      await workbench.page.waitForTimeout(2_000);
+      assert.ok(!(await workbench.notifications()).some((text) => text.includes('more memory')));
+    },
+  );
 }

@@ -1,4 +1,4 @@
-// Nodes in all their states, time under the person's control, and a start over, in the light theme.
+// Tests all node states, the time controls and Start Over, in the light theme.
 import { makeWeb } from './web-service.mjs';
 export const options = { theme: 'light', settings: { 'swarmscope.speed': 10 } };
 export const follows = 'scenarios';
@@ -7,14 +7,14 @@ const rowLike = (workbench, view, text) =>
   workbench.until(async () => (await workbench.rowTexts(view)).find((row) => text.test(row)), `${text} in ${view}`);
 
 export default async function walk(workbench, step) {
-  await step('a service of three tasks', async () => {
+  await step('Create Service starts a service with three tasks', async () => {
     await workbench.openContainer('Swarmscope');
     await workbench.row('Nodes', 'swarm-1');
     await makeWeb(workbench);
     await workbench.shot('web');
   });
 
-  await step('a drained node loses its tasks, which can be undone; a paused one is activated again', async () => {
+  await step("Drain Node moves a node's tasks and can be undone, and a paused node can be activated", async () => {
     await workbench.rowAction('Nodes', 'swarm-3', 'Drain Node');
     await rowLike(workbench, 'Nodes', /^swarm-3 Drain · 0 tasks · worker/);
     await rowLike(workbench, 'Services', /^web 3\/3/);
@@ -28,7 +28,7 @@ export default async function walk(workbench, step) {
     await rowLike(workbench, 'Nodes', /^swarm-3 0 tasks · worker/);
   });
 
-  await step('a worker becomes a manager and a worker again; the last manager stays one', async () => {
+  await step("a worker can be promoted and demoted, but the last manager can't be demoted", async () => {
     await workbench.rowMenu('Nodes', 'swarm-2', 'Promote Node to Manager');
     await rowLike(workbench, 'Nodes', /^swarm-2 \d+ tasks? · manager/);
     await workbench.shot('promoted');
@@ -41,7 +41,7 @@ export default async function walk(workbench, step) {
     await workbench.clearNotifications();
   });
 
-  await step('a node without power is Down after its heartbeats stayed away, and its tasks move', async () => {
+  await step('a powered-off node becomes Down after its missed heartbeats, and its tasks move', async () => {
     await workbench.rowMenu('Nodes', 'swarm-2', 'Power Node Off');
     await rowLike(workbench, 'Nodes', /^swarm-2 Down · \d+ tasks? · worker/);
     await rowLike(workbench, 'Services', /^web 3\/3/);
@@ -51,7 +51,7 @@ export default async function walk(workbench, step) {
     await rowLike(workbench, 'Nodes', /^swarm-2 \d+ tasks? · worker/);
   });
 
-  await step('a node joins, and is removed', async () => {
+  await step('Add Node refuses a duplicate name and adds a node, and Remove Node removes it', async () => {
     await workbench.runCommand('Swarmscope: Add Node…');
     await workbench.pick('Role of the new node', 'worker');
     await workbench.question('Host name of the new node');
@@ -73,31 +73,34 @@ export default async function walk(workbench, step) {
     );
   });
 
-  await step('time is paused: a service waits; a step brings it on; then it goes at another speed', async () => {
-    await workbench.viewAction('Nodes', 'Pause Time');
-    await workbench.statusItem('paused');
-    await workbench.rowMenu('Services', /^web/, 'Scale Service…');
-    await workbench.answer('Number of tasks', '5');
-    await rowLike(workbench, 'Services', /^web [0-4]\/5/);
-    await workbench.statusItem('time is paused');
-    await workbench.shot('paused');
-    await workbench.viewAction('Nodes', 'Step Time');
-    await (await workbench.statusItem(/nodes.*paused/)).click();
-    await workbench.question('Time of the swarm');
-    await workbench.shot('time-actions');
-    await workbench.quickRow(/Step by/).click();
-    await workbench.answer('Duration, such as', '20s');
-    await rowLike(workbench, 'Services', /^web 5\/5/);
-    await workbench.runCommand('Swarmscope: Swarm Time…', /Speed/);
-    await workbench.question('Speed of the swarm’s time');
-    await workbench.shot('speeds');
-    await workbench.quickRow(/^2×/).click();
-    await workbench.statusItem('2×');
-  });
+  await step(
+    'scaling waits while time is paused and completes after a time step, and the speed can be changed',
+    async () => {
+      await workbench.viewAction('Nodes', 'Pause Time');
+      await workbench.statusItem('paused');
+      await workbench.rowMenu('Services', /^web/, 'Scale Service…');
+      await workbench.answer('Number of tasks', '5');
+      await rowLike(workbench, 'Services', /^web [0-4]\/5/);
+      await workbench.statusItem('time is paused');
+      await workbench.shot('paused');
+      await workbench.viewAction('Nodes', 'Step Time');
+      await (await workbench.statusItem(/nodes.*paused/)).click();
+      await workbench.question('Time of the swarm');
+      await workbench.shot('time-actions');
+      await workbench.quickRow(/Step by/).click();
+      await workbench.answer('Duration, such as', '20s');
+      await rowLike(workbench, 'Services', /^web 5\/5/);
+      await workbench.runCommand('Swarmscope: Swarm Time…', /Speed/);
+      await workbench.question('Speed of the swarm’s time');
+      await workbench.shot('speeds');
+      await workbench.quickRow(/^2×/).click();
+      await workbench.statusItem('2×');
+    },
+  );
 
-  await step('settled, the extension host rests: it has next to nothing to do', async () => {
+  await step('the extension host uses almost no processor time once the swarm has settled', async () => {
     await workbench.clearNotifications();
-    // Usual are 20 ms of processor time; a loop that asks without end never gets below the limit.
+    // About 20 ms of processor time is normal. An endless polling loop would never get below the limit.
     await workbench.until(async () => {
       const before = await workbench.extensionHostTime();
       await workbench.page.waitForTimeout(2_000);
@@ -105,7 +108,7 @@ export default async function walk(workbench, step) {
     }, 'two quiet seconds');
   });
 
-  await step('starting over asks first, and gives a swarm as from the factory', async () => {
+  await step('Start Over asks for confirmation, and then creates a new empty swarm', async () => {
     await workbench.runCommand('Swarmscope: Start Over…');
     await workbench.shot('start-over');
     await workbench.dialog('Start over with a new swarm?', 'Start Over');

@@ -1,4 +1,5 @@
-// An operator's day: typed services, a sick one, secrets, several rows at once, and a real engine (our own program on a socket).
+// An operator's daily tasks: services from typed commands, a crashing service, secrets, multi-row actions, and a "real"
+// engine (our own program on a socket).
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -34,7 +35,7 @@ export default async function walk(workbench, step) {
     await workbench.openFile(name);
   };
 
-  await step('the palette finds each action by its usual word', async () => {
+  await step('the command palette finds each action by its usual keyword', async () => {
     await workbench.openContainer('Swarmscope');
     await workbench.row('Nodes', 'swarm-1');
     const wanted = {
@@ -53,7 +54,7 @@ export default async function walk(workbench, step) {
       );
   });
 
-  await step('Create Service takes flags, and rows show addresses and names', async () => {
+  await step('Create Service accepts docker options, and the rows show addresses and DNS names', async () => {
     await makeNetwork(workbench, 'shop');
     await create(
       'web nginx --replicas 2 -e DB_PASSWORD=hunter2',
@@ -65,7 +66,7 @@ export default async function walk(workbench, step) {
     await workbench.row('Networks', /^util\s*DNS round robin · 10\..*util, tasks\.util/);
   });
 
-  await step('a pasted service that crashes says why, and its progress ends in one notification', async () => {
+  await step('a crashing service from a pasted command shows the cause, with a single notification', async () => {
     await create(
       `docker service create \\\n  --name api --restart-max-attempts 2 alpine sh -c 'echo starting; echo no database; exit 1'`,
       '2 alpine:latest sh',
@@ -78,7 +79,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('sick');
   });
 
-  await step('the form gives a service a secret, a volume and a health check', async () => {
+  await step('Update Settings adds a secret, a volume and a health check to a service', async () => {
     await run('Create Secret…');
     await workbench.answer('Services use it by this name', 'key');
     await workbench.pick('Choose the source', 'Type one line');
@@ -104,7 +105,7 @@ export default async function walk(workbench, step) {
     await workbench.row(data, /^files\s*used by web/);
   });
 
-  await step('a rotated secret keeps its path, the old one can go, and the events show it', async () => {
+  await step('a rotated secret keeps its path, and removing the old secret shows up in the events', async () => {
     await run('Show Events');
     await workbench.rowAction(data, /^key/, 'Rotate');
     await workbench.question('docker secret create key_v2');
@@ -125,7 +126,7 @@ export default async function walk(workbench, step) {
     await workbench.rows(data, 'no service uses it').waitFor({ state: 'detached' });
   });
 
-  await step('a node gets a label, and drain, restart and remove take several rows', async () => {
+  await step('Edit Node Labels adds a label, and drain, restart and remove work on several selected rows', async () => {
     await run('Edit Node Labels…', 'swarm-2');
     await workbench.answer('Add an entry', 'disk=ssd');
     await workbench.question('docker node update --label-add disk=ssd swarm-2');
@@ -144,42 +145,48 @@ export default async function walk(workbench, step) {
     await workbench.until(async () => (await workbench.rowTexts('Services')).length === 1, 'one service');
   });
 
-  await step('a bad number gets plain words, and the hover’s button passes on its label', async () => {
-    await run('Create Service…');
-    await workbench.question('Type a name');
-    await workbench.quickInput.fill('zoned nginx --replicas three');
-    await workbench.question('--replicas: Enter a whole number');
-    await workbench.shot('number');
-    await workbench.press('Escape');
-    await create('zoned nginx --constraint node.labels.zone==a', 'node.labels.zone==a');
-    await workbench.row('Services', /^zoned.*no node meets/);
-    await workbench.tooltip('Services', /^zoned/);
-    await workbench.hoverLink('Edit Node Labels…');
-    await workbench.pick('Choose a node', 'swarm-1');
-    await workbench.question('--label-add zone=a swarm-1');
-    await workbench.quickInput.fill('rack=2');
-    await workbench.quickRow('Add the typed entry').waitFor();
-    await workbench.shot('typed-label');
-    await workbench.press('Enter');
-    await workbench.question('--label-add rack=2');
-    await workbench.shot('labels');
-    await workbench.answer('Add an entry', 'Apply');
-    await workbench.row('Services', /^zoned\s*1\/1/);
-  });
+  await step(
+    "Create Service explains an invalid number, and a tooltip's Edit Node Labels prefills the missing label",
+    async () => {
+      await run('Create Service…');
+      await workbench.question('Type a name');
+      await workbench.quickInput.fill('zoned nginx --replicas three');
+      await workbench.question('--replicas: Enter a whole number');
+      await workbench.shot('number');
+      await workbench.press('Escape');
+      await create('zoned nginx --constraint node.labels.zone==a', 'node.labels.zone==a');
+      await workbench.row('Services', /^zoned.*no node meets/);
+      await workbench.tooltip('Services', /^zoned/);
+      await workbench.hoverLink('Edit Node Labels…');
+      await workbench.pick('Choose a node', 'swarm-1');
+      await workbench.question('--label-add zone=a swarm-1');
+      await workbench.quickInput.fill('rack=2');
+      await workbench.quickRow('Add the typed entry').waitFor();
+      await workbench.shot('typed-label');
+      await workbench.press('Enter');
+      await workbench.question('--label-add rack=2');
+      await workbench.shot('labels');
+      await workbench.answer('Add an entry', 'Apply');
+      await workbench.row('Services', /^zoned\s*1\/1/);
+    },
+  );
 
-  await step('a file that isn’t a stack file loses its lenses, and can get them back', async () => {
-    await open('far-stack.yml', 'services:\n  web:\n    image: nginx\n');
-    await workbench.until(async () => (await workbench.lenses()).length > 0, 'lenses');
-    await run('This Isn’t a Stack File');
-    await workbench.until(async () => (await workbench.lenses()).length === 0, 'no lenses');
-    await run('Treat as a Stack File');
-  });
+  await step(
+    "This Isn’t a Stack File removes a file's code lenses, and Treat as a Stack File is then offered",
+    async () => {
+      await open('far-stack.yml', 'services:\n  web:\n    image: nginx\n');
+      await workbench.until(async () => (await workbench.lenses()).length > 0, 'lenses');
+      await run('This Isn’t a Stack File');
+      await workbench.until(async () => (await workbench.lenses()).length === 0, 'no lenses');
+      await run('Treat as a Stack File');
+    },
+  );
 
   const socket = path.join(workbench.dataDir, 'd.sock');
   const server = await serve(socket);
   try {
     await step(
-      'a real swarm is read only until the status bar allows changes; a deployment asks about the login',
+      'a real swarm is read-only until changes are allowed, and Deploy asks before sending a registry login',
       async () => {
         await connect(workbench, socket, 'Read only');
         await workbench.until(
@@ -201,24 +208,27 @@ export default async function walk(workbench, step) {
       },
     );
 
-    await step('a script’s lens names the real swarm and asks, and read only holds in its terminal', async () => {
-      await (await workbench.statusItem('CHANGES ALLOWED')).click();
-      await workbench.quickRow(/Read only/).click();
-      await workbench.statusItem('READ ONLY');
-      await open('clean.sh', 'docker service rm far_web\n');
-      await workbench.lens('Run on the real swarm…');
-      await workbench.dialog('docker service rm far_web', 'Run');
-      await workbench.terminalShows('Error response from daemon: The connection to');
-      await workbench.row('Services', /^web/);
-      await workbench.shot('refused');
-      await run('Disconnect and Return to the Simulation');
-      await workbench.terminalShows('This terminal belongs to');
-    });
+    await step(
+      "a script's code lens asks before it runs on a real swarm, and read-only mode refuses its changes",
+      async () => {
+        await (await workbench.statusItem('CHANGES ALLOWED')).click();
+        await workbench.quickRow(/Read only/).click();
+        await workbench.statusItem('READ ONLY');
+        await open('clean.sh', 'docker service rm far_web\n');
+        await workbench.lens('Run on the real swarm…');
+        await workbench.dialog('docker service rm far_web', 'Run');
+        await workbench.terminalShows('Error response from daemon: The connection to');
+        await workbench.row('Services', /^web/);
+        await workbench.shot('refused');
+        await run('Disconnect and Return to the Simulation');
+        await workbench.terminalShows('This terminal belongs to');
+      },
+    );
   } finally {
     server.kill('SIGKILL');
   }
 
-  await step('the address is remembered, and a missing socket is named', async () => {
+  await step('Connect to a Real Swarm remembers the last address, and notes that its socket is missing', async () => {
     fs.rmSync(socket);
     await run('Connect to a Real Swarm…');
     assert.match((await workbench.choices('Choose a Docker context'))[0], /d\.sock ?used before.*doesn’t exist/);
@@ -226,7 +236,7 @@ export default async function walk(workbench, step) {
     await workbench.press('Escape');
   });
 
-  await step('closing a lesson brings the user’s swarm back', async () => {
+  await step("closing a lesson restores the user's own swarm", async () => {
     await run('Start a Lesson…', '1. Your first service');
     await workbench.page.getByText('Do It for Me').first().waitFor();
     await workbench.welcome('Services');

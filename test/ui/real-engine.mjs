@@ -1,9 +1,9 @@
-// A real engine as the extension sees one: our own program on a socket.
+// Helpers for a stand-in of a real engine: our own program on a socket, which the extension treats as real.
 import { spawn } from 'node:child_process';
 import path from 'node:path';
 import { repo } from '../host/host.mjs';
 
-/** Starts it; resolves when it is ready. */
+/** Starts `swarmscope serve` on a socket, and returns its process once it is ready. */
 export async function serve(socket) {
   const args = [path.join(repo, 'dist/swarmscope.js'), 'serve', '--host', `unix://${socket}`, '--speed', '10'];
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
@@ -14,7 +14,7 @@ export async function serve(socket) {
   return child;
 }
 
-/** Shows the engine on a socket in place of the simulation. */
+/** Connects the editor to the engine on a socket, in place of the simulation. */
 export async function connect(workbench, socket, access = 'Allow changes') {
   await workbench.runCommand('Swarmscope: Connect to a Real Swarm…', /Enter an address/);
   await workbench.answer('Address of a manager', `unix://${socket}`);
@@ -22,7 +22,10 @@ export async function connect(workbench, socket, access = 'Allow changes') {
   await workbench.statusItem('REAL');
 }
 
-/** Opens a confirmation and returns its forecast. A busy machine may need another try to stay below the time limit. */
+/**
+ * Opens a confirmation dialog and returns its text with the forecast. Retries, because on a busy machine the forecast
+ * may time out.
+ */
 export async function forecastOf(workbench, question, open) {
   for (let tries = 1; ; tries++) {
     await open();

@@ -1,4 +1,5 @@
-// Nothing on a real swarm changes by surprise: variables, confirmations, a reload, and a workspace's aliases.
+// Checks that a real swarm never changes unexpectedly: through variables, unconfirmed changes, a reload or a
+// workspace's aliases.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -34,42 +35,48 @@ export default async function walk(workbench, step) {
   };
   const server = await serve(socket);
   try {
-    await step('.env counts for the simulation; a deployment to a real swarm stops and offers a file', async () => {
-      write('vault/vault-stack.yml', stack);
-      write('vault/.env', 'DB_PASSWORD=development\n');
-      write('vault/prod.env', 'DB_PASSWORD=production\n');
-      await workbench.openContainer('Swarmscope');
-      await workbench.openFile('vault-stack.yml');
-      await hasLens('Variables: vault/.env');
-      await connect(workbench, socket);
-      await hasLens('Variables: environment only');
-      await workbench.lens('Deploy');
-      await workbench.answer('Name of the stack', 'vault');
-      await workbench.dialogText('The variable DB_PASSWORD isn’t set');
-      await workbench.shot('unset');
-      await workbench.dialog('The variable DB_PASSWORD isn’t set', 'Choose a File…');
-      await workbench.pick('Variables of vault-stack.yml', /prod\.env/);
-      await workbench.dialog('Variables: vault/prod.env', 'Deploy');
-      await workbench.notification('The stack vault is deployed');
-      await hasLens('Variables: vault/prod.env');
-      assert.equal(password(), '[DB_PASSWORD=production]');
-    });
+    await step(
+      '.env applies only to the simulation, and deploying to a real swarm asks for a variables file',
+      async () => {
+        write('vault/vault-stack.yml', stack);
+        write('vault/.env', 'DB_PASSWORD=development\n');
+        write('vault/prod.env', 'DB_PASSWORD=production\n');
+        await workbench.openContainer('Swarmscope');
+        await workbench.openFile('vault-stack.yml');
+        await hasLens('Variables: vault/.env');
+        await connect(workbench, socket);
+        await hasLens('Variables: environment only');
+        await workbench.lens('Deploy');
+        await workbench.answer('Name of the stack', 'vault');
+        await workbench.dialogText('The variable DB_PASSWORD isn’t set');
+        await workbench.shot('unset');
+        await workbench.dialog('The variable DB_PASSWORD isn’t set', 'Choose a File…');
+        await workbench.pick('Variables of vault-stack.yml', /prod\.env/);
+        await workbench.dialog('Variables: vault/prod.env', 'Deploy');
+        await workbench.notification('The stack vault is deployed');
+        await hasLens('Variables: vault/prod.env');
+        assert.equal(password(), '[DB_PASSWORD=production]');
+      },
+    );
 
-    await step('a plan warns that an unset variable empties the password, and takes another source', async () => {
-      await workbench.lens('Variables:');
-      await workbench.pick('Variables of vault-stack.yml', /Use.only.the.editor/);
-      await hasLens('Variables: environment only');
-      await workbench.lens('Plan');
-      const page = await workbench.webview('.verdict');
-      await page.locator('p.bad', { hasText: 'DB_PASSWORD isn’t set, so it empties' }).waitFor();
-      await workbench.shot('plan');
-      await page.getByText('Variables: environment only').click();
-      await workbench.pick('Variables of vault-stack.yml', /prod\.env/);
-      const again = await workbench.webview('a:has-text("Variables: vault/prod.env")');
-      assert.doesNotMatch(await again.locator('main').innerText(), /empties/);
-    });
+    await step(
+      'a plan warns that an unset variable empties the password, and lets the user choose a variables file',
+      async () => {
+        await workbench.lens('Variables:');
+        await workbench.pick('Variables of vault-stack.yml', /Use.only.the.editor/);
+        await hasLens('Variables: environment only');
+        await workbench.lens('Plan');
+        const page = await workbench.webview('.verdict');
+        await page.locator('p.bad', { hasText: 'DB_PASSWORD isn’t set, so it empties' }).waitFor();
+        await workbench.shot('plan');
+        await page.getByText('Variables: environment only').click();
+        await workbench.pick('Variables of vault-stack.yml', /prod\.env/);
+        const again = await workbench.webview('a:has-text("Variables: vault/prod.env")');
+        assert.doesNotMatch(await again.locator('main').innerText(), /empties/);
+      },
+    );
 
-    await step('scaling to 0 says what changes, what goes down and which data stays', async () => {
+    await step('the dialog for scaling to 0 shows the change, the outage and the volume that remains', async () => {
       await workbench.themeOfShots('light');
       const text = await forecastOf(workbench, 'Change the service vault_db?', async () => {
         await workbench.runCommand('Swarmscope: Scale Service…', 'vault_db');
@@ -80,7 +87,7 @@ export default async function walk(workbench, step) {
       await workbench.dialog('Change the service vault_db?', 'Cancel');
     });
 
-    await step('a reload reconnects, read only, and says so', async () => {
+    await step('after a reload, the editor reconnects to the real swarm read-only and notifies the user', async () => {
       write('.vscode/settings.json', JSON.stringify({ 'swarmscope.aliases': { docker: 'echo workspace' } }));
       await workbench.reload();
       await workbench.notification(/Reconnected to the real swarm .*, read only/);

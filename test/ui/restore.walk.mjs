@@ -1,4 +1,4 @@
-// A command in the Swarm terminal changes real files, and Restore Files… undoes that.
+// Changes real files with a command in the Swarm terminal, and undoes the changes with Restore Files….
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -14,29 +14,32 @@ export default async function walk(workbench, step) {
     }
   };
 
-  await step('the terminal says that it has changed files', async () => {
+  await step('the Swarm terminal reports that a command has changed existing files', async () => {
     for (const name of ['dump.sql', 'unlock.key']) fs.writeFileSync(at(name), 'real\n');
     await workbench.runCommand('Swarmscope: Open Swarm Terminal');
-    await workbench.terminalShows(/of the simulated swarm[\s\S]*\$$/); // An earlier walk's terminal has a prompt, too.
+    await workbench.terminalShows(/of the simulated swarm[\s\S]*\$$/); // A prompt alone isn't enough, because an earlier walk's terminal has one too.
     await workbench.terminalType(`perl -e 'print 1' | tee dump.sql unlock.key made.txt`);
     await workbench.terminalShows(/Perl in its own interpreter[\s\S]*Existing files changed: 2/);
     await shots('remark');
   });
 
-  await step('Restore Files… brings them back, and compares one that has changed since', async () => {
-    fs.writeFileSync(at('unlock.key'), 'newer\n');
-    await workbench.runCommand('Swarmscope: Restore Files…');
-    await workbench.question('Choose the changes to undo');
-    await workbench.shot('runs');
-    await workbench.press('Enter');
-    await workbench.dialog('Undo these changes', 'Restore Files');
-    await workbench.notification('Files restored: 1. Removed: 1. Left alone: 1.');
-    await workbench.shot('result');
-    await workbench.notificationButton('Left alone', 'Show Files');
-    await workbench.pick('Choose a file to compare', 'unlock.key');
-    await workbench.activeTab('unlock.key');
-    await shots('compared');
-    assert.equal(fs.readFileSync(at('dump.sql'), 'utf8'), 'real\n');
-    assert.equal(fs.existsSync(at('made.txt')), false);
-  });
+  await step(
+    "Restore Files undoes a command's changes, and offers a diff for a file that was edited since",
+    async () => {
+      fs.writeFileSync(at('unlock.key'), 'newer\n');
+      await workbench.runCommand('Swarmscope: Restore Files…');
+      await workbench.question('Choose the changes to undo');
+      await workbench.shot('runs');
+      await workbench.press('Enter');
+      await workbench.dialog('Undo these changes', 'Restore Files');
+      await workbench.notification('Files restored: 1. Removed: 1. Left alone: 1.');
+      await workbench.shot('result');
+      await workbench.notificationButton('Left alone', 'Show Files');
+      await workbench.pick('Choose a file to compare', 'unlock.key');
+      await workbench.activeTab('unlock.key');
+      await shots('compared');
+      assert.equal(fs.readFileSync(at('dump.sql'), 'utf8'), 'real\n');
+      assert.equal(fs.existsSync(at('made.txt')), false);
+    },
+  );
 }

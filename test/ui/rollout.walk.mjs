@@ -1,4 +1,5 @@
-// An update as one who plans it: turns knobs, compares two orders, sees a bad image coming, applies, watches.
+// Plans a rolling update: changes its settings, compares two update orders, previews a bad image, applies the update
+// and watches it.
 import assert from 'node:assert/strict';
 import { makeWeb } from './web-service.mjs';
 
@@ -9,7 +10,7 @@ export default async function walk(workbench, step) {
   const page = () => workbench.webview('#scrubber');
   const shows = async (selector, text) => (await page()).locator(selector, { hasText: text }).first().waitFor();
 
-  await step('ORCH-85: the menu of a service plans its update on a copy', async () => {
+  await step("ORCH-85: a service's menu plans its rolling update on a simulated copy", async () => {
     await workbench.openContainer('Swarmscope');
     await workbench.row('Nodes', 'swarm-1');
     await makeWeb(workbench);
@@ -19,32 +20,35 @@ export default async function walk(workbench, step) {
     await workbench.shot('plan');
   });
 
-  await step('two orders side by side, and a new image that fails', async () => {
-    const frame = await page();
-    await frame.locator('#compare').click();
-    await shows('.side:nth-child(2) .verdict', 'running tasks stay at 3 or more');
-    await frame.locator('.side:nth-child(1) .image input').fill('nginx:1.28');
-    await frame.locator('.side:nth-child(1) .check input').check();
-    await shows('.side:nth-child(1) .verdict', 'Paused after');
-    await shows('.side:nth-child(1) .command', 'docker service update --image nginx:1.28 web');
-    await workbench.shot('compare');
-    for (const theme of ['light', 'contrast', 'dark']) {
-      await workbench.theme(theme);
+  await step(
+    'the update planner compares two update orders, and shows that a failing image pauses the update',
+    async () => {
+      const frame = await page();
+      await frame.locator('#compare').click();
+      await shows('.side:nth-child(2) .verdict', 'running tasks stay at 3 or more');
+      await frame.locator('.side:nth-child(1) .image input').fill('nginx:1.28');
+      await frame.locator('.side:nth-child(1) .check input').check();
+      await shows('.side:nth-child(1) .verdict', 'Paused after');
+      await shows('.side:nth-child(1) .command', 'docker service update --image nginx:1.28 web');
+      await workbench.shot('compare');
+      for (const theme of ['light', 'contrast', 'dark']) {
+        await workbench.theme(theme);
+        assert.deepEqual(await workbench.accessibility('body', frame), []);
+        await workbench.shot(theme);
+      }
+      await frame.locator('[data-form=table]').click();
+      await shows('.side:nth-child(1) td', /runs → .* failed/);
       assert.deepEqual(await workbench.accessibility('body', frame), []);
-      await workbench.shot(theme);
-    }
-    await frame.locator('[data-form=table]').click();
-    await shows('.side:nth-child(1) td', /runs → .* failed/);
-    assert.deepEqual(await workbench.accessibility('body', frame), []);
-    await frame.locator('[data-form=picture]').click();
-    await frame.locator('#compare').click();
-  });
+      await frame.locator('[data-form=picture]').click();
+      await frame.locator('#compare').click();
+    },
+  );
 
-  await step('what is planned is applied and watched', async () => {
+  await step('the update planner applies the planned update and shows its progress', async () => {
     const frame = await page();
     await frame.locator('.check input').uncheck();
     await shows('.verdict', 'Done after');
-    await frame.locator('.updateDelay input').fill('10s'); // long enough to be watched
+    await frame.locator('.updateDelay input').fill('10s'); // Makes the update slow enough to watch.
     await frame.locator('[data-act=apply]').click();
     await shows('.verdict', 'Running for');
     await workbench.shot('watch');
@@ -52,7 +56,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('past');
   });
 
-  await step('the tab comes back with the window, and shows the same update', async () => {
+  await step("the update planner's tab shows the same update after a reload", async () => {
     await workbench.reload();
     await shows('#service', 'web');
     await shows('.verdict', 'Done after');

@@ -1,4 +1,4 @@
-// Scenario tests in the Test view: they run on swarms of their own, and say at which line one was not kept.
+// Runs scenario tests in the Testing view. Each runs on its own swarm, and a failure is shown at its line.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -14,7 +14,7 @@ tests:
 `;
 
 export default async function walk(workbench, step) {
-  await step('tests of a file run, and a failure is told at its line', async () => {
+  await step('the Testing view runs a scenario file, and shows a failure at its line', async () => {
     fs.writeFileSync(path.join(workbench.folder, 'more.swarmtest.yml'), failing);
     await workbench.openFile('more.swarmtest.yml');
     await workbench.openContainer('Testing');
@@ -26,7 +26,7 @@ export default async function walk(workbench, step) {
     assert.ok(line > 0, 'the line is in view');
   });
 
-  await step('the talk’s own claims hold', async () => {
+  await step('all four tests of talk.swarmtest.yml pass in the Testing view', async () => {
     await workbench.openFile('talk.swarmtest.yml');
     await workbench.runCommand('Test: Run Tests in Current File');
     await workbench.page.getByText(/4\/4/).first().waitFor();
@@ -34,7 +34,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('passed');
   });
 
-  await step('the Testing icon goes with the last scenario', async () => {
+  await step('the Testing icon disappears when the last scenario file is deleted', async () => {
     await workbench.runCommand('View: Close All Editors');
     await workbench.openContainer('Swarmscope');
     for (const name of ['more', 'talk']) fs.rmSync(path.join(workbench.folder, `${name}.swarmtest.yml`));

@@ -1,4 +1,4 @@
-// Gives walks the large, sick swarm of src/views/model/testing/sick-swarm.ts.
+// Provides the large, unhealthy swarm of src/views/model/testing/sick-swarm.ts to the UI walks.
 import fs from 'node:fs';
 import http from 'node:http';
 import path from 'node:path';
@@ -22,7 +22,7 @@ export async function request(socketPath, { method, path, body }) {
   return { status: answer.statusCode, body: JSON.parse((await text(answer)) || 'null') };
 }
 
-/** Starts the sick swarm on a socket, for `connect`. Returns its process. */
+/** Serves the unhealthy swarm on a socket, for `connect`. Returns the server's process. */
 export async function serveSickSwarm(socket) {
   const engine = await serve(socket);
   try {
@@ -35,7 +35,7 @@ export async function serveSickSwarm(socket) {
   }
 }
 
-/** Turns the window's new simulated swarm into the sick one. */
+/** Turns the window's new simulated swarm into the unhealthy swarm. */
 export async function simulateSickSwarm(workbench) {
   await workbench.runCommand('Swarmscope: Use Your Own Docker Command…', /Use the swarm in/);
   const socket = await workbench.until(() => workbench.sockets()[0], 'the socket of the simulation');

@@ -1,4 +1,4 @@
-// The topology of a large, sick swarm on a laptop: where the database runs, and what is sick.
+// Shows the topology of a large, unhealthy swarm on a laptop screen, and finds the database and the unhealthy services.
 import assert from 'node:assert/strict';
 import { sickServices, simulateSickSwarm } from './sick-swarm.mjs';
 
@@ -9,7 +9,7 @@ export default async function walk(workbench, step) {
   const page = () => workbench.webview('#counts');
   const sick = Object.keys(sickServices);
 
-  await step('counts the sick services, and its table has just those', async () => {
+  await step('the topology counts the unhealthy services, and can filter its table to them', async () => {
     await workbench.openContainer('Swarmscope');
     await workbench.row('Nodes', 'swarm-1');
     await simulateSickSwarm(workbench);
@@ -31,7 +31,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('light');
   });
 
-  await step('a click on the database’s group chooses its service', async () => {
+  await step("a click on the database's task group in the topology selects its service", async () => {
     const frame = await page();
     await frame.locator('#find').fill('shop_db.1');
     await frame.locator('#find').press('Enter');
@@ -43,7 +43,7 @@ export default async function walk(workbench, step) {
     assert.equal(await frame.locator('#details-title').innerText(), 'shop_db');
   });
 
-  await step('Ask DNS answers for it from a task of its stack', async () => {
+  await step('Ask DNS in the topology resolves the selected service from a task of the same stack', async () => {
     await (await page()).locator('#details-actions button', { hasText: 'More…' }).click();
     await workbench.menuItem('Ask DNS…');
     const panel = await workbench.webview('#name');

@@ -5,7 +5,7 @@ import { buildSite, serveSite } from '../../scripts/build/site.mjs';
 import { repo, startBrowser } from '../host/host.mjs';
 import { findings } from './accessibility.mjs';
 
-/** The built site in a browser tab, as a walk goes through it. */
+/** Drives the built website in a browser tab, for the UI walks. */
 export class SiteTab {
   #browsers = [];
   #server;
@@ -22,7 +22,7 @@ export class SiteTab {
     return tab;
   }
 
-  /** A page in a browser profile of its own. */
+  /** Opens a link in a new browser profile, and returns the page once its terminal is ready. */
   async visit({ viewport, link = this.url } = {}) {
     const profileDir = fs.mkdtempSync(path.join(os.tmpdir(), 'site-'));
     const { ctx, page } = await startBrowser({ profileDir, viewport });
@@ -32,7 +32,7 @@ export class SiteTab {
     return page;
   }
 
-  /** Waits until a command can be typed. */
+  /** Waits for the terminal's prompt. */
   async prompt(page = this.page) {
     await page.locator('.screen:not([hidden])', { hasText: 'swarm-1 ~ $' }).waitFor();
   }
@@ -42,12 +42,12 @@ export class SiteTab {
     await page.keyboard.type(`${command}\n`);
   }
 
-  /** Waits until a picture has a text. */
+  /** Waits until the iframe with the ID `picture` contains a text. */
   async shows(picture, text, page = this.page) {
     await page.frameLocator(`#${picture}`).locator('body', { hasText: text }).waitFor();
   }
 
-  /** Takes a picture in each colour scheme. */
+  /** Takes a screenshot in each colour scheme. */
   async shot(name) {
     for (const colorScheme of process.env.UI_SHOTS === '0' ? [] : ['dark', 'light']) {
       await this.page.emulateMedia({ colorScheme });
@@ -56,7 +56,7 @@ export class SiteTab {
     }
   }
 
-  /** What axe-core finds wrong in the page and its pictures. */
+  /** Returns axe-core's findings for the page and its iframes. */
   async accessibility() {
     const found = [];
     for (const frame of this.page.frames()) found.push(...(await findings(frame, 'body')));

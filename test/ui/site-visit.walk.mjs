@@ -1,4 +1,4 @@
-// A first visit to the site on a laptop: what it is, and its three things to try.
+// A first visit to the website on a laptop: its introduction and its three suggested actions.
 import assert from 'node:assert/strict';
 import { SiteTab } from './site-tab.mjs';
 
@@ -9,7 +9,7 @@ export default async function walk(site, step) {
   const { page } = site;
   const press = (name) => page.getByRole('button', { name }).click();
 
-  await step('says in one line what it is, and docker service ls fits the terminal', async () => {
+  await step("the website's introduction fits on one line, and docker service ls fits the terminal", async () => {
     await site.shows('dns', 'which leads to 5 tasks');
     const about = await page.getByText('A simulated Docker Swarm in this tab').boundingBox();
     assert.ok(about.height < 24, `the sentence is ${about.height} pixels high`);
@@ -18,7 +18,7 @@ export default async function walk(site, step) {
     await site.shot('list');
   });
 
-  await step('more tasks show in the topology, and the DNS answer follows and marks them', async () => {
+  await step('"Add three tasks" updates the topology, and the DNS answer marks the new tasks', async () => {
     await press('Add three tasks');
     await site.shows('topology', '16 tasks');
     await site.shows('dns', 'Changed since you asked: 5 tasks → 8 tasks');
@@ -26,7 +26,7 @@ export default async function walk(site, step) {
     await site.shot('scaled');
   });
 
-  await step('a node is drained', async () => {
+  await step('"Drain a node" runs the command, and the topology shows the node as drained', async () => {
     await press('Drain a node');
     await page.locator('.screen', { hasText: '--availability drain swarm-3' }).waitFor();
     const topology = page.frameLocator('#topology');

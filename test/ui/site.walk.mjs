@@ -6,14 +6,17 @@ export const options = { viewport: { width: 1024, height: 768 } };
 
 export default async function walk(site, step) {
   const { page } = site;
-  await step('opens with the example running and its name resolved, and everybody can read and use it', async () => {
-    await site.shows('topology', '13 tasks');
-    await site.shows('dns', 'the virtual address of demo_go-demo, which leads to 5 tasks');
-    await site.shot('first');
-    assert.deepEqual(await site.accessibility(), []);
-  });
+  await step(
+    'the website opens with the example running and its name resolved, without accessibility findings',
+    async () => {
+      await site.shows('topology', '13 tasks');
+      await site.shows('dns', 'the virtual address of demo_go-demo, which leads to 5 tasks');
+      await site.shot('first');
+      assert.deepEqual(await site.accessibility(), []);
+    },
+  );
 
-  await step('"+2" in the topology opens, and closes again', async () => {
+  await step('a "+2" button in the topology expands its group, and Show less collapses it', async () => {
     const topology = page.frameLocator('#topology');
     const more = topology.getByRole('button', { name: /^\+\d/ }).first();
     await more.click();
@@ -23,7 +26,7 @@ export default async function walk(site, step) {
     await more.waitFor();
   });
 
-  await step('the DNS panel and the topology’s trace name a closed port, and its fix', async () => {
+  await step("the DNS panel and the topology's trace report a blocked port and its fix", async () => {
     const [dns, topology] = [page.frameLocator('#dns'), page.frameLocator('#topology')];
     await site.type('iptables -A INPUT -p udp --dport 4789 -j DROP; echo closed-$?');
     await page.locator('.screen', { hasText: 'closed-0' }).waitFor();
@@ -38,21 +41,24 @@ export default async function walk(site, step) {
     await site.type('iptables -F');
   });
 
-  await step('the DNS panel follows the terminal, and its fix types a command', async () => {
-    const dns = page.frameLocator('#dns');
-    await dns.locator('#watch-toggle').click();
-    await site.type('docker service scale -d demo_go-demo=0');
-    await dns.getByRole('button', { name: 'Scale demo_go-demo…' }).click();
-    await page.locator('.screen', { hasText: 'docker service scale demo_go-demo=' }).waitFor();
-    await site.type('2 -d');
-    await dns.locator('#summary', { hasText: 'leads to 2 tasks' }).waitFor();
-    await site.shot('watch');
-    await page.getByRole('button', { name: 'Timeline' }).click();
-    await site.shows('timeline', 'Present');
-    await site.shot('timeline');
-  });
+  await step(
+    "the website's DNS panel follows changes from the terminal, and its fix types a command there",
+    async () => {
+      const dns = page.frameLocator('#dns');
+      await dns.locator('#watch-toggle').click();
+      await site.type('docker service scale -d demo_go-demo=0');
+      await dns.getByRole('button', { name: 'Scale demo_go-demo…' }).click();
+      await page.locator('.screen', { hasText: 'docker service scale demo_go-demo=' }).waitFor();
+      await site.type('2 -d');
+      await dns.locator('#summary', { hasText: 'leads to 2 tasks' }).waitFor();
+      await site.shot('watch');
+      await page.getByRole('button', { name: 'Timeline' }).click();
+      await site.shows('timeline', 'Present');
+      await site.shot('timeline');
+    },
+  );
 
-  await step('works without a network after the first visit', async () => {
+  await step('the website works offline after the first visit', async () => {
     await page.evaluate(() => navigator.serviceWorker.ready.then(() => {}));
     await page.context().setOffline(true);
     await page.evaluate(() => history.replaceState(null, '', '#empty'));
@@ -63,14 +69,14 @@ export default async function walk(site, step) {
     await site.shows('topology', '2 tasks');
   });
 
-  await step("a terminal has its machine's files, and containers mount them", async () => {
+  await step('containers on the website can mount files created in its terminal', async () => {
     await site.type(
       'mkdir /data; cat /etc/hostname > /data/f; docker run -q --rm -v /data:/d alpine sed s/^/on-/ /d/f',
     );
     await page.locator('.screen', { hasText: 'on-swarm-1' }).waitFor();
   });
 
-  await step('a lesson ticks a step when it is done, and gives the swarm back', async () => {
+  await step("a website lesson ticks a completed step, and restores the user's swarm when it ends", async () => {
     await page.selectOption('#lessons', 'first-service');
     await page.getByRole('button', { name: 'Do It for Me' }).click();
     await page.locator('#steps .done').waitFor();
@@ -78,7 +84,7 @@ export default async function walk(site, step) {
     await site.shows('topology', '2 tasks');
   });
 
-  await step('a link has the swarm in it, for another browser', async () => {
+  await step('a shared link opens the same swarm in another browser', async () => {
     await page.getByRole('button', { name: 'Share…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Share This Swarm' });
     await dialog.waitFor();

@@ -1,4 +1,4 @@
-// A stack file with mistakes: what is told as one types, what mends it, and the page that explains it.
+// Edits a stack file with mistakes: diagnostics while typing, quick fixes, and the pages that explain them.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -28,7 +28,7 @@ networks:
   back:
 `;
 
-/** The problems of the file on show, as the Problems panel lists them. */
+/** Returns the messages and codes in the Problems panel. */
 async function problems(workbench) {
   const rows = workbench.page.locator(
     '.markers-panel .monaco-list-row .marker-message-line, .markers-panel .monaco-list-row .marker-code',
@@ -39,7 +39,7 @@ async function problems(workbench) {
 /** Opens the quick fixes at the cursor, and returns the one with this title. */
 async function offered(workbench, title) {
   const fix = workbench.page.locator('.action-widget').getByText(title);
-  // On a busy machine the menu closes again when the editor hears of more problems.
+  // Retries, because on a busy machine the menu closes when more diagnostics arrive.
   await workbench.until(async () => {
     await workbench.press('Control+.');
     return fix.waitFor({ timeout: 3000 }).then(
@@ -53,14 +53,14 @@ async function offered(workbench, title) {
 export default async function walk(workbench, step) {
   fs.writeFileSync(path.join(workbench.folder, 'faulty-stack.yml'), stack);
 
-  await step('the Explorer’s menu goes by names', async () => {
+  await step("the Explorer's context menu offers Deploy Stack only for files named like stack files", async () => {
     const menuOf = async (name) => (await workbench.menuOf('Files Explorer', name)).join();
     await workbench.openContainer('Explorer');
     await workbench.until(async () => /Deploy Stack/.test(await menuOf(/^stack\.yml/)), 'the menu of a stack file');
     for (const name of ['README.md', 'talk.swarmtest.yml']) assert.doesNotMatch(await menuOf(name), /Stack/);
   });
 
-  await step('tells what a swarm would make of the file', async () => {
+  await step('the Problems panel lists the mistakes of a stack file', async () => {
     await workbench.openFile('faulty-stack.yml');
     await workbench.page.locator('.squiggly-error').first().waitFor();
     await workbench.runCommand('Problems: Focus on Problems View');
@@ -71,7 +71,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('problems');
   });
 
-  await step('a click on a code opens its page', async () => {
+  await step("a click on a problem's code opens the page that explains it", async () => {
     await workbench.page
       .locator('.markers-panel .marker-code', { hasText: 'no-shared-network' })
       .first()
@@ -81,7 +81,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('page');
   });
 
-  await step('a quick fix mends it', async () => {
+  await step('a quick fix adds the missing network and clears the problem', async () => {
     await workbench.press('Control+1');
     await workbench.activeTab('faulty-stack.yml');
     await workbench.goTo(6, 17);
@@ -132,7 +132,7 @@ export default async function walk(workbench, step) {
     },
   );
 
-  await step('light theme and hover', async () => {
+  await step('hovering over a mistake in a stack file shows its explanation', async () => {
     await workbench.theme('light');
     await workbench.goTo(11, 24);
     await workbench.press('Control+K', 'Control+I');
@@ -140,12 +140,12 @@ export default async function walk(workbench, step) {
     await workbench.shot('hover-light');
   });
 
-  await step('keys of the format are completed with an explanation', async () => {
+  await step('completion offers stack file keys, with an explanation', async () => {
     await workbench.press('Escape');
     await workbench.goTo(15, 23);
     await workbench.press('Enter');
     await workbench.page.keyboard.type('hea', { delay: 50 });
-    // On a busy machine the suggestions sometimes don't come, so the last key is typed again.
+    // On a busy machine the suggestions sometimes don't appear, so the last key is typed again.
     await workbench.until(async () => {
       await workbench.page.waitForTimeout(1_500);
       if (await workbench.suggests('healthcheck')) return true;
@@ -155,7 +155,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('keys');
   });
 
-  await step('a snippet fits the indentation of its place, and offers the networks of the file', async () => {
+  await step("a snippet adapts to the file's indentation, and offers the file's networks as choices", async () => {
     const text = 'networks: {front: {}, back: {}}\nservices:\n    web:\n        image: nginx\n        ';
     fs.writeFileSync(path.join(workbench.folder, 'new-stack.yml'), text);
     await workbench.openFile('new-stack.yml');
@@ -175,7 +175,7 @@ export default async function walk(workbench, step) {
   });
 
   await step(
-    'a new section of secrets goes below the services; an empty file offers the whole stack first',
+    'the secret snippet adds a secrets section below the services, and an empty file suggests swarm-stack first',
     async () => {
       fs.writeFileSync(path.join(workbench.folder, 'secret-stack.yml'), 'services:\n  web:\n    image: nginx\n    ');
       fs.writeFileSync(path.join(workbench.folder, 'empty-stack.yml'), '');

@@ -1,4 +1,4 @@
-// A stack from its file: what the cluster would make of it, its deployment and the tree of stacks, names and their uses, its end.
+// Follows a stack from its file: plan, deployment, rows in the Services view, hovers and renaming, and removal.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -28,7 +28,7 @@ networks:
   back:
 `;
 
-/** A file as people have it: a value, a file, a network and a label that nobody prepared. */
+/** A typical user's file. It needs a variable, an env file, a network and a node label that don't exist yet. */
 const own = `services:
   shop:
     image: ghcr.io/acme/shop:\${TAG:?}
@@ -44,7 +44,7 @@ export default async function walk(workbench, step) {
   fs.writeFileSync(path.join(workbench.folder, 'shop-stack.yml'), stack);
   fs.writeFileSync(path.join(workbench.folder, 'own-stack.yml'), own);
 
-  await step('tries the stack on a copy of the swarm', async () => {
+  await step('Plan tries a stack on a copy of the swarm, and changes nothing', async () => {
     await workbench.openContainer('Swarmscope');
     await workbench.row('Nodes', 'swarm-1');
     await workbench.openFile('shop-stack.yml');
@@ -61,11 +61,11 @@ export default async function walk(workbench, step) {
     await page.locator('a.primary').click();
   });
 
-  await step('deploys it, and shows it with its services', async () => {
+  await step('deploying from the plan shows the stack and its services in the Services view', async () => {
     await workbench.notification('The stack shop is deployed');
     await workbench.row('Services', /shop.*4\/4/);
     await workbench.row('Services', /^web.*3\/3/);
-    // The page of the plan is in front, so its file is the one that is compared.
+    // The plan's page is the active editor, so the command compares the plan's file.
     await workbench.runCommand('Swarmscope: What Differs from the File');
     await workbench.notification('The deployed stack shop matches shop-stack.yml');
     await workbench.press('Control+1');
@@ -77,7 +77,7 @@ export default async function walk(workbench, step) {
     await workbench.clearNotifications();
   });
 
-  await step('fails the plan of an update that gets stuck, and leads to the file', async () => {
+  await step('the plan of an update that would get stuck fails, and links to the stack file', async () => {
     const file = path.join(workbench.folder, 'shop-stack.yml');
     const save = async (text, line) => {
       fs.writeFileSync(file, text);
@@ -100,7 +100,7 @@ export default async function walk(workbench, step) {
     await save(stack, 'redis:7');
   });
 
-  await step('knows what names stand for', async () => {
+  await step('a service name in a stack file has a hover, and Rename also changes its references', async () => {
     await workbench.themeOfShots('light');
     await workbench.press('Control+1');
     await workbench.goTo(6, 17);
@@ -117,14 +117,14 @@ export default async function walk(workbench, step) {
     await workbench.press('Mod+Z', 'Mod+S');
   });
 
-  await step('removes it', async () => {
+  await step("Remove Stack removes the stack's services after a confirmation", async () => {
     await workbench.rowMenu('Services', 'shop', 'Remove Stack');
     await workbench.dialog('Remove the stack shop?', 'Remove');
     await workbench.notification('The stack shop is removed');
     await workbench.until(async () => (await workbench.rows('Services').count()) === 0, 'the services to go');
   });
 
-  await step('runs a file with nothing prepared, after one form', async () => {
+  await step('Run It Here deploys a file with missing prerequisites after a single form', async () => {
     await workbench.openFile('own-stack.yml');
     await workbench.until(async () => (await workbench.lenses()).includes('Run It Here'), 'the lenses');
     await workbench.lens('Run It Here');

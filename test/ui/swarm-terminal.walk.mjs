@@ -1,4 +1,4 @@
-// The Swarm terminal: the whole talk typed into it, then keys, a shell in a container, and a script's buttons.
+// Tests the Swarm terminal: all commands of the talk, key handling, a shell in a container, and a script's code lenses.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -7,7 +7,7 @@ import { repo } from '../host/host.mjs';
 export const options = { theme: 'dark', settings: { 'swarmscope.speed': 200 }, viewport: { width: 1280, height: 900 } };
 export const follows = 'stack-file';
 
-/** The commands of the talk, each with the lines that it goes on over. */
+/** The commands of the talk, each with its continuation lines. */
 const commands = fs
   .readFileSync(path.join(repo, 'examples/talk/talk.sh'), 'utf8')
   .replace(/^#.*\n/gm, '')
@@ -17,21 +17,24 @@ const commands = fs
 export default async function walk(workbench, step) {
   const { keyboard } = workbench.page;
   const prompt = () => workbench.terminalShows(/\$$/);
-  /** Whole lines at a time, as input methods give them: a key takes the browser a few milliseconds. */
+  /**
+   * Types a command and waits for the prompt. Inserts whole lines, as input methods do, because each key press takes a
+   * few milliseconds.
+   */
   const type = async (text) => {
     const lines = text.split('\n');
     for (const [at, line] of lines.entries()) {
       if (at > 0) await keyboard.press('Enter');
       await keyboard.insertText(line);
     }
-    // The screen may lag behind, so the prompt counts only after the command was seen.
+    // The screen may lag, so wait for the command to appear before looking for the next prompt.
     const tight = (some) => some.replace(/\s/g, '');
     await workbench.until(async () => tight(await workbench.terminalText()).endsWith(tight(lines.at(-1))), text);
     await keyboard.press('Enter');
     return prompt();
   };
 
-  await step('opens by its key, and takes the keyboard from a panel that has it', async () => {
+  await step('the Swarm terminal opens with its shortcut, and takes the focus from the DNS panel', async () => {
     await workbench.openContainer('Swarmscope');
     await workbench.row('Nodes', 'swarm-1');
     await workbench.runCommand('Swarmscope: Ask DNS…');
@@ -44,11 +47,11 @@ export default async function walk(workbench, step) {
     await workbench.shot('open');
   });
 
-  await step('has the suggested aliases without any set-up', async () => {
+  await step('the Swarm terminal has the suggested aliases without any setup', async () => {
     assert.match(await type('drnodes'), /HOSTNAME[\s\S]*swarm-3/);
   });
 
-  await step('the talk, as it was typed', async () => {
+  await step('all commands of the talk run in the Swarm terminal', async () => {
     const shots = {
       'docker exec -it $ID drill go-demo-db': 'drill',
       'docker service scale': 'scale',
@@ -64,7 +67,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('services');
   });
 
-  await step('the folder is on swarm-1: a bind mount and a config from its files', async () => {
+  await step('workspace files can be used on swarm-1 for a bind mount and a config', async () => {
     await type('clear; mkdir -p site; echo from the folder > site/index.html');
     assert.match(await type('docker run --rm -v "$PWD/site:/data" alpine cat /data/index.html'), /\nfrom the folder\s/);
     await type('clear; docker config create page site/index.html');
@@ -76,20 +79,23 @@ export default async function walk(workbench, step) {
     await type('clear; docker service rm page; docker config rm page');
   });
 
-  await step('nano opens a file of the machine in a tab, and goes on when that closes', async () => {
-    await keyboard.insertText('clear; nano /etc/docker/note; cat /etc/docker/note | tr a-z A-Z');
-    await keyboard.press('Enter');
-    await workbench.terminalShows(/close its tab/);
-    await workbench.page.locator('.editor-instance[aria-label^="note"] .view-lines').click();
-    await keyboard.insertText('typed in a tab');
-    await workbench.press('Mod+s');
-    await workbench.page.locator('.tab.active:not(.dirty)', { hasText: 'note' }).waitFor();
-    await workbench.shot('nano');
-    await workbench.runCommand('View: Close Editor');
-    await workbench.terminalShows(/TYPED IN A TAB\s+swarm-1/);
-  });
+  await step(
+    "nano opens a machine's file in an editor tab, and the command line continues when the tab closes",
+    async () => {
+      await keyboard.insertText('clear; nano /etc/docker/note; cat /etc/docker/note | tr a-z A-Z');
+      await keyboard.press('Enter');
+      await workbench.terminalShows(/close its tab/);
+      await workbench.page.locator('.editor-instance[aria-label^="note"] .view-lines').click();
+      await keyboard.insertText('typed in a tab');
+      await workbench.press('Mod+s');
+      await workbench.page.locator('.tab.active:not(.dirty)', { hasText: 'note' }).waitFor();
+      await workbench.shot('nano');
+      await workbench.runCommand('View: Close Editor');
+      await workbench.terminalShows(/TYPED IN A TAB\s+swarm-1/);
+    },
+  );
 
-  await step('TALK-19: Tab completes and lists', async () => {
+  await step('TALK-19: Tab in the Swarm terminal lists and completes image names and options', async () => {
     await type('clear');
     await keyboard.type('docker rmi vfarcic/\t\t');
     await workbench.terminalShows(/vfarcic\/go-demo +vfarcic\/go-demo:1\.1/);
@@ -100,7 +106,7 @@ export default async function walk(workbench, step) {
     await keyboard.press('Control+c');
   });
 
-  await step('a shell in a container, and Ctrl-C for what does not end', async () => {
+  await step('the Swarm terminal opens a shell in a container, and Ctrl-C stops service logs -f', async () => {
     await type('clear');
     await keyboard.type('drit $ID sh\n');
     await workbench.terminalShows(/\/ #$/);
@@ -113,7 +119,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('interactive');
   });
 
-  await step('buttons in a script run its blocks, and tell how they ended', async () => {
+  await step("a script's code lenses run its blocks in the Swarm terminal and show the outcome", async () => {
     await workbench.themeOfShots('light');
     await workbench.openFile('talk.sh');
     await workbench.lens(/Run in Swarm Terminal/);
@@ -126,7 +132,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('script');
   });
 
-  await step('snippets are offered after the hyphen of docker-', async () => {
+  await step('typing docker-serv in a shell script offers the docker snippets', async () => {
     await workbench.goTo(1);
     await workbench.press('Enter', 'ArrowUp');
     await keyboard.type('docker-serv', { delay: 50 });

@@ -1,5 +1,5 @@
-// The talk, relived in the real workbench through palette, trees and DNS panel alone: TALK-9, 10, 11, 13, 14, 15, 16
-// and 18; then the extension host is killed, and all is still there.
+// Replays the talk in VS Code using only the palette, the views and the DNS panel: TALK-9, 10, 11, 13, 14, 15, 16 and
+// 18. Then kills the extension host and checks that nothing is lost.
 import assert from 'node:assert/strict';
 import { changeSettings, createService as makeService } from './web-service.mjs';
 
@@ -15,7 +15,7 @@ async function createNetwork(workbench, { name, subnet = '', encrypted = false }
   await workbench.row('Networks', name);
 }
 
-/** What the walk calls the settings, and what the menu does. */
+/** Maps this walk's option names to their titles in the settings menu. */
 const titles = {
   mode: 'Mode',
   replicas: 'Replicas',
@@ -39,7 +39,7 @@ async function running(workbench, name, count) {
   );
 }
 
-/** Asks in the DNS panel, from the container of a service on a node, and gives the answer's text. */
+/** Queries a name in the DNS panel from a service's container on a node, and returns the answer's text. */
 async function ask(workbench, frame, { from, node, name, type = 'A' }) {
   const option = frame
     .locator(`#from optgroup[label="${node}"] option`, { hasText: new RegExp(`^${from}(\\.\\d+)? · `) })
@@ -55,7 +55,7 @@ async function ask(workbench, frame, { from, node, name, type = 'A' }) {
 }
 
 export default async function walk(workbench, step) {
-  await step('TALK-13: a swarm of three nodes is in the side bar', async () => {
+  await step('TALK-13: the side bar shows a swarm of three nodes', async () => {
     const began = Date.now();
     await workbench.openContainer('Swarmscope');
     for (const node of ['swarm-1', 'swarm-2', 'swarm-3']) await workbench.row('Nodes', node);
@@ -64,7 +64,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('three-nodes');
   });
 
-  await step('TALK-9: the subnet without its prefix length gets the offer of /24, at the field', async () => {
+  await step('TALK-9: Create Network suggests /24 for a subnet without a prefix length', async () => {
     await workbench.runCommand('Swarmscope: Create Network…');
     await workbench.answer('Name of the network', 'collabnet');
     await workbench.pick('Driver that connects the containers', 'overlay');
@@ -75,14 +75,14 @@ export default async function walk(workbench, step) {
     await workbench.press('Escape');
   });
 
-  await step('TALK-9: an encrypted overlay network with a subnet', async () => {
+  await step('TALK-9: Create Network makes an encrypted overlay network with a subnet', async () => {
     await createNetwork(workbench, { name: 'collabnet', subnet: '10.0.3.0/24', encrypted: true });
     const [row] = (await workbench.rowTexts('Networks')).filter((text) => text.startsWith('collabnet'));
     assert.match(row, /10\.0\.3\.0\/24/);
     assert.match(row, /encrypted/);
   });
 
-  await step('TALK-10: a DNSRR service converges to 5 of 5', async () => {
+  await step('TALK-10: a DNSRR service converges to 5 of 5 tasks', async () => {
     await createService(workbench, {
       name: 'wordpressapp',
       image: 'nginx',
@@ -95,7 +95,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('wordpressapp-dnsrr');
   });
 
-  await step('TALK-10: the same name again is refused as the engine does', async () => {
+  await step('TALK-10: Create Service refuses a name that already exists', async () => {
     await workbench.runCommand('Swarmscope: Create Service…');
     await workbench.question('Type a name and choose an image');
     await workbench.quickInput.fill('wordpressapp nginx');
@@ -104,29 +104,32 @@ export default async function walk(workbench, step) {
     await workbench.press('Escape');
   });
 
-  await step('TALK-10: it is removed, and comes again with a virtual IP and a published port', async () => {
-    await workbench.rowMenu('Services', 'wordpressapp', 'Remove Service…');
-    await workbench.dialog('wordpressapp', 'Remove');
-    await workbench.until(
-      async () => !(await workbench.rowTexts('Services')).some((text) => text.startsWith('wordpressapp')),
-      'the service to go',
-    );
-    await createService(workbench, {
-      name: 'wordpressapp',
-      image: 'nginx',
-      replicas: 5,
-      networks: ['collabnet'],
-      publish: '80:80/tcp',
-    });
-    await running(workbench, 'wordpressapp', 5);
-    assert.ok(
-      (await workbench.rowTexts('Services')).some(
-        (text) => text.startsWith('wordpressapp') && text.includes('*:80->80/tcp'),
-      ),
-    );
-  });
+  await step(
+    'TALK-10: the DNSRR service is removed, and created again with a virtual IP and a published port',
+    async () => {
+      await workbench.rowMenu('Services', 'wordpressapp', 'Remove Service…');
+      await workbench.dialog('wordpressapp', 'Remove');
+      await workbench.until(
+        async () => !(await workbench.rowTexts('Services')).some((text) => text.startsWith('wordpressapp')),
+        'the service to go',
+      );
+      await createService(workbench, {
+        name: 'wordpressapp',
+        image: 'nginx',
+        replicas: 5,
+        networks: ['collabnet'],
+        publish: '80:80/tcp',
+      });
+      await running(workbench, 'wordpressapp', 5);
+      assert.ok(
+        (await workbench.rowTexts('Services')).some(
+          (text) => text.startsWith('wordpressapp') && text.includes('*:80->80/tcp'),
+        ),
+      );
+    },
+  );
 
-  await step('TALK-11: one virtual IP for each network, ingress first', async () => {
+  await step('TALK-11: Inspect shows one virtual IP for each network, ingress first', async () => {
     await workbench.rowMenu('Services', 'wordpressapp', 'Inspect');
     await workbench.activeTab('wordpressapp');
     await workbench.press('Mod+End');
@@ -141,7 +144,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('virtual-ips');
   });
 
-  await step('TALK-14: two networks, a database behind go-demo, go-demo on both', async () => {
+  await step('TALK-14: go-demo runs on two new networks, and its database on one of them', async () => {
     await createNetwork(workbench, { name: 'proxy' });
     await createNetwork(workbench, { name: 'go-demo' });
     await createService(workbench, {
@@ -161,7 +164,7 @@ export default async function walk(workbench, step) {
     await running(workbench, 'go-demo', 1);
   });
 
-  await step('TALK-15: a global service for debugging, one task on every node', async () => {
+  await step('TALK-15: the global service util runs one task on every node', async () => {
     await createService(workbench, {
       name: 'util',
       image: 'alpine sleep 1000000000',
@@ -174,7 +177,7 @@ export default async function walk(workbench, step) {
   });
 
   let vip = '';
-  await step('TALK-15: from the util container of each node the names answer with the virtual IP', async () => {
+  await step('TALK-15: service names resolve to their virtual IPs from the util container on every node', async () => {
     await workbench.runCommand('Swarmscope: Ask DNS…');
     const frame = await workbench.webview('#name');
     for (const node of ['swarm-1', 'swarm-2', 'swarm-3']) {
@@ -201,7 +204,7 @@ export default async function walk(workbench, step) {
     assert.match(unknown, /NXDOMAIN/, 'a service of a network that the container is not in');
   });
 
-  await step('TALK-16: go-demo is scaled to five', async () => {
+  await step('TALK-16: after go-demo is scaled to five, tasks.go-demo resolves to five addresses', async () => {
     await (await workbench.row('Services', /^go-demo\s*1\//)).click();
     await workbench.rowMenu('Services', /^go-demo\s*1\//, 'Scale Service…');
     await workbench.answer('Number of tasks', '5');
@@ -212,7 +215,7 @@ export default async function walk(workbench, step) {
       'true',
       'the row that was clicked stays chosen while it changes',
     );
-    // The click unfolded it; what is counted later must fit on the screen.
+    // Collapses the row that the click expanded, because the rows counted later must fit on the screen.
     await chosen.locator('.monaco-tl-twistie').click();
     const frame = await workbench.webview('#name');
     const text = await workbench.until(async () => {
@@ -229,7 +232,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('distribution');
   });
 
-  await step('TALK-18: a rolling update to go-demo 1.1 with a delay of 5 seconds', async () => {
+  await step('TALK-18: a rolling update with a 5-second delay moves all tasks to go-demo 1.1', async () => {
     await workbench.rowMenu('Services', /^go-demo\s*5\//, 'Update Settings…');
     await changeSettings(workbench, { Image: 'vfarcic/go-demo:1.1', 'Update delay': '5s' });
     await workbench.pick('Press Enter to finish', 'Apply the changes');
@@ -247,7 +250,7 @@ export default async function walk(workbench, step) {
 
   const everything = async () =>
     (await workbench.rowTexts('Services')).filter((text) => /^(go-demo|go-demo-db|util|wordpressapp) \d/.test(text));
-  await step('after the extension host was killed all is still there, and the names answer as before', async () => {
+  await step('the services, networks and DNS answers survive killing the extension host', async () => {
     const before = await everything();
     assert.equal(before.length, 4);
     await workbench.restart();

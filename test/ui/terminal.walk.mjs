@@ -1,5 +1,5 @@
-// The real docker command in the integrated terminal and the trees see one swarm; a shell in a container; a real engine
-// (our own program on a socket) is shown, lost and found again.
+// Checks that the real docker CLI in the integrated terminal shares one swarm with the views, and opens a shell in a
+// container. Then connects to a "real" engine (our own program on a socket), loses it and reconnects.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -23,38 +23,35 @@ export default async function walk(workbench, step) {
   const socket = path.join(folder, 'd.sock');
   let server;
   try {
-    await step('nothing listens before it is asked for', async () => {
+    await step('the extension opens no socket until the user asks for one', async () => {
       await workbench.openContainer('Swarmscope');
       await workbench.row('Nodes', 'swarm-1');
       assert.deepEqual(workbench.sockets(), []);
     });
 
-    await step(
-      'the first terminal brings the offer, once: a private socket, and the state in the status bar',
-      async () => {
-        await workbench.runCommand('Terminal: Create New Terminal');
-        await workbench.notification('Use the simulated swarm');
-        await workbench.shot('offer');
-        assert.deepEqual(workbench.sockets(), []);
-        await workbench.notificationButton('Use the simulated swarm', 'Use in Terminals');
-        await workbench.notification('uses the simulated node swarm-1');
-        const [file] = await workbench.until(() => workbench.sockets(), 'a socket');
-        assert.equal(fs.statSync(file).mode & 0o777, 0o600);
-        assert.equal(fs.statSync(path.dirname(file)).mode & 0o077, 0);
-        assert.ok(Buffer.byteLength(file) <= 100, file);
-        await workbench.statusItem('swarm-1');
-        await workbench.shot('in-use');
-        await workbench.notificationButton('uses the simulated node swarm-1', 'Open Terminal');
-        await workbench.until(async () => (await workbench.notifications()).length === 0, 'no second offer');
-        // The keyboard goes to the new terminal a moment after its tab is there.
-        const tabs = workbench.page.locator('.part.panel .monaco-list-row', { hasText: 'sh' });
-        await workbench.until(async () => (await tabs.count()) === 2, 'a second terminal');
-        await workbench.page.waitForTimeout(3_000);
-      },
-    );
+    await step('the first terminal offers the simulated swarm once, and accepting opens a private socket', async () => {
+      await workbench.runCommand('Terminal: Create New Terminal');
+      await workbench.notification('Use the simulated swarm');
+      await workbench.shot('offer');
+      assert.deepEqual(workbench.sockets(), []);
+      await workbench.notificationButton('Use the simulated swarm', 'Use in Terminals');
+      await workbench.notification('uses the simulated node swarm-1');
+      const [file] = await workbench.until(() => workbench.sockets(), 'a socket');
+      assert.equal(fs.statSync(file).mode & 0o777, 0o600);
+      assert.equal(fs.statSync(path.dirname(file)).mode & 0o077, 0);
+      assert.ok(Buffer.byteLength(file) <= 100, file);
+      await workbench.statusItem('swarm-1');
+      await workbench.shot('in-use');
+      await workbench.notificationButton('uses the simulated node swarm-1', 'Open Terminal');
+      await workbench.until(async () => (await workbench.notifications()).length === 0, 'no second offer');
+      // The new terminal gets the focus a moment after its tab appears.
+      const tabs = workbench.page.locator('.part.panel .monaco-list-row', { hasText: 'sh' });
+      await workbench.until(async () => (await tabs.count()) === 2, 'a second terminal');
+      await workbench.page.waitForTimeout(3_000);
+    });
 
     if (docker) {
-      await step('what is typed in the terminal is seen in the tree, and the other way round', async () => {
+      await step('changes by the real docker CLI show in the Services view, and the other way round', async () => {
         await workbench.terminalShows(/[$#] *$/);
         await workbench.terminalType('docker service create --detach --name web --replicas 2 nginx');
         await rowLike(workbench, 'Services', /^web 2\/2/);
@@ -71,12 +68,12 @@ export default async function walk(workbench, step) {
         await workbench.shot('scaled');
       });
 
-      await step('after a reload the same terminals go on', async () => {
+      await step('existing terminals still reach the swarm after a reload', async () => {
         const [before] = workbench.sockets();
         await workbench.reload();
         await workbench.statusItem('swarm-1');
         await workbench.until(() => workbench.sockets().includes(before), 'the socket at its place');
-        // Before the terminals are back, the command would open another one.
+        // Waits until the terminals are restored. Otherwise the Focus Terminal command would open a new one.
         await workbench.terminalShows(/web +replicated/);
         await workbench.runCommand('Terminal: Focus Terminal');
         await workbench.until(async () => {
@@ -88,7 +85,7 @@ export default async function walk(workbench, step) {
       });
     }
 
-    await step('another node is chosen in the list behind the status bar item', async () => {
+    await step("the status bar item's menu switches the docker command to another node", async () => {
       await workbench.clearNotifications();
       await (await workbench.statusItem('swarm-1')).click();
       await workbench.quickRow(/Programs on this machine can use swarm-1/).click();
@@ -102,7 +99,7 @@ export default async function walk(workbench, step) {
       await workbench.until(() => workbench.sockets().length === 2, 'a second socket');
     });
 
-    await step('a Docker context for every program, made and removed', async () => {
+    await step('Use Your Own Docker Command creates and removes a Docker context for the simulation', async () => {
       const contexts = () => workbench.homeFiles(/\.docker\/contexts\/meta\/[0-9a-f]{64}\/meta\.json$/);
       await ownDocker(/Create a Docker context/);
       await workbench.notification('docker --context swarmscope node ls');
@@ -120,7 +117,7 @@ export default async function walk(workbench, step) {
       assert.deepEqual(contexts(), []);
     });
 
-    await step('a shell in a container, from its task', async () => {
+    await step('Open Shell in Container on a task opens a working shell', async () => {
       await workbench.openContainer('Swarmscope');
       await workbench.expand('Services', /^web/);
       await workbench.rowMenu('Services', /^web\.1/, 'Open Shell in Container');
@@ -130,13 +127,13 @@ export default async function walk(workbench, step) {
       await workbench.shot('shell');
     });
 
-    await step('stopped, nothing listens any more', async () => {
+    await step('"Stop using the swarm" closes all sockets', async () => {
       await ownDocker(/Stop using the swarm/);
       await workbench.until(() => workbench.sockets().length === 0, 'the sockets to go');
       await workbench.shot('stopped');
     });
 
-    await step('a real engine is shown as what it is, and an open terminal stays with the simulation', async () => {
+    await step('a real engine is marked as REAL, and an open Swarm terminal stays with the simulation', async () => {
       server = await serve(socket);
       await workbench.press('Mod+K', 'x');
       await workbench.terminalShows(/^swarm-1 .*\$$/m);
@@ -156,7 +153,7 @@ export default async function walk(workbench, step) {
       assert.ok(!(await workbench.commands('Swarmscope: pause')).some((title) => title.includes('Swarm Time')));
     });
 
-    await step('the rows stay as old data when the engine stops, and are current again after its restart', async () => {
+    await step('the rows are marked as stale when the engine stops, and recover when it restarts', async () => {
       server.kill('SIGKILL');
       await workbench.notification(/The data is .* old/);
       await rowLike(workbench, 'Nodes', /^Engine unreachable .* old/);
@@ -167,7 +164,7 @@ export default async function walk(workbench, step) {
       await workbench.statusItem('3 nodes');
     });
 
-    await step('disconnected, the simulation is as it was', async () => {
+    await step("disconnecting from a real engine shows the simulation's services again", async () => {
       await workbench.themeOfShots('dark');
       await workbench.shot('real-dark');
       await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');
@@ -175,7 +172,7 @@ export default async function walk(workbench, step) {
       await workbench.shot('simulation-again');
     });
 
-    await step('when all machines are off, the view offers to start them', async () => {
+    await step('when all nodes are off, the Nodes view offers to start them', async () => {
       await workbench.clearNotifications();
       for (const node of ['swarm-3', 'swarm-2', 'swarm-1']) {
         await workbench.rowMenu('Nodes', node, 'Power Node Off');

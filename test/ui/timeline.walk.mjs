@@ -1,4 +1,4 @@
-// Goes back in the cluster's history, and on from there; saves it as a file, and looks at that.
+// Goes back in the cluster's history and continues from there. Then saves the history as a file and opens that file.
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import { makeNetwork, makeWeb } from './web-service.mjs';
@@ -9,7 +9,7 @@ export default async function walk(workbench, step) {
   const panel = () => workbench.webview('#axis');
   const services = () => workbench.rowTexts('Services');
 
-  await step('the timeline tells who did what', async () => {
+  await step('the timeline lists each change and the client that made it', async () => {
     await workbench.openContainer('Swarmscope');
     await workbench.row('Nodes', 'swarm-1');
     await makeNetwork(workbench, 'backend');
@@ -25,7 +25,7 @@ export default async function walk(workbench, step) {
     assert.deepEqual(await workbench.accessibility('body', page), []);
   });
 
-  await step('an earlier moment is shown everywhere, plainly marked, and cannot be changed', async () => {
+  await step('choosing an earlier moment shows the past in all views, marked as PAST and read-only', async () => {
     const page = await panel();
     await page.locator('tr', { hasText: 'Create network backend' }).locator('button').first().click();
     await workbench.statusItem('PAST');
@@ -44,12 +44,12 @@ export default async function walk(workbench, step) {
     assert.deepEqual(await workbench.accessibility('body', page), []);
   });
 
-  await step('back to now with one click: nothing was lost', async () => {
+  await step('one click in the timeline returns to the present, with nothing lost', async () => {
     await (await panel()).locator('#now').click();
     await workbench.row('Services', /^web/);
   });
 
-  await step('from a task to its moments', async () => {
+  await step('Show in Timeline jumps to a moment of a task, and filters the timeline to that task', async () => {
     await (await workbench.row('Services', /^web/)).click();
     await workbench.rowMenu('Services', 'web.1', 'Show in Timeline');
     await workbench.question('Choose a moment of web.1');
@@ -67,22 +67,25 @@ export default async function walk(workbench, step) {
     await page.locator('#all').click();
   });
 
-  await step('by keyboard to an earlier event, and on from there; the other history is a click away', async () => {
-    const page = await panel();
-    await page.locator('#axis').focus();
-    await workbench.press('Home');
-    await workbench.until(async () => (await services()).length === 0, 'the beginning');
-    await workbench.themeOfShots('light');
-    await workbench.shot('past-light');
-    await page.locator('#fork').click();
-    await workbench.notification('The swarm continues from');
-    assert.deepEqual(await services(), []);
-    await workbench.shot('forked');
-    await workbench.notificationButton('The swarm continues from', 'Return to It');
-    await workbench.row('Services', /^web/);
-  });
+  await step(
+    'the swarm can continue from an earlier event chosen by keyboard, and return to the old history',
+    async () => {
+      const page = await panel();
+      await page.locator('#axis').focus();
+      await workbench.press('Home');
+      await workbench.until(async () => (await services()).length === 0, 'the beginning');
+      await workbench.themeOfShots('light');
+      await workbench.shot('past-light');
+      await page.locator('#fork').click();
+      await workbench.notification('The swarm continues from');
+      assert.deepEqual(await services(), []);
+      await workbench.shot('forked');
+      await workbench.notificationButton('The swarm continues from', 'Return to It');
+      await workbench.row('Services', /^web/);
+    },
+  );
 
-  await step('a history that is no longer needed is removed', async () => {
+  await step('an old history can be removed from the timeline', async () => {
     await (await panel()).locator('#branches').selectOption({ label: 'Remove old histories…' });
     await workbench.pick('Choose the histories to remove', /^left at/);
     await workbench.dialog('Remove this history?', 'Remove');
@@ -90,29 +93,32 @@ export default async function walk(workbench, step) {
     await workbench.row('Services', /^web/);
   });
 
-  await step('a file has the swarm with its history, and shows it', async () => {
-    await workbench.runCommand('Swarmscope: Share This Swarm…');
-    await workbench.question('Save the Swarm');
-    // The dialog proposes a name, and is slow to take another: what comes too early is lost.
-    const value = () => workbench.quickInput.inputValue();
-    await workbench.until(async () => (await value()).endsWith('.swarmscope'), 'the proposed name');
-    const file = path.join(workbench.folder, 'bug.swarmscope');
-    await workbench.until(async () => {
-      await workbench.quickInput.fill(file);
-      await new Promise((resolve) => setTimeout(resolve, 500));
-      return (await value()) === file;
-    }, 'the name in the dialog');
-    await workbench.press('Enter');
-    await workbench.notificationButton('Saved as bug.swarmscope', 'Open the File');
-    await workbench.activeTab('bug.swarmscope');
-    const page = await workbench.webview('dl');
-    await page.locator('td', { hasText: 'Create service web' }).waitFor();
-    await workbench.statusItem('FILE: bug.swarmscope');
-    await workbench.shot('file');
-    // No script runs in this page, not even one that looks at its accessibility.
-    await page.locator('a', { hasText: 'Open as My Swarm' }).click();
-    await workbench.notification('bug.swarmscope is your swarm now');
-    await workbench.row('Services', /^web/);
-    await workbench.shot('taken-over');
-  });
+  await step(
+    "Share This Swarm saves a file with the history, which can be viewed and opened as the user's swarm",
+    async () => {
+      await workbench.runCommand('Swarmscope: Share This Swarm…');
+      await workbench.question('Save the Swarm');
+      // The dialog fills in a proposed name after a delay, and loses input that is typed too early.
+      const value = () => workbench.quickInput.inputValue();
+      await workbench.until(async () => (await value()).endsWith('.swarmscope'), 'the proposed name');
+      const file = path.join(workbench.folder, 'bug.swarmscope');
+      await workbench.until(async () => {
+        await workbench.quickInput.fill(file);
+        await new Promise((resolve) => setTimeout(resolve, 500));
+        return (await value()) === file;
+      }, 'the name in the dialog');
+      await workbench.press('Enter');
+      await workbench.notificationButton('Saved as bug.swarmscope', 'Open the File');
+      await workbench.activeTab('bug.swarmscope');
+      const page = await workbench.webview('dl');
+      await page.locator('td', { hasText: 'Create service web' }).waitFor();
+      await workbench.statusItem('FILE: bug.swarmscope');
+      await workbench.shot('file');
+      // This page has no accessibility check, because it allows no scripts.
+      await page.locator('a', { hasText: 'Open as My Swarm' }).click();
+      await workbench.notification('bug.swarmscope is your swarm now');
+      await workbench.row('Services', /^web/);
+      await workbench.shot('taken-over');
+    },
+  );
 }

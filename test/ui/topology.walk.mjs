@@ -1,4 +1,4 @@
-// The topology as one who watches and works with it: chooses, scales, drains, finds, traces; as text and by keyboard too.
+// Uses the topology: selecting, scaling, draining, finding and tracing, also as tables and by keyboard.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -9,7 +9,7 @@ export const options = { theme: 'dark', viewport: { width: 1280, height: 800 }, 
 export default async function walk(workbench, step) {
   const page = () => workbench.webview('#counts');
   const shows = async (selector, text) => (await page()).locator(selector, { hasText: text }).first().waitFor();
-  /** Finds a thing by its name, which chooses it. */
+  /** Selects an object by searching for its name. */
   const choose = async (name, kind) => {
     const frame = await page();
     await frame.locator('#find').fill(name);
@@ -17,13 +17,13 @@ export default async function walk(workbench, step) {
     await frame.locator('#details-kind', { hasText: kind }).waitFor();
     await frame.locator('#details-title', { hasText: name }).waitFor();
   };
-  /** Chooses from the menu of the thing that is chosen. */
+  /** Chooses an item from the selected object's menu. */
   const menu = async (item) => {
     await (await page()).locator('#details-actions button', { hasText: 'More…' }).click();
     await workbench.menuItem(item);
   };
 
-  await step('opens from the title of a tree, and shows nodes and tasks', async () => {
+  await step("the topology opens from the Nodes view's title bar, and counts nodes, services and tasks", async () => {
     await workbench.openContainer('Swarmscope');
     await workbench.row('Nodes', 'swarm-1');
     await makeNetwork(workbench, 'backend');
@@ -35,7 +35,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('open');
   });
 
-  await step('opened from a row it shows that thing; a service is scaled, and followed', async () => {
+  await step("the topology opened from a service's row selects that service, and follows its scaling", async () => {
     await workbench.runCommand('View: Close All Editors');
     await workbench.rowMenu('Services', /^web/, 'Show Topology');
     await shows('#details-title', 'web');
@@ -48,7 +48,7 @@ export default async function walk(workbench, step) {
   });
 
   await step(
-    'ORCH-100: a node is drained by its menu, which is the tree’s; its tasks are told to be elsewhere',
+    "ORCH-100: draining a node from the topology's menu reports its replaced tasks, and can be undone",
     async () => {
       await choose('swarm-3', 'Node');
       await menu('Drain Node');
@@ -61,35 +61,32 @@ export default async function walk(workbench, step) {
     },
   );
 
-  await step(
-    'a container that is no task stands there as well; one that was made to crash is started again',
-    async () => {
-      await workbench.runCommand('Swarmscope: Open Swarm Terminal');
-      await workbench.terminalShows(/\$$/);
-      await workbench.terminalType('docker run -d --name solo nginx');
-      await shows('#counts', '6 tasks · 1 container');
-      await workbench.press('Mod+J');
-      await choose('solo', 'Container');
-      await shows('#details-facts dd', '172.17.0.2');
-      await workbench.shot('container');
-      await workbench.runCommand('Swarmscope: Break Something…', /^Crash a container/);
-      await workbench.pick('Choose a container', 'solo');
-      await workbench.notification('solo crashed');
-      await (await page()).locator('#details').waitFor({ state: 'hidden' });
-      await workbench.notificationButton('solo crashed', 'Undo');
-      await shows('#counts', '1 container');
-      await workbench.clearNotifications();
-    },
-  );
+  await step('the topology shows a standalone container, and Undo restarts it after a crash', async () => {
+    await workbench.runCommand('Swarmscope: Open Swarm Terminal');
+    await workbench.terminalShows(/\$$/);
+    await workbench.terminalType('docker run -d --name solo nginx');
+    await shows('#counts', '6 tasks · 1 container');
+    await workbench.press('Mod+J');
+    await choose('solo', 'Container');
+    await shows('#details-facts dd', '172.17.0.2');
+    await workbench.shot('container');
+    await workbench.runCommand('Swarmscope: Break Something…', /^Crash a container/);
+    await workbench.pick('Choose a container', 'solo');
+    await workbench.notification('solo crashed');
+    await (await page()).locator('#details').waitFor({ state: 'hidden' });
+    await workbench.notificationButton('solo crashed', 'Undo');
+    await shows('#counts', '1 container');
+    await workbench.clearNotifications();
+  });
 
-  await step('a node is dragged onto what it is to do, and a service onto a network', async () => {
+  await step('dragging a service onto a network connects it, and dragging a node onto Pause pauses it', async () => {
     const frame = await page();
     const { mouse } = workbench.page;
     const middle = async (selector) => {
       const { x, y, width, height } = await frame.locator(selector).first().boundingBox();
       return [x + Math.min(width / 2, 60), y + Math.min(height / 2, 18)];
     };
-    /** Drags what was chosen last. */
+    /** Drags the selected object. */
     const drag = async (to) => {
       await mouse.move(...(await middle('.here')));
       await mouse.down();
@@ -113,22 +110,25 @@ export default async function walk(workbench, step) {
     await shows('#details-facts dd', 'Active');
   });
 
-  await step('arrow keys go through the picture, and say where they are; Enter opens, Escape closes', async () => {
-    const frame = await page();
-    const here = () => frame.evaluate(() => document.activeElement?.getAttribute('aria-label'));
-    await frame.locator('#details-close').click();
-    await workbench.until(async () => /^Node, swarm-2, worker/.test(await here()), 'the focus to be on the node');
-    await workbench.press('Home', 'ArrowDown');
-    assert.match(await here(), /^Task, web\.\d, Running, swarm-1/);
-    await workbench.press('Enter');
-    await shows('#details-kind', 'Task');
-    assert.equal(await frame.evaluate(() => document.activeElement?.textContent), 'Why Here?');
-    await workbench.press('Escape');
-    await frame.locator('#details').waitFor({ state: 'hidden' });
-    assert.match(await here(), /^Task, web\.\d/);
-  });
+  await step(
+    'arrow keys move through the topology with spoken labels, Enter opens details and Escape closes them',
+    async () => {
+      const frame = await page();
+      const here = () => frame.evaluate(() => document.activeElement?.getAttribute('aria-label'));
+      await frame.locator('#details-close').click();
+      await workbench.until(async () => /^Node, swarm-2, worker/.test(await here()), 'the focus to be on the node');
+      await workbench.press('Home', 'ArrowDown');
+      assert.match(await here(), /^Task, web\.\d, Running, swarm-1/);
+      await workbench.press('Enter');
+      await shows('#details-kind', 'Task');
+      assert.equal(await frame.evaluate(() => document.activeElement?.textContent), 'Why Here?');
+      await workbench.press('Escape');
+      await frame.locator('#details').waitFor({ state: 'hidden' });
+      assert.match(await here(), /^Task, web\.\d/);
+    },
+  );
 
-  await step('a request is traced from the chosen task to the one that answers', async () => {
+  await step('the topology traces an HTTP request from the selected task to the task that responds', async () => {
     const frame = await page();
     await frame.locator('#trace-open').click();
     await frame.locator('#trace-what').fill('http://web/');
@@ -139,7 +139,7 @@ export default async function walk(workbench, step) {
     await frame.locator('#trace-open').click();
   });
 
-  await step('the picture is saved', async () => {
+  await step('the topology is saved as SVG and as PNG', async () => {
     await (await page()).locator('#svg').click();
     await workbench.question('Save the picture');
     await workbench.press('Enter');
@@ -152,7 +152,7 @@ export default async function walk(workbench, step) {
     await workbench.notification('The picture is saved in topology.png');
     const png = fs.readFileSync(path.join(workbench.folder, 'topology.png'));
     assert.equal(png.subarray(1, 4).toString(), 'PNG');
-    // Twice as fine as on the screen, and of the whole picture.
+    // The PNG has twice the screen's resolution and covers the whole picture.
     const [width, height] = [png.readUInt32BE(16), png.readUInt32BE(20)];
     const stage = await (await page()).locator('#ground').boundingBox();
     assert.equal(width, Math.ceil(stage.width) * 2);
@@ -160,41 +160,47 @@ export default async function walk(workbench, step) {
     await workbench.clearNotifications();
   });
 
-  await step('the tables say the same; nothing is inaccessible in any colours', async () => {
-    const frame = await page();
-    await frame.locator('#find').fill('');
-    for (const theme of ['light', 'contrast', 'dark']) {
-      await workbench.theme(theme);
-      await frame.locator('[data-view=nodes]').click();
+  await step(
+    'the topology is accessible in every theme, and its tables list the same tasks and containers',
+    async () => {
+      const frame = await page();
+      await frame.locator('#find').fill('');
+      for (const theme of ['light', 'contrast', 'dark']) {
+        await workbench.theme(theme);
+        await frame.locator('[data-view=nodes]').click();
+        assert.deepEqual(await workbench.accessibility('body', frame), []);
+        await workbench.shot(theme);
+      }
+      await frame.locator('[data-view=table]').click();
+      await shows('#tables caption', 'Containers without a Service · 1');
+      await shows('#tables caption', 'Tasks · 6');
+      assert.equal(await frame.locator('#tables table').last().locator('tbody tr', { hasText: 'Running' }).count(), 6);
       assert.deepEqual(await workbench.accessibility('body', frame), []);
-      await workbench.shot(theme);
-    }
-    await frame.locator('[data-view=table]').click();
-    await shows('#tables caption', 'Containers without a Service · 1');
-    await shows('#tables caption', 'Tasks · 6');
-    assert.equal(await frame.locator('#tables table').last().locator('tbody tr', { hasText: 'Running' }).count(), 6);
-    assert.deepEqual(await workbench.accessibility('body', frame), []);
-    await workbench.shot('table');
-  });
+      await workbench.shot('table');
+    },
+  );
 
-  await step('at another moment a traced way is asked anew; the tab tells the moment also from behind', async () => {
-    const frame = await page();
-    await frame.locator('[data-view=nodes]').click();
-    await frame.locator('#trace-open').click();
-    await frame.locator('#trace-from').selectOption({ index: 1 });
-    await frame.locator('#trace-what').fill('web');
-    await frame.locator('#trace-what').press('Enter');
-    await shows('#details-actions', 'NOERROR');
-    await workbench.runCommand('Swarmscope: Swarm Time…', /^\s*Timeline/);
-    const timeline = await workbench.webview('#axis');
-    const when = timeline.locator('tr', { hasText: 'Create network' }).last().locator('button').first();
-    await when.click();
-    await frame.locator('#details').waitFor({ state: 'hidden' });
-    await workbench.shot('nobody-to-ask');
-    const tab = (text) => workbench.page.locator('.tabs-container .tab', { hasText: text });
-    await tab(/Topology · PAST/).waitFor();
-    await workbench.runCommand('Swarmscope: Guided Experiments');
-    await timeline.locator('#now').click();
-    await tab(/^Topology$/).waitFor();
-  });
+  await step(
+    "going back in time re-runs the topology's trace, and its tab title updates even in the background",
+    async () => {
+      const frame = await page();
+      await frame.locator('[data-view=nodes]').click();
+      await frame.locator('#trace-open').click();
+      await frame.locator('#trace-from').selectOption({ index: 1 });
+      await frame.locator('#trace-what').fill('web');
+      await frame.locator('#trace-what').press('Enter');
+      await shows('#details-actions', 'NOERROR');
+      await workbench.runCommand('Swarmscope: Swarm Time…', /^\s*Timeline/);
+      const timeline = await workbench.webview('#axis');
+      const when = timeline.locator('tr', { hasText: 'Create network' }).last().locator('button').first();
+      await when.click();
+      await frame.locator('#details').waitFor({ state: 'hidden' });
+      await workbench.shot('nobody-to-ask');
+      const tab = (text) => workbench.page.locator('.tabs-container .tab', { hasText: text });
+      await tab(/Topology · PAST/).waitFor();
+      await workbench.runCommand('Swarmscope: Guided Experiments');
+      await timeline.locator('#now').click();
+      await tab(/^Topology$/).waitFor();
+    },
+  );
 }

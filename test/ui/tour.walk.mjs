@@ -1,5 +1,5 @@
-// Everything a newcomer finds in the side bar, in the light theme: empty views, tooltips, menus, documents, logs, why a
-// task waits, refusals, undo.
+// Tours the side bar as a new user, in the light theme: empty views, tooltips, menus, documents, logs, pending tasks,
+// errors and undo.
 import assert from 'node:assert/strict';
 import { changeSettings, createService, openMore } from './web-service.mjs';
 
@@ -13,14 +13,14 @@ const rowLike = (workbench, view, text) =>
   workbench.until(async () => (await workbench.rowTexts(view)).find((row) => text.test(row)), `${text} in ${view}`);
 
 export default async function walk(workbench, step) {
-  await step('empty views say what they are for, and offer the next step', async () => {
+  await step('the empty Services view explains itself and offers Create Service', async () => {
     await workbench.openContainer('Swarmscope');
     await workbench.row('Nodes', 'swarm-1');
     assert.match(await workbench.welcome('Services'), /No services yet[\s\S]*Create Service/);
     await workbench.shot('empty');
   });
 
-  await step('a name and an image make a service; More… has all other settings, in groups', async () => {
+  await step('Create Service needs only a name and an image, and offers the other settings under More…', async () => {
     await workbench.runCommand('Swarmscope: Create Service…');
     await workbench.question('has no network yet');
     await workbench.shot('create');
@@ -41,7 +41,7 @@ export default async function walk(workbench, step) {
     await rowLike(workbench, 'Services', /^web 2\/2/);
   });
 
-  await step('the form refuses a port that another service publishes, and takes a free one', async () => {
+  await step('Create Service refuses a port that another service publishes, and accepts a free one', async () => {
     await workbench.runCommand('Swarmscope: Create Service…');
     await workbench.question('Type a name and choose an image');
     await workbench.quickInput.fill('other nginx');
@@ -56,7 +56,7 @@ export default async function walk(workbench, step) {
     await rowLike(workbench, 'Services', /^other 1\/1/);
   });
 
-  await step('networks: made, used, and refused to be removed while in use', async () => {
+  await step("a network that a service uses can't be removed", async () => {
     await workbench.runCommand('Swarmscope: Create Network…');
     await workbench.answer('Name of the network', 'backend');
     await workbench.pick('Driver that connects the containers', 'overlay');
@@ -92,7 +92,7 @@ export default async function walk(workbench, step) {
     }
   });
 
-  await step('menus offer what fits the row', async () => {
+  await step("each row's context menu offers only the actions that apply to it", async () => {
     const service = await workbench.menuOf('Services', /^web/);
     console.log(`    service: ${service.join(', ')}`);
     assert.ok(service.includes('Scale Service…') && !service.includes('Roll Back Service'));
@@ -111,7 +111,7 @@ export default async function walk(workbench, step) {
     await workbench.press('Escape');
   });
 
-  await step('a pending task says why it waits, and what would help', async () => {
+  await step('a pending task shows why it waits, in its row and in an explanation page', async () => {
     await createService(workbench, {
       name: 'picky',
       settings: { 'Placement constraints': 'node.labels.disk==ssd' },
@@ -129,7 +129,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('why');
   });
 
-  await step('logs follow in an output channel', async () => {
+  await step("Show Logs streams a service's log into an output channel", async () => {
     await workbench.rowMenu('Services', /^db/, 'Show Logs');
     await workbench.until(
       async () => (await workbench.page.locator('.part.panel .view-line').allInnerTexts()).join('').length > 0,
@@ -138,7 +138,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('logs');
   });
 
-  await step('scaling can be undone', async () => {
+  await step('Undo in the notification reverts scaling a service', async () => {
     await workbench.rowMenu('Services', /^web/, 'Scale Service…');
     await workbench.answer('Number of tasks', '4');
     await rowLike(workbench, 'Services', /^web 4\/4/);
@@ -148,7 +148,7 @@ export default async function walk(workbench, step) {
     await workbench.clearNotifications();
   });
 
-  await step('an update can be rolled back', async () => {
+  await step('Roll Back Service reverts an image update', async () => {
     await workbench.rowMenu('Services', /^other/, 'Update Image (Rolling Update)…');
     await workbench.answer('Image of the tasks', 'nginx:1.27');
     await rowLike(workbench, 'Services', /^other 1\/1 · .*nginx:1\.27/);
@@ -159,8 +159,8 @@ export default async function walk(workbench, step) {
   });
 
   await step('the side bar has no accessibility findings of its own', async () => {
-    // What VS Code itself draws: buttons inside of a view's header, which is a button; and rows whose label and description
-    // stand side by side without a blank in the markup, so that they differ from their name, which has one.
+    // Ignores findings in VS Code's own markup. It nests buttons in a view's header, which is a button too. It also
+    // puts no space between a row's label and description, so the text differs from the row's accessible name.
     const excluded =
       /^(nested-interactive: .*class="pane-header|label-content-name-mismatch: .*class="monaco-list-row)/;
     const findings = await workbench.accessibility('.sidebar');

@@ -1,6 +1,6 @@
 /**
- * Waits until `probe` gives something true, asking again and again, and gives that. A question that gets no answer at all ends
- * with the time, too.
+ * Polls `probe` until it returns a truthy value, and returns that value. The timeout also applies if a probe never
+ * settles.
  */
 export async function until(probe, what = 'the condition', timeout = 60_000) {
   const end = Date.now() + timeout;

@@ -1,4 +1,5 @@
-// A workspace that isn't trusted can't define aliases. It needs a workbench of its own, because the others trust every folder.
+// Checks that an untrusted workspace can't define aliases. This walk needs its own workbench, because the others trust
+// every folder.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -13,7 +14,7 @@ export const options = {
 };
 
 export default async function walk(workbench, step) {
-  await step('its harmless settings count, and its aliases don’t', async () => {
+  await step("an untrusted workspace's harmless settings apply, but its aliases are ignored", async () => {
     const settings = { 'swarmscope.nodes': 4, 'swarmscope.aliases': { mine: 'echo theirs', docker: 'echo theirs' } };
     fs.mkdirSync(path.join(workbench.folder, '.vscode'), { recursive: true });
     fs.writeFileSync(path.join(workbench.folder, '.vscode/settings.json'), JSON.stringify(settings));

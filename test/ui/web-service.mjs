@@ -1,6 +1,6 @@
-// What several walks begin with.
+// Setup steps shared by several UI walks.
 
-/** Makes an overlay network by its wizard, and waits for its row and for the word that it is there. */
+/** Creates an overlay network with the wizard, and waits for its row and its notification. */
 export async function makeNetwork(workbench, name) {
   await workbench.runCommand('Swarmscope: Create Network…');
   await workbench.answer('Name of the network', name);
@@ -12,14 +12,14 @@ export async function makeNetwork(workbench, name) {
 }
 
 /**
- * Makes a service: by its name and image alone, or with settings of the menu behind *More…*, by their titles.
- * `networks` are exactly those that it joins.
+ * Creates a service from a name and an image. `settings` are entries of the *More…* menu, keyed by title. If `networks`
+ * is set, the service joins exactly those.
  */
 export async function createService(workbench, { name, image = 'nginx', networks, settings = {} }) {
   await workbench.runCommand('Swarmscope: Create Service…');
   await workbench.question('Type a name and choose an image');
   await workbench.quickInput.fill(`${name} ${image}`);
-  // The list of the empty text may have the image too, in another row.
+  // Waits for the list to update, because the list for the empty input may have the same image in another row.
   await workbench.question(`--name ${name} `);
   await workbench.quickRow(image).waitFor();
   if (networks || Object.keys(settings).length > 0) {
@@ -37,17 +37,17 @@ export async function createService(workbench, { name, image = 'nginx', networks
   await workbench.press('Enter');
 }
 
-/** Opens the settings behind *More…*. */
+/** Opens the *More…* settings menu. */
 export async function openMore(workbench) {
   await workbench.quickRow('More…').click();
   await workbench.question('Press Enter to finish');
 }
 
-/** Changes settings in the menu that is open, by their titles. */
+/** Changes settings, keyed by title, in the open settings menu. */
 export async function changeSettings(workbench, settings) {
   for (const [title, value] of Object.entries(settings)) {
     await workbench.question('Press Enter to finish');
-    await workbench.quickInput.fill(title); // the list is longer than the screen
+    await workbench.quickInput.fill(title); // Filters the list, which is longer than the screen.
     await workbench.quickRow(title).click();
     await workbench.question(`: ${title}`);
     if (title === 'Environment' || title === 'Mounts') {
@@ -62,7 +62,7 @@ export async function changeSettings(workbench, settings) {
   }
 }
 
-/** Makes a service `web` of three tasks, on a network if there is one, and waits until they run. */
+/** Creates the service `web` with three tasks, optionally on a network, and waits until they run. */
 export async function makeWeb(workbench, network) {
   const networks = network === undefined ? undefined : [network];
   await createService(workbench, { name: 'web', networks, settings: { Replicas: '3' } });

@@ -18,10 +18,10 @@ import type { Exchange } from './tape';
 import { RecordingTransport, ReplayingTransport } from './tape';
 
 /**
- * Types the same commands into the docker command that Docker ships and into ours, each at a simulated swarm of its own, and
- * compares what they print letter by letter. Ours also gets the answers that an
- * engine once gave, and must print what the other printed then. After a change of the commands, or of the requests that ours makes,
- * record both again: `RECORD=1 npx vitest run test/conformance/docker-cli`.
+ * Runs the same commands in Docker's CLI and in ours, each against its own simulated swarm, and compares the output
+ * exactly. Our CLI also runs against recorded engine responses, and must print what Docker's CLI printed in the
+ * recording. After changing the commands or our CLI's requests, record both again: `RECORD=1 npx vitest run
+ * test/conformance/docker-cli`.
  */
 const isReal = versionOfDocker().startsWith('Docker version 28.2.2,');
 const files = path.resolve('test/conformance/docker-cli/files');
@@ -34,7 +34,7 @@ function versionOfDocker(): string {
   }
 }
 
-/** Where a command runs: its settings are in the folder. */
+/** The engine address that a command uses, and the home folder with its settings. */
 interface Place {
   readonly folder: string;
   readonly host: string;
@@ -77,7 +77,7 @@ async function runOurs(
   return { exit, out: own.out(), err: own.err() };
 }
 
-/** Does all that a scenario says at a new swarm. */
+/** Runs all steps of a scenario on a new swarm, and returns each command's outcome. */
 async function play({ running: live, steps }: Scenario, run: Run): Promise<Outcome[]> {
   const place = await Simulated.open(live);
   const outcomes: Outcome[] = [];
@@ -94,8 +94,8 @@ async function play({ running: live, steps }: Scenario, run: Run): Promise<Outco
 }
 
 /**
- * The command's own clock is in warnings, and runtimes come in an order that changes; where time goes on by itself, times are
- * never the same. The descriptions in our help are our own.
+ * Masks output that varies: the CLI's own time in warnings, the order of runtimes, and all timestamps if the swarm's
+ * clock is running. Also masks the descriptions in help texts, because ours are worded differently.
  */
 function masked({ folder }: Place, { exit, out, err }: Outcome, running: boolean): Outcome {
   const mask = (text: string) => {
@@ -110,14 +110,14 @@ const scenarios = readScenarios();
 const commandsOf = ({ steps }: Scenario) => steps.flatMap((step) => ('line' in step ? [step] : []));
 const numbered = (scenario: Scenario) => commandsOf(scenario).map(({ line }, index) => [line, index] as const);
 
-describe.runIf(isReal)('as the real command (needs docker 28.2.2)', () => {
+describe.runIf(isReal)('our docker CLI compared with the real one (needs docker 28.2.2)', () => {
   const made: Record<string, readonly (Outcome & { readonly tape: readonly Exchange[] })[]> = {};
   const now = Date.now();
   afterAll(() => {
     if (process.env.RECORD) writeRecording({ now, outcomes: made });
   });
 
-  describe.each(scenarios)('docker, $name', (scenario) => {
+  describe.each(scenarios)('docker commands: $name', (scenario) => {
     let real: readonly Outcome[];
     let ours: readonly Outcome[];
     beforeAll(async () => {
@@ -131,22 +131,22 @@ describe.runIf(isReal)('as the real command (needs docker 28.2.2)', () => {
       made[scenario.name] = real.map((outcome, index) => ({ ...outcome, tape: tapes[index]! }));
     }, 120_000);
 
-    it.each(numbered(scenario))('%s', (_line, index) => {
+    it.each(numbered(scenario))('prints the same as the real docker CLI for: %s', (_line, index) => {
       expect(ours[index]).toEqual(real[index]);
     });
   });
 });
 
-describe.skipIf(process.env.RECORD)('as the real command was', () => {
+describe.skipIf(process.env.RECORD)('our docker CLI compared with recordings of the real one', () => {
   const { now, outcomes } = process.env.RECORD ? { now: 0, outcomes: {} } : readRecording();
   const clock: HostClock = { now: () => now, sleep: async () => {} };
 
-  describe.each(scenarios)('docker, $name', (scenario) => {
+  describe.each(scenarios)('docker commands: $name', (scenario) => {
     const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'docker-cli-'));
     const place = { folder, host: `unix://${folder}/swarm-1.sock` };
     afterAll(() => fs.rmSync(folder, { recursive: true, force: true }));
 
-    it.each(numbered(scenario))('%s', async (_line, index) => {
+    it.each(numbered(scenario))("prints the real docker CLI's recorded output for: %s", async (_line, index) => {
       const { tape, ...expected } = outcomes[scenario.name]![index]!;
       const engine = new ReplayingTransport([...tape]);
       const ours = await runOurs(place, commandsOf(scenario)[index]!, () => engine, clock);

@@ -8,7 +8,7 @@ import { Simulated } from './simulated';
 import type { Exchange } from './tape';
 import { RecordingTransport } from './tape';
 
-/** What commands do besides printing. */
+/** Tests the side effects of docker commands, as opposed to their output. */
 let place: Simulated;
 beforeAll(async () => {
   place = await Simulated.open(true);
@@ -31,7 +31,7 @@ async function run(line: string, terminal?: { readonly columns: number; readonly
 
 const file = (...names: string[]) => path.join(place.folder, ...names);
 
-it('cp copies files and folders both ways', async () => {
+it('docker cp copies files and folders into and out of a container', async () => {
   fs.mkdirSync(file('in', 'deep', 'empty'), { recursive: true });
   fs.writeFileSync(file('in', 'deep', 'a.txt'), 'hello');
   expect((await run('run -d --name c1 alpine sleep 1000')).exit).toBe(0);
@@ -44,7 +44,7 @@ it('cp copies files and folders both ways', async () => {
   expect(fs.readFileSync(file('b.txt'), 'utf8')).toBe('hello');
 });
 
-it('cp follows links of the container, as the files of this machine have none', async () => {
+it('docker cp follows symbolic links inside the container, in both directions', async () => {
   fs.writeFileSync(file('new.txt'), 'new');
   await run('run -d --name linked alpine sleep 1000');
   for (const line of ['mkdir /kept', 'ln -s /kept /link', 'ln -s /link/new.txt /name'])
@@ -55,12 +55,12 @@ it('cp follows links of the container, as the files of this machine have none', 
   expect(fs.readFileSync(file('copy.txt'), 'utf8')).toBe('new');
 });
 
-it('a program in a container has the size of the terminal', async () => {
+it("docker run -t resizes the container's terminal to the size of the user's terminal", async () => {
   const { asked } = await run('run -t --rm alpine sleep 5', { columns: 91, rows: 17 });
   expect(asked.some((one) => /^POST \/containers\/\w+\/resize\?h=17&w=91$/.test(one))).toBe(true);
 });
 
-it('login keeps who the user is, and logout forgets it', async () => {
+it('docker login stores the credentials in config.json, and docker logout removes them', async () => {
   await run('login -u me -p secret localhost:5000');
   const settings = () => JSON.parse(fs.readFileSync(file('.docker', 'config.json'), 'utf8')) as { auths: object };
   expect(settings().auths).toEqual({ 'localhost:5000': { auth: Buffer.from('me:secret').toString('base64') } });
@@ -68,7 +68,7 @@ it('login keeps who the user is, and logout forgets it', async () => {
   expect(settings().auths).toEqual({});
 });
 
-it('build sends the flags that were given', async () => {
+it('docker build sends its options to the engine as query parameters', async () => {
   fs.writeFileSync(file('in', 'Dockerfile'), 'FROM alpine');
   const { asked } = await run('build --no-cache --pull -t a -t b --build-arg X=1 --target t in');
   const query = new URLSearchParams(asked.find((one) => one.startsWith('POST /build'))?.split('?')[1]);
@@ -82,7 +82,7 @@ it('build sends the flags that were given', async () => {
   });
 });
 
-it('stack rm waits for the tasks when it is told to', async () => {
+it('docker stack rm --detach=false waits until the tasks have stopped', async () => {
   fs.writeFileSync(file('stack.yml'), 'services:\n  one:\n    image: nginx\n');
   expect((await run('stack deploy --detach=false -q -c stack.yml st')).exit).toBe(0);
   const { exit, asked } = await run('stack rm --detach=false st');

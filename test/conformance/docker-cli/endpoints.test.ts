@@ -16,7 +16,10 @@ beforeAll(() => {
 });
 afterAll(() => fs.rmSync(home, { recursive: true }));
 
-/** Which engine a command speaks with: none answers here. */
+/**
+ * Runs a command against an engine that never answers. Returns the address and TLS settings that it used, and its
+ * stderr.
+ */
 async function endpoint(args: readonly string[], env: Readonly<Record<string, string>> = {}) {
   const asked: [string | undefined, EngineTls | undefined][] = [];
   const refuse = async (): Promise<never> => {
@@ -38,7 +41,7 @@ async function endpoint(args: readonly string[], env: Readonly<Record<string, st
 
 const all = { ca: 'ca!', cert: 'cert!', key: 'key!' };
 
-it('takes addresses as people write them', async () => {
+it('the docker CLI completes short -H addresses, and prefers -H to DOCKER_HOST', async () => {
   expect((await endpoint(['ps'])).asked).toEqual([undefined, undefined]);
   expect((await endpoint(['-H', 'far', 'ps'])).asked).toEqual(['tcp://far:2375', undefined]);
   expect((await endpoint(['-H', ':3', 'ps'], { DOCKER_HOST: 'tcp://x:1' })).asked).toEqual([
@@ -50,7 +53,7 @@ it('takes addresses as people write them', async () => {
   );
 });
 
-it('shows certificates to engines behind TLS', async () => {
+it('the docker CLI uses the certificates in DOCKER_CERT_PATH for TLS, and reports a missing one', async () => {
   const env = { DOCKER_HOST: 'tcp://far:2376', DOCKER_TLS_VERIFY: '1', DOCKER_CERT_PATH: path.join(home, 'certs') };
   expect((await endpoint(['ps'], env)).asked).toEqual(['tcp://far:2376', all]);
   expect((await endpoint(['--tls', 'ps'], { ...env, DOCKER_TLS_VERIFY: '' })).asked?.[1]).toEqual({
@@ -62,14 +65,14 @@ it('shows certificates to engines behind TLS', async () => {
   );
 });
 
-it('keeps the certificates of a context with it', async () => {
+it("the docker CLI stores a context's certificates, and uses them when that context is selected", async () => {
   const files = ['ca', 'cert', 'key'].map((name) => `${name}=certs/${name}.pem`).join(',');
   await endpoint(['context', 'create', 'far', '--docker', `host=tcp://far:2376,${files}`]);
   expect((await endpoint(['--context', 'far', 'ps'])).asked).toEqual(['tcp://far:2376', all]);
   expect((await endpoint(['ps'], { DOCKER_CONTEXT: 'far' })).asked).toEqual(['tcp://far:2376', all]);
 });
 
-it('tells of settings that cannot be read, and goes on', async () => {
+it('the docker CLI warns about a malformed config.json and continues', async () => {
   const folder = path.join(home, 'broken');
   fs.mkdirSync(folder);
   fs.writeFileSync(path.join(folder, 'config.json'), '{ "auths": ');
@@ -84,7 +87,7 @@ it.each([
   ['1.55', undefined, '/v1.54/', '29.5.2'],
   ['1.55', '1.44', '/v1.44/', '29.5.2'],
 ])(
-  'speaks with an engine of API %s in the newest version of both, or in DOCKER_API_VERSION=%s',
+  'with an engine of API %s and DOCKER_API_VERSION=%s, the CLI uses that variable or the newest shared version',
   async (newest, wanted, prefix, version) => {
     const paths: string[] = [];
     const engine: Transport = {

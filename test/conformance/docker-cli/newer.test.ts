@@ -21,7 +21,7 @@ async function run(...args: string[]) {
   return { exit, out: own.out(), err: own.err() };
 }
 
-// Each was compared with the docker command 29.5.2 at the same engine.
+// Each message was compared with docker CLI 29.5.2 on the same engine.
 it.each([
   [['inspect', '-f', '{{.NetworkSettings.IPAddress}}', 'plain'], 'map has no entry for key "IPAddress"'],
   [['inspect', '-f', '{{.GraphDriver.Name}}', 'plain'], 'map has no entry for key "GraphDriver"'],
@@ -33,13 +33,13 @@ it.each([
     ['network', 'create', '--subnet', '10.0.3.0/24', '--gateway', 'x', 'y'],
     'invalid argument "x" for "--gateway" flag',
   ],
-])('with an engine of 29, docker %j refuses as the command of 29 does', async (args, message) => {
+])('with Engine 29, docker %j fails with the same message as docker CLI 29', async (args, message) => {
   const { exit, err } = await run(...args);
   expect(exit).toBeGreaterThan(0);
   expect(err).toContain(message);
 });
 
-it('lists images by name, with what they take and whether they are used', async () => {
+it('with Engine 29, docker images lists images by name, with their disk usage and an in-use mark', async () => {
   const [head, first, second] = (await run('images')).out.split('\n');
   expect(head).toBe('IMAGE                              ID             DISK USAGE   CONTENT SIZE   EXTRA');
   expect(first).toMatch(/^alpine:latest {22}[0-9a-f]{12} {7}82\.2MB {9}24\.3MB {3}U {4}$/);
@@ -47,7 +47,7 @@ it('lists images by name, with what they take and whether they are used', async 
   expect((await run('images', '--digests')).out).toMatch(/^REPOSITORY +TAG +DIGEST +IMAGE ID/);
 });
 
-it('pins no digest in an update, and shows networks of services by their IDs', async () => {
+it('with Engine 29, service update pins no digest, and service inspect --pretty shows network IDs', async () => {
   expect(await run('service', 'update', '--detach', '--image', 'alpine:3', 'web')).toMatchObject({
     out: 'web\n',
     err: '',

@@ -17,15 +17,15 @@ export interface Settings {
   readonly cwd: string;
   readonly stdin?: string;
   readonly signal?: AbortSignal;
-  /** The machine's time when absent. */
+  /** The process's clock. Defaults to real time. */
   readonly clock?: HostClock;
-  /** Standard output is a terminal of this size. */
+  /** If set, stdout is a terminal of this size. */
   readonly terminal?: { readonly columns: number; readonly rows: number };
-  /** The way to an engine. */
+  /** Returns the transport to the engine at this address. */
   connect(address?: string, tls?: EngineTls): Transport;
 }
 
-/** A process of the user's machine whose output is kept. */
+/** Creates a `HostProcess` that uses the real file system and captures its output. */
 export function recordedProcess(settings: Settings): { readonly process: HostProcess; out(): string; err(): string } {
   const streams = { out: [] as Uint8Array[], err: [] as Uint8Array[] };
   const text = (name: 'out' | 'err') => Buffer.concat(streams[name]).toString();

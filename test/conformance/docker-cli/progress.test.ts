@@ -11,13 +11,15 @@ beforeAll(async () => {
 afterAll(() => place.close());
 
 interface Options {
-  /** Standard output is a terminal so wide. */
+  /** If set, stdout is a terminal with this many columns. */
   readonly columns?: number;
-  /** Ctrl-C comes once this is printed, or at once when it is empty. */
+  /** Ctrl-C is sent once this text is printed, or immediately if the text is empty. */
   readonly interruptAt?: string;
 }
 
-/** What a command prints, each line once: how often it is told depends on how fast it goes. */
+/**
+ * Runs a command and returns its output. `lines` has no duplicates, because progress lines repeat depending on timing.
+ */
 async function told(args: readonly string[], { columns, interruptAt }: Options = {}) {
   const interrupt = new AbortController();
   const own = recordedProcess({
@@ -38,10 +40,10 @@ async function told(args: readonly string[], { columns, interruptAt }: Options =
   return { exit, err: own.err(), text, lines: [...new Set(text.split('\n'))] };
 }
 
-it('API-110: lines of progress where there is no terminal', async () => {
+it('API-110: service create prints its progress as plain lines without a terminal', async () => {
   const { exit, lines } = await told(['service', 'create', '--name', 'web', '--replicas', '2', 'nginx:1.27']);
   expect(exit).toBe(0);
-  // On a busy machine some of these are missed.
+  // On a busy machine, some of these lines are never printed.
   const missable = /^overall progress: 1|^verify: Waiting [1-5] seconds to verify that tasks are stable\.\.\.$/;
   expect(lines.filter((line) => !missable.test(line))).toEqual([
     'ID',
@@ -54,7 +56,7 @@ it('API-110: lines of progress where there is no terminal', async () => {
   ]);
 });
 
-it('API-110: redrawn in place on a terminal, with a bar where it is wide enough', async () => {
+it('API-110: service scale redraws its progress in place on a terminal, with a bar if there is room', async () => {
   const { text } = await told(['service', 'scale', 'web=3'], { columns: 120 });
   expect(text).toContain('web scaled to 3\n');
   expect(text).toContain('\n\x1b[1A\x1b[2K\roverall progress: 0 out of 3 tasks \r\x1b[1B');
@@ -66,7 +68,7 @@ it('API-110: redrawn in place on a terminal, with a bar where it is wide enough'
   expect(narrow.text).toContain('\x1b[2K\r1/2: running   \r');
 });
 
-it('API-111: an update that is rolled back says so', async () => {
+it('API-111: service update reports that a failed update was rolled back', async () => {
   const update = ['service', 'update', '--update-failure-action', 'rollback', '--update-monitor', '2s'];
   const { exit, lines } = await told([...update, '--args', 'false', '--entrypoint', 'false', 'web']);
   expect(exit).toBe(0);
@@ -76,17 +78,17 @@ it('API-111: an update that is rolled back says so', async () => {
   expect(lines).toContain('verify: Service web converged');
 });
 
-it('Ctrl-C ends the waiting, and the service goes on', async () => {
+it('Ctrl-C stops service create from waiting, and the operation continues in the background', async () => {
   const create = ['service', 'create', '--replicas', '30', 'redis'];
   const { exit, text } = await told(create, { interruptAt: 'overall progress' });
   expect(exit).toBe(0);
   expect(text).toMatch(/Operation continuing in background\.\nUse `docker service ps ID` to check progress\.\n$/);
 });
 
-it('Ctrl-C ends what follows, with the status of an interrupted program', async () => {
+it('Ctrl-C ends docker events, service logs -f and stats with exit code 130', async () => {
   for (const args of [['events'], ['service', 'logs', '-f', 'web'], ['stats']]) {
     const { exit, err } = await told(args, { interruptAt: '' });
-    // nginx writes its notices to the error output; the command adds nothing to them.
+    // Drops nginx's own notices from stderr. The docker command must print nothing else there.
     expect({ exit, err: err.replace(/^web\.\S+ +\| .*\n/gm, '') }).toEqual({ exit: 130, err: '' });
   }
 });

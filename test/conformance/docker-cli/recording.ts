@@ -7,14 +7,16 @@ export interface Outcome {
   readonly err: string;
 }
 
-/** What the real command printed, and what the engine answered to ours. */
+/** The real docker CLI's output, and the engine's responses to our CLI. */
 export interface Recording {
-  /** When it was made, in milliseconds since the epoch: ages are seen from there. */
+  /** The time of the recording, in milliseconds since the epoch. Printed ages are relative to it. */
   readonly now: number;
   readonly outcomes: Readonly<Record<string, readonly (Outcome & { readonly tape: readonly Exchange[] })[]>>;
 }
 
-/** A line of the file: an answer of the engine, or a command's outcome with the places of its answers among them. */
+/**
+ * A line of the recording file: the time, an engine response, or a command's outcome with the indexes of its responses.
+ */
 type Line =
   | { readonly now: number }
   | { readonly answer: Exchange }

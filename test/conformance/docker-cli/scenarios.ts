@@ -2,21 +2,21 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { splitWords } from '../../../src/stack';
 
-/** A command of docker. */
+/** A docker command of a scenario. */
 export interface Typed {
   readonly line: string;
   readonly args: readonly string[];
   readonly stdin: string;
-  /** It waits for something: time passes until it ends. */
+  /** True if the command blocks, so virtual time must pass until it ends. */
   readonly waits: boolean;
 }
 
-/** One line of a scenario: a command, or a time that passes. */
+/** One line of a scenario: a command, or a number of seconds to let pass. */
 export type Step = Typed | { readonly seconds: number };
 
 export interface Scenario {
   readonly name: string;
-  /** Time passes by itself, for commands that wait for something. */
+  /** True if the swarm's clock runs by itself, which blocking commands need. */
   readonly running: boolean;
   readonly steps: readonly Step[];
 }
@@ -24,8 +24,8 @@ export interface Scenario {
 const folder = 'test/conformance/docker-cli/commands';
 
 /**
- * Reads the files of `commands`: a command a line, with `<<< text` for its input, and a `~` before it when it waits for
- * something; `> 5` lets five seconds pass; a first line `running` lets time go on by itself.
+ * Reads the scenario files in `commands`. Each line is a command, with `<<< text` for its stdin and a leading `~` if it
+ * blocks. `> 5` lets five seconds pass. A first line `running` makes the clock run by itself.
  */
 export function readScenarios(): Scenario[] {
   return fs.readdirSync(folder).map((file) => {

@@ -11,10 +11,13 @@ import { listenHttp } from '../../../src/simulation/engine/listeners/http-listen
 import { useShellLibrary } from '../../../src/simulation/engine/listeners/shell-library';
 import type { HostClock } from '../../../src/terminal/host-process';
 
-/** So long ago that the ages which commands print do not change while a test runs. */
+/** The simulation's start time, so far in the past that printed ages don't change during a test. */
 const start = Date.UTC(2015, 0, 1) * 1_000;
 
-/** A simulated swarm with sockets in a folder of its own. Two of them that are asked for the same do the same, IDs included. */
+/**
+ * A simulated swarm with sockets in its own folder. Two instances respond identically to the same requests, including
+ * IDs.
+ */
 export class Simulated {
   private constructor(
     readonly folder: string,
@@ -43,7 +46,7 @@ export class Simulated {
     return `unix://${this.folder}/swarm-1.sock`;
   }
 
-  /** Its time, for programs beside it. */
+  /** The simulation's clock, for clients of this swarm. */
   get clock(): HostClock {
     return this.simulation.clock;
   }
@@ -53,7 +56,9 @@ export class Simulated {
     await this.simulation.transportFor('swarm-1').request({ method: 'POST', path: '/lab/clock/step', body });
   }
 
-  /** Lets time pass while something is done, and then to the next full hour, so that all swarms have the same time again. */
+  /**
+   * Advances time until `action` settles, and then to the next full hour, so that all swarms have the same time again.
+   */
   async passing<T>(action: Promise<T>): Promise<T> {
     let done = false;
     const ended = action.finally(() => {

@@ -7,25 +7,25 @@ import type {
 } from '../../../src/client/transport';
 import { EngineApiError } from '../../../src/client/transport';
 
-/** What an engine answered to one request. */
+/** An engine's recorded response to one request. */
 export interface Exchange {
-  /** Method and path. */
+  /** The request's method and path. */
   readonly asked: string;
   readonly status?: number;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: unknown;
-  /** Bytes of a stream or a raw connection, a letter each. */
+  /** The bytes of a stream or a hijacked connection, as Latin-1 text. */
   bytes?: string;
-  /** Of a stream that was refused. */
+  /** The error message, if the engine refused to open the stream. */
   readonly refusal?: string;
 }
 
 const usedHeaders = ['api-version', 'docker-experimental', 'ostype', 'swarm', 'x-docker-container-path-stat'];
 
-/** The same question in any version of the API. */
+/** Returns a request's method and path without the API version prefix. */
 const keyOf = ({ method, path }: TransportRequest) => `${method} ${path.replace(/^\/v1\.\d+(?=\/)/, '')}`;
 
-/** Keeps what goes over another transport. An engine that cannot be reached leaves an exchange without status. */
+/** Wraps a transport and records its responses. An unreachable engine is recorded as an exchange without a status. */
 export class RecordingTransport implements Transport {
   readonly label = 'recording';
 
@@ -82,7 +82,7 @@ export class RecordingTransport implements Transport {
   }
 }
 
-/** Answers as an engine once did, each exchange once. */
+/** Replays recorded responses, using each one once. */
 export class ReplayingTransport implements Transport {
   readonly label = 'replaying';
 

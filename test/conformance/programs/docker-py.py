@@ -1,6 +1,7 @@
-"""A tour of an engine by docker-py: swarm, nodes, services, tasks, networks, secrets, configs, volumes, images, containers.
+"""Tests an engine with docker-py: swarm, nodes, services, tasks, networks, secrets, configs, volumes, images, containers.
 
-Takes the engine's address; prints a line for each check that fails and exits with 1 then. PREFIX names what it makes.
+Takes the engine's address as its argument. Prints each failed check, and exits with 1 if any failed.
+The names of the objects that it creates start with PREFIX.
 """
 
 import io
@@ -190,7 +191,7 @@ def volumes():
     out = client.containers.run("alpine", ["sh", "-c", "echo kept > /data/f; cat /data/f"], volumes={name("vol"): {"bind": "/data", "mode": "rw"}}, remove=True)
     check("write volume", out == b"kept\n", out)
     volume.remove()
-    # Since engine 23 a manager looks among the swarm's volumes last, and answers in their words.
+    # Since Engine 23, a manager looks among the cluster volumes last, and returns their error message.
     missing = "no such volume" if client.version()["Version"].startswith("20.") else "not found"
     refused("no volume", 404, missing, lambda: client.volumes.get(name("vol")))
     check("prune", "VolumesDeleted" in client.volumes.prune(filters={"label": "nosuch"}))

@@ -1,9 +1,9 @@
-/** Whether two answers say the same: IDs, times, versions and the last part of addresses may be others. */
+/** Returns true if two responses are equal apart from IDs, times, versions and the last byte of addresses. */
 export function alike(one: unknown, other: unknown): boolean {
   return JSON.stringify(masked(one)) === JSON.stringify(masked(other));
 }
 
-/** A value with what no two clusters share put aside, and the keys of its objects in order. */
+/** Returns a copy of a value with cluster-specific parts masked and object keys sorted. */
 function masked(value: unknown, key = ''): unknown {
   if (key === 'Index' || key === 'KernelVersion' || key === 'MacAddress') return `<${key}>`;
   if (typeof value === 'string') return maskText(value);

@@ -3,7 +3,9 @@ import os from 'node:os';
 import path from 'node:path';
 import { sh } from '../../../src/program/sh';
 
-/** Runs a script with `swarmscope sh` in a folder of its own that has copies of some files; gives all that it prints. */
+/**
+ * Runs `swarmscope sh` in a temporary folder with copies of `files`. Returns all output, followed by the exit status.
+ */
 export async function runShell(args: readonly string[], files: readonly string[], folder = 'shop'): Promise<string> {
   const outer = fs.mkdtempSync(path.join(os.tmpdir(), 'shell-'));
   const cwd = path.join(outer, folder);
@@ -22,7 +24,7 @@ export async function runShell(args: readonly string[], files: readonly string[]
   }
 }
 
-/** Text without what a change elsewhere in the simulation alters: IDs, random numbers, ages, and how often progress was told. */
+/** Masks output that unrelated changes to the simulation would alter: IDs, random numbers, ages and progress lines. */
 export function steady(text: string): string {
   return text
     .replace(/\r/g, '')

@@ -15,7 +15,7 @@ export const engineRoot = path.join(root, '.vscode-test', `engine-${suite}`);
 
 const isInstalled = (program) => spawnSync('sh', ['-c', 'command -v "$0"', program]).status === 0;
 
-/** Lists everything that a real swarm needs and this machine lacks. */
+/** Returns the requirements for a real swarm that this machine doesn't meet. */
 export function missingForRealSwarm() {
   if (process.platform !== 'linux') return ['Linux'];
   const mustFetch = !fs.existsSync(engineRoot);
@@ -29,7 +29,7 @@ export function missingForRealSwarm() {
   ];
 }
 
-/** Fetches the engine unless it is there. An interrupted download starts again at the next run. */
+/** Downloads the engine unless it is already unpacked. An interrupted download starts again at the next run. */
 export function provideEngine() {
   if (fs.existsSync(engineRoot)) return;
   console.log(`Fetching Docker from Debian ${suite} into ${path.relative(root, engineRoot)}`);
@@ -63,7 +63,7 @@ function configure(top) {
       fs.symlinkSync('xtables-legacy-multi', path.join(top, 'usr/sbin', program + suffix));
 }
 
-/** Returns the words that run one of the engine's programs outside a node, with its own libraries. */
+/** Returns the command line that runs one of the engine's programs outside a node, with the engine's libraries. */
 export function outsideCommand(program) {
   const folder = fs.readdirSync(path.join(engineRoot, 'usr/lib')).find((name) => name.endsWith('-linux-gnu'));
   const libraries = path.join(engineRoot, 'usr/lib', folder);

@@ -1,11 +1,11 @@
-// One machine of the real swarm: a process with its own network, mounts, host name and processes.
+// One machine of the real swarm: a process with its own network, mount, host name and PID namespaces.
 import { execFile, spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { until } from '../../ui/until.mjs';
 import { engineRoot } from './engine.mjs';
 
-/** Runs a program to its end, and returns its exit status and output. A program that the timeout ends has the status -1. */
+/** Runs a program to completion, and returns its exit code and output. The exit code is -1 after a timeout. */
 export function tryRun([program, ...args], { input = '', timeout = 300_000, ...options } = {}) {
   return new Promise((resolve) => {
     const child = execFile(program, args, { maxBuffer: 1e8, timeout, ...options }, (error, out, err) =>
@@ -15,14 +15,14 @@ export function tryRun([program, ...args], { input = '', timeout = 300_000, ...o
   });
 }
 
-/** Returns a program's output without the last line end, and throws if it fails. */
+/** Runs a program and returns its output without trailing whitespace. Throws if the program fails. */
 export async function run(words, options) {
   const { status, out, err } = await tryRun(words, options);
   if (status !== 0) throw new Error(`${words.join(' ')} ended with ${status}: ${err.trim() || out.trim()}`);
   return out.trimEnd();
 }
 
-/** The last program reads the runner's pipe, so the machine also ends when the runner is killed. */
+/** The boot script. Its final `cat` reads the runner's pipe, so the machine also ends if the runner is killed. */
 const boot = `set -e
 engine=$1 folder=$2 name=$3
 mount -t overlay overlay -o "lowerdir=$engine,upperdir=$folder/upper,workdir=$folder/work" "$folder/root"
@@ -49,7 +49,7 @@ const insideEnv = { PATH: '/usr/sbin:/usr/bin:/sbin:/bin', HOME: '/root' };
 
 export class Machine {
   #unshare;
-  /** The machine's first process, as the outside numbers it. Undefined while the machine is off. */
+  /** The host's PID of the machine's first process. Undefined while the machine is off. */
   pid;
 
   constructor(name, folder) {
@@ -62,7 +62,7 @@ export class Machine {
   async boot() {
     const namespaces = ['--net', '--mount', '--uts', '--ipc', '--pid', '--kill-child', '--mount-proc'];
     const args = [...namespaces, 'sh', '-c', boot, 'boot', engineRoot, this.folder, this.name];
-    // A session of its own keeps Ctrl-C away, so that the runner ends the machine in order.
+    // A separate session shields the machine from Ctrl-C, so that the runner can shut it down cleanly.
     const child = spawn('unshare', args, { detached: true });
     this.#unshare = child;
     let errors = '';
@@ -76,7 +76,7 @@ export class Machine {
     this.pid = childOf(child.pid);
   }
 
-  /** Returns the words that run a command inside the machine. */
+  /** Returns the command line that runs a command inside the machine. */
   inside(words) {
     if (!this.pid) throw new Error(`${this.name} is powered off`);
     const env = Object.entries(insideEnv).map((entry) => entry.join('='));
@@ -89,12 +89,12 @@ export class Machine {
     return run(this.inside(['sh', '-ec', command]));
   }
 
-  /** Kills every process of the machine, without waiting for their end. */
+  /** Kills every process of the machine, without waiting for them to exit. */
   kill() {
     if (this.#unshare?.exitCode === null) this.#unshare.kill('SIGKILL');
   }
 
-  /** Whether a process of the machine is left. The kernel ends the first process after all others. */
+  /** True while any process of the machine is alive. Checks only the first process, which the kernel ends last. */
   get isOn() {
     try {
       return !/\) Z /.test(fs.readFileSync(`/proc/${this.pid}/stat`, 'utf8'));
@@ -115,7 +115,7 @@ function childOf(parent) {
     try {
       if (/\) \w (\d+) /.exec(fs.readFileSync(`/proc/${name}/stat`, 'utf8'))[1] === String(parent)) return Number(name);
     } catch {
-      // The process has ended meanwhile.
+      // The process has exited in the meantime.
     }
   }
   throw new Error(`the process ${parent} has no child`);

@@ -1,4 +1,4 @@
-// A machine with a Docker engine, and the faults that a test can give it.
+// A machine with a real Docker engine, and methods that inject faults into it.
 import path from 'node:path';
 import { until } from '../../ui/until.mjs';
 import { outsideCommand } from './engine.mjs';
@@ -24,7 +24,10 @@ export class RealNode extends Machine {
     return run(['docker', '--host', this.host, ...args], this.#swarm.processOptions);
   }
 
-  /** Runs the real `docker`, and returns `{ status, out, err }`. A last argument may give `timeout` or `input`. */
+  /**
+   * Runs the real `docker`, and returns `{ status, out, err }`. The last argument may be an object with `timeout` or
+   * `input`.
+   */
   tryDocker(...args) {
     const options = typeof args.at(-1) === 'object' ? args.pop() : {};
     return tryRun(['docker', '--host', this.host, ...args], { ...this.#swarm.processOptions, ...options });
@@ -32,7 +35,8 @@ export class RealNode extends Machine {
 
   async powerOn() {
     await this.boot();
-    // The cable of the last boot may linger, so each one has a new name. The address of the card stays, as neighbours remember it.
+    // The veth pair of the previous boot may linger, so each pair gets a new name. The MAC address stays the same,
+    // because other nodes cache it.
     const cable = `cable${++cables}`;
     const card = ['eth0', 'address', `02:00:00:00:00:0${this.#number}`, 'netns', String(this.pid)];
     const peer = ['peer', 'name', cable, 'netns', String(this.#swarm.hub.pid)];
@@ -57,7 +61,7 @@ export class RealNode extends Machine {
     await this.startEngine();
   }
 
-  /** Suspends the engine. Its socket still accepts connections, and its containers go on. */
+  /** Suspends the engine. Its socket still accepts connections, and its containers keep running. */
   async freeze() {
     await this.shell('pkill -STOP -x dockerd');
   }
@@ -66,7 +70,7 @@ export class RealNode extends Machine {
     await this.shell('pkill -CONT -x dockerd');
   }
 
-  /** Makes the node a manager, and waits until it answers as one. */
+  /** Promotes the node, and waits until it responds as a manager. */
   async promote() {
     await this.#swarm.docker('node', 'promote', this.name);
     const isManager = async () =>

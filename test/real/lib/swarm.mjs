@@ -1,4 +1,5 @@
-// Three real engines as one swarm. A hub in a namespace of its own joins them, and nothing joins the hub to the machine's network.
+// A swarm of three real engines. A hub in its own network namespace connects them, and has no link to the host's
+// network.
 import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -11,7 +12,7 @@ import { RealNode } from './node.mjs';
 
 const PREFIX = 'swarmscope-real-';
 
-/** Each image is BusyBox with a default command that serves port 80 and ends at once when it is stopped. */
+/** Each image is BusyBox with a default command that serves port 80 and exits immediately when stopped. */
 export const images = ['busybox:latest', 'alpine:latest', 'acme/web:1', 'acme/web:2', 'acme/db:1'];
 
 const serve = `#!/bin/sh
@@ -52,13 +53,13 @@ export class RealSwarm {
       TEST_SWARM: this.host,
       DOCKER_CONFIG: `${this.folder}/config`,
     };
-    /** With these options, a process finds this swarm and its `docker`, and none of the user's Docker settings. */
+    /** Spawn options that give a process this swarm and its `docker`, and hide the user's Docker settings. */
     this.processOptions = { cwd: this.folder, env: { ...Object.fromEntries(inherited), ...env } };
   }
 
   async #start() {
     await this.hub.boot();
-    // The hub has the address of the nodes' name server and runs none, so that every pull fails at once.
+    // The hub has the nodes' name server address but runs no name server, so every pull fails immediately.
     await this.hub.shell('ip link add br0 up type bridge; ip address add 192.168.99.1/24 dev br0');
     await Promise.all(this.nodes.map((node) => node.powerOn()));
     await this.#buildImages();
@@ -85,7 +86,7 @@ export class RealSwarm {
       if (name !== 'busybox') fs.symlinkSync('busybox', path.join(top, 'bin', name));
     await run(['tar', '-C', top, '-cf', `${top}.tar`, '.']);
     for (const image of images) await this.docker('import', '--change', 'CMD ["serve"]', `${top}.tar`, image);
-    // The other nodes load copies, so that the IDs agree.
+    // The other nodes load copies of the images, so that image IDs are the same on all nodes.
     await this.docker('save', '--output', 'images.tar', ...images);
     await Promise.all(this.nodes.slice(1).map((node) => node.docker('load', '--input', 'images.tar')));
   }
@@ -131,7 +132,7 @@ export class RealSwarm {
     );
   }
 
-  /** Ends all machines, and removes their files and control groups. It is synchronous, because it also runs at the process's exit. */
+  /** Kills all machines, and removes their files and cgroups. Synchronous, because it also runs in the exit handler. */
   remove = () => {
     process.off('exit', this.remove);
     const machines = [...this.nodes, this.hub];
@@ -143,7 +144,7 @@ export class RealSwarm {
 
 function removeTraces(folder) {
   const id = path.basename(folder);
-  // Version 2 of control groups has one tree, and version 1 has one for each controller.
+  // cgroup v2 has a single tree, and v1 has one tree for each controller.
   for (const tree of ['', ...fs.readdirSync('/sys/fs/cgroup')]) {
     const group = path.join('/sys/fs/cgroup', tree, id);
     if (fs.existsSync(group)) spawnSync('find', [group, '-type', 'd', '-delete']);
@@ -151,7 +152,7 @@ function removeTraces(folder) {
   fs.rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
 }
 
-/** Removes the files of runners that were killed. Their machines have ended with them. */
+/** Removes the files left by test runners that were killed. Their machines ended with them. */
 function removeAbandoned() {
   for (const name of fs.readdirSync(os.tmpdir())) {
     const pid = new RegExp(`^${PREFIX}(\\d+)-`).exec(name)?.[1];

@@ -1,4 +1,4 @@
-# Each line is typed; what it prints is kept in expected.txt.
+# Each line runs as one command. The expected output is in expected.txt.
 docker compose --progress quiet up -d
 docker compose up -d
 docker compose ps
