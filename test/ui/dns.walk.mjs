@@ -9,7 +9,8 @@ import { createService, makeNetwork, makeWeb } from './web-service.mjs';
 export const options = { theme: 'light', viewport: { width: 1280, height: 800 }, settings: { 'swarmscope.speed': 10 } };
 export const follows = 'first-minute';
 
-export default async function walk(workbench, step) {
+/** Returns helpers that operate the DNS panel. */
+function panelActions(workbench) {
   const panel = () => workbench.webview('#name');
   /** Opens the form's menu and returns one of its elements. */
   const more = async (selector) => {
@@ -25,6 +26,19 @@ export default async function walk(workbench, step) {
     await frame.locator('#name').press('Enter');
     await frame.locator('#summary', { hasText: sentence }).waitFor();
   };
+  return { panel, more, count, grows, ask };
+}
+
+export default async function walk(workbench, step) {
+  await queryNames(workbench, step);
+  await watchChanges(workbench, step);
+  await applyFixes(workbench, step);
+  await resizeAndReload(workbench, step);
+  await queryRealSwarm(workbench, step);
+}
+
+async function queryNames(workbench, step) {
+  const { panel, more, grows } = panelActions(workbench);
 
   await step('the side bar creates a network and a service on it for the DNS queries', async () => {
     await workbench.openContainer('Swarmscope');
@@ -126,6 +140,10 @@ export default async function walk(workbench, step) {
       await frame.locator('#resolvers').waitFor({ state: 'hidden' });
     },
   );
+}
+
+async function watchChanges(workbench, step) {
+  const { panel, more, ask } = panelActions(workbench);
 
   await step('watching a name lists each change, and shows that a caching client keeps the old answer', async () => {
     let frame = await panel();
@@ -168,6 +186,10 @@ export default async function walk(workbench, step) {
       await frame.locator('#watch-toggle').click();
     },
   );
+}
+
+async function applyFixes(workbench, step) {
+  const { panel, ask } = panelActions(workbench);
 
   await step(
     "the DNS panel offers fixes for a typo and a missing network, and shows each service's answer",
@@ -214,6 +236,10 @@ export default async function walk(workbench, step) {
     await workbench.rowMenu('Services', /^web/, 'Ask DNS…');
     await (await panel()).locator('#summary.good', { hasText: 'the virtual address of web' }).waitFor();
   });
+}
+
+async function resizeAndReload(workbench, step) {
+  const { panel, count } = panelActions(workbench);
 
   await step(
     'the DNS panel is accessible and fits small windows in the light, dark and high-contrast themes',
@@ -255,6 +281,10 @@ export default async function walk(workbench, step) {
     await workbench.row('Networks', 'backend');
     await workbench.shot('after-reload');
   });
+}
+
+async function queryRealSwarm(workbench, step) {
+  const { panel, ask } = panelActions(workbench);
 
   await step(
     'on a real swarm, the DNS panel shows the expected answer, and Ask for Real needs write access',

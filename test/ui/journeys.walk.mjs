@@ -32,10 +32,11 @@ async function countActions({ page }, journey) {
 }
 
 export default async function walk(workbench, step) {
-  const sick = Object.keys(sickServices);
-  const labels = () => workbench.visibleLabels('Services');
-  const shows = (wanted) => workbench.until(async () => `${await labels()}` === `${wanted}`, `the rows ${wanted}`);
+  await newUserJourneys(workbench, step);
+  await operatorJourneys(workbench, step);
+}
 
+async function newUserJourneys(workbench, step) {
   await step('a new user gets from an empty window to a DNS answer for their own service in five actions', async () => {
     await workbench.openContainer('Explorer');
     const actions = await countActions(workbench, async (countIn) => {
@@ -97,7 +98,12 @@ export default async function walk(workbench, step) {
     assert.equal((await workbench.ownStatusItems()).length, 1);
     await workbench.shot('empty');
   });
+}
 
+async function operatorJourneys(workbench, step) {
+  const sick = Object.keys(sickServices);
+  const labels = () => workbench.visibleLabels('Services');
+  const shows = (wanted) => workbench.until(async () => `${await labels()}` === `${wanted}`, `the rows ${wanted}`);
   const socket = path.join(workbench.dataDir, 'sick.sock');
   const engine = await serveSickSwarm(socket);
   const inspect = async (name) => (await request(socket, { method: 'GET', path: `/services/${name}` })).body;

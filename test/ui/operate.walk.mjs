@@ -11,7 +11,8 @@ export const follows = 'terminal';
 
 const data = 'Secrets, Configs and Volumes';
 
-export default async function walk(workbench, step) {
+/** Returns helpers that run Swarmscope's commands, fill its forms, select rows and open files. */
+function editorActions(workbench) {
   const run = (title, row) => workbench.runCommand(`Swarmscope: ${title}`, row);
   const create = async (text, command) => {
     await run('Create Service…');
@@ -34,6 +35,19 @@ export default async function walk(workbench, step) {
     fs.writeFileSync(path.join(workbench.folder, name), text);
     await workbench.openFile(name);
   };
+  return { run, create, setting, select, open };
+}
+
+export default async function walk(workbench, step) {
+  await createServices(workbench, step);
+  await manageSecrets(workbench, step);
+  await labelNodes(workbench, step);
+  await deployToRealSwarm(workbench, step);
+  await closeLesson(workbench, step);
+}
+
+async function createServices(workbench, step) {
+  const { create } = editorActions(workbench);
 
   await step('the command palette finds each action by its usual keyword', async () => {
     await workbench.openContainer('Swarmscope');
@@ -78,6 +92,10 @@ export default async function walk(workbench, step) {
     assert.match((await workbench.tooltip('Services', /^api/)).text, /Next step[\s\S]*Show Logs[\s\S]*no database/);
     await workbench.shot('sick');
   });
+}
+
+async function manageSecrets(workbench, step) {
+  const { run, setting } = editorActions(workbench);
 
   await step('Update Settings adds a secret, a volume and a health check to a service', async () => {
     await run('Create Secret…');
@@ -125,6 +143,10 @@ export default async function walk(workbench, step) {
       .waitFor();
     await workbench.rows(data, 'no service uses it').waitFor({ state: 'detached' });
   });
+}
+
+async function labelNodes(workbench, step) {
+  const { run, create, select } = editorActions(workbench);
 
   await step('Edit Node Labels adds a label, and drain, restart and remove work on several selected rows', async () => {
     await run('Edit Node Labels…', 'swarm-2');
@@ -170,6 +192,10 @@ export default async function walk(workbench, step) {
       await workbench.row('Services', /^zoned\s*1\/1/);
     },
   );
+}
+
+async function deployToRealSwarm(workbench, step) {
+  const { run, open } = editorActions(workbench);
 
   await step(
     "This Isn’t a Stack File removes a file's code lenses, and Treat as a Stack File is then offered",
@@ -235,6 +261,10 @@ export default async function walk(workbench, step) {
     await workbench.shot('addresses');
     await workbench.press('Escape');
   });
+}
+
+async function closeLesson(workbench, step) {
+  const { run } = editorActions(workbench);
 
   await step("closing a lesson restores the user's own swarm", async () => {
     await run('Start a Lesson…', '1. Your first service');

@@ -51,6 +51,11 @@ async function offered(workbench, title) {
 }
 
 export default async function walk(workbench, step) {
+  await fixProblems(workbench, step);
+  await completeKeysAndSnippets(workbench, step);
+}
+
+async function fixProblems(workbench, step) {
   fs.writeFileSync(path.join(workbench.folder, 'faulty-stack.yml'), stack);
 
   await step("the Explorer's context menu offers Deploy Stack only for files named like stack files", async () => {
@@ -139,7 +144,9 @@ export default async function walk(workbench, step) {
     await workbench.page.locator('.monaco-hover:visible', { hasText: 'routing mesh' }).first().waitFor();
     await workbench.shot('hover-light');
   });
+}
 
+async function completeKeysAndSnippets(workbench, step) {
   await step('completion offers stack file keys, with an explanation', async () => {
     await workbench.press('Escape');
     await workbench.goTo(15, 23);

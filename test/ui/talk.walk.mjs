@@ -55,6 +55,15 @@ async function ask(workbench, frame, { from, node, name, type = 'A' }) {
 }
 
 export default async function walk(workbench, step) {
+  await createCollabnet(workbench, step);
+  await compareEndpointModes(workbench, step);
+  await deployGoDemo(workbench, step);
+  const vip = await resolveNames(workbench, step);
+  await scaleAndUpdate(workbench, step);
+  await surviveRestart(workbench, step, vip);
+}
+
+async function createCollabnet(workbench, step) {
   await step('TALK-13: the side bar shows a swarm of three nodes', async () => {
     const began = Date.now();
     await workbench.openContainer('Swarmscope');
@@ -81,7 +90,9 @@ export default async function walk(workbench, step) {
     assert.match(row, /10\.0\.3\.0\/24/);
     assert.match(row, /encrypted/);
   });
+}
 
+async function compareEndpointModes(workbench, step) {
   await step('TALK-10: a DNSRR service converges to 5 of 5 tasks', async () => {
     await createService(workbench, {
       name: 'wordpressapp',
@@ -143,7 +154,9 @@ export default async function walk(workbench, step) {
     assert.match(addresses[1], /^10\.0\.3\./);
     await workbench.shot('virtual-ips');
   });
+}
 
+async function deployGoDemo(workbench, step) {
   await step('TALK-14: go-demo runs on two new networks, and its database on one of them', async () => {
     await createNetwork(workbench, { name: 'proxy' });
     await createNetwork(workbench, { name: 'go-demo' });
@@ -175,7 +188,10 @@ export default async function walk(workbench, step) {
     await workbench.expand('Services', /^util/);
     await workbench.shot('util-tasks');
   });
+}
 
+/** Resolves the services' names from every node, and returns go-demo's virtual IP. */
+async function resolveNames(workbench, step) {
   let vip = '';
   await step('TALK-15: service names resolve to their virtual IPs from the util container on every node', async () => {
     await workbench.runCommand('Swarmscope: Ask DNS…');
@@ -203,7 +219,10 @@ export default async function walk(workbench, step) {
     const unknown = await ask(workbench, frame, { from: 'util', node: 'swarm-2', name: 'wordpressapp' });
     assert.match(unknown, /NXDOMAIN/, 'a service of a network that the container is not in');
   });
+  return vip;
+}
 
+async function scaleAndUpdate(workbench, step) {
   await step('TALK-16: after go-demo is scaled to five, tasks.go-demo resolves to five addresses', async () => {
     await (await workbench.row('Services', /^go-demo\s*1\//)).click();
     await workbench.rowMenu('Services', /^go-demo\s*1\//, 'Scale Service…');
@@ -247,7 +266,9 @@ export default async function walk(workbench, step) {
     );
     await workbench.shot('updated');
   });
+}
 
+async function surviveRestart(workbench, step, vip) {
   const everything = async () =>
     (await workbench.rowTexts('Services')).filter((text) => /^(go-demo|go-demo-db|util|wordpressapp) \d/.test(text));
   await step('the services, networks and DNS answers survive killing the extension host', async () => {

@@ -16,123 +16,134 @@ const rowLike = (workbench, view, text) =>
 const docker = spawnSync('docker', ['--version']).status === 0;
 
 export default async function walk(workbench, step) {
+  await useDockerInTerminals(workbench, step);
+  await manageAccess(workbench, step);
+  await useRealEngine(workbench, step);
+}
+
+async function useDockerInTerminals(workbench, step) {
+  await step('the extension opens no socket until the user asks for one', async () => {
+    await workbench.openContainer('Swarmscope');
+    await workbench.row('Nodes', 'swarm-1');
+    assert.deepEqual(workbench.sockets(), []);
+  });
+
+  await step('the first terminal offers the simulated swarm once, and accepting opens a private socket', async () => {
+    await workbench.runCommand('Terminal: Create New Terminal');
+    await workbench.notification('Use the simulated swarm');
+    await workbench.shot('offer');
+    assert.deepEqual(workbench.sockets(), []);
+    await workbench.notificationButton('Use the simulated swarm', 'Use in Terminals');
+    await workbench.notification('uses the simulated node swarm-1');
+    const [file] = await workbench.until(() => workbench.sockets(), 'a socket');
+    assert.equal(fs.statSync(file).mode & 0o777, 0o600);
+    assert.equal(fs.statSync(path.dirname(file)).mode & 0o077, 0);
+    assert.ok(Buffer.byteLength(file) <= 100, file);
+    await workbench.statusItem('swarm-1');
+    await workbench.shot('in-use');
+    await workbench.notificationButton('uses the simulated node swarm-1', 'Open Terminal');
+    await workbench.until(async () => (await workbench.notifications()).length === 0, 'no second offer');
+    // The new terminal gets the focus a moment after its tab appears.
+    const tabs = workbench.page.locator('.part.panel .monaco-list-row', { hasText: 'sh' });
+    await workbench.until(async () => (await tabs.count()) === 2, 'a second terminal');
+    await workbench.page.waitForTimeout(3_000);
+  });
+
+  if (docker) {
+    await step('changes by the real docker CLI show in the Services view, and the other way round', async () => {
+      await workbench.terminalShows(/[$#] *$/);
+      await workbench.terminalType('docker service create --detach --name web --replicas 2 nginx');
+      await rowLike(workbench, 'Services', /^web 2\/2/);
+      await workbench.terminalType('clear; docker service ls');
+      await workbench.terminalShows(/web +replicated +2\/2/);
+      await workbench.shot('docker-service-ls');
+      await workbench.rowMenu('Services', /^web/, 'Scale Service…');
+      await workbench.answer('Number of tasks', '3');
+      await rowLike(workbench, 'Services', /^web 3\/3/);
+      await workbench.terminalType('clear; docker service ls');
+      await workbench.terminalShows(/web +replicated +3\/3/);
+      await workbench.notification('web scaled to 3');
+      assert.equal((await workbench.notifications()).filter((text) => /web/.test(text)).length, 1);
+      await workbench.shot('scaled');
+    });
+
+    await step('existing terminals still reach the swarm after a reload', async () => {
+      const [before] = workbench.sockets();
+      await workbench.reload();
+      await workbench.statusItem('swarm-1');
+      await workbench.until(() => workbench.sockets().includes(before), 'the socket at its place');
+      // Waits until the terminals are restored. Otherwise the Focus Terminal command would open a new one.
+      await workbench.terminalShows(/web +replicated/);
+      await workbench.runCommand('Terminal: Focus Terminal');
+      await workbench.until(async () => {
+        await workbench.terminalType('clear; docker service ls --format "{{.Name}} {{.Replicas}}"');
+        return workbench
+          .until(async () => /web 3\/3/.test(await workbench.terminalText()), 'the list', 8_000)
+          .then(() => true);
+      }, 'docker after the reload');
+    });
+  }
+}
+
+async function manageAccess(workbench, step) {
   const ownDocker = async (action) => {
     await workbench.runCommand('Swarmscope: Use Your Own Docker Command…', action);
   };
+
+  await step("the status bar item's menu switches the docker command to another node", async () => {
+    await workbench.clearNotifications();
+    await (await workbench.statusItem('swarm-1')).click();
+    await workbench.quickRow(/Programs on this machine can use swarm-1/).click();
+    await workbench.question('The docker command in new terminals uses swarm-1');
+    await workbench.shot('terminal-actions');
+    await workbench.quickRow(/Choose another node/).click();
+    await workbench.question('Choose the node for the docker command');
+    await workbench.shot('choose-node');
+    await workbench.quickRow('swarm-2').click();
+    await workbench.statusItem('swarm-2');
+    await workbench.until(() => workbench.sockets().length === 2, 'a second socket');
+  });
+
+  await step('Use Your Own Docker Command creates and removes a Docker context for the simulation', async () => {
+    const contexts = () => workbench.homeFiles(/\.docker\/contexts\/meta\/[0-9a-f]{64}\/meta\.json$/);
+    await ownDocker(/Create a Docker context/);
+    await workbench.notification('docker --context swarmscope node ls');
+    assert.equal(contexts().length, 1);
+    await workbench.shot('context');
+    if (docker) {
+      await workbench.runCommand('Terminal: Focus Terminal');
+      await workbench.terminalType(
+        'clear; DOCKER_HOST= docker --context swarmscope info --format "{{.Name}} {{.Swarm.Nodes}}"',
+      );
+      await workbench.terminalShows(/^swarm-2 \d/m);
+    }
+    await ownDocker(/Remove the Docker context/);
+    await workbench.notification('swarmscope is removed');
+    assert.deepEqual(contexts(), []);
+  });
+
+  await step('Open Shell in Container on a task opens a working shell', async () => {
+    await workbench.openContainer('Swarmscope');
+    await workbench.expand('Services', /^web/);
+    await workbench.rowMenu('Services', /^web\.1/, 'Open Shell in Container');
+    await workbench.terminalShows(/[$#] *$/);
+    await workbench.terminalType('hostname');
+    await workbench.terminalShows(/^[0-9a-f]{12}$/m);
+    await workbench.shot('shell');
+  });
+
+  await step('"Stop using the swarm" closes all sockets', async () => {
+    await ownDocker(/Stop using the swarm/);
+    await workbench.until(() => workbench.sockets().length === 0, 'the sockets to go');
+    await workbench.shot('stopped');
+  });
+}
+
+async function useRealEngine(workbench, step) {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'real-'));
   const socket = path.join(folder, 'd.sock');
   let server;
   try {
-    await step('the extension opens no socket until the user asks for one', async () => {
-      await workbench.openContainer('Swarmscope');
-      await workbench.row('Nodes', 'swarm-1');
-      assert.deepEqual(workbench.sockets(), []);
-    });
-
-    await step('the first terminal offers the simulated swarm once, and accepting opens a private socket', async () => {
-      await workbench.runCommand('Terminal: Create New Terminal');
-      await workbench.notification('Use the simulated swarm');
-      await workbench.shot('offer');
-      assert.deepEqual(workbench.sockets(), []);
-      await workbench.notificationButton('Use the simulated swarm', 'Use in Terminals');
-      await workbench.notification('uses the simulated node swarm-1');
-      const [file] = await workbench.until(() => workbench.sockets(), 'a socket');
-      assert.equal(fs.statSync(file).mode & 0o777, 0o600);
-      assert.equal(fs.statSync(path.dirname(file)).mode & 0o077, 0);
-      assert.ok(Buffer.byteLength(file) <= 100, file);
-      await workbench.statusItem('swarm-1');
-      await workbench.shot('in-use');
-      await workbench.notificationButton('uses the simulated node swarm-1', 'Open Terminal');
-      await workbench.until(async () => (await workbench.notifications()).length === 0, 'no second offer');
-      // The new terminal gets the focus a moment after its tab appears.
-      const tabs = workbench.page.locator('.part.panel .monaco-list-row', { hasText: 'sh' });
-      await workbench.until(async () => (await tabs.count()) === 2, 'a second terminal');
-      await workbench.page.waitForTimeout(3_000);
-    });
-
-    if (docker) {
-      await step('changes by the real docker CLI show in the Services view, and the other way round', async () => {
-        await workbench.terminalShows(/[$#] *$/);
-        await workbench.terminalType('docker service create --detach --name web --replicas 2 nginx');
-        await rowLike(workbench, 'Services', /^web 2\/2/);
-        await workbench.terminalType('clear; docker service ls');
-        await workbench.terminalShows(/web +replicated +2\/2/);
-        await workbench.shot('docker-service-ls');
-        await workbench.rowMenu('Services', /^web/, 'Scale Service…');
-        await workbench.answer('Number of tasks', '3');
-        await rowLike(workbench, 'Services', /^web 3\/3/);
-        await workbench.terminalType('clear; docker service ls');
-        await workbench.terminalShows(/web +replicated +3\/3/);
-        await workbench.notification('web scaled to 3');
-        assert.equal((await workbench.notifications()).filter((text) => /web/.test(text)).length, 1);
-        await workbench.shot('scaled');
-      });
-
-      await step('existing terminals still reach the swarm after a reload', async () => {
-        const [before] = workbench.sockets();
-        await workbench.reload();
-        await workbench.statusItem('swarm-1');
-        await workbench.until(() => workbench.sockets().includes(before), 'the socket at its place');
-        // Waits until the terminals are restored. Otherwise the Focus Terminal command would open a new one.
-        await workbench.terminalShows(/web +replicated/);
-        await workbench.runCommand('Terminal: Focus Terminal');
-        await workbench.until(async () => {
-          await workbench.terminalType('clear; docker service ls --format "{{.Name}} {{.Replicas}}"');
-          return workbench
-            .until(async () => /web 3\/3/.test(await workbench.terminalText()), 'the list', 8_000)
-            .then(() => true);
-        }, 'docker after the reload');
-      });
-    }
-
-    await step("the status bar item's menu switches the docker command to another node", async () => {
-      await workbench.clearNotifications();
-      await (await workbench.statusItem('swarm-1')).click();
-      await workbench.quickRow(/Programs on this machine can use swarm-1/).click();
-      await workbench.question('The docker command in new terminals uses swarm-1');
-      await workbench.shot('terminal-actions');
-      await workbench.quickRow(/Choose another node/).click();
-      await workbench.question('Choose the node for the docker command');
-      await workbench.shot('choose-node');
-      await workbench.quickRow('swarm-2').click();
-      await workbench.statusItem('swarm-2');
-      await workbench.until(() => workbench.sockets().length === 2, 'a second socket');
-    });
-
-    await step('Use Your Own Docker Command creates and removes a Docker context for the simulation', async () => {
-      const contexts = () => workbench.homeFiles(/\.docker\/contexts\/meta\/[0-9a-f]{64}\/meta\.json$/);
-      await ownDocker(/Create a Docker context/);
-      await workbench.notification('docker --context swarmscope node ls');
-      assert.equal(contexts().length, 1);
-      await workbench.shot('context');
-      if (docker) {
-        await workbench.runCommand('Terminal: Focus Terminal');
-        await workbench.terminalType(
-          'clear; DOCKER_HOST= docker --context swarmscope info --format "{{.Name}} {{.Swarm.Nodes}}"',
-        );
-        await workbench.terminalShows(/^swarm-2 \d/m);
-      }
-      await ownDocker(/Remove the Docker context/);
-      await workbench.notification('swarmscope is removed');
-      assert.deepEqual(contexts(), []);
-    });
-
-    await step('Open Shell in Container on a task opens a working shell', async () => {
-      await workbench.openContainer('Swarmscope');
-      await workbench.expand('Services', /^web/);
-      await workbench.rowMenu('Services', /^web\.1/, 'Open Shell in Container');
-      await workbench.terminalShows(/[$#] *$/);
-      await workbench.terminalType('hostname');
-      await workbench.terminalShows(/^[0-9a-f]{12}$/m);
-      await workbench.shot('shell');
-    });
-
-    await step('"Stop using the swarm" closes all sockets', async () => {
-      await ownDocker(/Stop using the swarm/);
-      await workbench.until(() => workbench.sockets().length === 0, 'the sockets to go');
-      await workbench.shot('stopped');
-    });
-
     await step('a real engine is marked as REAL, and an open Swarm terminal stays with the simulation', async () => {
       server = await serve(socket);
       await workbench.press('Mod+K', 'x');

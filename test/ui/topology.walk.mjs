@@ -6,7 +6,8 @@ import { makeNetwork, makeWeb } from './web-service.mjs';
 
 export const options = { theme: 'dark', viewport: { width: 1280, height: 800 }, settings: { 'swarmscope.speed': 10 } };
 
-export default async function walk(workbench, step) {
+/** Returns helpers that operate the topology. */
+function topologyActions(workbench) {
   const page = () => workbench.webview('#counts');
   const shows = async (selector, text) => (await page()).locator(selector, { hasText: text }).first().waitFor();
   /** Selects an object by searching for its name. */
@@ -22,6 +23,18 @@ export default async function walk(workbench, step) {
     await (await page()).locator('#details-actions button', { hasText: 'More…' }).click();
     await workbench.menuItem(item);
   };
+  return { page, shows, choose, menu };
+}
+
+export default async function walk(workbench, step) {
+  await changeSwarm(workbench, step);
+  await navigateAndTrace(workbench, step);
+  await exportAndShowTables(workbench, step);
+  await showPast(workbench, step);
+}
+
+async function changeSwarm(workbench, step) {
+  const { page, shows, choose, menu } = topologyActions(workbench);
 
   await step("the topology opens from the Nodes view's title bar, and counts nodes, services and tasks", async () => {
     await workbench.openContainer('Swarmscope');
@@ -109,6 +122,10 @@ export default async function walk(workbench, step) {
     await workbench.notificationButton('swarm-2 is paused', 'Undo');
     await shows('#details-facts dd', 'Active');
   });
+}
+
+async function navigateAndTrace(workbench, step) {
+  const { page, shows } = topologyActions(workbench);
 
   await step(
     'arrow keys move through the topology with spoken labels, Enter opens details and Escape closes them',
@@ -138,6 +155,10 @@ export default async function walk(workbench, step) {
     await workbench.shot('traced');
     await frame.locator('#trace-open').click();
   });
+}
+
+async function exportAndShowTables(workbench, step) {
+  const { page, shows } = topologyActions(workbench);
 
   await step('the topology is saved as SVG and as PNG', async () => {
     await (await page()).locator('#svg').click();
@@ -179,6 +200,10 @@ export default async function walk(workbench, step) {
       await workbench.shot('table');
     },
   );
+}
+
+async function showPast(workbench, step) {
+  const { page, shows } = topologyActions(workbench);
 
   await step(
     "going back in time re-runs the topology's trace, and its tab title updates even in the background",

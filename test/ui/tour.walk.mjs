@@ -13,6 +13,13 @@ const rowLike = (workbench, view, text) =>
   workbench.until(async () => (await workbench.rowTexts(view)).find((row) => text.test(row)), `${text} in ${view}`);
 
 export default async function walk(workbench, step) {
+  await createServicesAndNetworks(workbench, step);
+  await inspectRows(workbench, step);
+  await undoChanges(workbench, step);
+  await checkAccessibility(workbench, step);
+}
+
+async function createServicesAndNetworks(workbench, step) {
   await step('the empty Services view explains itself and offers Create Service', async () => {
     await workbench.openContainer('Swarmscope');
     await workbench.row('Nodes', 'swarm-1');
@@ -73,7 +80,9 @@ export default async function walk(workbench, step) {
     await workbench.shot('network-in-use');
     await workbench.clearNotifications();
   });
+}
 
+async function inspectRows(workbench, step) {
   await step('every kind of row has a tooltip in Markdown', async () => {
     await workbench.expand('Services', /^db/);
     await workbench.expand('Networks', /^backend/);
@@ -137,7 +146,9 @@ export default async function walk(workbench, step) {
     );
     await workbench.shot('logs');
   });
+}
 
+async function undoChanges(workbench, step) {
   await step('Undo in the notification reverts scaling a service', async () => {
     await workbench.rowMenu('Services', /^web/, 'Scale Service…');
     await workbench.answer('Number of tasks', '4');
@@ -157,7 +168,9 @@ export default async function walk(workbench, step) {
     await rowLike(workbench, 'Services', /^other 1\/1 · .*nginx:latest/);
     await workbench.shot('rolled-back');
   });
+}
 
+async function checkAccessibility(workbench, step) {
   await step('the side bar has no accessibility findings of its own', async () => {
     // Ignores findings in VS Code's own markup. It nests buttons in a view's header, which is a button too. It also
     // puts no space between a row's label and description, so the text differs from the row's accessible name.
