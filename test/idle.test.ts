@@ -34,7 +34,7 @@ function idleEvents(nodes: number, replicas: number): number {
 }
 
 describe('an idle cluster', () => {
-  it('an idle cluster runs at most 2 events an hour, with 40 nodes and 200 tasks as with 3 nodes', () => {
+  it('an idle cluster of 3 or 40 nodes runs at most 2 simulation events an hour', () => {
     const small = idleEvents(3, 3);
     const large = idleEvents(40, 160);
     expect(large).toBeLessThanOrEqual(2);

@@ -154,7 +154,7 @@ export async function startServer(options) {
   // Kills the detached group on exit, as it would otherwise outlive the launcher. See also exitOnSignals.
   const onExit = () => signalGroup('SIGKILL');
   process.once('exit', onExit);
-  /** Ends the server with its extension host and terminals; `hard` leaves them no time to save anything. */
+  /** Stops the server, its extension host and its terminals. With `hard`, kills them before they can save anything. */
   const stop = async ({ hard = false } = {}) => {
     if (!hard) {
       signalGroup('SIGTERM');

@@ -13,16 +13,10 @@ export default async function walk(workbench, step) {
     await workbench.openContainer('Swarmscope');
     for (const name of names) await workbench.row('Networks', name);
   };
-  /**
-   * Returns the notifications, except those from `createNetwork` and the progress that a slow machine shows while
-   * opening the swarm.
-   */
+  /** Returns the notifications, except `createNetwork`'s and the restore progress that slow machines show. */
   const told = async () =>
     (await workbench.notifications()).filter((text) => !/Restoring the swarm|^Network \S+ created/.test(text));
-  /**
-   * Kills the extension host. Waits first, because a kill within two seconds after a replay counts as a crash of that
-   * replay.
-   */
+  /** Kills the extension host. Waits first, as a kill within two seconds of a replay counts as that replay's crash. */
   const killHost = async (meanwhile) => {
     await workbench.until(() => !fs.existsSync(`${journal()}.opening`), 'the end of the replay');
     await workbench.killExtensionHost(meanwhile);
@@ -62,58 +56,52 @@ export default async function walk(workbench, step) {
     await networks('at-once', 'later', 'after-cut');
   });
 
-  await step(
-    'after a corrupt journal line, earlier changes are restored, the file is set aside, and the user is notified',
-    async () => {
-      let damaged = '';
-      // This last change is only in the journal, not yet in a stored snapshot.
-      await createNetwork('behind-garbage');
-      await killHost(() => {
-        const all = lines();
-        const at = all.findIndex((line) => line.includes('"behind-garbage"'));
-        assert.ok(at > 0);
-        damaged = [...all.slice(0, at), '\u0000garbage', ...all.slice(at), ''].join('\n');
-        fs.writeFileSync(journal(), damaged);
-      });
-      await networks('at-once');
-      const toast = await workbench.notification('The saved swarm is damaged');
-      assert.match(await toast.innerText(), /cluster\.damaged-1\.jsonl/);
-      await workbench.shot('damaged');
-      assert.equal(await workbench.rows('Networks', 'behind-garbage').count(), 0);
-      assert.equal(fs.readFileSync(path.join(path.dirname(journal()), 'cluster.damaged-1.jsonl'), 'utf8'), damaged);
-      await workbench.clearNotifications();
-    },
-  );
+  await step('a corrupt journal is restored up to the bad line, kept as a backup, and reported', async () => {
+    let damaged = '';
+    // This last change is only in the journal, not yet in a stored snapshot.
+    await createNetwork('behind-garbage');
+    await killHost(() => {
+      const all = lines();
+      const at = all.findIndex((line) => line.includes('"behind-garbage"'));
+      assert.ok(at > 0);
+      damaged = [...all.slice(0, at), '\u0000garbage', ...all.slice(at), ''].join('\n');
+      fs.writeFileSync(journal(), damaged);
+    });
+    await networks('at-once');
+    const toast = await workbench.notification('The saved swarm is damaged');
+    assert.match(await toast.innerText(), /cluster\.damaged-1\.jsonl/);
+    await workbench.shot('damaged');
+    assert.equal(await workbench.rows('Networks', 'behind-garbage').count(), 0);
+    assert.equal(fs.readFileSync(path.join(path.dirname(journal()), 'cluster.damaged-1.jsonl'), 'utf8'), damaged);
+    await workbench.clearNotifications();
+  });
 
-  await step(
-    'the swarm can be opened without a journal entry whose replay hangs, and warns about ineffective changes',
-    async () => {
-      const sent = { node: 'swarm-1', headers: { 'content-type': 'application/json' }, accepted: true };
-      const body = {
-        Name: 'busy',
-        TaskTemplate: { ContainerSpec: { Image: 'python:3', Args: ['python', '-c', '9**9**9'] } },
-      };
-      const opened = killHost(() => {
-        const t = 1 + Math.max(...lines().map((line) => JSON.parse(line).t ?? 0));
-        const entries = [
-          { t, ...sent, method: 'POST', path: '/services/create', body },
-          { t: t + 3_600e6, ...sent, method: 'DELETE', path: '/networks/bridge' },
-        ];
-        for (const entry of entries) fs.appendFileSync(journal(), `${JSON.stringify(entry)}\n`);
-        fs.writeFileSync(`${journal()}.opening`, `${t} ${crc32(JSON.stringify(entries[0]))}`.padEnd(32));
-      });
-      const leaveOut = async () => {
-        const toast = await workbench.notification('didn’t get past POST /services/create');
-        await workbench.shot('stuck');
-        await toast.getByText('Open Without It').click();
-      };
-      await Promise.all([opened, leaveOut()]);
-      await workbench.notification('have no effect in the restored swarm');
-      await networks('at-once');
-      await workbench.shot('left-out');
-      await workbench.clearNotifications();
-    },
-  );
+  await step('a journal entry whose replay hangs can be skipped, with a warning about lost changes', async () => {
+    const sent = { node: 'swarm-1', headers: { 'content-type': 'application/json' }, accepted: true };
+    const body = {
+      Name: 'busy',
+      TaskTemplate: { ContainerSpec: { Image: 'python:3', Args: ['python', '-c', '9**9**9'] } },
+    };
+    const opened = killHost(() => {
+      const t = 1 + Math.max(...lines().map((line) => JSON.parse(line).t ?? 0));
+      const entries = [
+        { t, ...sent, method: 'POST', path: '/services/create', body },
+        { t: t + 3_600e6, ...sent, method: 'DELETE', path: '/networks/bridge' },
+      ];
+      for (const entry of entries) fs.appendFileSync(journal(), `${JSON.stringify(entry)}\n`);
+      fs.writeFileSync(`${journal()}.opening`, `${t} ${crc32(JSON.stringify(entries[0]))}`.padEnd(32));
+    });
+    const leaveOut = async () => {
+      const toast = await workbench.notification('didn’t get past POST /services/create');
+      await workbench.shot('stuck');
+      await toast.getByText('Open Without It').click();
+    };
+    await Promise.all([opened, leaveOut()]);
+    await workbench.notification('have no effect in the restored swarm');
+    await networks('at-once');
+    await workbench.shot('left-out');
+    await workbench.clearNotifications();
+  });
 
   await step('a second window on the same folder follows the swarm read-only, and can take it over', async () => {
     const owner = () => fs.readFileSync(`${journal()}.lock`, 'utf8');

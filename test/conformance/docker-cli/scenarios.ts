@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { splitWords } from '../../../src/stack';
 
-/** A docker command of a scenario. */
+/** A docker command line from a scenario file, with its parsed arguments and stdin. */
 export interface Typed {
   readonly line: string;
   readonly args: readonly string[];

@@ -52,7 +52,7 @@ export function provideEngine() {
   }
 }
 
-/** Does the part of the packages' installation scripts that the engine needs. */
+/** Performs the steps of the Debian packages' install scripts that the engine needs. */
 function configure(top) {
   fs.rmSync(path.join(top, 'var/run'), { recursive: true, force: true });
   fs.symlinkSync('../run', path.join(top, 'var/run'));
