@@ -9,8 +9,8 @@ import { buildPages } from '../guests/languages/node/front-end';
 import { changeProject, readManifest } from '../guests/languages/node/npm';
 
 /**
- * Build tools that create the files that a Dockerfile copies into an image. They do only that much, and refuse
- * everything else.
+ * Prints a build tool's version, and refuses any other command. The tools in this file only create the files that a
+ * Dockerfile copies into an image.
  */
 const refused: Program = (process) => {
   const { argv, stderr } = process;

@@ -74,7 +74,7 @@ export const withDockerProcesses = (program: Program): Program =>
       if (number === 19) throw new Error("the simulation can't freeze a process: use docker pause");
       if (pid === dockerd.pid) yield* signalEngine(process, number);
       else {
-        // An earlier signal may have ended the process.
+        // Ignores errors, because an earlier signal may have ended the process.
         yield* waitFor(
           labOf(process)
             .signal(hostname, pid, number)

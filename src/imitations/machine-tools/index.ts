@@ -138,8 +138,8 @@ export const machineTools: MachineTools = {
   programs,
   wrappers: { docker: withSocket, 'docker-compose': withSocket },
   installed: installedProgram,
-  // Alpine's commands run on any machine, but a script that looks for them finds them only on Alpine. `dialog` and
-  // `whiptail` are hidden without a terminal, so a script uses its fallback.
+  // Hides Alpine's commands from lookups on other systems, although they still run there. Also hides `dialog` and
+  // `whiptail` without a terminal, so that a script uses its fallback.
   hides: (name, process) =>
     (/^(?:rc-|setup-apk)/.test(name) && !isAlpine(process.fs)) ||
     (/^(?:dialog|whiptail)$/.test(name) && !terminalOf(process)),

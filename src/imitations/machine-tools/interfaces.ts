@@ -52,8 +52,8 @@ function* changed(process: Process, own: LabNode): Run<number | undefined> {
 }
 
 /**
- * Wraps a program that shows or changes interfaces, for a simulated machine. `eth0` (or the name that the script uses)
- * has the machine's address, followed by the engine's bridges.
+ * Wraps a program that shows or changes network interfaces, for a simulated machine. The first interface is `eth0` (or
+ * the name that the script uses) with the machine's address; the engine's bridges follow.
  */
 export function ofMachine(program: Program): Program {
   return function* (process) {

@@ -130,13 +130,13 @@ it('a machine keeps the sshd, sudoers, sysctl and crontab settings that a script
   );
 });
 
-it('machines that a script joins to the swarm start outside of it', async () => {
+it("machines on which a script runs swarm join aren't members of the swarm beforehand", async () => {
   const { out } = await runFile(`T=$(docker swarm join-token -q worker)
     for one in worker1 10.1.1.7; do ssh $one "docker swarm join --token $T swarm-1:2377"; done; docker node ls -q | wc -l`);
   expect(out).toBe(`${'This node joined a swarm as a worker.\n'.repeat(2)}3\n`);
 });
 
-it("the machines' initial state also depends on scripts that a script calls indirectly", async () => {
+it("the machines' initial swarm membership also depends on scripts that a script calls indirectly", async () => {
   fs.mkdirSync(path.join(cwd, 'deep/lib'), { recursive: true });
   fs.writeFileSync(path.join(cwd, 'deep/all.sh'), '. ./lib/init.sh\n[ -z "$1" ] || bash all.sh');
   fs.writeFileSync(path.join(cwd, 'deep/lib/init.sh'), 'docker swarm init > /dev/null');
@@ -275,7 +275,7 @@ it("an engine's log-driver and log-opt flags set its containers' default logging
   expect(out).toBe('local\n{local map[max-size:1m]}\n');
 });
 
-it("machines that a script only tells to leave the swarm don't cost it its quorum", async () => {
+it('the swarm keeps its quorum when a script runs swarm leave on machines that it names nowhere else', async () => {
   const { status } = await runText(
     '#!/bin/bash -e\nfor n in 1 2; do ssh 10.9.0.1$n docker swarm leave -f; done\nsleep 30; docker node ls',
   );

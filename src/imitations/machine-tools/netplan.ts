@@ -24,8 +24,8 @@ function addressesIn(text: string): readonly string[] {
 }
 
 /**
- * Imitates `netplan apply` and `try`, which add static addresses to a machine's own. Outside a login they do nothing,
- * because a tutorial then shows only once what the reader does on each machine.
+ * Imitates `netplan apply` and `try`, which add static addresses to a machine. They have an effect only in a login to a
+ * machine: without one, a tutorial shows a single example of what the reader does on every machine.
  */
 export const netplan: Program = function* (process) {
   const { argv, fs, hostname } = process;

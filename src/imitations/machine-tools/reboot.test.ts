@@ -67,7 +67,7 @@ it('a manager that was down during an unlock key rotation still needs the old ke
   expect(out).toBe('1\n0\n0\n');
 });
 
-it('ssh can reboot machines that a loop names for the first time', async () => {
+it("ssh can reboot machines that don't exist until a loop generates their addresses", async () => {
   const { out } = await run('for n in 1 2; do ssh 10.0.0.$n reboot; echo $?; done');
   expect(out).toBe('0\n0\n');
 });

@@ -103,7 +103,7 @@ it("containers get the engine's DNS servers, macvlan can use docker0, and dind n
   );
 });
 
-it('a swarm in dind serves its own tasks, and its errors get no hint about the simulated swarm', async () => {
+it('a swarm inside dind serves its own tasks, and its errors lack the hint about the outer simulated swarm', async () => {
   const { out, err } = await run(`
     for name in one two; do
       docker run -dq --privileged --name $name -h $name -p 8080:8080 docker:dind > /dev/null; sleep 10
@@ -115,7 +115,7 @@ it('a swarm in dind serves its own tasks, and its errors get no hint about the s
   expect(err).toMatch(/^(?:.*another one\.\n){3}# The simulated swarm is there already/);
 });
 
-it("ssh reaches swarm nodes by a tutorial's names, and input lines that never ran are reported", async () => {
+it("ssh reaches nodes by a tutorial's host names, and the shell reports input lines that never ran", async () => {
   fs.writeFileSync(
     path.join(cwd, 'named'),
     `docker node update --label-add a=b node2\nssh node3 true\ndocker node ls --format {{.Hostname}}

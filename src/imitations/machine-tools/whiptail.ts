@@ -136,7 +136,8 @@ export const whiptail: Program = function* (process) {
     const isOn = box !== 'menu' && (isDialog ? /^on$/i : /^(?:1|on|yes)$/i).test(others[0]!);
     return { tag, isOn, key: `${at + 1}`, text: options.has('notags') ? item : `${tag}  ${item}` };
   });
-  // Numbers and single letters as tags serve as the keys, so that a typed number is never ambiguous.
+  // If all tags are numbers or single letters, the user types the tag instead of a row number, so that a typed number
+  // is never ambiguous.
   const keys = rows.map(({ tag }) => /^(\d+|[a-z])[.)]?$/i.exec(tag.trim())?.[1]);
   if (!keys.includes(undefined) && new Set(keys).size === keys.length && !options.has('notags'))
     for (const [at, row] of rows.entries()) [row.key, row.text] = [keys[at]!, row.text.slice(row.tag.length + 2)];

@@ -27,7 +27,10 @@ export function objectIn(text = '', parse: (text: string) => unknown = JSON.pars
   }
 }
 
-/** Returns true if a mount of an assumed host folder, whose content is unknown, may supply files at or below a path. */
+/**
+ * Returns true if files at or below a path may come from a bind-mounted host folder whose contents the simulation
+ * doesn't know.
+ */
 export const isAssumed = ({ machine }: Process, path: string): boolean =>
   (machine?.mounts ?? []).some(
     ({ assumed, target }) => assumed && (`${path}/`.startsWith(`${target}/`) || target.startsWith(`${path}/`)),
@@ -62,8 +65,8 @@ export class Kept<Data> {
       process.fs.write(file, this.#unwritten);
       this.#unwritten = undefined;
     } catch {
-      // Ignores the failed write. A real server wouldn't have started, but the simulation may have guessed the folder's
-      // owner wrongly.
+      // Ignores the failed write. A real server wouldn't have started with an unwritable folder, but the simulation may
+      // have guessed the folder's owner wrongly.
     }
     return reply;
   }

@@ -51,8 +51,8 @@ export function isOfRootAlone({ fs, user }: Process, file: string, settings = ''
 }
 
 /**
- * Builds a proxy's health check request. The simulation sends one with each request, so it must not advance a load
- * balancer, which would then skip tasks.
+ * Builds a proxy's health check request. The simulation sends a check with every client request, so the check must not
+ * advance a load balancer's round robin, which would then skip tasks.
  */
 export const checkRequest = (path: string, host: string): HttpRequest =>
   httpRequest(path, { headers: { host }, isProbe: true, isSequel: true, isConfigured: true });

@@ -6,8 +6,8 @@ import { candidatesOf, known } from '../../../simulation/unix/programs/dns/dns-c
 import { staysOpen } from '../../../simulation/unix/programs/http/kept-connections';
 
 /**
- * A proxy's pool of keep-alive connections, which close after `idleLimit` idle seconds. `setting` names the option that
- * would spread the requests instead.
+ * A proxy's pool of keep-alive connections, which close after `idleLimit` idle seconds. An open connection keeps
+ * requests on one task; `setting` names the proxy option that would spread them over all tasks.
  */
 export class KeepAlive {
   readonly #connections = new Connections();

@@ -3,7 +3,7 @@ import { emptyFolder } from '../../../program/sh/testing/empty-folder';
 
 const { run, printed } = emptyFolder();
 
-it("a proxy's health checks don't skew the routing mesh's round robin", async () => {
+it("a proxy's health checks don't make the routing mesh's round robin skip tasks", async () => {
   expect(
     await printed(`docker service create -q --replicas 2 -p 8080:80 traefik/whoami > /dev/null
     printf "defaults\\n mode http\\nlisten f\\n bind :80\\n option httpchk GET /\\n server a $(hostname -i):8080 check\\n" > h.cfg

@@ -118,7 +118,7 @@ class MachineServers {
     try {
       return name === 'nginx' ? new Nginx(process) : new Haproxy(process);
     } catch {
-      // The configuration became invalid after the server started.
+      // The configuration became invalid after the server started, so the request is treated as if nothing listened.
       return undefined;
     }
   }

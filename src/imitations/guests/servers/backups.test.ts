@@ -90,7 +90,7 @@ it('redis-server --daemonize runs in the background, and a build that waits for 
   expect(err).toContain('no server runs in a simulated build');
 });
 
-it('a machine prints notes for unsimulated effects of swarm backups, sysctl, yum and a delayed shutdown', async () => {
+it('the shell warns about an empty swarm backup, and that ip_forward, yum search and shutdown +5 are unsimulated', async () => {
   const { out, err } = await run(`
     cp -a /var/lib/docker/swarm /opt; : > /opt/swarm/raft/wal*/*.wal; systemctl -q stop docker; /etc/init.d/docker start; echo - >&2
     systemctl -q stop docker; rm -r /var/lib/docker/swarm; cp -a /opt/swarm /var/lib/docker; systemctl start docker; systemctl restart docker

@@ -10,7 +10,7 @@ const grafana = `${status}; g() { curl -su admin:admin -H content-type:applicati
 const query = 'q() { curl -s "localhost/query?db=a&$2" --data-urlencode "q=$1"; }';
 const unknown = "The simulation doesn't know this part of the API";
 
-it("Grafana requires the password from its volume's first start, unless unread settings may change it", async () => {
+it("Grafana keeps the password from its volume's first start, unless unsimulated settings may change it", async () => {
   const { out } = await run(`${status}; echo secret > pw
     ${start('--name app -p 80:3000 -v data:/var/lib/grafana -v $PWD/pw:/pw -e GF_SECURITY_ADMIN_USER=ann -e GF_SECURITY_ADMIN_PASSWORD__FILE=/pw grafana/grafana')}
     c localhost/api/health; c localhost/login; c localhost/api/org; c -u admin:admin localhost/api/org; c -H 'Authorization: Bearer x' localhost/api/org

@@ -157,7 +157,7 @@ it('whoami sends no delayed response after its container is killed', async () =>
   expect(out).toBe('52\n');
 });
 
-it('the tools in server images exit, and elasticsearch-certutil writes archives that unzip extracts', async () => {
+it("tools such as kibana-plugin exit instead of serving, and unzip extracts elasticsearch-certutil's archives", async () => {
   const { out } = await run(`r() { timeout 60 docker run -q --rm "$@" 2>&1; }; es=elasticsearch:8.15.0
     r -u 0 -v certs:/c $es /usr/share/elasticsearch/bin/elasticsearch-certutil ca --silent --pem --out /c/ca.zip
     r -u 0 -v certs:/c $es bash -c 'cd /c; unzip -q ca.zip; printf "instances:\\n- name: elasticsearch\\n" > in.yml

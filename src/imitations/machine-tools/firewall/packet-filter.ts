@@ -58,7 +58,8 @@ function meets(option: string, value: string, packet: Packet, machines: readonly
     );
   const isInRange = (number: number) =>
     some((range) => Number(range.split(':')[0]) <= number && number <= Number(range.split(':').at(-1) || 65_535));
-  // An unknown address can't be evaluated: a script may use the addresses of its author's real nodes.
+  // A condition on an address that no simulated machine has can't be evaluated: the script may mean one of its author's
+  // real nodes.
   if (option === '-s' || option === '-d')
     return machines.some(isAt) ? isAt(option === '-s' ? packet.from : packet.to) : undefined;
   if (option === '-p') return ['all', packet.protocol].includes(value.toLowerCase().replace(/^50$/, 'esp'));

@@ -136,7 +136,8 @@ function asked(process: Process, repository: Repository, verb: string, words: re
       const commit = repository.commitOf('HEAD') ?? '';
       const [tag] = [...tags].find(([, one]) => one === commit) ?? [];
       const end = words.includes('--dirty') && !isClean() ? '-dirty' : '';
-      // The distance to the last tag is in packed objects, which aren't read.
+      // `git describe` is simulated only for a tagged commit or a repository without tags. The distance to the last tag
+      // is in packed objects, which aren't read.
       if (tag !== undefined || tags.size > 0) return tag === undefined ? undefined : tell(`${tag}${end}`);
       if (words.includes('--always')) return tell(`${commit.slice(0, 7)}${end}`);
       stderr('fatal: No names found, cannot describe anything.\n');
@@ -148,7 +149,7 @@ function asked(process: Process, repository: Repository, verb: string, words: re
     case 'pull':
       stdout('Already up to date.\n');
       return 0;
-    // These subcommands succeed only if they have nothing to do.
+    // Subcommands that would change files, such as `reset`, succeed only if there is nothing to change.
     case 'reset': {
       const commit = repository.commitOf(operands[0] ?? 'HEAD');
       if (!words.includes('--hard') || !commit || commit !== repository.commitOf('HEAD') || !isClean())

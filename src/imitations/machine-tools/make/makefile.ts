@@ -42,7 +42,10 @@ export class Makefile {
   first: string | undefined;
   /** The open conditionals. `holds` is true if the current branch applies, and `done` once any branch has. */
   readonly #conditions: { holds: boolean; done: boolean }[] = [];
-  /** The targets that the next recipe lines belong to. `#former` has those that still have an earlier rule's recipe. */
+  /**
+   * The targets that the next recipe lines belong to. `#former` lists those targets that still have the recipe of an
+   * earlier rule.
+   */
   #open: readonly string[] = [];
   readonly #former = new Set<string>();
 

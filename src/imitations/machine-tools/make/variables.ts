@@ -243,7 +243,7 @@ export class Variables {
       case 'call': {
         const given: string[] = [];
         for (const word of words) given.push(yield* this.expand(word));
-        // Hides the arguments of an enclosing `$(call)`.
+        // Sets at least `$(0)` to `$(9)`, to hide the arguments of an enclosing `$(call)`.
         const own = Array.from(
           { length: Math.max(10, given.length) },
           (_, at) => [String(at), given[at] ?? ''] as const,

@@ -45,7 +45,7 @@ const bringsMore = (packages: readonly string[], fs: Files): boolean =>
 
 const versionOf = (name: string): string => debianPackage(name)?.version ?? '1.0-1';
 
-/** The lines that each package manager prints before, for and after the packages. */
+/** The output of each package manager: its opening lines, its line per package, and its closing lines. */
 const apt = {
   before: 'Reading package lists...\nBuilding dependency tree...\nReading state information...\n',
   of: (name: string) => `${name} is already the newest version.\n`,

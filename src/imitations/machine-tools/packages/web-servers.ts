@@ -44,7 +44,7 @@ function* startOf(process: Process, file: string, whole: string): Run<StartedSer
 
 /** Returns a port that the server needs but another program on the machine already uses. */
 function* takenPort(process: Process, name: MachineServer, { ports }: StartedServer): Run<number | undefined> {
-  // A stopped engine holds no ports, and can't be asked for a list.
+  // If the engine is stopped, it occupies no ports and can't be asked for its published ones.
   if ((yield* ownMachine(process))?.power !== 'on') return undefined;
   const others = (yield* process.outside!.listeners(process)).filter(
     ({ protocol, by }) => protocol === 'tcp' && by?.name !== name,
@@ -112,7 +112,7 @@ function textsFrom(fs: Files, file: string): string {
   try {
     readTexts(fs, file, texts);
   } catch {
-    // The configuration test reports the error later.
+    // Ignores an invalid file here, because the configuration test reports the error later.
   }
   return [...texts.values()].join('\n');
 }

@@ -47,7 +47,7 @@ function* poolOf(process: Process, machine: string): Run<Pool> {
     const pool = JSON.parse(text, (key, value) => (/^(?:options|peers|volumes)$/.test(key) ? new Map(value) : value));
     if (isPool(pool)) return pool;
   } catch {
-    // The error below reports that a user has damaged the file.
+    // Falls through to the error below, which reports the file as damaged.
   }
   throw new Failure(`${poolFile} on ${machine} is damaged: remove it, and probe the peers again`);
 }

@@ -67,7 +67,7 @@ function* addShare(process: Process, share: Share): Run {
 function* mountVolume(process: Process, device: string, target: string, readOnly: boolean): Run {
   const [, host = '', path = ''] = /^([^:,]+)[^:]*:(.*)$/.exec(device)!;
   const machine = yield* machineOf(process, host);
-  // Doesn't fail, because the script may rely on a volume that its author created earlier.
+  // Only warns if GlusterFS has no volumes, because the script may rely on a volume that its author created earlier.
   if (!machine || !(yield* hasVolumes(process, machine.name))) {
     process.stderr(
       `# ${device} isn't mounted: gluster has made no volume there, so each machine keeps its own files\n`,

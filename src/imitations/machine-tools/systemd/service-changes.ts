@@ -63,7 +63,8 @@ function updateMarks(process: Process, { verb, isQuiet }: ServiceCommand, marked
     const mark = unitMark(unit, verb.endsWith('mask') ? 'masked' : 'disabled');
     const target = { docker: 'multi-user', 'docker.socket': 'sockets' }[unit];
     const link = `/etc/systemd/system/${target}.target.wants/${fileOf(unit)}`;
-    // If a script wrote the engine's unit, `linkUnit` creates a real link and prints this line.
+    // Prints the link message only for a packaged unit. For an engine unit that a script wrote, `linkUnit` creates the
+    // link and prints the message.
     const isOfPackage = target && hasSystemd(process) && linksOf(process, unit).length === 0;
     if (isOfPackage && !isQuiet && verb === (fs.exists(mark) ? 'enable' : 'disable'))
       stderr(linkLine(link, shownFile(process, unit), verb === 'enable'));
@@ -86,7 +87,7 @@ function* switchUnits(
       ? linkUnit(process, units.includes(`${unit}.socket`) ? `${unit}.socket` : unit, verb !== 'disable')
       : '';
     if (!isQuiet) stderr(lines);
-    // Units that a script wrote record their own start times.
+    // Records the start time only for packaged units. Units that a script wrote record their own.
     const isOfPackage = !isEngine(unit) && isActive(process, unit) === undefined;
     if (isOfPackage && (change === 'restart' || (change === 'start' && !isServiceRunning(process, unit))))
       fs.write(startMark(unit), `${process.sim.now}`);

@@ -159,7 +159,8 @@ function* switchPower(process: Process, again: boolean): Run {
   dropLogins(process, process.hostname);
   // Saves the disk, so that the machine boots with the changes of earlier commands.
   yield* keep(process, process.hostname);
-  // A machine whose reboot is scheduled for later still accepts the next login.
+  // Waits until the machine is up again, unless the reboot runs in the background. A reboot that is scheduled for later
+  // also waits, so that the machine still accepts the next login.
   const waits =
     again &&
     (!rebootsAside(process) ||

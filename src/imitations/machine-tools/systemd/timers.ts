@@ -105,7 +105,8 @@ export function startTimer(process: Process, timer: string): void {
   if (isActive(process, timer)) return;
   const waiting: Program = function* (job) {
     for (;;) {
-      // Wakes at least once per interval, because another command may start the service and so set a new due time.
+      // Wakes at least once per `OnUnit...Sec` interval, because another command may start the service and so change
+      // the timer's due time.
       const pauses = ['Active', 'Inactive'].flatMap((name) => settings(job, timer, `OnUnit${name}Sec`).map(spanOf));
       yield sleep(sim, Math.max(second, Math.min(60 * minute, ...pauses, dueAt(job, timer) - sim.now)));
       if (dueAt(job, timer) > sim.now) continue;

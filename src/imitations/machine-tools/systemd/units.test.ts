@@ -42,7 +42,7 @@ it("chkconfig, update-rc.d, rc-update and Docker's install script each undo syst
   expect(lines).toEqual(['enabled', 'enabled', 'enabled', 'enabled', 'disabled']);
 });
 
-it('docker manifest, swarm ca, journalctl, openssl dhparam and VBoxManage give the output scripts check', async () => {
+it('docker manifest, swarm ca, journalctl, openssl dhparam and VBoxManage print what scripts expect', async () => {
   const { out, err } =
     await run(`docker manifest inspect nginx | jq -r '.manifests[0].platform.os'; docker manifest inspect nginx:broken
     docker swarm ca | openssl x509 -noout -enddate | grep -o 2045; journalctl -u docker -p err

@@ -152,7 +152,7 @@ export class Guest {
     this.say('Forwarding ports...');
     for (const [near, far] of machine.ports) this.detail(`${far} (guest) => ${near} (host) (adapter 1)`);
     this.say('Booting VM...');
-    // Scripts rely on the time that a boot takes. Interactive users don't have to wait.
+    // In a script, booting takes 30 seconds, because scripts rely on that delay. Interactive users don't have to wait.
     if (process.ctrlCAfter !== undefined) yield* call(derive(process, { argv: ['sleep', '30'] }));
     this.say('Machine booted and ready!');
     yield* this.connect();
@@ -166,7 +166,7 @@ export class Guest {
       const others = readShares(files.read(mountTable)).filter(({ device }) => device !== 'vagrant');
       files.write(mountTable, sharesText([...shares, ...others]));
     });
-    // Scripts store their join tokens in `/vagrant/.vagrant`.
+    // Creates `/vagrant/.vagrant`, where scripts store their join tokens.
     if (machine.folders.has('/vagrant')) yield* this.change((files) => files.makeFolder('/vagrant/.vagrant'));
   }
 

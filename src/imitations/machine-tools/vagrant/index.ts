@@ -218,7 +218,8 @@ function* run(process: Process): Run {
     const line = optionValue(words, '-c', '--command');
     const command = line === undefined ? given.slice(end + 1) : [line];
     if (guests.some(({ node }) => node)) return yield* login(chosenBy(names, guests), command);
-    // Falls back to plain ssh, because the script expects machines that an earlier script created.
+    // No Vagrant machine exists, so this falls back to plain ssh: the script expects machines that an earlier script
+    // created.
     const name = names[0] ?? guests[0]?.machine.name ?? 'default';
     return yield* call(derive(process, { argv: ['ssh', `vagrant@${name}`, ...command] }));
   }

@@ -46,8 +46,8 @@ function* restart(guest: Guest): Run<void> {
 const installedMark = '/var/lib/vagrant-docker';
 
 /**
- * Rewrites a script that installs Docker, which simulated machines already have. On the first run, the script's check
- * doesn't find Docker, and its `groupadd docker` succeeds.
+ * Rewrites a script that installs Docker, so that the machine seems to lack Docker on the first run: the script's check
+ * doesn't find it, and `groupadd docker` succeeds.
  */
 function asOnNewMachine(files: Files, script: string): string {
   const install = script.search(/get\.docker\.com|\bdocker(?:-ce|-engine|\.io)\b/);

@@ -23,8 +23,8 @@ const textOf = (file: LabFiles[string]): string | undefined =>
   typeof file === 'string' ? file : file !== null && file !== true && 'text' in file ? file.text : undefined;
 
 /**
- * Returns true if a file that the shell sees matches the user's real file and differs from the `last` copy. The shell
- * also sees changes that machines made.
+ * Returns true if the user, rather than a machine, has changed a file: its content in the shell matches the user's real
+ * file and differs from the `last` copy.
  */
 function isUsersChange(real: Files, path: string, file: LabFiles[string], last: string | undefined): boolean {
   if (file === null) return last !== undefined && !hasPrint(real, path, last);
@@ -64,8 +64,8 @@ class Copier {
   }
 
   /**
-   * Sends only the real files that differ from their last copies. Machines may have changed the others, even before
-   * this shell started.
+   * Sends only the files that the user has changed since they were last copied. The other copies stay, because machines
+   * may have changed them, even before this shell started.
    */
   readonly #put: SendRequest = async (method, path, body) => {
     const [real, { transport }] = [this.#real, this.#client];
@@ -75,7 +75,8 @@ class Copier {
     const send = async (): Promise<void> => {
       if (changes.length === 0) return;
       const { status } = await transport.request({ method, path: `${path}?copies`, body: Object.fromEntries(changes) });
-      // A simulation that shows a past time refuses changes, so the next command sends them again.
+      // The simulation refuses changes while it shows a past time. Forgets what was copied, so that the next command
+      // sends the files again.
       if (status >= 400) this.#files = undefined;
       [changes, size] = [[], 0];
     };

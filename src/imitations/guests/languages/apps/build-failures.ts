@@ -130,8 +130,9 @@ function lackingScript(process: Process): Failure | undefined {
 }
 
 /**
- * Returns the failure of a build tool that misses a file or script, or undefined if it succeeds. `guessed` lists the
- * sources that may have added unknown files. System packages don't count, as they add no project files.
+ * Returns the failure of a build tool whose input file or script is missing, or undefined if the tool succeeds. A
+ * missing file is ignored if `guessed` lists a source of unknown files other than system packages, which add no project
+ * files.
  */
 export const failureOf = (process: Process, guessed: ReadonlySet<string>): Failure | undefined =>
   lackingScript(process) ?? ([...guessed].every((source) => source === ofPackages) ? lackingFile(process) : undefined);

@@ -61,7 +61,10 @@ interface Result {
   readonly asked: readonly (readonly [question: Parameters<Process['http']>, status: number])[];
 }
 
-/** A check's cached result. `ran` is the value of `count` when the file last ran. */
+/**
+ * A health check's cached result. `count` is the number of checks with this result, and `ran` is what `count` was when
+ * the script last ran.
+ */
 type Row = Result & { readonly pid: number; readonly ran: number; count: number };
 
 const statusOf = (outcome: HttpOutcome): number => (outcome.kind === 'answer' ? outcome.status : 0);
@@ -70,8 +73,9 @@ const statusOf = (outcome: HttpOutcome): number => (outcome.kind === 'answer' ? 
 const rows = new WeakMap<Container, Map<string, Row>>();
 
 /**
- * Returns true if a check's cached result is still valid. Running the file is slow, so this only repeats the last run's
- * requests. The longer their statuses and the result stay the same, the less often the file runs.
+ * Returns true if a health check's cached result is still valid. Running the check's script is slow, so this only
+ * repeats the last run's requests and compares their statuses. The longer the result stays the same, the less often the
+ * script runs.
  */
 function holds({ asked, count, ran }: Row, source: string, process: Process): boolean {
   if (count > ran * (looksInside.test(source) ? 1.03 : 1.2)) return false;
@@ -79,8 +83,8 @@ function holds({ asked, count, ran }: Row, source: string, process: Process): bo
 }
 
 /**
- * Returns a health check that runs one of the application's files. Falls back to `guess` if the simulation may be the
- * cause of a failure.
+ * Returns a health check that runs one of the application's scripts. If the simulation may have caused a failure, the
+ * check runs `guess` instead.
  */
 export const ownCheck = (container: Container, guess: Program): Program =>
   function* (process) {
@@ -116,7 +120,8 @@ function* resultOf(container: Container, program: Program, source: string, proce
   const http: Process['http'] = (host, port, request) => {
     const outcome = process.http(host, port, request);
     asked.push([[host, port, request], statusOf(outcome)]);
-    // The ports of an unsimulated server are unknown, and so are hosts outside the swarm.
+    // A failed connection is certain only if the port is known to be closed. The ports of unsimulated servers and of
+    // hosts outside the swarm are unknown.
     const isKnown = host.startsWith('127.')
       ? !isAssumed(container) || container.site?.listens?.(port, host) === false
       : /^(?:10|172|192)\./.test(host);

@@ -42,8 +42,8 @@ function serverArgv(container: Container, process: Process, started = container.
   const { definition, argv } = container;
   const words = withoutRunner(started?.argv ?? unwrapped(definition, argv));
   const [file = ''] = words;
-  // Looks for the script only among built or mounted files: a lookup in any other image would give each container its
-  // own file system.
+  // Looks for the script only if the container has built or mounted files, because a lookup forces each container to
+  // create its own file system.
   const text =
     file.includes('/') && hasGivenFiles(container) ? process.fs.read(normalizePath(file, process.cwd)) : undefined;
   const interpreter = interpreterOf(text ?? '');
@@ -106,13 +106,13 @@ const applications: Applications = {
   job,
   check({ container, process, started }) {
     const { argv, definition } = container;
-    // A command that a shell started is checked only in images built here. In other images, the shell may have
+    // Checks a command that a shell started only if the simulation built the image. In other images, the shell may have
     // downloaded or generated the script.
     const inner = definition.complete ? started : undefined;
     return missingPart(container, process, inner?.argv ?? unwrapped(definition, argv), inner?.cwd ?? process.cwd);
   },
   mayRun: ({ container, process }) => mayBeWebApp(process, serverArgv(container, process), true),
-  // When a swarm is reopened, only Python programs restart at once. Other programs start with the first request.
+  // When a saved swarm is reopened, only Python programs restart at once. Other programs start with the first request.
   *run({ container, process, started }, isStart) {
     const argv = serverArgv(container, process, started);
     if (isStart ? !mayBeWebApp(process, argv, hasGivenFiles(container)) : !pythonCommand(argv)) return undefined;
@@ -123,7 +123,8 @@ const applications: Applications = {
   hears(container, signal) {
     const process = container.serverProcess();
     if (!process || !mayBeWebApp(process, serverArgv(container, process), hasGivenFiles(container))) return false;
-    // In a reopened swarm, the signal starts the application first. A running Python program has already been started.
+    // After a saved swarm is reopened, the application may not be running yet, so this starts it to deliver the signal.
+    // Python programs have already been restarted.
     const application = pythonCommand(serverArgv(container, process)) ? container.site : webAppOf(container);
     return application?.hears?.(signal) ?? false;
   },

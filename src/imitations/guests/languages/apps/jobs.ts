@@ -31,7 +31,7 @@ export function job({ container, argv, name }: Command): Program {
     else noteImitated(process);
     if (!builds && name === 'git' && argv.includes('clone'))
       process.stderr("git: the simulation doesn't reach the real network: the clone has no files\n");
-    // Without this message, the user would assume that the program succeeded.
+    // Says that the program isn't simulated, because the user would otherwise assume that it did its work.
     else if (!builds && !installers.test(name) && !/^(?:go|jar|javac|mvn|gradle)/.test(name))
       process.stderr(`${name}: what this program does is not simulated\n`);
     if (name === 'go' || name === 'go-wrapper') buildGo(process);

@@ -1,5 +1,3 @@
-// The prefix of libraries that pip and npm installed. An image stores their names in its list of programs.
-
 import { contentsOf } from '../../../../simulation/daemon/images/contents';
 import type { ImageDefinition } from '../../../../simulation/daemon/images/definition';
 import type { Process } from '../../../../simulation/unix';
@@ -8,6 +6,7 @@ import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { optionValue } from '../../../../simulation/unix/option-value';
 import { changeProject, leaveModules, projectOf } from '../node/npm';
 
+/** The prefix for a library from pip or npm in an image's list of installed programs. */
 const mark = '?+';
 
 /** A marker in the list of installed programs: an unsimulated program may have created files. */
@@ -41,8 +40,8 @@ function releaseOf(text = ''): number {
 }
 
 /**
- * Returns the libraries that a process has in a release older than the one in `changes`, because they are pinned or its
- * Python is too old.
+ * Returns the libraries of which a process has an old release, from before the behaviour change listed in `changes`. A
+ * release is old if it is pinned, or if Python is too old for a newer one.
  */
 export const oldLibraries = (process: Process): readonly string[] =>
   changes
@@ -63,7 +62,7 @@ const brings = new Map<string, readonly string[]>([
     'flask-cors': ['flask'],
     'psycopg2-binary': ['psycopg2'],
     'python-dotenv': ['dotenv'],
-    // Only some FastAPI releases depend on these.
+    // Only some FastAPI releases depend on dotenv and uvicorn.
     fastapi: ['dotenv', 'uvicorn'],
     mongoose: ['mongodb'],
   }),
@@ -112,7 +111,10 @@ function wantedOfPip({ cwd, fs }: Process, words: readonly string[]): readonly s
   });
 }
 
-/** Returns a marker for each library that a command pins to a release older than the one in `changes`. */
+/**
+ * Returns a marker for each library that `pip install` pins to a release from before its behaviour change (see
+ * `changes`).
+ */
 export function pinnedBy(process: Process): readonly string[] {
   const lines = /\bpip3? install\b/.test(process.argv.join(' ')) ? wantedOfPip(process, process.argv) : [];
   const pins = lines.map((line) => /^([\w-]+)(?:\[.*\])? *== *(\d+\.\d+)/.exec(line.toLowerCase()));
@@ -126,7 +128,7 @@ function ofPip(process: Process, words: readonly string[]): readonly string[] | 
   const names = wantedOfPip(process, words)
     .map((line) => line.replace(/[#<=>~!;].*/, '').trim())
     .filter(Boolean);
-  // Installing from a folder or URL, or with another option, may create any file.
+  // Gives up unless all arguments are plain package names: a folder, a URL or an unknown option may install any file.
   if (!names.every((name) => /^[a-z][\w.[\],-]*$/i.test(name))) return undefined;
   return names.map((name) => name.toLowerCase().replaceAll('_', '-'));
 }

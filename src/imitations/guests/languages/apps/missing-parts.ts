@@ -66,11 +66,13 @@ function hidesModules({ definition, extraTools, mounts }: Container, { env, fs }
   const places = [...tools].filter((tool) => tool.startsWith(`${placeMark}/`));
   if (places.length === 0 || !places.every((one) => isAtOrBelow(one.slice(placeMark.length), mount.target)))
     return false;
-  // A build step may have moved the packages, or a setting may name another folder for them.
+  // The packages don't count as hidden if a build step may have moved them, or a setting may name another folder for
+  // them.
   const moves = /\b(?:cp|ln|mv|rsync) .*node_modules|modules[-_](?:dir|folder)|\.yarnrc/i;
   if (definition.steps?.some(({ createdBy }) => moves.test(createdBy)) || fs.exists(`${mount.target}/.yarnrc`))
     return false;
-  // A script such as `npm run setup` may have installed the packages in a container, which isn't simulated.
+  // The packages don't count as hidden if a script such as `npm run setup` may have installed them again, which isn't
+  // simulated.
   if (/\b(?:npm|pnpm|yarn) (?:ci|i|install)\b/.test(fs.read(`${mount.target}/package.json`) ?? '')) return false;
   const parts = folder.split('/');
   const paths = parts.map((_, at) => [...parts.slice(0, at + 1), 'node_modules'].join('/'));
@@ -109,7 +111,8 @@ function lackingImport(container: Container, process: Process, file: string): Fa
     : /^(?:(?:const|let|var) [^=\n]+= *require\(|require\(|import [^'"\n]*)['"]((?:\.\.?\/[\w./-]*)?[\w-]+)['"]/gm;
   const folders = [folder, normalizePath('..', folder), process.cwd];
   const has = (name: string) => folders.some((one) => fs.exists(normalizePath(name, one)));
-  // If `npm install` ran on the machine, the lock file may be the only trace of it that `COPY` brought into the image.
+  // If `npm install` ran outside the image, the lock file may be the only result that `COPY` brought in, so a lock file
+  // counts as proof that the dependencies are installed.
   const isCopied = (name: string) =>
     has('node_modules') ||
     ((has('package-lock.json') || has('yarn.lock')) &&
@@ -173,7 +176,7 @@ function lackingApplication(container: Container, process: Process, argv: readon
     const failure = lackingImport(container, process, `${path}.py`);
     return failure && { ...failure, code };
   }
-  // A module with an unusual name may come from an installed library.
+  // Reports only `app`, `main`, `server` and `wsgi` as missing. Any other module may come from an installed library.
   if (!server || fs.exists(path) || !/^(?:app|main|server|wsgi)\b/.test(module)) return undefined;
   const said =
     server === 'uvicorn'

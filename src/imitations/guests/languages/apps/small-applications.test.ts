@@ -176,7 +176,7 @@ it('Express supports routers, optional parameters and wildcards, and rejects inv
   ]);
 });
 
-it('images from Docker courses serve the page, or fail, as their tag says', async () => {
+it('images from Docker courses serve the page for their tag, and the start-failure tag exits with 1', async () => {
   const { out } =
     await run(`ask() { id=$(docker run -d -p $1 $2); sleep 15; curl -s $3 $(docker port $id $1 | head -1); }
     ask 80 dockerinaction/ch11_service_hw:v2 | head -1; docker ps | grep -o healthy

@@ -66,7 +66,7 @@ it.each([
   expect(answers).toEqual([command.startsWith('gunicorn') ? standIn : 'refused', expect.stringMatching(/^"?up"?$/)]);
 });
 
-it('a Python module that fails after waiting shows a traceback, or a stand-in for a missing feature', () => {
+it('a Python module that fails after waiting logs a traceback; an unsimulated call gets a placeholder page', () => {
   const failed = started('python -m gunicorn app:app', { 'app.py': `${wait}wait()\nraise RuntimeError('no')` });
   expect(failed.log.slice(-3)).toEqual([
     '  File "/app/app.py", line 9, in <module>',
@@ -77,7 +77,7 @@ it('a Python module that fails after waiting shows a traceback, or a stand-in fo
   expect(lost.answers).toEqual([standIn, standIn]);
 });
 
-it('an early request makes Gunicorn finish loading, unless that would use up its database retries', () => {
+it('an early request makes Gunicorn finish loading at once, unless the app is waiting for its database', () => {
   const early = (start: string) =>
     started('python -m gunicorn app:app', { 'app.py': `import os, redis, time\n${start}\n${flask}` }, false).answers;
   expect(early('time.sleep(20)')).toEqual(['up', 'up']);
@@ -87,7 +87,7 @@ it('an early request makes Gunicorn finish loading, unless that would use up its
   expect(early(retry)).toEqual(['', 'up']);
 });
 
-it('a Python module that sleeps on import keeps its variables, strings and a coroutine named run', () => {
+it('a Python module that sleeps at its top level still works with exec, locals() and a coroutine named run', () => {
   const program = `import asyncio, time
 from fastapi import FastAPI
 from os.path import *

@@ -84,21 +84,24 @@ it.each([
   ['{{ task|tojson }}', undefined],
   ['{{ config.DEBUG }}', undefined],
   ['{{ request.blueprint_of_tomorrow }}', undefined],
-])('Flask renders the template %s as Jinja does, or serves the stand-in page', (template, page) => {
-  const program = `${flask}from flask import render_template_string
+])(
+  "Flask renders the template %s as Jinja does, or serves a placeholder page if it isn't simulated",
+  (template, page) => {
+    const program = `${flask}from flask import render_template_string
 @app.route('/')
 def page():
     return render_template_string('${template}', task={'node': "a'1", 'ports': [80, 443]})
 app.run('0.0.0.0', 80)`;
-  const { ask } = start(program, undefined, {
-    'templates/base.html':
-      '<h1>{% block top %}Top{% endblock %}</h1>{% block main %}{% endblock %}{% include "end.html" %}',
-    'templates/end.html': '.{{ slot }}\n',
-  });
-  expect(ask('/')).toEqual(page === undefined ? unknown : `200 ${page}`);
-});
+    const { ask } = start(program, undefined, {
+      'templates/base.html':
+        '<h1>{% block top %}Top{% endblock %}</h1>{% block main %}{% endblock %}{% include "end.html" %}',
+      'templates/end.html': '.{{ slot }}\n',
+    });
+    expect(ask('/')).toEqual(page === undefined ? unknown : `200 ${page}`);
+  },
+);
 
-it('Flask serves the stand-in page for an unknown template variable if the app sets Jinja globals', () => {
+it('Flask serves a placeholder page for an unknown template variable if the app sets Jinja globals', () => {
   const program = `${flask}app.jinja_env.globals['version'] = 2
 @app.route('/')
 def page():
@@ -107,7 +110,7 @@ app.run('0.0.0.0', 80)`;
   expect(start(program, undefined, { 'templates/page.html': '{{ version }}' }).ask('/')).toEqual(unknown);
 });
 
-it('Flask serves the stand-in page if a request needs an unsimulated package or takes too long', () => {
+it('Flask serves a placeholder page if a request needs an unsimulated package or takes too long', () => {
   expect(
     start('import numpy, flask_admin\nfrom flask import Flask\nFlask(__name__).run("0.0.0.0", 80)').ask('/'),
   ).toEqual(unknown);
@@ -543,7 +546,7 @@ require('amqplib').connect('amqp://queue').then(() => app.listen(80));`,
   expect(['/cached', '/own', '/docs'].map((path) => ask(path))).toEqual([unknown, unknown, unknown]);
 });
 
-it('a program that uses unsimulated packages exits only if its database is unreachable', () => {
+it('a Flask app with an unsimulated import survives SystemExit, but exits if its database is unreachable', () => {
   const program = `${flask}import flask_login, redis\n`;
   expect(start(`${program}raise SystemExit(1)`).app.status).toBe('running');
   expect(start(`${program}redis.Redis(host='nowhere').ping()`).app.status).toBe('exited');

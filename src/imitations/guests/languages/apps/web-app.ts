@@ -31,7 +31,10 @@ import { applicationOf, endBySignal } from './web-command';
 /** The maximum number of times that a program is woken up for its timers. */
 const mostTurns = 10_000;
 
-/** After this many consecutive health checks, a program counts as stable, since each check costs time and memory. */
+/**
+ * The number of consecutive health checks after which a program's responses count as stable. Further checks would only
+ * cost time and memory.
+ */
 const mostProbes = 200;
 
 /** The maximum number of output chunks that are held back. */
@@ -64,7 +67,7 @@ export class WebApp implements Server {
   readonly #ports = new Map<number, string>();
   /** Ports that the program serves without logging while it does other work, such as a metrics port. */
   readonly #sidePorts = new Set<number>();
-  /** True once the program has received a signal, which gives it a reason to exit. */
+  /** True once the program has received a signal. From then on it may exit as soon as it is idle. */
   #isStopping = false;
   #isOver = false;
   /** True if the program has queried a database. The open connection may keep it running. */
@@ -141,7 +144,8 @@ export class WebApp implements Server {
     if (application.language === 'python') {
       this.#work = new PythonWork(this.#host, () => this.#serves);
       this.#code = new Map(programFiles(process, folder));
-      // A program that is mounted as a config has the config's name, which may lack `.py`.
+      // A program that is mounted as a swarm config has the config's name, which may lack `.py`, so its file is added
+      // separately.
       const text = (file && process.fs.read(file)) ?? '';
       if (file && /\bserve_forever\b/.test(text)) this.#code.set(file, text);
       this.#interpreter = new Python(python, this.#host, this.#code as Map<string, string>, file);
@@ -327,8 +331,8 @@ export class WebApp implements Server {
 
   answer(port: number, request: HttpRequest): HttpReply {
     this.#probes = request.isProbe ? this.#probes + 1 : 0;
-    // A request can't wait for the application to load, so loading finishes at once. The exception is a program that
-    // waits for its database, as it would use up its retries.
+    // A simulated request can't wait for the application to load, so it makes loading finish at once. A program that is
+    // waiting for its database isn't hurried, because it would use up its retries.
     const hurries = this.#isLoading && !this.#sidePorts.has(port) && !request.isProbe && this.#work?.isIdle;
     if (hurries && this.#host.isRefused) return noAnswer;
     if (this.#isOutdated || (!this.#serves && !this.#sidePorts.has(port) && !hurries)) return unknownReply;
@@ -375,7 +379,8 @@ export class WebApp implements Server {
       this.#logAccess(this.#asked, given[0] === 2 ? 'stderr' : 'stdout', String(given[1]));
       return true;
     }
-    // A page may fail only because it misses files that unsimulated build steps would have created.
+    // If the build had unsimulated steps, a failing page may just lack their output files, so its response can't be
+    // trusted.
     if (kind === 'page fails' && this.#host.process.hasTool(ofUnknownWork)) this.#isDoubtful = true;
     if (kind === 'page fails' && (this.#isLost || this.#isDoubtful)) return true;
     if (kind === 'without types') return withoutTypes(String(value));
@@ -411,7 +416,7 @@ export class WebApp implements Server {
       this.#reply ??= noAnswer;
       if (!this.#endsTruly(Number(value))) return true;
       this.#release();
-      // Delays the exit by the time that a Python thread slept at a point where it couldn't really wait.
+      // If a Python thread slept where the interpreter couldn't be suspended, the exit is delayed by that time instead.
       this.#end(Number(value), this.#work && !this.#asked ? this.#host.slept * millisecond : 0);
       return true;
     }
@@ -470,8 +475,8 @@ function openPhp(
 }
 
 /**
- * Translates a Go or Java program that was built here into JavaScript. Throws a `ProgramError` for code that can't be
- * translated.
+ * Translates a Go or Java program from a simulated build into JavaScript. Throws a `ProgramError` for code that can't
+ * be translated.
  */
 function translated(process: Process, argv: readonly string[], cwd: string): Application | undefined {
   const go = goProgramOf(process, argv, cwd);
@@ -511,8 +516,8 @@ const serving =
   /\b(?:aiohttp|bind|bottle|cherrypy|dash|django|fastapi|flask|grpc|HTTPServer|listen|runserver|sanic|serve\w*|socketserver|streamlit|tornado|uvicorn)\b/i;
 
 /**
- * Returns a server that prints why its program can't be simulated. If the image installed packages, the real program
- * would probably work, so it counts as running.
+ * Returns a placeholder server that prints why the program can't be simulated. If the image installed packages, the
+ * real program would probably work, so the placeholder keeps running.
  */
 const failed = (process: Process, why: string): Server => ({
   answer: () => unknownReply,

@@ -51,8 +51,8 @@ export interface Application extends Partial<NodeCommand> {
 }
 
 /**
- * Returns true if a command line starts an interpreter, an application server or, if the container `hasFiles`, a
- * program that was built here.
+ * Returns true if a command line starts an interpreter or an application server. If the container `hasFiles`, a program
+ * from a simulated build counts too.
  */
 export const mayBeWebApp = (process: Process, argv: readonly string[], hasFiles: boolean): boolean =>
   /^(?:python[\d.]*|fastapi|flask|gunicorn|http-server|serve|uvicorn|uwsgi|node|nodejs|nodemon|php|pm2-runtime|ts-node(?:-dev)?|tsnd|tsx|npm|yarn|pnpm)$/.test(

@@ -11,7 +11,7 @@ export interface GoProgram {
   readonly values?: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }
 
-/** The prefix of every Go binary that was built here. The program's sources follow it. */
+/** The prefix of every Go binary that the simulation builds. The program's sources follow it. */
 const mark = marks.go;
 /** The maximum number of folders in a Go module. A larger program isn't run. */
 const most = 200;
@@ -88,7 +88,7 @@ export function buildGo(process: Process): boolean {
 }
 
 /**
- * Returns the Go program that a command line starts: a binary built here, `go run`, or `go-wrapper run` in
+ * Returns the Go program that a command line starts: a binary from a simulated build, `go run`, or `go-wrapper run` in
  * `golang:onbuild`.
  */
 export function goProgramOf(

@@ -100,7 +100,7 @@ ENTRYPOINT ["/shop"]`,
   );
 });
 
-it('a gin server counts in Redis, and serves the stand-in page if it calls an unsimulated package', async () => {
+it('a gin server counts in Redis, and serves a placeholder page if it calls an unsimulated package', async () => {
   write(
     'main.go',
     `package main

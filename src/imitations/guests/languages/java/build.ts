@@ -16,7 +16,7 @@ export interface JavaProgram {
   readonly main?: string;
 }
 
-/** The prefix of every Java archive that was built here. The program's sources follow it. */
+/** The prefix of every Java archive that the simulation builds. The program's sources follow it. */
 const mark = marks.java;
 
 const packageOf = (source: string): string => /^\s*package\s+([\w.]+)/m.exec(source)?.[1] ?? '';
@@ -175,7 +175,7 @@ export function buildJava(process: Process): boolean {
   noteUnchecked(process.sim, 'compiler', 'javac');
   const { argv, cwd, fs } = process;
   const programs = built(process);
-  // Dockerfiles also copy these folders of an extracted archive.
+  // After `jar -xf`, Dockerfiles also copy `BOOT-INF/lib` and `META-INF`, so both folders must exist.
   if (programs && toolName(argv[0]!) === 'jar')
     for (const folder of ['BOOT-INF/lib', 'META-INF']) fs.makeFolder(normalizePath(folder, cwd));
   for (const [program, files] of programs ?? [])
@@ -188,8 +188,8 @@ export function buildJava(process: Process): boolean {
 }
 
 /**
- * Returns the Java program that a command line starts: `java -jar` with an archive built here, `java Main`, `java
- * Main.java` or `mvn spring-boot:run`.
+ * Returns the Java program that a command line starts: `java -jar` with an archive from a simulated build, `java Main`,
+ * `java Main.java` or `mvn spring-boot:run`.
  */
 export function javaProgramOf(process: Process, argv: readonly string[], cwd: string): JavaProgram | undefined {
   const { fs } = process;

@@ -13,8 +13,8 @@ const compiles =
   /(?:^|[;&] *|\b(?:exec|npx|pnpm|yarn) |\/)tsc(?![\w-])(?![^;&\n]* (?:--noEmit|--version|-v)\b)([^;&|\n]*)/m;
 
 /**
- * Matches commands that copy or move files. The simulation runs only the `tsc` of a build script, so the output would
- * lack those files.
+ * Matches commands that copy or move files. Of a build script, the simulation runs only `tsc`, so the output would lack
+ * the files that these commands add.
  */
 const movesFiles = /\b(?:cd|copy\w*|cp(?:Sync|x|y)?|mv|ncp|rsync)\b/;
 

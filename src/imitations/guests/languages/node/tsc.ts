@@ -71,7 +71,7 @@ function outputOf({ cwd, fs }: Process, words: readonly string[]): ReadonlyMap<s
       const stem = normalizePath(name.replace(/\.js$/, ''), normalizePath('..', path));
       const forms = ['.ts', '.d.ts', '/index.ts', '/index.d.ts', '.js', '/index.js', ''].map((end) => stem + end);
       const imported = forms.find((one) => fs.exists(one) && !fs.isFolder(one));
-      // An unsimulated code generator may create the missing file.
+      // Gives up on the compilation, because an unsimulated code generator may create the missing file.
       if (imported === undefined) throw new Error(`${name} is missing`);
       sources.add(imported);
     }
@@ -97,6 +97,6 @@ export function compileTypeScript(process: Process, words: readonly string[]): v
       process.fs.write(path, text);
     }
   } catch {
-    // Without compiled files, a stand-in answers in place of the program.
+    // Writes no output. A placeholder server then answers in place of the program.
   }
 }

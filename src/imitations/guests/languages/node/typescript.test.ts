@@ -32,7 +32,7 @@ RUN npm install
 COPY --from=build /app/dist dist`,
 };
 
-it('a TypeScript server runs after tsc and with ts-node or tsx, but decorators get the stand-in page', async () => {
+it('a TypeScript server runs after tsc, ts-node or tsx, but serves a placeholder page if it has decorators', async () => {
   for (const [name, text] of Object.entries(files)) {
     fs.mkdirSync(path.dirname(path.join(cwd, name)), { recursive: true });
     fs.writeFileSync(path.join(cwd, name), text);

@@ -111,7 +111,7 @@ function stateOf({ options, words }: Command, process: Process): State {
 /** Runs Perl one-liners: `perl -e`, with `-n`, `-p`, `-i`, `-l`, `-a`, `-F`, `-s` and `-0777`. */
 export const perl: Program = function* (process) {
   const [, , code = '', ...words] = process.argv;
-  // Scripts for macOS use this idiom in place of `timeout`.
+  // Treats `perl -e 'alarm shift; exec @ARGV'` as `timeout`, which it replaces in scripts for macOS.
   if (/^alarm shift(?: @ARGV)?; *exec @ARGV;?$/.test(code)) {
     const ended = yield* call(derive(process, { argv: ['timeout', ...words.slice(Number(words[0] === '--'))] }));
     return ended === 124 ? 142 : ended;

@@ -11,7 +11,8 @@ export function* matchesOf(given: string, flags: string, text: string): Generato
   if (inline) return yield* matchesOf(given.slice(inline[0].length), flags + inline[1], text);
   const source = given.replace(sign, (one) => ({ '\\h': '[ \\t]', '\\R': '(?:\\r\\n|[\\n-\\r])' })[one] ?? one);
   const byLines = flags.includes('m');
-  // Perl's `$` also matches before a final newline. The safe regex engine can express that only for single-line input.
+  // Perl's `$` also matches before a final newline. The simulation's own regex engine can imitate that only for
+  // single-line input.
   const isSubtle = !byLines && /(?<!\\)\$/.test(source) && /\n./s.test(text);
   if (!isSubtle && !/\(\?<?[=!]|\\[1-9KZ]/.test(source)) {
     const own = source.replace(sign, (one) => (one === '$' ? '(?m:$)' : one));

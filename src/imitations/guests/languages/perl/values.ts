@@ -42,7 +42,7 @@ function divisor(value: number): number {
   return value;
 }
 
-/** Refuses codes beyond ASCII, because strings hold characters here, but bytes in Perl. */
+/** Throws for a character code above 127, because simulated strings hold characters while Perl's hold bytes. */
 function ascii(code: number): number {
   if (code > 127) throw new Error('a byte beyond ASCII');
   return code;

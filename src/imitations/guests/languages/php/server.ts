@@ -83,8 +83,8 @@ export class Php {
   }
 
   /**
-   * Returns true if the real container would also lack an included file. A folder without PHP files may stand for a
-   * download or a clone.
+   * Returns true if the real container would also lack an included file. A folder without PHP files may be the empty
+   * result of an unsimulated download or clone.
    */
   #isMissing(path: string): boolean {
     const { process } = this;
@@ -133,8 +133,8 @@ export function* phpProgram(process: Process, words: readonly string[]): Run<num
   const source = fs.read(file);
   if (source === undefined || looksStandIn(source)) return undefined;
   const [printed, took] = timed(() => new Php(process, 'cli', { argv, cwd }).page(file));
-  // A failure can't be trusted in two cases: the script waited while the swarm stood still, or it missed a file that an
-  // unsimulated step may have created.
+  // A failure counts as unknown in two cases: the script slept, while the simulated swarm couldn't advance, or it
+  // couldn't open a file that an unsimulated step may have created.
   if (!printed || (printed.status !== 0 && (took > 0 || printed.body.includes('Failed opening')))) return undefined;
   if (took > 0) yield sleep(sim, took);
   process.stdout(printed.body);

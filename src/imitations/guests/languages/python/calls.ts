@@ -231,8 +231,8 @@ class Source {
   }
 
   /**
-   * Drops the calls that create a coroutine, whatever their names, since an `await` or a task runs it. `functions`
-   * covers all files.
+   * Excludes calls that create a coroutine from the blocking calls, whatever their names, because an `await` or a task
+   * runs the coroutine. `functions` lists the functions of all files.
    */
   leaveCoroutines(functions: readonly Frame[]): void {
     const namesOf = (isAsync: boolean) =>
@@ -248,8 +248,8 @@ class Source {
   }
 
   /**
-   * Returns true if a call goes to a blocking function of this file or to one in `names`. A method may belong to
-   * another class.
+   * Returns true if a call goes to a blocking function of this file, or to one in `names`. A non-blocking function of
+   * this file hides a name in `names`, except in a method call, which may belong to another class.
    */
   #waits({ at, name }: Call, names: ReadonlySet<string>): boolean {
     if (this.#waiting.has(name)) return true;

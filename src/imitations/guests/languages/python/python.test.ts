@@ -189,7 +189,7 @@ docker ps --format '{{.Names}}'`,
   expect(out).toBe('1\n2\nnode\npython\n');
 });
 
-it('a worker with an unsimulated package counts as running if its image installed it, and else fails', async () => {
+it('a Python worker with an unsimulated import keeps running if its image installed the package, else fails', async () => {
   const { out } = await runScript(
     cwd,
     `mkdir mq; cd mq; echo 'import pika' > worker.py

@@ -112,12 +112,12 @@ app.get('/ready')(lambda: str(db.session.execute(db.text('SELECT 1')).scalar()))
 app.get('/live')(lambda: 'up')
 app.run('0.0.0.0', 80)`;
 
-it('Flask serves data from SQLAlchemy models, and the stand-in page for relationships and joins', async () => {
+it('Flask serves data from SQLAlchemy models, and a placeholder page for relationships and joins', async () => {
   const script = `ask /owners -d '{"name":"a"}'; for page in owners/1 first joined notes pets; do ask /$page; done
     ask /pets -X POST; ask /pets; ask /ready`;
   expect(await linesOf(flask, script, 'postgres')).toEqual([
     ...['made 201', 'a 200', 'unknown', 'unknown', 'unknown', '[] 200'],
-    // The new pet was never written to its table, so later reads are unknown.
+    // The row for the new pet was never written to its table, so the results of later reads are unknown.
     ...['unknown', 'unknown', '1 200'],
   ]);
 });
@@ -186,7 +186,7 @@ it('a script that needs an unsimulated part of SQLAlchemy counts as successful',
   expect(await linesOf('from sqlalchemy import inspect\ninspect(1)', script)).toEqual(['went on']);
 });
 
-it("Flask exports request metrics, and serves the stand-in page once a metric's value is unknown", async () => {
+it("Flask exports request metrics, and serves a placeholder page once a metric's value is unknown", async () => {
   const program = `import psutil, time
 from flask import Flask
 from prometheus_client import Gauge, Summary

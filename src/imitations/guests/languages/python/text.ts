@@ -165,7 +165,7 @@ const counting = (text: string): string =>
 export function preparedPython(given: string): string {
   const plain = given
     .replace(/^from __future__ import .*$/gm, 'pass')
-    // In MicroPython, `dict.keys()` doesn't support set operations.
+    // Wraps `dict.keys()` in `set()` next to set operators, which MicroPython's key views don't support.
     .replace(
       /(?<=[\w)\]}] ?(?:[<>]=|[-&|]) ?)[\w.]+\.keys\(\)|(?<![\w.)\]])\w[\w.]*\.keys\(\)(?= ?(?:[<>]=|[-&|]))/g,
       'set($&)',
@@ -180,15 +180,17 @@ export function preparedPython(given: string): string {
       /^[ \t]*(\w+(?:, *\w+)+) = (?=(?!(?:await|lambda|not|yield)\b)[\w.]+\()/gm,
       (start, names: string) => `${start}_Unpacked(${names.split(',').length}) | `,
     )
-    // MicroPython can't compare an integer on the left with a `Decimal` on the right.
+    // Turns integer literals before a comparison into floats, because MicroPython can't compare an integer on the left
+    // with a `Decimal`.
     .replace(
       /(?<=\b(?:and|assert|if|not|or|return) \(?)\d{1,9}(?= [<>]=? )/g,
       given.includes('Decimal') ? '$&.0' : '$&',
     )
     .replace(/(?<=\bmap\()dict(?=,)/g, '_dict_of')
-    // MicroPython doesn't allow assigning to a function's `__name__`.
+    // Drops assignments to a function's `__name__`, which MicroPython doesn't allow.
     .replace(/^([ \t]+)\w+\.__name__ = .*$/gm, '$1pass')
-    // MicroPython rejects `list[...]` as a value, and finds an enum's methods only if `Enum` is the first base class.
+    // Replaces `list[...]`, which MicroPython rejects as a value. Also makes `Enum` the first base class, as
+    // MicroPython otherwise doesn't find an enum's methods.
     .replace(/(?<=\bresponse_model ?= ?)list\[/g, '__import__("typing").List[')
     .replace(/(?<=^[ \t]*class \w+\()(str|int), *((?:enum\.)?Enum)(?=\))/gm, '$2, $1');
   const text = withPlainFields(withoutSpreading(withoutStars(plain)));

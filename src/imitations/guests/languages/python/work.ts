@@ -153,8 +153,8 @@ export class PythonWork {
   }
 
   /**
-   * Performs the program's waits, resumes it after each, and returns its exit code. With `staysToHear`, an idle server
-   * still receives the signals that it handles. `rests` is called before each wait.
+   * Drives the program until it exits: performs each of its waits, then resumes it. Returns the exit code. With
+   * `staysToHear`, an idle server still receives the signals that it handles. `rests` is called before each wait.
    */
   *follow(python: Interpreter, staysToHear = false, rests?: () => void): Run<number | undefined> {
     const { host } = this;

@@ -21,7 +21,7 @@ Date Connection Content-Length
 Server Date Content-Type Transfer-Encoding Connection\n`);
 });
 
-it('Uvicorn logs the status that the client got, which stays 404 if no unknown package adds routes', async () => {
+it('Uvicorn logs the status that the client got, which is 404 unless an unsimulated package may add routes', async () => {
   for (const name of ['mlflow', 'other'])
     fs.writeFileSync(
       `${cwd}/app_${name}.py`,

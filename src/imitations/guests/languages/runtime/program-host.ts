@@ -149,7 +149,8 @@ export class ProgramHost implements ProgramWorld {
         return this.process[given[0] === 2 ? 'stderr' : 'stdout'](String(given[1]));
       case 'sleep':
         this.slept += Math.max(0, Number(value) * 1_000);
-        // Also delays the response by the earlier clock reads, which have already used up part of the timer's delay.
+        // Each clock read advanced the program's clock and so shortened the timer. Adds that time to the response's
+        // delay.
         delayAnswer(Number(value) * 1_000 + Math.min(this.#looks, this.waited));
         this.#looks = 0;
         return this.#wait(Number(value) * 1_000);
@@ -275,7 +276,7 @@ export class ProgramHost implements ProgramWorld {
     } catch (error) {
       const refusal = refusals.find(([, , words]) => messageOf(error).toLowerCase().includes(words.toLowerCase()));
       if (!refusal) throw error;
-      // In the real image, the folder may exist and belong to this user.
+      // Marks the permission error as uncertain: in the real image, the folder may exist and belong to this user.
       if (hasUnlistedFiles && refusal[0] === 'EACCES' && !fs.isFolder(normalizePath('..', path)))
         this.ask('doubts', 'null');
       return refusal;

@@ -268,7 +268,7 @@ export class Caddy implements Server {
     // If the client sends no server name, Caddy looks for a certificate for its own IP address.
     const certifies = ({ host, port: at }: (typeof all)[number]) =>
       host === '' ? at === port : tls?.name ? fitsHost(host, tls.name) : /^[\d.]+$/.test(host);
-    // With labels, a base Caddyfile that isn't read here may define more names.
+    // When Caddy is configured by labels, a base Caddyfile that isn't read here may define more host names.
     const knowsAll = isSure && !addsNames.test(text) && !readsLabels(this.process);
     if (knowsAll && tls && !all.some(certifies)) return withoutHandshake('internal error');
     return { ...this.#page(sites, port, request), tls: tls?.hasHttp2 && !lacksHttp2.test(text) ? 'h2' : undefined };
@@ -406,7 +406,8 @@ export class Caddy implements Server {
     const places = upstreams.flatMap((text) => {
       const { scheme, host, port } = partsOf(text);
       const [address] = /^[\d.]+$/.test(host) ? [host] : hostAddresses(this.process, host || 'localhost');
-      // An upstream whose name doesn't resolve still gets its turn.
+      // An upstream whose name doesn't resolve still gets its share of requests, unless Caddy is configured to skip
+      // failing upstreams.
       const counts = address || (!goesOn && /^[\w.-]+$/.test(host));
       return counts ? [{ host, address: address ?? '', port: Number(port ?? (scheme === 'https' ? 443 : 80)) }] : [];
     });

@@ -67,8 +67,8 @@ export function othersOf(process: Process, known: Iterable<string>): ReadonlyMap
 }
 
 /**
- * Returns the voting servers, leader first. Returns none until the agent has `seen` `bootstrap-expect` servers, or if a
- * majority of that number is missing.
+ * Returns the cluster's voting servers, leader first. Returns none until the agent has seen as many servers as
+ * `bootstrap-expect` asks for, or while a majority of that number is missing.
  */
 export function votersOf(process: Process, members: readonly Member[], seen: number): readonly Member[] {
   const servers = members.filter(({ Server }) => Server);

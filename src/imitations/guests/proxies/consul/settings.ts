@@ -32,8 +32,8 @@ export const isSet = (process: Process, name: string): boolean =>
 export const hasUi = (process: Process): boolean => /-dev\b|\bui/.test(process.argv.join(' ') + settingsOf(process));
 
 /**
- * Returns true if the simulation can resolve all of an agent's join targets. IP addresses may belong to a stack
- * author's own machines, and `-hcl` isn't parsed.
+ * Returns true if the simulation can resolve all hosts that an agent joins. Returns false for IP addresses, which may
+ * belong to the stack author's real machines, and for `-hcl`, which isn't parsed.
  */
 function followsJoins(process: Process): boolean {
   const names = joinNames(process);
@@ -42,8 +42,8 @@ function followsJoins(process: Process): boolean {
 }
 
 /**
- * Returns true if an agent without a leader certainly lacks servers. The simulation may miss servers that leave, or
- * that join at another address.
+ * Returns true if a Consul agent's lack of a leader is certainly due to too few servers. It is uncertain if servers may
+ * leave the cluster or join at another address, which the simulation may miss.
  */
 export function needsOthers(process: Process, seen: number): boolean {
   const expected = Number(flags(process, 'bootstrap-expect')[0]);

@@ -147,7 +147,7 @@ backend all
   expect(log().join('\n')).toMatch(/:\d\d\.\d{3}\] web all\/a [\d/]+ 200 .*"GET \/ HTTP\/1.1"/);
 });
 
-it('HAProxy keeps a server up whose check uses another port, and can health-check its own page', () => {
+it('HAProxy treats a server with a separate check port as up, and can health-check its own stats page', () => {
   const { names, get } = proxy(`
 listen web
     mode http

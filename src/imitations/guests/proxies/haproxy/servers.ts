@@ -78,7 +78,7 @@ export class Addresses {
       taken.add(`${address}:${slot.port}`);
       if (address) this.#kept.set(keyOf(slot), address);
       if (address && !follows) noteCachedAddress(process, 'HAProxy', slot.host, address, 'server … resolvers docker');
-      // Without `resolvers`, the server had an address at startup, although a stored swarm doesn't record which.
+      // A server without `resolvers` must have had an address at startup, even if the saved swarm doesn't record it.
       const hadOne = !isSpare && (!follows || this.#kept.has(keyOf(slot)));
       return { ...slot, address, isStale: hadOne && !found.includes(address) };
     });

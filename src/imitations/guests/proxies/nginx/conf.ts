@@ -172,7 +172,7 @@ export function readConfiguration(
 /** Returns the files that an `include` names. A pattern with `*` may match none. */
 function included(files: Readable, pattern: string): readonly string[] {
   const path = normalizePath(pattern, '/etc/nginx');
-  // A missing file is assumed to be left out of the simulated image, and to contain nothing relevant.
+  // A missing include file is skipped: the real image is assumed to have it, with no relevant directives.
   if (!path.includes('*')) return files.read(path) === undefined ? [] : [path];
   const folder = path.slice(0, path.lastIndexOf('/'));
   const test = new RegExp(

@@ -29,7 +29,8 @@ function read(host: GuestHost, keeps = true): string | undefined {
     if (site.upstreams.hasAddresses || (keeps && !isUnknown)) host.keep(site);
     return undefined;
   } catch (error) {
-    // A missing file may exist in an assumed host folder, so it isn't an error. Errors in existing files still count.
+    // A missing file isn't an error if it may be in a bind-mounted host folder with unknown contents. Errors in
+    // existing files still count.
     const isElsewhere =
       !configurationOf(process.argv).startsWith('/etc/nginx/') && container.mounts.some(({ assumed }) => assumed);
     if ((isUnknown || isElsewhere) && !(error instanceof ConfigurationError)) return undefined;
@@ -44,7 +45,7 @@ function check(host: GuestHost, start: Start): FailedStart | undefined {
   if (said) return { said };
   if (isOfficial(host, start, 'nginx') && rootLacks(host, 'CHOWN'))
     return { said: 'nginx: [emerg] chown("/var/cache/nginx/client_temp", 101) failed (1: Operation not permitted)\n' };
-  // The image's entry script treats a leading flag as a program name.
+  // The image's entry script treats a leading flag as a program name, so `docker run nginx -g ...` fails.
   const [script, flag = ''] = argv;
   if (definition.name === 'nginx' && script === '/docker-entrypoint.sh' && flag.startsWith('-'))
     return definition.base === 'alpine'

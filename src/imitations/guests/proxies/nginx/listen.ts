@@ -24,8 +24,8 @@ export function isOpenTo(client: string, server: Directive): boolean {
 }
 
 /**
- * Returns true if a server may listen on IPv6. That includes any that looks like the default site, to which the image's
- * script adds IPv6.
+ * Returns true if a server block may listen on IPv6. A block that looks like the default site counts, because the
+ * image's entry script adds IPv6 to that site.
  */
 export const mayHaveIPv6 = (server: Directive): boolean =>
   placesOf(server).some((text) => /^(?:\[|localhost)/.test(text)) ||

@@ -209,7 +209,7 @@ it.each([
   expect([code, err]).toEqual([1, expect.stringContaining(why)]);
 });
 
-it('nginx accepts variables defined by map, captures and set, or possibly by a missing include', () => {
+it('nginx accepts variables from map, captures and set, and unknown ones if an included file is missing', () => {
   const { sh, code } =
     site(`map $uri $Kind { ~(?<last>.)$ 1; } server { listen [::]:80 default_server; listen 80 default_server;
     location = / { set $own 1; return 200 "$kind $last $own $1 $upstream_addr"; } location / { } location ~ / { } location ~ / { } }`);

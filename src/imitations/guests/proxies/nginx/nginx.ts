@@ -28,7 +28,7 @@ export function leavesDaemon(argv: readonly string[], process: Process): boolean
   const inFront = /\bdaemon\s+["']?off/;
   if (!/(?:^|\/)nginx$/.test(argv[0] ?? '') || inFront.test(argv.join(' '))) return false;
   const text = process.fs.read(configurationOf(argv))?.replace(/#.*/g, '');
-  // A file included before `events` may contain `daemon off`.
+  // Returns false if a file is included before `events`, because that file may contain `daemon off`.
   return (
     text !== undefined &&
     !inFront.test(text) &&
@@ -137,7 +137,7 @@ export class Nginx implements Server {
   speaksTls(port: number): boolean | undefined {
     const servers = this.#servers(port);
     const isSecure = ({ args }: Directive) => args.includes('ssl') && args[0]?.split(':').at(-1) === String(port);
-    // Unknown for a `stream` server, which passes on whatever protocol its client uses.
+    // Returns undefined for a `stream` server, which passes on whatever protocol its client uses.
     if (servers.length === 0) return undefined;
     return servers.some(
       ({ block = [] }) => all(block, 'listen').some(isSecure) || setting([block, this.#http], 'ssl')?.[0] === 'on',

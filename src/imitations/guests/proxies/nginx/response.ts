@@ -20,7 +20,7 @@ export const fixedPages: ReadonlyMap<string, HttpReply> = new Map([
   ['stub_status', { status: 200, headers: { 'content-type': 'text/plain' }, body: counters }],
 ]);
 
-/** Headers that nginx always writes in this case, however the upstream server spelled them. */
+/** The headers whose names nginx always capitalises like this, however the upstream server spelled them. */
 export const ownNames = ['Server', 'Date', 'Content-Type', 'Content-Length', 'Transfer-Encoding', 'Connection'];
 
 /** Returns nginx's built-in page for a status code. */

@@ -36,7 +36,7 @@ it("nginx skips a failed upstream server for fail_timeout, and geo matches the c
   ).toBe('green\ngreen\nblue\nno');
 });
 
-it('old Ubuntu and Alpine images have their own release and groups, and nginx logs a missing index page', async () => {
+it('old Ubuntu and Alpine images report their own release and groups, and nginx logs a missing index page', async () => {
   expect(
     await printed(`docker run -q --rm ubuntu:16.04 apt-get update | grep -c xenial
     docker run -q --rm alpine:3.7 addgroup -g 82 -S www-data && echo added
@@ -134,7 +134,7 @@ it.each([
   ['listen 80;', '127.0.0.1', '28', 'healthy'],
   ['listen 80;', 'localhost', '20.10', 'healthy'],
 ])(
-  'with "%s", an Alpine wget health check of %s on engine %s reports nginx as %s',
+  'for nginx with "%s", Alpine\'s wget health check of %s on engine %s reports %s',
   async (listen, host, profile, health) => {
     const { out } = await run(
       `echo 'server { ${listen} return 200; }' > a.conf

@@ -64,7 +64,7 @@ export class Upstreams {
     }
   }
 
-  /** True if names have been resolved. An instance created later might get different addresses for them. */
+  /** True if this nginx has cached the addresses of any host names. A new instance might resolve them differently. */
   get hasAddresses(): boolean {
     return this.#found.size > 0;
   }

@@ -54,7 +54,7 @@ export function folderFault(
 ): Readonly<Record<string, string>> | undefined {
   const folder = options.get('providers.file.directory');
   if (!folder || fs.exists(normalizePath(folder, cwd))) return undefined;
-  // The folder may exist in an assumed mount, whose files the simulation doesn't know.
+  // Reports no error if the folder may be in a bind mount whose files the simulation doesn't know.
   if (machine?.mounts.some(({ assumed, target }) => assumed && isAtOrBelow(normalizePath(folder, cwd), target)))
     return undefined;
   const isWatch = (version === 209 || version === 210) && options.get('providers.file.watch') !== 'false';
@@ -64,7 +64,8 @@ export function folderFault(
 }
 
 /**
- * Returns the settings in the file provider's files, converted to labels. With `word`, reads only files that match it.
+ * Returns the settings in the files of Traefik's file provider, converted to labels. With `word`, skips files whose
+ * text doesn't match that pattern.
  */
 export function routesInFiles(process: Process, options: ReadonlyMap<string, string>, word?: RegExp) {
   const [folder, file] = ['directory', 'filename']

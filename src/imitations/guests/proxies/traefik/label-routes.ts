@@ -13,8 +13,8 @@ import { has, isOn } from './setup';
 import { apiRefusal } from './version';
 
 /**
- * Returns a lookup by service and label. It yields undefined if this Traefik isn't meant to serve the label, or if the
- * outcome is unknown.
+ * Returns a function that looks up what Traefik does with one router label of a service. That function returns
+ * undefined if this Traefik isn't meant to serve the label, or if the outcome is unknown.
  */
 export function labelRoutes(process: Process, neighbours: Neighbours, setup: Setup) {
   const { options, isKnown, entryPoints } = setup;
@@ -75,7 +75,7 @@ function backendsOf(router: Router, routes: Routes): LabelRoute | undefined {
   const backends = urls.flatMap((url): Backend[] => {
     const target = parseUrl(url);
     const { trouble, risk } = hosts?.find(({ address }) => address === target?.host) ?? {};
-    // A task that has just stopped leaves Traefik's list within seconds.
+    // Reports no problem for a task that has just stopped, because Traefik drops it from its list within seconds.
     if (!target || trouble?.kind === 'outdated-task-list') return [];
     return [{ host: target.host, port: target.port, trouble: risk }];
   });

@@ -55,7 +55,7 @@ export interface Routes {
 /** The fields of an error in Traefik's log. Version 3 puts some errors in `message` and others in a separate field. */
 export type Complaint = Readonly<Record<string, string>>;
 
-/** Appends the provider of `user`, the referring object, to a name that has no `@provider`. */
+/** Qualifies a name that has no `@provider` with the provider of `user`, the name of the object that refers to it. */
 export const qualified = (name: string, user: string): string =>
   name.includes('@') ? name : name + user.slice(user.lastIndexOf('@'));
 
@@ -209,8 +209,8 @@ class Gathered {
 }
 
 /**
- * Applies an entry point's TLS and middlewares to a router. A router with several entry points gets a copy for each
- * such entry point.
+ * Applies the TLS settings and middlewares of a router's entry points. If the router has several entry points, each one
+ * with such settings gets its own copy of the router.
  */
 function atEntryPoints(router: Router, { options }: Setup): Router[] {
   const copies = router.entryPoints.flatMap((entryPoint) => {

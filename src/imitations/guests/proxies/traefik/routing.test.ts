@@ -27,7 +27,7 @@ it.each([
   ['v3.2.1', '200 0'],
   ['v3.2.2', '404 1'],
 ])(
-  'a service with both traefik.docker and traefik.swarm labels on Traefik %s: status and skips are %s',
+  'Traefik %s given both traefik.docker and traefik.swarm labels: the status and count of skip logs are %s',
   async (tag, said) => {
     const labels = ['docker.network=n', 'swarm.network=n', 'http.services.w.loadbalancer.server.port=80'];
     expect(

@@ -19,8 +19,8 @@ export interface Setup {
   /** True if Traefik's settings came from a readable configuration file. */
   readonly isRead: boolean;
   /**
-   * True if the settings are for Traefik 2 or 3 and name providers. Otherwise more may be in a file inside the image,
-   * which the simulation lacks.
+   * True if the settings are for Traefik 2 or 3 and name at least one provider. If false, the real image may have a
+   * settings file that the simulation lacks.
    */
   readonly isKnown: boolean;
   readonly image: string;

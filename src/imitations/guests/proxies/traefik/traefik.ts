@@ -467,7 +467,7 @@ export class Traefik implements Server {
       const others = outcome.headers['set-cookie'];
       added['set-cookie'] = `${pairOf(url)}; ${marksOf(options)}${others ? `, ${others}` : ''}`;
     }
-    // If the backend's response has no `Date`, the default headers are filled in.
+    // A backend response without `Date` gets default headers, such as a plain-text content type.
     const usual = !('date' in outcome.headers) && { 'content-type': 'text/plain; charset=utf-8' };
     return {
       status: outcome.status,

@@ -94,7 +94,7 @@ export function foldersTo(
       // Sections with a regular expression apply last, and match against the whole path.
       return /^<directory(?:match)?$/.test(name) && at === names.length - 1 && matchOf(second, place) ? block : [];
     });
-    // The PHP image sets `AllowOverride All` for these directories in a separate file.
+    // The PHP image sets `AllowOverride All` for `/var/www` and the document root, in a separate file.
     const isFree = env.has('PHP_VERSION') && (folder === '/var/www' || folder === env.get('APACHE_DOCUMENT_ROOT'));
     allowed = isFree ? 'All' : (lastOf(own, 'allowoverride')[0] ?? allowed);
     const file = /^none$/i.test(allowed) ? [] : conf.accessFile(below(folder, '.htaccess'));

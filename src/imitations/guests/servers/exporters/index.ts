@@ -147,7 +147,7 @@ const exporters = {
   'postgres-exporter': ofPostgres,
 };
 
-/** Serves an exporter's `/metrics`. Its other pages come from the image's description. */
+/** Serves an exporter's `/metrics`. The image's definition supplies its other pages. */
 class Exporter implements Server {
   readonly yieldsTo = '/metrics';
 
@@ -174,8 +174,8 @@ class Exporter implements Server {
 }
 
 /**
- * Returns true if a scraped page comes from a simulated exporter whose real counterpart may also export the named
- * metric.
+ * Returns true if a metric may be missing from a scraped page only because the simulated exporter has fewer metrics
+ * than the real one.
  */
 export function mayLack(name: string, text: string): boolean {
   const database = /^(?:pg|redis)_/.exec(name)?.[0];

@@ -75,8 +75,8 @@ export const resetPassword: Program = (process) => {
 };
 
 /**
- * Imitates the parts of Grafana's API that setup scripts use. Its pages and health checks come from the image's
- * description.
+ * Imitates the parts of Grafana's API that setup scripts use. The image's definition supplies Grafana's pages and
+ * health checks.
  */
 export class Grafana implements Server {
   readonly #kept: Kept<Data>;

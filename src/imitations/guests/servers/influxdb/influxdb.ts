@@ -15,8 +15,8 @@ const refusal = (status: number, error: string): HttpReply => json(status, { err
 type Query = ReadonlyMap<string, string>;
 
 /**
- * Imitates InfluxDB 1: databases, users and points. Version 2 is delegated to `Influxdb2`, and later versions to the
- * image's description.
+ * Imitates InfluxDB 1: databases, users and points. `Influxdb2` handles version 2, and the image's definition supplies
+ * the responses of later versions.
  */
 export class Influxdb implements Server {
   readonly #kept: Kept<Data>;

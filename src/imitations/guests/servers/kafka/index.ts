@@ -1,7 +1,10 @@
 import type { Guest } from '../../../../simulation/daemon/guest';
 import type { Process } from '../../../../simulation/unix';
 
-/** Puts the broker's ID into Kafka's last startup line. With ZooKeeper the line differs, and IDs start at 1001. */
+/**
+ * Puts the broker's ID into Kafka's last startup line. With ZooKeeper that line has different wording, and IDs start at
+ * 1001.
+ */
 function kafkaLog(usual: string, { env }: Process): string {
   const setting = (name: string) => env.get(`KAFKA_CFG_${name}`) || env.get(`KAFKA_${name}`);
   const id = /^\d+$/.exec(setting('NODE_ID') ?? setting('BROKER_ID') ?? '')?.[0];

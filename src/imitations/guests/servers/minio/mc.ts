@@ -109,7 +109,7 @@ function* run(process: Process, { operands, wrong, has, value }: Options): Run<v
   try {
     for (const pair of Object.entries<Alias>(JSON.parse(fs.read(file) ?? '').aliases)) aliases.set(...pair);
   } catch {
-    // The configuration file is missing or has another format.
+    // Ignores a configuration file that is missing or has another format.
   }
   for (const [name, url] of env) {
     const [, scheme, accessKey, secretKey, host] = /^(\w+:\/\/)(?:(.*?):(.*)@)?(.*)$/.exec(url) ?? [];

@@ -100,7 +100,8 @@ export class Mongodb implements Server {
     );
     if (asks && !mayHaveKey && setting(this.process, 'replSet') && !this.#isOld)
       return "BadValue: security.keyFile is required when authorization is enabled with replica sets\ntry 'mongod --help' for more information\n";
-    // File modes are only reliable for secrets and configs.
+    // Checks the key file's permissions only if it is a secret or config, because other simulated file modes aren't
+    // reliable.
     const key = setting(this.process, 'keyFile');
     if (!key || ![...(this.process.machine?.given ?? [])].includes(key)) return undefined;
     return (this.process.fs.stat(key)?.mode ?? 0) & 0o077

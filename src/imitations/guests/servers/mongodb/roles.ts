@@ -27,7 +27,7 @@ const ofAll = new Map([
   ['clusterManager', manages],
   ['clusterAdmin', `${watches} ${manages} dropDatabase`],
   ['backup', `${reads} serverStatus`],
-  // The simulated mongorestore reads a collection before it writes.
+  // The `restore` role includes `find`, because the simulated mongorestore reads a collection before it writes.
   ['restore', `${shapes} ${accounts} insert find`],
   ['root', `${ofOne.get('dbOwner')} ${watches} ${manages}`],
 ]);

@@ -85,8 +85,8 @@ function open(process: Process, argv = process.argv): Server {
 }
 
 /**
- * Returns the program for `mosquitto_passwd`. Without `-b` or an interactive user, it only removes the user's old
- * password.
+ * Returns the program for `mosquitto_passwd`. If the new password comes neither from `-b` nor from a prompt, the
+ * program only removes the user's old password.
  */
 function passwd(words: readonly string[]): Program | undefined {
   const { operands, wrong, has } = readOptions(words, { flags: 'bcD', values: 'HI' });

@@ -15,7 +15,7 @@ it('MySQL images from March 2021 on exit for MYSQL_USER=root, unless they alread
   expect(said).toEqual(['mysql:5.6', 'mysql:5.7', 'mysql:8.0.23']);
 });
 
-it('go install accepts ./..., old tags keep their version, and MariaDB has its own files and databases', async () => {
+it('go install accepts ./..., mongo:xenial is MongoDB 4.0, and MariaDB has its own files and databases', async () => {
   const { out } = await run(`
     mkdir all; printf 'package main\\nimport "fmt"\\nfunc main() { fmt.Println("installed") }\\n' > all/main.go
     printf 'FROM golang:1.10\\nWORKDIR /go/src/app\\nCOPY . .\\nRUN go install ./...\\nCMD ["app"]\\n' > all/Dockerfile

@@ -28,8 +28,8 @@ function accountIn(body: string): readonly [name: string, password: string] | un
 }
 
 /**
- * Imitates the API with which setup scripts create Portainer's first administrator and log in. Its other pages come
- * from the image's description.
+ * Imitates the API with which setup scripts create Portainer's first administrator and log in. The image's definition
+ * supplies the other pages.
  */
 class Portainer implements Server {
   constructor(private readonly process: Process) {}

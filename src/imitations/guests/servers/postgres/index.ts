@@ -21,8 +21,8 @@ const lockFile = '/run/postgresql/.s.PGSQL.5432.lock';
 const shared = sqlServer('postgres');
 
 /**
- * The PostgreSQL server. It has no `lock` on its data: the real lock names a process ID, and each container sees only
- * its own processes.
+ * The PostgreSQL server. It doesn't `lock` its data folder: the real lock file names a process ID, which means nothing
+ * in another container.
  */
 const server: GuestServer = {
   ...shared,

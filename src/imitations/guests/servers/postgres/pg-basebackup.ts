@@ -70,7 +70,8 @@ export const pgBasebackup: Program = function* (process) {
         yield* askSql(process, wanted.place, `select pg_create_physical_replication_slot('${slot}')`);
       fs.write(`${folder}/tables.json`, JSON.stringify(yield* askSql(process, wanted.place, '', '/base')));
     } catch (error) {
-      // The simulation has no tables for a server whose image isn't described, or that is outside the swarm.
+      // Falls back if there are no tables to copy: the server's image isn't simulated, or the server is outside the
+      // swarm.
       if (error instanceof NoServer && (error.message.includes('simulation') || /\.[a-z]+$/.test(host)))
         return yield* other();
       throw error;

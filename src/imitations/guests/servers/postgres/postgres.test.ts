@@ -67,7 +67,7 @@ it('a PostgreSQL standby reports its streaming in pg_stat_wal_receiver and in it
   expect(out).toMatch(/shut down in recovery.*could not connect to the primary server.*started streaming/s);
 });
 
-it('missing programs fail in server images, PostgreSQL logs CREATE DATABASE, and tools read endless input', async () => {
+it('a missing entrypoint fails, PostgreSQL logs CREATE DATABASE, and xxd and hexdump handle endless input', async () => {
   const { out } = await run(`${helpers}; t() { r "$@" > /dev/null; echo $?; }
     t --entrypoint /start nginx; t redis sh /start.sh; t --entrypoint /nonexistent grafana/grafana
     d pg -e POSTGRES_PASSWORD=a -e POSTGRES_DB=shop postgres; sleep 3; docker logs pg 2>&1 | grep CREATE
@@ -101,7 +101,7 @@ it('a PostgreSQL standby follows its primary, and has all rows after its promoti
 ERROR:  recovery is not in progress\none\nserver promoted\n10|f\n`);
 });
 
-it("Bitnami's PostgreSQL standby finds a primary that starts later, and is unlisted there once it stops", async () => {
+it("Bitnami's PostgreSQL standby finds a primary that starts later, and leaves its standby list on stopping", async () => {
   const begin = `docker network create n >/dev/null; d() { docker run -dq --network n --name "$@" >/dev/null; }
   q() { docker exec -e PGPASSWORD=x $1 psql -U postgres -Atq -c "$2" 2>&1; }`;
   const image = '-e POSTGRESQL_PASSWORD=x bitnami/postgresql';

@@ -224,7 +224,7 @@ const marks = /::|--.*|:(['"]?)(\w+)\1|'[^']*'|\$(\w*)\$[\s\S]*?\$\3\$|\/\*[\s\S
 /** One run of `psql`, with its connection, variables and display mode. */
 class PsqlSession {
   readonly #variables: Map<string, string>;
-  /** The `held` header that a new connection starts with. */
+  /** A new connection's initial state (its `search_path`), as the value of the `held` request header. */
   readonly #firstHeld: string;
   readonly #isTyped: boolean | undefined;
   #place: SqlPlace;

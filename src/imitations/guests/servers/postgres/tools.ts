@@ -88,7 +88,7 @@ export const pgIsReady: Program = function* (process) {
   const named = options.value('h') ?? process.env.get('PGHOST');
   const host = named?.startsWith('/') ? undefined : named;
   const port = Number(options.value('p') ?? process.env.get('PGPORT') ?? 5_432);
-  // A container doesn't share its socket file with its machine.
+  // Without a host, `pg_isready` on a machine fails, because it can't reach the socket file inside a container.
   const isReached = host !== undefined || !process.outside;
   const ready = isReached && (yield* connect(process, host ?? '127.0.0.1', port)).kind === 'open';
   if (!options.has('q'))

@@ -53,8 +53,8 @@ export function managementAnswer(rabbit: RabbitNode, { method, path, headers }: 
   if (/^(?:channels|connections|consumers)$/.test(what) && method === 'GET') return json(200, []);
   const all = Object.hasOwn(lists, what) && /^(?:GET|HEAD)$/.test(method) ? lists[what] : undefined;
   if (!Array.isArray(all) || !names[0]) return all ? json(200, all) : unknownApi;
-  // A queue's path starts with its virtual host. A missing item counts as unknown, as an unsimulated request may have
-  // created it.
+  // The URL of a queue starts with its virtual host. The response for a missing item is unknown, as an unsimulated
+  // request may have created the item.
   const within = what === 'queues' ? all.filter(({ vhost }) => vhost === names[0]) : all;
   const [name, more] = names.slice(Number(what === 'queues'));
   const found = name ? within.find((one) => one.name === name) : within;

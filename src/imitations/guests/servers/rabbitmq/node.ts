@@ -9,7 +9,9 @@ export interface State extends Definitions {
   nodes: readonly string[];
   name: string;
   stopped: boolean;
-  /** The start time of the container in which `stop_app` ran. A restart clears `stopped`. */
+  /**
+   * The start time of the container in which `stop_app` ran. It is used to clear `stopped` when the container restarts.
+   */
   run?: number | undefined;
   /** The number of changes. Cluster nodes adopt the state with the most. */
   changes?: number;
@@ -105,8 +107,8 @@ export class RabbitNode {
   }
 
   /**
-   * Returns true if a virtual host is certain not to exist. Erlang-format settings and folders of definitions aren't
-   * read, so they make this false.
+   * Returns true if a virtual host is certain not to exist. Returns false if the node has settings in Erlang format or
+   * a folder of definitions, because the simulation reads neither.
    */
   lacksVhost(name: string): boolean {
     const [{ vhosts, hasMoreVhosts }, { env, fs }] = [this.state, this.process];

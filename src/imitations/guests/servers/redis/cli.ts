@@ -51,7 +51,8 @@ export const redisCli: Program = function* (process) {
   });
   if (options.wrong !== undefined) return lacks(process, options.wrong);
   const action = options.value('C');
-  // `-r` stands for `--cluster-replicas` here, but means something else to the real `redis-cli`.
+  // Rejects `-r` without `--cluster`: here it is the short form of `--cluster-replicas`, but the real `redis-cli` has a
+  // different `-r`.
   if (action === undefined && options.values.has('r')) return lacks(process, "the option -- 'r'");
   const [, named, password, place, at, number] =
     /^(?:redis|valkey)s?:\/\/(?:([^:@]*):([^@]*)@)?([^:/]*)(?::(\d+))?(?:\/(\d+))?/.exec(options.value('u') ?? '') ??

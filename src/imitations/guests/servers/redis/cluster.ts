@@ -131,8 +131,8 @@ export class RedisCluster {
   }
 
   /**
-   * Sends a message to a node's bus port, and returns its node list, starting with that node. `who` requests only the
-   * first entry.
+   * Sends a message to a cluster node's bus port, and returns the nodes that it knows, starting with itself. For a
+   * `who` message, the node lists only itself.
    */
   #send({ host, bus }: Pick<ClusterNode, 'host' | 'bus'>, kind: 'who' | 'ping' | 'meet'): ClusterNode[] {
     const words = kind === 'who' ? [kind] : [kind, this.#list, host, this.setting('cluster-announce-ip')];

@@ -7,7 +7,10 @@ import { redisMajor } from './reply';
 const memoryFile = '/tmp/.memory';
 /** The file that holds the master set by `REPLICAOF` at run time. It is empty after `REPLICAOF NO ONE`. */
 export const masterFile = '/tmp/.master';
-/** The first bytes of a Redis data file. In the simulation JSON follows; earlier releases wrote only the JSON. */
+/**
+ * The first bytes of a Redis data file. In the simulation JSON follows; earlier Swarmscope releases wrote only the
+ * JSON.
+ */
 export const mark = 'REDIS0012';
 
 /**
@@ -23,13 +26,13 @@ export const settingsFileOf = (argv: readonly string[]): string | undefined =>
   });
 
 interface Memory {
-  /** The container's host name, so that containers from an image of this one don't inherit its memory. */
+  /** The container's host name. It keeps a container from inheriting this in-memory data through `docker commit`. */
   readonly host: string;
   readonly data: string;
   /** The number of changes since the last save, which happened at `saved`. */
   readonly changes: number;
   readonly saved: number;
-  /** The server's port, which files from earlier releases lack. */
+  /** The server's port. Files from earlier Swarmscope releases lack it. */
   readonly port?: string;
 }
 
@@ -156,7 +159,7 @@ export class RedisFiles {
     try {
       if (this.#points.some(isDue)) this.save(memory.data);
     } catch {
-      // The next `SAVE` reports the failure.
+      // Ignores the failed write. The next `SAVE` reports it.
     }
   }
 

@@ -42,7 +42,7 @@ export const redis: Guest = {
   programs: { 'keydb-cli': redisCli, 'redis-cli': redisCli, 'valkey-cli': redisCli },
   protocol,
   shortFlags: { 'redis-server': /^-[vh]$/, 'valkey-server': /^-[vh]$/ },
-  // With a configuration file the address is unknown, so the process title stays unchanged.
+  // Shows Redis's address in its process title, unless a configuration file makes the address unknown.
   titles: (program, argv) =>
     program === 'redis-server' && (argv[1] ?? '--').startsWith('--')
       ? { own: [argv[0]!, `*:${/--port (\d+)/.exec(argv.join(' '))?.[1] ?? 6379}`] }

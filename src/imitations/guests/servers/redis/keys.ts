@@ -30,7 +30,8 @@ export class RedisKeys {
    */
   textWith(old: readonly string[], entries: ReadonlyMap<string, Entry>, now: number): string {
     const parts = this.#parts;
-    // Parsing puts numeric keys first. Drop the cache when one is added, so that key order doesn't depend on the cache.
+    // `JSON.parse` moves numeric keys to the front. Drops the cache when such a key is added, so that the key order is
+    // the same with and without the cache.
     const addsNumber = [...entries.keys()].some((key) => /^\d+$/.test(key) && !parts.has(key));
     for (const key of old) if (!entries.has(key)) parts.delete(key);
     for (const [key, entry] of entries) if (parts.get(key)?.entry !== entry) parts.set(key, { entry });

@@ -229,7 +229,7 @@ export class Redis implements Server {
     try {
       if (dump !== mark + this.files.read()) this.files.write(dump.slice(mark.length));
     } catch {
-      // The data is still in memory even if it can't be saved.
+      // Ignores a failed save, because the data is still in memory.
     }
     return true;
   }
@@ -392,13 +392,14 @@ export class Redis implements Server {
       };
     const admits = (user: string | undefined, password = '') =>
       this.#accounts.admits(user, password, wanted) ||
-      // Settings that the simulation doesn't read may define more users.
+      // If the simulation can't read all user definitions, any user name passes with the default user's password.
       (this.#hasUnreadUsers && this.#accounts.admits('default', password, wanted));
     if (command === 'auth')
       return admits(words.length > 1 ? words[0] : headers.user, words.at(-1))
         ? ok
         : { error: 'WRONGPASS invalid username-password pair or user is disabled.' };
-    // These messages from the master need no password, as a real replica receives them on its own connection.
+    // `REPLCONF copy` and `publish` from the master need no password, as a real replica receives this data on a
+    // connection that it opened itself.
     if (command === 'replconf' && words[0] === 'copy') return Number(this.#copy());
     if (command === 'replconf' && words[0] === 'publish' && this.#master)
       return this.#channels.command('publish', words.slice(1)) ?? 0;

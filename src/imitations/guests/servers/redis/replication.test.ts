@@ -41,7 +41,7 @@ is not empty.
 `);
 });
 
-it('a Redis Cluster replica takes over a lost master, which later follows it; losing both stops the cluster', async () => {
+it('a Redis Cluster replica replaces a lost master, which returns as its replica; losing both stops the cluster', async () => {
   const { out } = await run(`${six}; ${create} --cluster-yes > /dev/null; role() { cli -h $1 role | head -n 1; }
     cli -c -h r1 set foo kept; docker kill r3 > /dev/null; sleep 3; role r4; sleep 5; role r4; cli -c -h r1 get foo
     cli -h r2 cluster nodes | grep -c master,fail; cli -c -h r1 set foo new
@@ -170,7 +170,7 @@ except Exception, e: print e"`);
   expect(out).toBe("[True, '1']\nNo master found for 'two'\n");
 });
 
-it("redis-cli --cluster rebalance moves slots with their keys, and Redis's memory file stays hidden", async () => {
+it("redis-cli --cluster rebalance moves slots with their keys, and the simulation's data file stays hidden", async () => {
   const { out } = await run(`${six}; cli --cluster create r{1..3}:6379 --cluster-yes > /dev/null
     for key in a b c d e f; do cli -c -h r1 set $key $key; done > /dev/null; cli --cluster add-node r4:6379 r1:6379 > /dev/null
     even() { cli --cluster rebalance r1:6379 "$@" | grep -E '^Moving|eeded|weight' | cut -d ' ' -f 1-4; }

@@ -69,8 +69,8 @@ export class RedisSentinel {
   }
 
   /**
-   * Returns this sentinel's address on a server's network, or an empty string if it has none. A service's load balancer
-   * hides that address from the server.
+   * Returns this sentinel's own address on a Redis server's network, or an empty string if it has none. The server
+   * can't see that address through a service's load balancer.
    */
   #addressTowards(place: string): string {
     const address = this.#find(partsOf(place)[0]);

@@ -8,8 +8,8 @@ export const partsOf = (account: string): string[] => account.split(/@(?!.*@)/);
 const named = (logins: Logins, user: string) => Object.keys(logins).filter((one) => partsOf(one)[0] === user);
 
 /**
- * Returns all MySQL accounts. A user without one, from a replica's source or an earlier release, gets an account for
- * any host; root also gets a local one.
+ * Returns all MySQL accounts. A user who has no account, as in data from a replica's source or an earlier Swarmscope
+ * release, gets `user@%`; root also gets `root@localhost`.
  */
 export function loginsOf({ logins = {}, users }: Data): Logins {
   const all = { ...logins };

@@ -45,7 +45,7 @@ it('restoring a pg_dump recreates the schemas and their tables', () => {
   expect(ask("insert into app.t (a) values ('b') returning id; select * from app.v", 'copy')).toBe('2\napp\nb\n');
 });
 
-it('PostgreSQL data from releases without schemas has its tables in the public schema', () => {
+it('PostgreSQL data from Swarmscope releases without schemas has its tables in the public schema', () => {
   const { sh, ask } = postgres();
   const table = { columns: [{ name: 'a', type: 'text' }], primary: [], rows: [['old']], next: 1 };
   const data = { users: { postgres: 'pw' }, databases: { postgres: { 'a.b': table } } };

@@ -80,7 +80,10 @@ export class Database implements Server {
     this.#standbys = new Standbys(process);
   }
 
-  /** The process with the server's own arguments, which differ from the process's if a shell started the server. */
+  /**
+   * A copy of the process that has the server's own arguments. They differ from the original's if a shell started the
+   * server.
+   */
   get #started(): Process {
     return derive(this.process, { argv: this.argv });
   }
@@ -123,7 +126,7 @@ export class Database implements Server {
     try {
       if (fs.exists(label)) fs.remove(label);
     } catch {
-      // If the folder can't be written, the next request reports it.
+      // Ignores the failed write. The next request reports that the folder isn't writable.
     }
     for (let turn = 0; turn < 120 && this.#primary; turn++) {
       const isReached = this.#follow();
@@ -147,7 +150,7 @@ export class Database implements Server {
     const { env, fs } = this.process;
     const told = toldPort(this.dialect, { argv: this.argv, env, fs });
     if (port === told) return true;
-    // Configuration files that the simulation doesn't have may set another port.
+    // The port is uncertain if the server may read a configuration file that the simulation doesn't have.
     const isSure = this.dialect === 'postgres' && !/config.file|bitnami/.test(this.argv.join());
     return told && isSure && !client.startsWith('127.') ? false : undefined;
   }
@@ -299,8 +302,8 @@ export class Database implements Server {
   }
 
   /**
-   * Runs the statements of a request. If `stops` is `yes`, an error skips the rest. `whole` also rolls everything back,
-   * as PostgreSQL does within one request.
+   * Runs the statements of a request. If `stops` is `yes`, an error skips the remaining statements. If it is `whole`,
+   * an error also undoes the earlier ones, as PostgreSQL does within one request.
    */
   #run(text: string, session: Session, stops: string | undefined): SqlAnswer {
     noteUnchecked(this.process.sim, 'sql', this.dialect);
@@ -369,7 +372,8 @@ export class Database implements Server {
   query(port: number, { protocol, path, headers, body, client = '127.0.0.1' }: DatabaseQuery): HttpReply | undefined {
     if (protocol !== 'sql') return undefined;
     const { fs } = this.process;
-    // Don't sync on `/base`, as two standbys that name each other as primary would recurse forever.
+    // Doesn't sync with the primary when a standby asks for the data (`/base`), as two standbys that follow each other
+    // would recurse forever.
     if (path !== '/base') this.#follow();
     const before = fs.read(this.#file);
     const held = JSON.parse(headers.held ?? '{}') as Held;

@@ -125,7 +125,7 @@ export function makeDatabase(dialect: 'postgres' | 'mysql', process: Pick<Proces
     }
     own(folder, dialect === 'mysql' ? 0o755 : 0o700);
   } catch {
-    // If the folder can't be written, the first statement reports it.
+    // Ignores the failed write. The first statement reports that the folder isn't writable.
   }
 }
 

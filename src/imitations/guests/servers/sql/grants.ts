@@ -41,7 +41,8 @@ export function noteGrants(statement: string, { data, database }: Session): void
     /^(create|drop)\s+user\s*()()(?:if\s+(?:not\s+)?exists)?(.*)/is.exec(statement) ??
     [];
   if (!grants || !verb) return;
-  // The simulation's dumps create accounts this way, without their privileges.
+  // The simulated `mysqldump` creates accounts with `CREATE USER IF NOT EXISTS` and omits their privileges, which are
+  // then unknown.
   if (database === 'mysql' && statement.startsWith('CREATE USER IF NOT EXISTS')) data.hasOtherGrants = true;
   const named = what
     .toUpperCase()
@@ -116,7 +117,7 @@ export function showGrants(reader: Reader, { data: { grants = {}, users }, known
     : accountAt(reader);
   const [user = '', host] = account?.split(/@(?!.*@)/) ?? [];
   const own = grants[account ?? ''];
-  // Privileges are unknown for users copied from a replica's source, and for data from earlier releases.
+  // Privileges are unknown for users copied from a replica's source, and for data from earlier Swarmscope releases.
   if (own === null || !account || (Object.hasOwn(users, user) && !names.some((one) => one.startsWith(`${user}@`))))
     throw new SqlError("the simulated database doesn't know the rights of this account");
   if (!own) throw new SqlError(`There is no such grant defined for user '${user}' on host '${host}'`, '1141 (42000)');

@@ -69,7 +69,7 @@ export function mysqlDump(session: Session, { has, ...options }: DumpOptions): s
     const tables = (options.tables ?? [...all.filter((name) => !views.includes(name)).sort(), ...views])
       .filter((name) => !options.without?.includes(`${database}.${name}`))
       .map((name) => ofTable(database, name));
-    // These statements replace the rows of `mysql.user` in a real dump.
+    // Dumps the accounts as `CREATE USER` statements, where a real dump has the rows of `mysql.user`.
     const accounts = Object.entries(database === 'mysql' && session.user === 'root' ? loginsOf(session.data) : {}).map(
       ([account, [password = '']]) =>
         `CREATE USER IF NOT EXISTS ${partsOf(account).map(literal).join('@')} IDENTIFIED BY ${literal(password)};\n`,

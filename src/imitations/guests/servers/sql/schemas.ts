@@ -18,7 +18,10 @@ export const nameOf = (key: string): string => key.slice(key.indexOf('\0') + 1);
 export const schemasOf = ({ data, database }: Pick<Session, 'data' | 'database'>): Readonly<Record<string, string>> =>
   data.schemas?.[database] ?? { public: 'pg_database_owner' };
 
-/** Returns the existing schemas in `search_path`. Data from releases without schemas has all its tables in `public`. */
+/**
+ * Returns the existing schemas in `search_path`. Data from Swarmscope releases without schemas has all its tables in
+ * `public`.
+ */
 export const searchPath = (session: Session): string[] =>
   String((session.data.schemas && (session.path ?? session.known['@@search_path'])) ?? 'public')
     .split(',')

@@ -104,7 +104,8 @@ function wordsFor({ message }: SqlError, sql: string, session: Session): string 
   const named = (form: RegExp) => form.exec(message)?.[1];
   const tables = tablesOf(session);
   const missed = named(/^Table 'main\.(?!sqlite_)(.*)' doesn't exist/);
-  // In an empty database the result is unknown, as an unsimulated program may have created the table.
+  // Reports a missing table only if the database has other tables. An unsimulated program may have been meant to fill
+  // an empty one.
   if (missed) return Object.keys(tables).length > 0 ? `no such table: ${missed}` : undefined;
   if (named(/^Table '(.*)' already exists/)) return message.replace(/Table '(.*)'/, 'table $1');
   if (named(/^Duplicate column name '(.*)'/)) return message.replace(/.*'(.*)'/, 'duplicate column name: $1');

@@ -92,8 +92,8 @@ function* makeTables(container: Container, behaviour: Behaviour, dialect: Server
     const input = name.endsWith('.gz') ? `gunzip -c ${path} | ${client}` : `${client} < ${path}`;
     const status = yield* call(derive(process, { argv: isScript ? ['bash', path] : ['sh', '-c', input], env, stderr }));
     if (isOfficial && sureErrors.test(firstError ?? '')) {
-      // The real entrypoint stops psql at the first error unless the file overrides that. Here psql always continues,
-      // so the failure is applied afterwards.
+      // The real entrypoint stops psql at the first error, unless the file sets `ON_ERROR_STOP` itself. The simulated
+      // psql always continues, so this fails afterwards instead.
       if (status !== 0 || !(isScript || fs.read(path)?.includes('ON_ERROR_STOP'))) return status || 3;
       firstError = '';
     }

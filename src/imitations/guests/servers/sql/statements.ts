@@ -88,8 +88,8 @@ function giveDatabase(name: string, owner: string, session: Session): void {
 }
 
 /**
- * Copies another database's schemas to a new or renamed one, and clears any `search_path` left by an earlier database
- * of that name.
+ * Gives a new or renamed database the schemas of its source database. Also clears any `search_path` left by an earlier
+ * database of the same name.
  */
 function inherit(name: string, database: string, { data }: Session): void {
   if (data.schemas) data.schemas[name] = schemasOf({ data, database });

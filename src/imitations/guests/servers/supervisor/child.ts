@@ -25,7 +25,8 @@ export interface Parent {
 const tailLength = 1_600;
 
 /**
- * Writes to a log file from Supervisor's configuration. Only the container's stdout and stderr get the complete output.
+ * Writes to a log file that Supervisor's configuration names. Output is complete only if the file is the container's
+ * stdout or stderr.
  */
 export function writeLog(daemon: Process, file: string, text: string): void {
   if (/^\/(?:dev\/stdout|(?:dev|proc\/\w+)\/fd\/1)$/.test(file)) daemon.stdout(text);
@@ -35,8 +36,8 @@ export function writeLog(daemon: Process, file: string, text: string): void {
     try {
       addToLog(daemon.fs, normalizePath(file, daemon.cwd), text);
     } catch {
-      // The real supervisord rejects an unwritable log at startup, but a package might have created its folder or
-      // permissions.
+      // Ignores the failed write. The real supervisord rejects an unwritable log at startup, but an unsimulated package
+      // might have made this log writable.
     }
 }
 

@@ -50,13 +50,13 @@ class Wordpress implements Server {
       return { status: 302, headers: headersWith(this.process, { location, 'content-length': '' }), body: '' };
     }
     const fails = given.some((name) => name.startsWith('WORDPRESS_DB_')) && this.#isRefused(request);
-    // The pages of a working WordPress come from the image's description.
+    // If WordPress works, the image's definition supplies its pages.
     return fails ? { status: 500, headers: headersWith(this.process, ofFailure), body: withoutDatabase } : unknownReply;
   }
 
   /**
-   * Returns true if the database login is certain to fail. A database outside the simulation or an assumed secret might
-   * work.
+   * Returns true if the database login is certain to fail. It might work if the database is outside the simulation, or
+   * if the password is a secret with unknown contents.
    */
   #isRefused({ isProbe }: HttpRequest): boolean {
     const { process } = this;
@@ -67,15 +67,15 @@ class Wordpress implements Server {
       NAME: 'wordpress',
     }).map(([name, usual]) => {
       const variable = `WORDPRESS_DB_${name}`;
-      // PHP reads these files as www-data.
+      // PHP runs as www-data, so a `_FILE` that only root can read yields an empty value.
       if (isOfRootAlone(process, process.env.get(`${variable}_FILE`) ?? '/')) return '';
       return givenTo(process, variable) || (process.env.has(variable) ? '' : usual);
     });
     const [host = '', port] = place.split(':');
     const [address] = hostAddresses(process, host);
     const isOutside = host.includes('.');
-    // Pass health checks if the database's name doesn't resolve, so that a stack can be tried without its database's
-    // stack.
+    // Health checks pass if the database's name doesn't resolve, so that a WordPress stack can be tried without the
+    // stack that has its database.
     if (address === undefined) return !isOutside && !isProbe;
     const login = databaseQuery('sql', { headers: { user, database, authorization } });
     const outcome = process.http(address, Number(port) || 3_306, login);

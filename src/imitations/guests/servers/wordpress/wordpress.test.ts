@@ -13,7 +13,7 @@ it.each([
   ['wordpress', ['WORDPRESS_DB_HOST=db.example.org', ...right.slice(1)], installs],
   ['wordpress', [], '302 http://localhost/wp-admin/setup-config.php'],
   ['wordpress:4', ['WORDPRESS_DB_HOST=db'], installs],
-])('the image %s with the variables %j responds with %s', (image, Env, expected) => {
+])('the WordPress image %s with the variables %j responds with %s', (image, Env, expected) => {
   const { daemon, sim } = testNode({ preload: [image, 'mysql'] });
   const usual = { subnets: [], internal: false, attachable: false, ipv6: false, options: {}, labels: {} };
   daemon.networks.create({ ...usual, name: 'net', driver: 'bridge' });

@@ -81,7 +81,7 @@ async function behind(middleware, handler, formOf = (work) => work) {
   let outer = handler;
   for (const wrap of [...middleware].reverse()) {
     const inner = outer;
-    // Requests are keyed by their `URL`, which all copies of a request share.
+    // Each request's next handler. The key is the request's `URL` object, which all copies of a request share.
     const nexts = new WeakMap();
     const keyOf = (given) => given.at(-1).URL ?? given.at(-1);
     const made = serving(await wrap(formOf((...given) => (nexts.get(keyOf(given)) ?? inner)(...given))));

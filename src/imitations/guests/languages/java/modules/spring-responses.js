@@ -2,7 +2,7 @@
 const { STATUS_CODES } = require('./http');
 const { JavaObject, shown, isList } = require('./_java/values');
 
-/** The prefix of a string that stands for a whole number which JSON must show with a fraction, such as `1.0`. */
+/** Marks a string that holds a whole-valued float, so that the JSON shows `1.0` instead of `1`. */
 const fraction = '\0';
 
 /** Converts a value to JSON data as Jackson does: the fields that have getters, in declaration order. */

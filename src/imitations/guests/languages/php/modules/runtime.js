@@ -153,7 +153,8 @@ const expressionFunctions = (php) => ({
       DIRECTORY_SEPARATOR: '/',
     };
     const value = php.constants[name] ?? known[name] ?? library.constants[name];
-    // A name of this form may be a constant of PHP or an extension that isn't simulated.
+    // An unknown name such as `PHP_FOO` may be a real constant of PHP or an extension, so it is reported as
+    // unsimulated.
     if (value === undefined && /^(?:[A-Z]+_[A-Z\d_]+|STD\w+)$/.test(name)) {
       ask('lacks', name);
       throw new Error(`${name} isn't simulated`);

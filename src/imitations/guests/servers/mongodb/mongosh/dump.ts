@@ -86,7 +86,7 @@ const [ofServer, ofUsers] = ['system.version', 'system.users'];
 
 function* collectionsOf({ process, ask, database: given, options }: Job): Run<Dumped[]> {
   const { databases } = yield* ask('admin', { listDatabases: 1 });
-  // Every server has this version document, so a full dump is never empty.
+  // Every MongoDB server has a `featureCompatibilityVersion` document, so a full dump is never empty.
   const version = process.env.get('MONGO_VERSION')?.split('.', 2).join('.') ?? '7.0';
   const documents = [{ _id: 'featureCompatibilityVersion', version }];
   const all: Dumped[] = given ? [] : [{ database: 'admin', collection: ofServer, documents }];

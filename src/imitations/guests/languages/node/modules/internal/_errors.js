@@ -17,8 +17,9 @@ const isOwn = (error) =>
     (isOfName.test(error.message) || !/^(?:Type|Reference|Range|Syntax|Internal)Error$/.test(error.name)));
 
 /**
- * Returns true if a server in the swarm is unreachable. External servers don't count, as they may answer in reality.
- * `isReal` also excludes Redis, whose real clients queue their commands.
+ * Returns true if an error says that a server in the swarm is unreachable. Servers outside the swarm don't count,
+ * because they might be reachable in reality. `isReal` also excludes Redis errors, as real Redis clients queue their
+ * commands.
  */
 const isAway = (error) =>
   /\b(?:ECONNREFUSED (?:10|127|172|192)\.|(?:ENOTFOUND|EAI_AGAIN) [\w-]+$)/.test(error?.message);

@@ -50,12 +50,14 @@ module.exports = (program, source, compile) => {
       if (/\b(?:async|then|connect)\b/.test(text))
         return compile(file, requireIn('node')('./_outermost')(plain ?? text));
     } catch {
-      // A rewritten line only looked like a call, so the original source is compiled instead.
+      // The rewritten source doesn't compile, because a line only looked like a call. Falls back to the original
+      // source.
     }
     try {
       return compile(file, plain ?? text);
     } catch (error) {
-      // The syntax error is certain only in plain CommonJS. Real Node may read other files as ES modules or TypeScript.
+      // Blames the program for a syntax error only in plain CommonJS. Real Node may accept other files as ES modules or
+      // TypeScript.
       const isSure =
         plain === undefined &&
         /\.c?js$/.test(file) &&

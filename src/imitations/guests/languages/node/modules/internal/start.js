@@ -7,7 +7,8 @@
   const ask = (kind, value = null) => {
     const before = [response, until];
     const told = JSON.parse(host(kind, JSON.stringify(value)));
-    // Restores the outer request's state, because the server may just have answered a request to itself.
+    // The program may have sent a request to its own server, so this restores the state of the request that it was
+    // handling.
     if (kind === 'http') [response, until] = before;
     return told;
   };
@@ -56,8 +57,8 @@
         Object.defineProperty(globalThis, name, { configurable: true, get: () => require(name) });
       // biome-ignore lint/security/noGlobalEval: the interpreter reaches nothing but the simulation.
       const value = globalThis.eval(program.code);
-      // QuickJS doesn't report unhandled rejections. Inline code usually ends with its promise, as a health check with
-      // `fetch` does.
+      // QuickJS doesn't report unhandled rejections, so this catches them on the code's result. Inline code, such as a
+      // `fetch` health check, usually evaluates to its promise.
       if (value instanceof Promise) value.catch(failed);
       if (program.shows) write(1)(`${typeof value === 'string' ? value : inspect(value)}\n`);
     },

@@ -247,7 +247,7 @@ class ClientRequest extends EventEmitter {
       try {
         told = asked(this.method, this.url, this.headers, this.#text + text);
       } catch (error) {
-        // A server survives an unhandled connection error, because the other host may be missing only in the
+        // An unhandled connection error doesn't end a server, because the other host may be missing only in the
         // simulation.
         if (this.emit('error', error) || listeners.size > 0) return;
         throw Object.assign(error, { isSure: require('./_errors').isReal(error) });
@@ -255,7 +255,8 @@ class ClientRequest extends EventEmitter {
       try {
         this.emit('response', new IncomingMessage({ statusCode: told.status, headers: told.headers, text: told.body }));
       } catch (error) {
-        // The handler may have failed only because the simulated response lacks a method.
+        // The handler may have failed only because the simulated response lacks a method, so this rethrows if a
+        // fallback can replace the program.
         if (ask('program').isCareful) throw error;
         this.emit('error', error);
       }

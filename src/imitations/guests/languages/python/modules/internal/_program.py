@@ -29,7 +29,7 @@ def waits(work):
 
 
 def driven(value):
-    """Runs a blocking call to its end where the program can't be suspended, and returns the result."""
+    """Runs a blocking call to completion and returns its result. Used where the program can't be suspended."""
     if type(value) is not _generator:
         return value
     try:
@@ -101,7 +101,9 @@ def _called(value):
 
 
 def at_start(steps):
-    """Runs a part of the program's startup. A server that was already running must come back without waiting."""
+    """Runs a part of the program's startup. Skips its waits if the server was already running and is only being
+    restored.
+    """
     return driven(steps) if _site.loads_at_once else (yield from steps)
 
 
@@ -110,8 +112,8 @@ _levels = {}
 
 
 def _load(scope):
-    """Runs a file's top level that was wrapped in a function, unless the importer can wait for it. Each such file ends
-    with this call.
+    """Runs a file's top-level code, which was wrapped in a function so that it can block. If `importing` is loading the
+    file, hands it that function instead. Each wrapped file ends with this call.
     """
     ask("moved", scope["__file__"])
     if scope["__name__"] in _levels:
@@ -125,7 +127,7 @@ def _import(name):
     try:
         __import__(name)
     except ImportError:
-        # The program's own import statement reports the error.
+        # Ignores the ImportError here, because the program's own import statement raises it again.
         return
     finally:
         level = _levels.pop(name, None)
@@ -245,8 +247,8 @@ def _after_others():
 
 
 def with_threads(main):
-    """Runs a program's top level, then lets its threads run. The top level may end in a stand-in that would really
-    block, while a thread is the server.
+    """Runs a program's top level, then lets its threads run. The top level may end early because an unsimulated call
+    didn't block, while a thread still serves requests.
     """
     try:
         yield from main
@@ -282,16 +284,16 @@ def _step(task, answer):
     except Unknown as error:
         if task.name == "main" and _stand_in.is_partial and not ask("serves"):
             return _fail(error)
-        # A server keeps running if one of its threads needs an unsimulated package, or if a thread started by a
-        # request does.
+        # An error in a thread doesn't end the server if the program uses an unsimulated package, or if a request
+        # started the thread.
         if task.name == "main" or not (_stand_in.is_used or task.is_late):
             raise
         _site._turns = 0
     except Exception as error:
         task.error = error
         if ask("serves"):
-            # Ignores errors after the server has started. A bare `except` lets the program run on here, which really
-            # happens only at shutdown.
+            # Ignores errors after the server has started. A bare `except` can make the simulated program run past its
+            # serve call, which a real program does only at shutdown.
             pass
         elif task.name == "main":
             _fail(error)

@@ -27,7 +27,8 @@ def is_of_application(error):
     """Returns True if an error is the application's own. Other errors are more likely gaps in the simulation."""
     if type(error) is RuntimeError:
         return "recursion" not in str(error)
-    # Errors about permissions and missing secrets are certain, as the simulation knows both.
+    # Permission errors and missing secrets would occur in reality too, because the simulation knows all permissions
+    # and secrets.
     if isinstance(error, OSError) and str(error).startswith("[Errno "):
         if error.errno in (13, 30) or (error.errno == 2 and "'/run/secrets/" in str(error)):
             return True

@@ -47,7 +47,8 @@ class StandIn:
     def __getattr__(self, name):
         if name.endswith("Error") or name.endswith("Exception"):
             return type(name, (Exception,), {})
-        # The simulation's own modules test for these attributes to recognise a value's kind.
+        # A stand-in must not have `answer` or `send`, because the simulation's modules test for them to recognise a
+        # value's kind.
         if name in ("answer", "send"):
             raise AttributeError(name)
         return StandIn(self._name + "." + name)
@@ -58,7 +59,8 @@ class StandIn:
         _turn(50)
         parts = self._name.split(".")
         if parts[-1] not in _tells and parts[0] not in _watchers:
-            # The real call may fail, as a query does while its database is down.
+            # Marks the outcome as uncertain, because the real call may fail, as a query does while its database is
+            # down.
             ask("doubts")
         if len(values) != 1 or type(values[0]).__name__ not in ("function", "closure", "generator"):
             return self

@@ -257,7 +257,7 @@ def _kill(pid, number):
     import _program
     import signal
 
-    # Gunicorn and uWSGI have worker processes, which the simulation lacks.
+    # Process IDs are unknown under Gunicorn and uWSGI, because their worker processes aren't simulated.
     if pid < 1 or ask("program").get("server") in ("gunicorn", "uwsgi"):
         raise _site.Unknown("os.kill")
     if pid != os.getpid():

@@ -36,7 +36,7 @@ def _item(owner, key):
             return owner[key]
         except (LookupError, TypeError):
             return _missing
-    # A simulated object may lack an attribute that the real one has.
+    # A missing attribute makes the page unknown, because the real object may have it.
     if owner is not None and not hasattr(owner, str(key)):
         raise Unknown()
     return getattr(owner, key, _missing)

@@ -180,8 +180,8 @@ class Request:
         self._json = None
 
     def get_json(self, force=False, silent=False, cache=True):
-        # Flask before 2.1 returns None for other content types. Programs of that time rely on it for GET, even without
-        # pinning Flask.
+        # For non-JSON content, Flask before 2.1 returns None instead of raising. Old programs rely on that in GET
+        # requests even if they don't pin Flask, so GET and HEAD always return None.
         is_quiet = silent or self.method in ("GET", "HEAD")
         if not (force or self.is_json):
             why = "Did not attempt to load JSON data because the request Content-Type was not 'application/json'."

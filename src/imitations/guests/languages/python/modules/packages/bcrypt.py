@@ -11,7 +11,7 @@ def gensalt(rounds=12, prefix=b"2b"):
 
 
 def hashpw(password, salt):
-    # bcrypt's releases differ in how they treat passwords over 72 bytes.
+    # Passwords over 72 bytes aren't simulated, because bcrypt's releases treat them differently.
     is_usual = type(password) is bytes and type(salt) is bytes and len(password) <= 72
     made = is_usual and ask("bcrypt", [password.decode(), salt.decode()])
     return made.encode() if made else lacking("bcrypt")()

@@ -178,7 +178,8 @@ class Histogram(Summary):
 
 def generate_latest(registry=REGISTRY):
     text = str(registry._text())
-    # Unsimulated middleware, teardown functions or metrics might have changed the counts.
+    # The metrics page is unknown if unsimulated middleware, teardown functions or metrics might have changed the
+    # counts.
     if any(word in name for name in lacked for word in ("prometheus", "middleware", "teardown")):
         lacking("prometheus_client")
         ask("doubts")

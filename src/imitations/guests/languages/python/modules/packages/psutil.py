@@ -6,7 +6,8 @@ from collections import namedtuple
 
 import _stand_in
 
-# Only servers get this module. Other programs would act on the load, and simulated machines are always idle.
+# Only servers can import psutil. Other programs would make decisions based on the load, and simulated machines are
+# always idle.
 if not _stand_in.is_installed:
     raise ImportError("no module named 'psutil'")
 

@@ -180,7 +180,7 @@ class Field:
                 kind, side, is_good = ("string_too_short", "least", len(value) >= limit) if name[1] == "i" else ("string_too_long", "most", len(value) <= limit)
                 words = "String should have at %s %d character%s" % (side, limit, "s" * (limit != 1))
             else:
-                # An unsimulated constraint might reject the value.
+                # Marks the outcome as uncertain, because this unsimulated constraint might reject the value.
                 is_good = ask("doubts")
             if not is_good:
                 raise ValidationError(dict(fault(kind, words, given), ctx={name: limit}))
@@ -251,7 +251,7 @@ class BaseModel:
     def __init__(self, **values):
         model, faults, earlier = self.__class__, [], {}
         own = [_validators[id(one)] for one in _members(model).values() if id(one) in _validators]
-        # An unsimulated type or decorator may reject or change values.
+        # Marks the outcome as uncertain if an unsimulated type or decorator might reject or change values.
         if any(one.mode not in ("before", "after") for one in own) or any(name.startswith("pydantic.") for name in lacked):
             ask("doubts")
         of = lambda name, mode: [one for one in own if one.mode == mode and (name in one.fields or "*" in one.fields if name else not one.fields)]

@@ -61,8 +61,8 @@ class Cursor:
 
 
 class _Unknown:
-    """Treats an unknown attribute as a database or collection, as pymongo does. Calling one therefore means an
-    unsimulated method.
+    """Treats an unknown attribute as a database or collection, as pymongo does. Calling such an attribute raises
+    `Unknown`, because the program then meant a method that isn't simulated.
     """
 
     def __call__(self, *values, **named):

@@ -20,8 +20,8 @@ def contextmanager(work):
 
 
 class _AsyncContext:
-    """An async context manager. MicroPython's generators yield waits and items alike. FastAPI gets a `lifespan`'s item
-    through `send`.
+    """An async context manager. In MicroPython an async generator yields both its waits and its items, so `_item` tells
+    them apart. FastAPI gets a `lifespan`'s item through `send`.
     """
 
     def __init__(self, steps):

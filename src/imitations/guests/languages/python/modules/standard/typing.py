@@ -1,4 +1,4 @@
-"""The names of `typing` and `collections.abc`. Only FastAPI reads the `Item` of `List[Item]`."""
+"""The names of `typing` and `collections.abc`. Type arguments, as in `List[Item]`, matter only to FastAPI."""
 import builtins
 
 from _site import types_of

@@ -383,7 +383,7 @@ class FastAPI(APIRouter):
                 return JSONResponse({"detail": error.detail}, error.status_code, error.headers)
             if not handler or type(error) is Exception:
                 raise
-            # A built-in exception may have been caused by the simulation, in which case this raises `Unknown`.
+            # `traceback_of` raises `Unknown` if the simulation may have caused this built-in exception.
             if hasattr(builtins, type(error).__name__):
                 traceback_of(error)
             return _first(handler(request, error))

@@ -19,8 +19,8 @@ class StaticFiles:
             path += "index.html"
         if os.path.isfile(path):
             return FileResponse(path)
-        # A real server might not answer 404: a build may have created the folder, and HTML mode has redirects and an
-        # error page.
+        # The response is unknown where a real server might not answer 404: a build may have created the missing
+        # folder, and HTML mode has redirects and an error page.
         if self.has_pages or not os.path.isdir(self.folder):
             raise Unknown()
         raise HTTPException(404, "Not Found")

@@ -18,7 +18,9 @@ def abort(http_status_code, **data):
 
 
 def marshal_with(*fields, **options):
-    """Makes the method raise `Unknown`. An ordinary stand-in would return its result unmarshalled."""
+    """Makes the decorated method raise `Unknown`, because marshalling isn't simulated and the raw result would be
+    wrong.
+    """
     return lambda method: _unknown
 
 

@@ -71,7 +71,7 @@ class Redis:
         if connection_pool:
             return Redis.__init__(self, **connection_pool.connection_kwargs)
         self.place = {"host": host, "port": int(port), "password": password or ""}
-        # Python 2 doesn't distinguish bytes from strings.
+        # Python 2 programs always get decoded replies, because Python 2 doesn't distinguish bytes from strings.
         self.decodes = decode_responses or os.environ.get("PYTHON_VERSION", "").startswith("2.")
         self.blpop = waits(lambda keys, timeout=0: self._popped("LPOP", keys, timeout))
         self.brpop = waits(lambda keys, timeout=0: self._popped("RPOP", keys, timeout))

@@ -151,7 +151,8 @@ class Connection(Partial):
         try:
             self.own = engine.open()
         except _sql.Error as error:
-            # A server outside the swarm would really answer, and so might one that is still starting.
+            # A failed connection counts as unknown if the database is outside the swarm or may still be starting,
+            # because the real one might answer.
             is_outside = "." in engine.place.get("host", "") and not re.match("127\\.|tasks\\.", engine.place["host"])
             raise Unknown() if is_outside or _site.is_ahead else _failure(error, engine.driver)
         while postponed:
@@ -181,8 +182,8 @@ class Connection(Partial):
             sql = "'".join([part if at % 2 else plain(part) for at, part in enumerate(sql.split("'"))])
         _site.is_changing |= writes
         if writes and not self.is_open and not self.engine.commits:
-            # All users of an in-memory database share one connection, and an earlier user may have left a transaction
-            # open.
+            # Rolls back first: all users of an in-memory database share one connection, and an earlier user may have
+            # left a transaction open.
             self.own.rollback()
             self._ask("BEGIN")
             self.is_open = True

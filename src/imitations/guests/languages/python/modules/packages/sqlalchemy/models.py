@@ -102,7 +102,8 @@ class MetaData(Partial):
             try:
                 work(table, connection)
             except _site.Unknown:
-                # A table that can't be created affects only the pages that use it.
+                # If a table can't be created, the program continues, because only the pages that use the table are
+                # affected.
                 if reverse:
                     raise
                 lacking(Table._title)

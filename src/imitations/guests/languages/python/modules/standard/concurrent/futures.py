@@ -48,8 +48,8 @@ class ThreadPoolExecutor:
         self.map = waits(lambda work, *lists, **options: _finished([Future(work, one, {}) for one in zip(*lists)], _results))
 
     def submit(self, work, *values, **named):
-        """Submits a job. Inside `with`, it runs only when its result is needed, because a comprehension can't wait for
-        a command.
+        """Submits a job. Inside `with`, the job runs only when its result is needed: jobs are often submitted in a
+        comprehension, which can't be suspended to wait for a command.
         """
         future = Future(work, values, named)
         if self._later is None:

@@ -182,7 +182,8 @@ class HTTPServer:
         pass
 
     def answer(self, given):
-        # A client that only checks whether the port is open sends no request.
+        # Skips the handler for a client that only checks whether the port is open, because such a client sends no
+        # request.
         if given.get("isSurvey") or (given.get("isProbe") and not given["headers"]):
             return 200, {}, ""
         given["own server"] = self
