@@ -5,7 +5,7 @@ import { nodeTimers, wallClock } from '../simulation/engine/listeners/host-timer
 import { fromFile } from '../views/sharing/file';
 import { fromLink, toLink } from './link';
 
-it('a swarm comes back from its link, with the moment on show', async () => {
+it("a share link restores the swarm's file and the viewed time", async () => {
   const link = await toLink('{"swarmscope":2}\n', '2026-01-01T00:00:05Z/3');
   const linked = await fromLink(link!);
   expect(new TextDecoder().decode(linked!.file)).toBe('{"swarmscope":2}\n');
@@ -13,19 +13,19 @@ it('a swarm comes back from its link, with the moment on show', async () => {
   expect(await fromLink('#lesson=x')).toBeUndefined();
 });
 
-it('a link that was cut, changed or unfolds to too much is refused', async () => {
+it('refuses a share link that is truncated, altered or too large when decompressed', async () => {
   const link = (await toLink('the same again and again. '.repeat(50)))!;
   const large = (await toLink('0'.repeat(5 * 2 ** 20)))!;
   for (const bad of [link.slice(0, -9), `${link}%25`, '#swarm=', '#swarm=AAAA', large])
     await expect(fromLink(bad)).rejects.toThrow('the link is damaged');
 });
 
-it('what is too long for a link gets none', async () => {
+it('creates no share link for a swarm that is too large', async () => {
   const numbers = Array.from({ length: 20_000 }, (_, index) => (index * 7_919) % 10_007);
   expect(await toLink(numbers.join())).toBeUndefined();
 });
 
-it('a link that release 0.1.0 made opens', async () => {
+it('a share link from release 0.1.0 still opens', async () => {
   const { file } = (await fromLink(made))!;
   const openFormer = () => Promise.reject(new Error('the link has no early format'));
   const { lines } = fromFile(file);

@@ -5,7 +5,7 @@ import { statusText } from './model/status';
 import { Session } from './session';
 import { createViewContext } from './view-context';
 
-it('the views go back to the only manager when it is on again', async () => {
+it('the views reconnect to the only manager after it is powered on again or unlocked', async () => {
   const simulation = await openSimulation({ config: { nodes: 3, managers: 1 }, host: nodeTimers, speed: 100 });
   const session = new Session(async () => ({
     nodeNames: () => simulation.cluster.engines.map(({ name }) => name),

@@ -82,7 +82,7 @@ async function choose(label: string, ...answers: (string | undefined)[]) {
   await vi.waitFor(() => expect(editor.list.shown).toBe(true), 20_000);
 }
 
-it('adds, changes and removes aliases until the list is left', async () => {
+it('the alias dialog adds, changes and removes aliases until the user closes it', async () => {
   const left = editAliases();
   await choose('New alias…', 'drl', 'docker service logs');
   expect(editor.aliases).toEqual({ k: 'docker ps', drl: 'docker service logs' });
@@ -98,13 +98,13 @@ it('adds, changes and removes aliases until the list is left', async () => {
   expect(editor.list.gone).toBe(true);
 });
 
-it('refuses names that a shell would not know', async () => {
+it("the alias dialog refuses a name that isn't valid in a shell", async () => {
   void editAliases();
   await choose('New alias…', 'a b', undefined);
   expect(editor.refused).toEqual(['Letters, digits, and . _ + - only']);
 });
 
-it('TALK-23: offers those of the talk, and explains the mistake in the first of them', async () => {
+it("TALK-23: the alias dialog offers the talk's aliases, and warns about `docker images -a` without -q", async () => {
   void editAliases();
   expect(row('drit')).toMatchObject({ description: 'docker exec -it' });
   await choose('New alias…', 'rmall', 'docker rmi $(docker images -a)', 'Use docker rmi $(docker images -aq)');
@@ -112,7 +112,7 @@ it('TALK-23: offers those of the talk, and explains the mistake in the first of 
   expect(editor.aliases.rmall).toBe('docker rmi $(docker images -aq)');
 });
 
-it('a changed built-in alias becomes the user’s own, and comes back when that is removed', async () => {
+it('editing a built-in alias creates a user alias, and removing that restores the built-in one', async () => {
   void editAliases();
   await choose('drls', 'docker ps');
   expect(editor.aliases).toEqual({ k: 'docker ps', drls: 'docker ps' });
@@ -121,7 +121,7 @@ it('a changed built-in alias becomes the user’s own, and comes back when that 
   await vi.waitFor(() => expect(row('drls').description).toBe('Lists the services'), 20_000);
 });
 
-it("never copies a workspace's aliases into the user's settings", async () => {
+it("the alias dialog never copies a workspace's aliases into the user's settings", async () => {
   expect(ownAliases()).toHaveProperty('docker');
   void editAliases();
   await choose('New alias…', 'drl', 'docker service logs');

@@ -26,19 +26,19 @@ function inBash(aliases: string, line: string): string {
   }
 }
 
-describe('TALK-23: the aliases', () => {
-  it('work in a real bash as they are offered', () => {
+describe('TALK-23: the shell aliases from the talk', () => {
+  it('the offered aliases work in a real Bash', () => {
     const text = aliasText(names, 'bash');
     expect(inBash(text, 'drmai')).toBe('docker rmi id1 id2');
     expect(inBash(text, 'drit box sh')).toBe('docker exec -it box sh');
   });
 
-  it('the first of the talk has the mistake that is pointed out: the table goes to docker rmi', () => {
+  it("the talk's original drmai alias passes a whole table to docker rmi, and ours has a warning comment", () => {
     expect(inBash(talkAliases[0]!.talk, 'drmai')).toBe('docker rmi REPOSITORY TAG nginx latest');
     expect(aliasText(['drmai'], 'bash')).toContain('# Keep the -q: docker images -a alone');
   });
 
-  it('have a definition for each shell, and only those wanted are written', () => {
+  it('every alias has a definition for each shell, and only the selected aliases are written', () => {
     for (const shell of shells) {
       const text = aliasText(names, shell);
       for (const name of names) expect(text).toMatch(new RegExp(`^(alias|function) ${name}\\b`, 'm'));
@@ -47,7 +47,7 @@ describe('TALK-23: the aliases', () => {
     expect(aliasText([], 'bash')).toBe('');
   });
 
-  it('guess the shell of a file', () => {
+  it("detects a file's shell from its language and its name", () => {
     expect(shellOf('shellscript', '/home/a/.bashrc')).toBe('bash');
     expect(shellOf('shellscript', '/home/a/.zshrc')).toBe('zsh');
     expect(shellOf('plaintext', 'config.fish')).toBe('fish');

@@ -63,14 +63,14 @@ function onShow() {
 
 const place = { label: 'production', endpoint: {} as never };
 
-it('a real engine that does not answer changes nothing', async () => {
+it("connecting to a real engine that doesn't respond fails, and leaves the simulation shown", async () => {
   const { shown, did } = onShow();
   real.answers = false;
   await expect(shown.connect(place)).rejects.toThrow('connection refused');
   expect([did, shown.real, real.closed]).toEqual([[], undefined, 1]);
 });
 
-it('a real cluster cannot be started over; the simulation can, when it is back', async () => {
+it('refuses to reset a real swarm, and resets the simulation after disconnecting', async () => {
   const { shown, did } = onShow();
   real.answers = true;
   await shown.connect(place);
@@ -82,7 +82,7 @@ it('a real cluster cannot be started over; the simulation can, when it is back',
   expect(did).toEqual(['leave undefined', 'stop', 'show real', 'start', ...back, 'opening', 'start over', 'start']);
 });
 
-it('a simulation that ended is opened again; behind a real cluster nobody sees either', async () => {
+it('reopens a crashed simulation, without disturbing the views while they show a real swarm', async () => {
   const { shown, did } = onShow();
   shown.onSimulationEnded(new SimulationEnded('a fault', true));
   await shown.openAgain(true);
@@ -94,7 +94,7 @@ it('a simulation that ended is opened again; behind a real cluster nobody sees e
   expect(did).toEqual(['reopen']);
 });
 
-it('the next window reconnects read only, before anything opens the simulation, until the user disconnects', async () => {
+it('a new window reconnects to the real swarm read only, before the simulation opens, until a disconnect', async () => {
   await onShow().shown.connect(place);
   const { shown, did } = onShow();
   await Promise.all([resumeConnection(state, shown), shown.start()]);
@@ -106,7 +106,7 @@ it('the next window reconnects read only, before anything opens the simulation, 
   expect([next.shown.real, next.did, told]).toEqual([undefined, [], []]);
 });
 
-it('the next window says so when the context is gone', async () => {
+it('a new window shows a message and the simulation if the saved Docker context no longer exists', async () => {
   await rememberConnection(state, { ...place, label: 'gone' });
   const { shown, did } = onShow();
   await Promise.all([resumeConnection(state, shown), shown.start()]);

@@ -180,7 +180,7 @@ async function change(client: EngineClient, random: Random): Promise<void> {
   await pick(deeds)();
 }
 
-describe('after any history, all views are within a second as new ones', () => {
+describe('after random changes to a swarm, the views match freshly built views within a second', () => {
   /** The last number limits the model's requests over the whole history, to catch constant polling. */
   const cases = [
     ['a simulation', 3, 110],
@@ -188,40 +188,43 @@ describe('after any history, all views are within a second as new ones', () => {
     ['a real engine', 3, 110],
     ['a real engine', 5, 110],
   ] as const;
-  it.each(cases)('of %s, history %i', async (kind, seed, most) => {
-    const real = kind === 'a real engine';
-    const random = new Random(seed);
-    const near = simulation.transportFor('swarm-1');
-    const client = new EngineClient(near);
-    const way = real ? far(near, random.stream('way')) : near;
-    const request = vi.fn((asked: Parameters<Transport['request']>[0]) => way.request(asked));
-    const counted: Transport = {
-      label: '',
-      request,
-      open: (r) => way.open(r),
-      hijack: (r) => way.hijack(r),
-      close() {},
-    };
-    const model = new ClusterModel(new EngineClient(counted));
-    const started = model.start();
-    await vi.advanceTimersByTimeAsync(500);
-    await started;
-    const views = new Views(model);
-    for (let step = 0; step < 8; step++) {
-      void change(client, random).catch(() => {});
-      const tick = 200;
-      let before: string[] = [];
-      let quiet = 0;
-      for (let left = random.integer(1, 40); left > 0; left--) {
-        await vi.advanceTimersByTimeAsync(tick);
-        const now = await listed(client, real);
-        quiet = now.join() === before.join() ? quiet + tick : 0;
-        before = now;
-        if (quiet >= 1_000) expect(held(model, real)).toEqual(now);
+  it.each(cases)(
+    'the views of %s are correct within a second of each random change (seed %i)',
+    async (kind, seed, most) => {
+      const real = kind === 'a real engine';
+      const random = new Random(seed);
+      const near = simulation.transportFor('swarm-1');
+      const client = new EngineClient(near);
+      const way = real ? far(near, random.stream('way')) : near;
+      const request = vi.fn((asked: Parameters<Transport['request']>[0]) => way.request(asked));
+      const counted: Transport = {
+        label: '',
+        request,
+        open: (r) => way.open(r),
+        hijack: (r) => way.hijack(r),
+        close() {},
+      };
+      const model = new ClusterModel(new EngineClient(counted));
+      const started = model.start();
+      await vi.advanceTimersByTimeAsync(500);
+      await started;
+      const views = new Views(model);
+      for (let step = 0; step < 8; step++) {
+        void change(client, random).catch(() => {});
+        const tick = 200;
+        let before: string[] = [];
+        let quiet = 0;
+        for (let left = random.integer(1, 40); left > 0; left--) {
+          await vi.advanceTimersByTimeAsync(tick);
+          const now = await listed(client, real);
+          quiet = now.join() === before.join() ? quiet + tick : 0;
+          before = now;
+          if (quiet >= 1_000) expect(held(model, real)).toEqual(now);
+        }
+        views.check();
       }
-      views.check();
-    }
-    model.stop();
-    expect(request.mock.calls.length).toBeLessThan(most);
-  });
+      model.stop();
+      expect(request.mock.calls.length).toBeLessThan(most);
+    },
+  );
 });

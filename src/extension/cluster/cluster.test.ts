@@ -15,7 +15,7 @@ beforeEach(async () => {
 afterEach(() => fs.rm(folder, { recursive: true, force: true }));
 
 describe('the journal file', () => {
-  it('gives back what was appended, in order', async () => {
+  it('reading the journal file returns the lines written since it was last replaced, in order', async () => {
     const file = path.join(folder, 'deep', 'cluster.jsonl');
     const sink = new FileSink(file);
     await Promise.all(['a', 'b', 'c'].map((line) => sink.append(line)));
@@ -25,14 +25,14 @@ describe('the journal file', () => {
     expect(await readJournalFile(file)).toEqual(['x', 'y']);
   });
 
-  it('a line that was cut off by the death of its writer is left out: it was never answered', async () => {
+  it('reading the journal file skips an incomplete last line, and returns undefined for a missing file', async () => {
     const file = path.join(folder, 'cluster.jsonl');
     await fs.writeFile(file, 'a\nb\n{"cut');
     expect(await readJournalFile(file)).toEqual(['a', 'b']);
     expect(await readJournalFile(path.join(folder, 'none'))).toBeUndefined();
   });
 
-  it('keeps damaged journals aside, each under a name of its own', async () => {
+  it('saves each damaged journal under a new numbered name', async () => {
     const file = path.join(folder, 'cluster.jsonl');
     await fs.writeFile(file, 'broken');
     expect(await setAside(file)).toBe('cluster.damaged-1.jsonl');
@@ -41,8 +41,8 @@ describe('the journal file', () => {
   });
 });
 
-describe('the storage', () => {
-  it('a second window on a workspace looks at the same place as the first', () => {
+describe("the workspace's storage folder", () => {
+  it('a second window on a workspace uses the same storage folder as the first', () => {
     const at = (workspace: string) => path.join('/data', workspace, 'publisher.extension');
     expect(sharedStorage(at('9f86d081884c7d659a2feaa0c55ad015-1'))).toBe(at('9f86d081884c7d659a2feaa0c55ad015'));
     expect(sharedStorage(at('-1c2b3a4d-2'))).toBe(at('-1c2b3a4d'));
@@ -52,7 +52,7 @@ describe('the storage', () => {
   });
 });
 
-describe('the session', () => {
+describe("the editor's session with a cluster", () => {
   const node = (answer: (request: TransportRequest) => TransportResponse | Error): Transport => ({
     label: 'x',
     async request(request) {
@@ -78,7 +78,7 @@ describe('the session', () => {
       close: async () => {},
     }));
 
-  it('opens nothing before the first request, and opens once', async () => {
+  it('the session opens its cluster at the first request, and again only after a reset', async () => {
     let opened = 0;
     const session = new Session(async () => {
       opened++;
@@ -93,7 +93,7 @@ describe('the session', () => {
     expect(opened).toBe(2);
   });
 
-  it('whoever asks while it starts over gets the new cluster, and does not open the old one again', async () => {
+  it("a request during a reset goes to the new cluster, and doesn't reopen the old one", async () => {
     const opened: boolean[] = [];
     const session = new Session(async ({ fresh }) => {
       opened.push(fresh);
@@ -108,7 +108,7 @@ describe('the session', () => {
     expect(opened).toEqual([false, true]);
   });
 
-  it('is opened again when another window left its cluster, and tells that it is another history', async () => {
+  it('a session that followed another window reopens as the owner, and reports a changed journal', async () => {
     const log: string[] = [];
     let changed: (anew: boolean) => void = () => {};
     const session = new Session(async () => {
@@ -133,7 +133,7 @@ describe('the session', () => {
     expect(log).toEqual(['open', '/lab/clock', 'close', 'open', '/lab/journal']);
   });
 
-  it('tells a simulation who asks, and about which moment; a real engine hears neither', async () => {
+  it('the session sends the user agent and the viewed time to a simulation, but not to a real engine', async () => {
     const heard: (TransportRequest['headers'] | undefined)[] = [];
     const cluster = (simulated: boolean) => ({
       simulated,
@@ -165,7 +165,7 @@ describe('the session', () => {
     expect(heard).toHaveLength(6);
   });
 
-  it('shows a real cluster as long as it is connected, and the simulation again after it', async () => {
+  it('the session sends requests to a real cluster while connected, and to the simulation afterwards', async () => {
     const asked: string[] = [];
     let closed = 0;
     const one = (name: string) => ({
@@ -192,7 +192,7 @@ describe('the session', () => {
     expect(closed).toBe(2);
   });
 
-  it('passes over a node that is off, and workers, and stays with the manager that answered', async () => {
+  it('the session skips workers and powered-off nodes, and keeps using the manager that responded', async () => {
     const asked: string[] = [];
     const note = (name: string, answer: TransportResponse | Error) =>
       node((request) => {
@@ -205,12 +205,12 @@ describe('the session', () => {
     expect(asked).toEqual(['one /nodes', 'two /nodes', 'three /nodes', 'three /nodes']);
   });
 
-  it('a node that is off can be powered on through another one', async () => {
+  it('the session powers on a node by sending the request to another node', async () => {
     const client = of({ one: node(() => off), two: node(() => ok(undefined)) }).client();
     await client.lab.power('one', 'on');
   });
 
-  it('tells the first refusal when nobody answers', async () => {
+  it("the session throws the first node's error if no node can serve a request", async () => {
     await expect(
       of({ one: node(() => off) })
         .client()
@@ -223,7 +223,7 @@ describe('the session', () => {
     ).rejects.toThrow('not a swarm manager');
   });
 
-  it('a failed opening is tried again', async () => {
+  it('the session tries to open the cluster again after a failed attempt', async () => {
     let tries = 0;
     const session = new Session(async () => {
       if (tries++ === 0) throw new Error('not yet');

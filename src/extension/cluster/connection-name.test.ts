@@ -12,11 +12,11 @@ it.each([
   [at('unix:///run/user/1/docker.sock'), 'manager-1', 'manager-1'],
   [at('tcp://127.0.0.1:2375'), 'manager-1', 'manager-1'],
   [at('unix:///run/d.sock'), '$(bug) [x](y)', 'unix:///run/d.sock'],
-])('names %j, whose engine calls itself %s, %s', async (place, own, name) => {
+])('the connection %j to an engine named %s is shown as %s', async (place, own, name) => {
   expect(await new ConnectionNames().of(place, engine(own))).toBe(name);
 });
 
-it('two addresses never share a name, and each keeps its own', async () => {
+it('two engines with the same name get different connection names, which stay stable', async () => {
   const names = new ConnectionNames();
   const given = [];
   for (const socket of 'abab') given.push(await names.of(at(`unix:///${socket}`), engine('node')));

@@ -26,8 +26,8 @@ async function owner(inUse: boolean): Promise<HeldLock> {
   return held;
 }
 
-describe('a swarm that another window has', () => {
-  it('stays with a window that is in use, and is free at once when nobody uses that window', async () => {
+describe('taking over a swarm from another window', () => {
+  it('a window in use keeps its swarm, and an unused window hands it over at once', async () => {
     const first = await owner(true);
     expect(await takeJournal(journal, false, never)).toBeUndefined();
     stop();
@@ -38,7 +38,7 @@ describe('a swarm that another window has', () => {
     expect(await fs.readdir(folder)).toEqual([]);
   });
 
-  it('can be taken over from a window in use, which hears of it first', async () => {
+  it("a forced takeover gets the swarm from a window in use, which can't release the new lock", async () => {
     const first = await owner(true);
     const second = await takeJournal(journal, true, never);
     expect(await owns(second!.fence)).toBe(true);
@@ -47,7 +47,7 @@ describe('a swarm that another window has', () => {
     await second!();
   });
 
-  it('can be taken over from a window that does not answer: what that one writes no longer counts', async () => {
+  it('a forced takeover gets the swarm from an unresponsive window, which loses its lock', async () => {
     const first = (await takeJournal(journal, false, never))!;
     const second = await takeJournal(journal, true, never);
     expect(await owns(second!.fence)).toBe(true);

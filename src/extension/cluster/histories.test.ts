@@ -34,7 +34,7 @@ async function visit(act: (client: EngineClient) => Promise<unknown> = async () 
 }
 const config = (Name: string) => ({ Name, Labels: {}, Data: 'eA==' });
 
-it('the last change is undone, and the history with it is kept', async () => {
+it('undoing the last change restores the earlier state, and keeps the full journal as a branch', async () => {
   const before = await visit(async (client) => {
     await client.configs.create(config('first'));
     await client.lab.step({ milliseconds: 5_000 });
@@ -50,7 +50,7 @@ it('the last change is undone, and the history with it is kept', async () => {
   expect(await new BranchFiles(file).read(kept!.id)).toEqual(whole);
 });
 
-it('a change that was not answered is undone if it came into the journal; no other in its place', async () => {
+it("undoes an unanswered request only if it is the journal's last change", async () => {
   await visit((client) => client.configs.create(config('first')));
   await undoLastChange(file, ['POST /services/create']);
   expect((await visit()).names).toEqual(['first']);
@@ -58,7 +58,7 @@ it('a change that was not answered is undone if it came into the journal; no oth
   expect((await visit()).names).toEqual([]);
 });
 
-it('a journal without a change, or a damaged one, stays as it is', async () => {
+it("undo doesn't modify a journal that is damaged or has no changes", async () => {
   await visit();
   for (const more of ['', 'garbage\n']) {
     await fs.appendFile(file, more);

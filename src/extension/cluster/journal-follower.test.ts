@@ -11,8 +11,8 @@ import { second } from '../../simulation/runtime';
 import { follow, readNewLines } from './journal-follower';
 import { readOnly } from './read-only';
 
-describe('a second window', () => {
-  it('shows what the first one does, changes nothing, and is told when it can take over', async () => {
+describe('a second window on the same swarm', () => {
+  it("a second window follows the first one's changes, clock and reset, and refuses to write", async () => {
     const folder = await fs.mkdtemp(path.join(os.tmpdir(), 'follower-'));
     const file = path.join(folder, 'cluster.jsonl');
     const first = await openSimulation({ host: nodeTimers, paused: true, sink: new FileSink(file) });

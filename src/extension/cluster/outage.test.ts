@@ -17,14 +17,14 @@ import type { ViewContext } from '../../views/view-context';
 import { withoutLab } from './real';
 import { fakeHost } from './testing/fake-host';
 
-/** Imitates the way to a real engine, which a test can freeze or stop. */
+/** Imitates the connection to a real engine. A test can freeze or stop it. */
 class Remote implements Transport {
   readonly label = 'remote';
   /** The times of the requests and streams that failed to connect. Each would be an SSH login. */
   readonly attempts: number[] = [];
-  /** Changes the answer of `/info`. */
+  /** Fields that override `Swarm` in the response of `/info`. */
   swarmInfo = {};
-  /** The milliseconds for which a list of tasks is delayed. */
+  /** The delay of a task list's response, in milliseconds. */
   taskDelay = 0;
   #thawed: Promise<void> | undefined;
   #thaw = (): void => {};
@@ -106,7 +106,7 @@ async function start(): Promise<void> {
   await pass(10);
 }
 
-/** Returns all rows of all trees, as the editor wraps them. */
+/** Returns the rows of all trees, including the outage rows that the editor adds. */
 function trees(): Row[][] {
   const sources = [
     new NodeRows(model),
@@ -122,7 +122,7 @@ function trees(): Row[][] {
 const labels = () => trees().flatMap((rows) => rows.map(({ label }) => label));
 const greenRows = () => trees().flatMap((rows) => rows.filter(({ icon }) => icon.color === colors.good));
 
-/** Returns a function that gives the text of the topology's banner. */
+/** Opens the topology, and returns a function that reads its banner's text. */
 function openTopology(): () => string {
   let banner = '';
   const host = new TopologyHost({ model, real: 'prod', travel: {} } as ViewContext, {
@@ -138,7 +138,7 @@ function openTopology(): () => string {
   return () => banner;
 }
 
-/** Passes time until `docker node ls` no longer gets an answer at once. */
+/** Advances the clock until `docker node ls` no longer succeeds at once. */
 async function untilNodeLsFails(): Promise<void> {
   for (let isListed = true; isListed; ) {
     isListed = false;
@@ -156,17 +156,20 @@ const outages = {
   'a stopped engine': { cause: 'Engine unreachable', begin: () => remote.stop(), end: () => remote.recover() },
 };
 
-describe.each(Object.entries(outages))('a real swarm with %s', (_, { cause, begin, end }) => {
-  it.each([0, 6, 13])('shows no green row 30 s later, if it begins %i s into a poll', async (offset) => {
-    await start();
-    await pass(offset);
-    expect(greenRows()).not.toEqual([]);
-    await begin();
-    await pass(29);
-    expect([model.connection.kind, greenRows()]).toEqual(['old', []]);
-  });
+describe.each(Object.entries(outages))('the views of a real swarm with %s', (_, { cause, begin, end }) => {
+  it.each([0, 6, 13])(
+    'no row is green 30 s after an outage that begins %i s into a polling interval',
+    async (offset) => {
+      await start();
+      await pass(offset);
+      expect(greenRows()).not.toEqual([]);
+      await begin();
+      await pass(29);
+      expect([model.connection.kind, greenRows()]).toEqual(['old', []]);
+    },
+  );
 
-  it('shows the cause and the age in every view, keeps the rows, and recovers by itself', async () => {
+  it("during an outage every view keeps its rows and shows the cause and the data's age, then recovers", async () => {
     await start();
     const banner = openTopology();
     await begin();
@@ -181,13 +184,13 @@ describe.each(Object.entries(outages))('a real swarm with %s', (_, { cause, begi
     await pass(60);
     expect([model.connection.kind, banner(), labels().includes(cause)]).toEqual(['current', '', false]);
     expect(greenRows()).not.toEqual([]);
-    // Only an event can bring the news this soon.
+    // One second is too short for a poll, so this proves that the event stream works again.
     await near.networks.create({ Name: 'later', Driver: 'overlay' });
     await pass(1);
     expect(labels()).toContain('later');
   });
 
-  it('says that it was never read after a reload, and recovers by itself', async () => {
+  it('views that open during an outage show "never read", and recover when it ends', async () => {
     await begin();
     await pass(30);
     const started = expect(model.start()).rejects.toThrow(/^(?!rpc error)/);
@@ -201,14 +204,14 @@ describe.each(Object.entries(outages))('a real swarm with %s', (_, { cause, begi
   });
 });
 
-it('Refresh without a quorum fails in plain words', async () => {
+it('Refresh without a quorum fails with a plain message about the missing leader', async () => {
   await start();
   await power('off');
   await pass(60);
   await expect(model.refresh()).rejects.toThrow(/^The swarm has no leader, because too few managers are online\.$/);
 });
 
-it('retries a stopped engine with growing pauses, and connects at most five times in 30 s', async () => {
+it('the model retries a stopped engine with growing pauses, and connects at most five times in 30 s', async () => {
   await start();
   remote.stop();
   await pass(300);
@@ -218,7 +221,7 @@ it('retries a stopped engine with growing pauses, and connects at most five time
   expect(pauses.slice(0, 6)).toEqual([0, 3, 6, 12, 20, 20]);
 });
 
-it('keeps the rows of a manager that has restarted and isn’t back in its swarm', async () => {
+it("the views keep their rows while a restarted manager hasn't rejoined its swarm", async () => {
   await start();
   await power('off');
   remote.swarmInfo = { LocalNodeState: 'pending', ControlAvailable: false };
@@ -226,7 +229,7 @@ it('keeps the rows of a manager that has restarted and isn’t back in its swarm
   expect(labels()).toEqual(expect.arrayContaining(['No quorum', 'web']));
 });
 
-it('stays current while a healthy swarm is idle, or slow to list its tasks', async () => {
+it('the model reports no outage while a healthy swarm is idle, or slow to list its tasks', async () => {
   await start();
   const kinds = new Set<string>();
   model.onDidChange(() => kinds.add(model.connection.kind));
@@ -237,7 +240,7 @@ it('stays current while a healthy swarm is idle, or slow to list its tasks', asy
   expect([...kinds]).toEqual(['current']);
 });
 
-it('marks the simulation’s own lists as old while it has no quorum, also when it is opened then', async () => {
+it('a simulated swarm without a quorum has its data marked as old, or as "never read" if just opened', async () => {
   model = new ClusterModel(near);
   await start();
   await power('off');

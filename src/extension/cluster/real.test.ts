@@ -8,8 +8,8 @@ import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { Session } from '../../views/session';
 import { networkWithAccess, withAccess, withoutLab } from './real';
 
-describe('a real engine', () => {
-  it('is an engine and no more, even where a simulation answers', async () => {
+describe('the transport to a real engine', () => {
+  it('a connection to a real engine hides the /lab endpoints, even if a simulation serves it', async () => {
     const simulation = await openSimulation({ host: nodeTimers, paused: true });
     const transport = simulation.transportFor('swarm-1');
     expect(await new EngineClient(transport).lab.available()).toBe(true);
@@ -21,7 +21,7 @@ describe('a real engine', () => {
   });
 });
 
-it('read only stops each change in the transport, and a client of the simulation passes the real swarm by', async () => {
+it("read-only mode blocks every write to the real swarm, but not a command's writes to the simulation", async () => {
   const open = () => openSimulation({ host: nodeTimers, paused: true });
   const [own, far] = [await open(), await open()];
   const access = { readOnly: true };
@@ -50,7 +50,7 @@ it('read only stops each change in the transport, and a client of the simulation
   await session.close();
 });
 
-it('a switch to read only ends an open shell before it gets another key', async () => {
+it('switching to read only ends an open shell before it receives more input', async () => {
   const simulation = await openSimulation({ host: nodeTimers });
   onTestFinished(() => simulation.close());
   const access = { readOnly: false };
@@ -73,7 +73,7 @@ it('a switch to read only ends an open shell before it gets another key', async 
   await expect(output.next()).rejects.toThrow('read only');
 });
 
-it('read only lets curl ask a real server, and change nothing there', async () => {
+it('in read-only mode curl can send GET to a real server, but not DELETE', async () => {
   const methods: unknown[] = [];
   const server = http.createServer((request, response) => response.end(`${methods.push(request.method)}`));
   await once(server.listen(0, '127.0.0.1'), 'listening');

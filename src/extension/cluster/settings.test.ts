@@ -30,12 +30,12 @@ it.each([
   ['saveCluster', 'no', true],
   ['memoryLimit', null, null],
   ['stackFiles.patterns', ['a', 1], []],
-] as const)('%s of %j is %j', (name, given, used) => {
+] as const)('the setting %s with the value %j is read as %j', (name, given, used) => {
   values[name] = given;
   expect(setting(name)).toEqual(used);
 });
 
-it('a new cluster is made as the settings say, with no more managers than nodes', () => {
+it("a new cluster's configuration comes from the settings, with no more managers than nodes", () => {
   Object.assign(values, { nodes: 2, managers: 5, initialSwarm: false, seed: 7, nodeCpus: 4 });
   expect(configFromSettings()).toMatchObject({
     nodes: 2,
@@ -57,7 +57,7 @@ it.each([
   ['memoryLimit', 65_536, null],
   ['nodes', 5, 5],
   ['stackFiles.ignore', ['local-data'], ['local-data']],
-] as const)("an untrusted workspace's %s of %j gives %j", (name, given, used) => {
+] as const)('in an untrusted workspace, the setting %s with the value %j is read as %j', (name, given, used) => {
   values[name] = given;
   expect(setting(name)).toEqual(given);
   workspace.isTrusted = false;

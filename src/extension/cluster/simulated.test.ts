@@ -63,8 +63,8 @@ async function until<T>(probe: () => T | undefined | false): Promise<T> {
 
 const texts = (source: RowSource) => source.roots().map((row) => `${row.label}: ${row.description}`);
 
-describe('the model on a simulated cluster', () => {
-  it('TALK-9, TALK-10, TALK-13, TALK-16: shows nodes, networks and services as they come', async () => {
+describe('the cluster model on a simulated cluster', () => {
+  it('TALK-9, TALK-10, TALK-13, TALK-16: the trees show nodes, and new networks and services', async () => {
     const { session, client, model } = open();
     await model.start();
     expect(texts(new NodeRows(model))).toEqual([
@@ -98,7 +98,7 @@ describe('the model on a simulated cluster', () => {
     await session.close();
   });
 
-  it('says which tasks have the new version, and why tasks wait for an address', async () => {
+  it('the views detect which tasks have the new version, and explain why tasks wait for an address', async () => {
     const { session, client, model } = open();
     await model.start();
     await client.networks.create(networkRequest({ name: 'small', subnet: '10.9.9.0/29' }));
@@ -134,7 +134,7 @@ describe('the model on a simulated cluster', () => {
     await session.close();
   });
 
-  it('comes to rest: with nothing to come, nothing is asked', async () => {
+  it('the cluster model stops sending requests once the swarm is idle', async () => {
     const { session, client, model } = open();
     await model.start();
     await client.services.create(applyForm(emptyService('web'), { image: 'nginx', replicas: 2 }));
@@ -147,7 +147,7 @@ describe('the model on a simulated cluster', () => {
     await session.close();
   });
 
-  it('is the same after it was saved and opened again', async () => {
+  it('a simulated cluster has the same tasks after it is saved and reopened', async () => {
     const first = open();
     await first.client.services.create(applyForm(emptyService('web'), { image: 'nginx', replicas: 2 }));
     await first.model.start();

@@ -20,11 +20,11 @@ import { confirmWrite } from './confirm-write';
 
 const editor = vi.hoisted(() => ({
   handlers: new Map<string, (argument?: unknown) => Promise<unknown>>(),
-  /** The dialogs, forecasts and writes so far, in their order. */
+  /** The log of dialogs, forecasts and writes, in order. */
   events: [] as string[],
   detail: '',
   accepts: false,
-  /** The object that the user picks, and the user's edit of a form. */
+  /** The name of the object that the user picks. `fill` is the user's edit of a form. */
   name: '',
   fill: (state: never): unknown => state,
   undo: undefined as (() => Promise<unknown>) | undefined,
@@ -132,7 +132,7 @@ const documents = {
 } as unknown as StackDocuments;
 const shop = { stack: 'shop', isProgram: false, file: { path: '/shop.yml', with: (uri: object) => uri } as never };
 
-/** A use of each writing command, and of the panels' changes. Each builds on the earlier ones. */
+/** One example call for each command or panel action that writes. Each builds on the earlier ones. */
 const uses: Record<string, (id: string) => Promise<unknown>> = {
   createNetwork: named('back'),
   createSecret: named('key'),
@@ -164,12 +164,12 @@ const uses: Record<string, (id: string) => Promise<unknown>> = {
   removeNode: command('swarm-3'),
 };
 
-it('has a use of every command that can write to a real swarm', () => {
+it('the confirmation tests cover every command that can write to a real swarm', () => {
   const writers = Object.entries<Command>(commands).filter(
     ([, { changes, enablement = '' }]) =>
       changes === 'swarm' && !enablement.includes(simulated) && !enablement.includes('past'),
   );
-  // A shell changes nothing by itself, and an engine without a swarm has nothing to copy.
+  // These two need no forecast: opening a shell changes nothing, and before `init` there is no swarm to copy.
   expect(
     writers
       .map(([name]) => name)
@@ -178,7 +178,7 @@ it('has a use of every command that can write to a real swarm', () => {
   ).toEqual(['initSwarm', 'openShell']);
 });
 
-/** Runs an action, and returns its events. */
+/** Runs an action, and returns the dialogs, forecasts and writes that it caused. */
 async function eventsOf(act: () => Promise<unknown>, accepts: boolean): Promise<string[]> {
   await lab.step({ milliseconds: 60_000 });
   await model.refresh();
@@ -187,7 +187,7 @@ async function eventsOf(act: () => Promise<unknown>, accepts: boolean): Promise<
     editor.events.push(name.replace('Deployment', ''));
     return run(name, options);
   });
-  // The time limit must not depend on this machine's speed.
+  // Extends the forecast's time limit of five seconds, so that a slow machine doesn't fail the test.
   const real = globalThis.setTimeout;
   const timers = vi
     .spyOn(globalThis, 'setTimeout')
@@ -207,11 +207,11 @@ it.each(Object.entries(uses))(
   },
 );
 
-it('a program’s call writes without a forecast', async () => {
+it('a command called by a program writes to a real swarm without a forecast', async () => {
   expect(await eventsOf(() => editor.handlers.get('createNetwork')!({ name: 'own' }), false)).toEqual(['write']);
 });
 
-it('a finding’s button opens the labels with the one that the finding names', async () => {
+it("a finding's button opens the node label form with the suggested label added", async () => {
   const fill = vi.fn((labels: string[]) => labels);
   Object.assign(editor, { name: 'swarm-2', fill });
   await eventsOf(() => editor.handlers.get('applyRemedy')!({ remedy: 'editNodeLabels', entries: ['zone=a'] }), false);
@@ -221,19 +221,19 @@ it('a finding’s button opens the labels with the one that the finding names', 
 const createNetwork = () =>
   confirmWrite(app, client, { question: '' }, ({ networks }) => networks.create({ Name: 'late' }));
 
-it('a copy that fails is "not checked", with the change and without a promise', async () => {
+it('if the forecast fails, the dialog lists the change and says "Not checked" with the error', async () => {
   runs.mockRejectedValue(new Error('out of memory'));
   await createNetwork();
   expect(editor.detail).toBe('prod is a real swarm.\n\nlate is created\n\nNot checked: out of memory');
 });
 
-it('a swarm without a quorum is "not checked" at once', async () => {
+it('the confirmation dialog says "Not checked" at once if the swarm has no quorum', async () => {
   const connection = { kind: 'old', outage: { cause: 'no-quorum', error: '' }, since: Date.now() };
   await confirmWrite({ ...app, model: { connection } } as App, client, { question: '' }, async () => {});
   expect(editor.detail).toContain('Not checked: The swarm has no leader');
 });
 
-it('a copy that takes over five seconds is "not checked", and is stopped', async () => {
+it('a forecast is aborted after five seconds, and the dialog says "Not checked"', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   const signal = new Promise<AbortSignal>((started) => {
     runs.mockImplementation((_, options) => new Promise<never>(() => started(options.signal)));

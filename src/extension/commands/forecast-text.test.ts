@@ -1,4 +1,4 @@
-// Forecasts changes to a simulated swarm as if it were real, and then makes them there.
+// Forecasts changes to a simulated swarm as if it were real, then applies them to compare the outcome.
 import { afterEach, expect, it } from 'vitest';
 import type { NodeSpec, ServiceSpec } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
@@ -17,7 +17,8 @@ import { forced, scaled } from '../../views/model/forms/spec';
 import type { Write } from './confirm-write';
 import { forecastText } from './forecast-text';
 
-// Only the original gets this catalogue, so the copy learns the outcomes from the tasks.
+// Only the original swarm gets this image catalogue. The forecast's copy must infer from the tasks that the image
+// fails.
 const images = 'images: [{name: acme/broken, command: [serve], behaviour: {runsFor: 1s, exitCode: 3}}]';
 let swarm: TrialCluster;
 afterEach(() => swarm.close());
@@ -27,7 +28,9 @@ async function open(specs: readonly ServiceSpec[], options: Partial<TrialOptions
   await make(specs.map((spec) => (client) => client.services.create(spec)));
 }
 
-/** Makes changes to the original, and returns each service's lowest number of running tasks meanwhile. */
+/**
+ * Applies changes to the original swarm, and returns each service's lowest number of running tasks during the rollout.
+ */
 async function make(writes: readonly Write[]): Promise<Record<string, number>> {
   const recorder = new RolloutRecorder(swarm);
   recorder.begin();
@@ -71,7 +74,7 @@ async function nodeOf(name: string): Promise<string> {
 }
 const idOf = async ({ services }: EngineClient, name: string) => (await services.inspect(name)).ID;
 
-it('a promotion moves a database that needs a worker away from its data, and promoting another node doesn’t', async () => {
+it("the forecast warns that promoting a worker-only database's node leaves its data behind", async () => {
   await open([service('db', 1, volume, 'node.role == worker')]);
   const home = await nodeOf('db');
   const other = await dialog(node(home === 'swarm-2' ? 'swarm-3' : 'swarm-2', { Role: 'manager' }));
@@ -86,7 +89,7 @@ it('a promotion moves a database that needs a worker away from its data, and pro
   expect(await nodeOf('db')).not.toBe(home);
 });
 
-it('the rollback of an update that paused at 1/2 has no outage, and that of a completed update has one', async () => {
+it('the forecast shows an outage for rolling back a completed update, but not a half-done one', async () => {
   await open([
     { ...service('web', 2), UpdateConfig: { Parallelism: 1, Delay: 10e9 }, RollbackConfig: { Parallelism: 0 } },
   ]);
@@ -102,7 +105,7 @@ it('the rollback of an update that paused at 1/2 has no outage, and that of a co
   expect(await make([rollback])).toEqual({ web: 0 });
 });
 
-it('scaling to 0, scaling down and a new password have different forecasts, and the password stays hidden', async () => {
+it('the forecast describes scaling to 0, scaling down and a new password, and hides the password', async () => {
   await open([service('web', 3, { ...volume, Env: ['DB_PASSWORD=hunter22'] })]);
   expect(await dialog(update('web', (spec) => scaled(spec, 0)))).toMatch(
     /web replicas: 3 → 0.*web goes down: its 3 tasks stop\..*volume pgdata on swarm-1, swarm-2, swarm-3/s,
@@ -117,7 +120,7 @@ it('scaling to 0, scaling down and a new password have different forecasts, and 
   expect(text).not.toContain('hunter');
 });
 
-it('a restart may leave a volume behind unless the service is pinned, and start-first avoids the outage', async () => {
+it("a restart's forecast warns of a lost volume unless pinned, and of an outage unless start-first", async () => {
   const first = { ...service('first', 1), UpdateConfig: { Parallelism: 1, Order: 'start-first' } } as const;
   await open([service('free', 1, volume), service('pinned', 1, volume, 'node.hostname == swarm-2'), first]);
   expect(await dialog(update('free', forced))).toMatch(
@@ -127,7 +130,7 @@ it('a restart may leave a volume behind unless the service is pinned, and start-
   expect(await dialog(update('first', forced))).toContain('No service goes down.');
 });
 
-it('an update with long pauses ends in the copy, and one that finds no node doesn’t', async () => {
+it('the forecast runs an update with long delays to its end, and reports one that finds no node', async () => {
   await open([{ ...service('web', 2), UpdateConfig: { Parallelism: 1, Delay: 90e9, Monitor: 300e9 } }]);
   expect(await dialog(update('web', forced))).toContain('No service goes down.\nweb gets new tasks');
   const nowhere = update('web', (spec) => ({
@@ -137,7 +140,7 @@ it('an update with long pauses ends in the copy, and one that finds no node does
   expect(await dialog(nowhere)).toMatch(/no node meets.*web: running tasks 2 → 1/s);
 });
 
-it('a drain, a lost label and a removal take down the service that fits no other node, and a pause doesn’t', async () => {
+it("the forecast shows an outage if a service's only node is drained, unlabelled or removed, not paused", async () => {
   await open([
     service('web', 3),
     service('db', 1, volume, 'node.labels.disk == ssd'),
@@ -154,7 +157,7 @@ it('a drain, a lost label and a removal take down the service that fits no other
   expect(await dialog(node('swarm-2', { Availability: 'pause' }))).toContain('No service goes down.');
 });
 
-it('a service that is down leaves its data behind if it starts on another node, and not on its own', async () => {
+it('the forecast warns that a stopped service leaves its data behind only if it starts on another node', async () => {
   await open([service('db', 1, volume, 'node.labels.disk == ssd')]);
   await make([node('swarm-2', { Labels: { disk: 'ssd' } })]);
   await make([node('swarm-2', { Availability: 'drain' })]);
@@ -162,7 +165,7 @@ it('a service that is down leaves its data behind if it starts on another node, 
   expect(await dialog(node('swarm-2', { Availability: 'active' }))).toMatch(/0 → 1.*No data stays behind/s);
 });
 
-it('a demotion counts the managers that are left, and the last manager’s is refused', async () => {
+it("a demotion's forecast counts the remaining managers, and shows that the last one is refused", async () => {
   await open([service('web', 1)], { nodes: 4, managers: 4 });
   expect(await dialog(node('swarm-2', { Role: 'worker' }))).toMatch(
     /managers: 4 → 3\nThe swarm keeps its quorum[^\n]*\n\n/,
@@ -176,7 +179,7 @@ it('a demotion counts the managers that are left, and the last manager’s is re
   expect(await dialog(node('swarm-1', { Role: 'worker' }))).toMatch(/refused this:\n.*last manager/);
 });
 
-it('requests may use the objects that earlier ones create, and a stack’s removal waits for its network', async () => {
+it("a forecast's requests can use objects that earlier ones create, and can remove a whole stack", async () => {
   await open([]);
   const Labels = { 'com.docker.stack.namespace': 'shop' };
   const create: Write = async ({ networks, secrets, services }) => {
@@ -197,7 +200,7 @@ it('requests may use the objects that earlier ones create, and a stack’s remov
   expect(text).not.toContain('refused');
 });
 
-it('leaving a network or removing a server breaks its client’s connection, and a restart doesn’t', async () => {
+it('the forecast reports a broken connection if a server leaves its network or is removed, not restarted', async () => {
   await open([]);
   const { Id } = await swarm.client.networks.create({ Name: 'back', Driver: 'overlay' });
   const on =
@@ -214,7 +217,7 @@ it('leaving a network or removing a server breaks its client’s connection, and
   expect(await dialog(update('api', forced))).not.toContain('Connections');
 });
 
-it('a deployment’s forecast has the outage, the data and the connection of a pruned service', async () => {
+it("a deployment's forecast shows the outage, lost data and broken connection of a pruned service", async () => {
   await open([]);
   const web = 'web: {image: nginx, environment: {API_URL: "http://api:80"}}';
   const read = async () => new Uint8Array();
@@ -236,7 +239,7 @@ it('a deployment’s forecast has the outage, the data and the connection of a p
   expect(await text(false)).toMatch(/No setting changes.*No service goes down\.\n\nNo data stays behind/s);
 });
 
-it('a program that fails only in the copy isn’t checked, and one that fails in the swarm is a failure', async () => {
+it('the forecast says "Not checked" if a program fails only in the copy, and reports real failures', async () => {
   await open([service('web', 1), service('bad', 1, { Image: 'acme/broken' })]);
   const text = await dialog(update('web', contain({ Image: 'postgres' })));
   expect(text).toContain('Not checked:\nwhether web keeps running');
@@ -245,7 +248,7 @@ it('a program that fails only in the copy isn’t checked, and one that fails in
   expect(await dialog(async (client) => client.services.remove(await idOf(client, 'web')))).toContain('its task stops');
 });
 
-it('a move to a node that may lack a folder says that this isn’t checked', async () => {
+it("the forecast says that it can't check a bind-mounted folder on the task's new node", async () => {
   const Mounts = [{ Type: 'bind', Source: '/srv/site', Target: '/site' }];
   await open([service('web', 1, { Mounts })], { nodes: [{ folders: ['/srv/site'] }] });
   await swarm.client.lab.addNode({});
@@ -255,7 +258,7 @@ it('a move to a node that may lack a folder says that this isn’t checked', asy
   );
 });
 
-it('a large swarm’s copy keeps the services that a change reaches, and long lists are cut', async () => {
+it("a large swarm's forecast includes the affected services, and shortens long lists", async () => {
   const many = Array.from({ length: 110 }, (_, index) =>
     service(`s${index}`, index < 10 ? 1 : 0, {}, 'node.hostname == swarm-2'),
   );

@@ -41,7 +41,7 @@ async function send(real: string | undefined, answer: string | undefined, { isPr
   ];
 }
 
-it('pins the image on a real swarm, and sends a login only after one question for that swarm', async () => {
+it('sending a service to a real swarm pins its image, and asks once per swarm before sending a login', async () => {
   const pinned = 'nginx:latest@sha256';
   expect(await send('prod', undefined)).toEqual([undefined, 1, 0]);
   expect(await send('prod', 'Send Login', { isProgram: true })).toEqual([pinned, 0, 0]);

@@ -6,7 +6,7 @@ import { examples } from './catalogue';
 
 const folder = path.resolve(import.meta.dirname, '../../../examples');
 
-it('the steps of each example fit its stack file, and no two publish the same port', () => {
+it("each example's steps name services of its stack file, and no two examples publish the same port", () => {
   const ports = examples.flatMap(({ file, scale, update }) => {
     const text = fs.readFileSync(path.join(folder, file), 'utf8');
     // The file must not mention its name or Deploy: the editor renames it and deploys it at once.

@@ -8,7 +8,7 @@ import { runWizard, typedValue } from '../wizard/wizard';
 import { checkedPairs, listQuestion } from './list-question';
 import { typedServices } from './typed-service';
 
-it('a typed text adds an entry or replaces the one of its name, and an invalid text is refused', async () => {
+it('a list question adds a typed entry or replaces the one with its name, and refuses invalid text', async () => {
   const answers = [[typedValue, 'disk=ssd'], [typedValue, 'zone="a b"'], ['done']];
   const pick = async ({ check, typed }: PickRequest) => {
     expect([typed, check([typedValue, '=x']), check([typedValue, 'a=b'])]).toEqual([
@@ -31,7 +31,7 @@ it('a typed text adds an entry or replaces the one of its name, and an invalid t
   ).toEqual(['disk=ssd', 'zone=a b']);
 });
 
-it('a finding’s button has the labels of its command, and the node if the command names one', () => {
+it("a finding's Edit Node Labels button takes its labels and node from the suggested command", () => {
   expect(remediesOf({ command: "docker node update --label-add 'zone=a b' NODE" })).toEqual([
     { command: 'editNodeLabels', label: 'Edit Node Labels…', entries: ['zone=a b'] },
   ]);
@@ -46,13 +46,13 @@ const refusalOf = (flag: string) =>
     (error: Error) => plainWords(error.message),
   );
 
-it('a typed command names the flag that has a bad number', async () => {
+it('the error for a bad number in a typed service command names the option', async () => {
   expect(await refusalOf('--replicas three')).toBe('--replicas: Enter a whole number from 0 up, such as 3.');
   expect(await refusalOf('--limit-memory lots')).toBe('--limit-memory: Enter a size, such as 100m or 1g.');
 });
 
 it.each(['three', '-1', '1.5', '3x', '1.2.3m', '99999999999999999999'])(
-  'no form answers %s in the words of Go',
+  'no form shows a raw Go error for the invalid number %s',
   async (bad) => {
     const flags =
       `replicas= limit-cpu= limit-memory= limit-pids= health-interval= update-max-failure-ratio= publish=target=

@@ -24,7 +24,7 @@ beforeAll(async () => {
 afterAll(() => simulation.close());
 
 it.each(['', 'w', 'web nginx', 'util alpine', 'web nginx --endpoint-mode dnsrr -p 80:80'])(
-  'More… is the second row for %j, and every row has a hint',
+  'for the input %j, the new-service list has More… as its second row, and a hint on every row',
   async (text) => {
     const items = await itemsOf(text);
     expect(items.map(({ choice }) => choice.wantsMore).indexOf(true)).toBe(1);
@@ -33,7 +33,7 @@ it.each(['', 'w', 'web nginx', 'util alpine', 'web nginx --endpoint-mode dnsrr -
   },
 );
 
-it('dnsrr with a mesh port gets two fixes, and the engine takes both', async () => {
+it('the new-service list offers two fixes for dnsrr with an ingress port, and the engine accepts both', async () => {
   for (const [index, port] of [
     [0, 90],
     [2, 91],
@@ -45,7 +45,7 @@ it('dnsrr with a mesh port gets two fixes, and the engine takes both', async () 
   }
 });
 
-it('offers to create only a network that doesn’t exist', async () => {
+it("the new-service list offers to create only the networks that don't exist yet", async () => {
   await client.networks.create({ Name: 'front', Driver: 'overlay' });
   const [row] = await itemsOf('docker service create --network front --network name=back,alias=b nginx');
   expect(row).toMatchObject({ label: 'nginx · create the network back', choice: { missingNetworks: ['back'] } });
@@ -59,14 +59,14 @@ it.each([
   ['web Nginx', 'isn’t a valid image name'],
   ['web nginx --limit-memory 512', 'at least 4 MiB'],
   ['web nginx --constraint node.role=worker', 'key==value'],
-])('%s is caught with the words for the engine’s own refusal', async (text, words) => {
+])('the new-service form rejects "%s" with the same explanation as for the engine\'s error', async (text, words) => {
   const { choice } = (await itemsOf(text))[0]!;
   expect(plainWords(refusalOf(choice, services)!)).toContain(words);
   const refusal = await client.services.create(choice.spec).then(String, (error: Error) => error.message);
   expect(plainWords(refusal)).toContain(words);
 });
 
-it('lets through what the engine takes', async () => {
+it('the new-service form accepts valid ports, limits and constraints, as the engine does', async () => {
   const { choice } = (await itemsOf('udp nginx -p 81:80/udp --limit-memory 1g --constraint node.role==worker'))[0]!;
   expect(refusalOf(choice, services)).toBeUndefined();
   await client.services.create(choice.spec);
@@ -82,4 +82,4 @@ it.each([
   ['10.0.3', undefined],
   ['10.0.3.0/40', undefined],
   ['', undefined],
-])('TALK-9: the subnet %j means %s', (text, meant) => expect(suggestSubnet(text)).toBe(meant));
+])('TALK-9: for the subnet input %j, the form suggests %s', (text, meant) => expect(suggestSubnet(text)).toBe(meant));

@@ -1,4 +1,4 @@
-// Parses each command that a form shows with the CLI's parser, and expects the form's spec.
+// Checks that each command that a form shows, when parsed by the CLI, produces the form's spec.
 import { afterAll, expect, it, vi } from 'vitest';
 import type { ServiceSpec } from '../../api';
 import { EngineClient } from '../../client/engine-client';
@@ -15,7 +15,7 @@ import { createCommand, updateCommand } from './service-command';
 import { serviceLists } from './service-lists';
 import { typedServices } from './typed-service';
 
-// The rest of the shell takes seconds to load.
+// Loads only the service parser, because the whole shell takes seconds to load.
 vi.mock('../../terminal/swarm-shell', () => import('../../terminal/docker/service/typed'));
 
 const simulation = await openSimulation({ host: nodeTimers, speed: 0 });
@@ -46,7 +46,9 @@ it.each([
     String.raw`docker service create -e "A=\d\$" a sh -c 'echo $A; b'`,
     String.raw`--env 'A=\d$' a:latest sh -c 'echo $A; b'`,
   ],
-])('%s', async (text, made) => expect(commandOf(await typed(text)).text).toBe(`docker service create ${made}`));
+])('the new-service form turns the input "%s" into a docker service create command', async (text, made) =>
+  expect(commandOf(await typed(text)).text).toBe(`docker service create ${made}`),
+);
 
 it.each([
   ['web nginx --replica 5', 'unknown flag: --replica'],
@@ -55,7 +57,9 @@ it.each([
   ['docker service create --name a', 'Add the image'],
   ['docker service create -e "A=$B" a', 'can’t evaluate $B'],
   ['docker service create a && ls', 'can’t evaluate &'],
-])('refuses %s', (text, why) => expect(typed(text)).rejects.toThrow(why));
+])('the new-service form refuses the input "%s", and says why', (text, why) =>
+  expect(typed(text)).rejects.toThrow(why),
+);
 
 const ofForms = `--replicas 0 --network name=shop,alias=a -p 53:53/udp -p published=1,target=2,mode=host -e 'A=b c' -l a=b --hostname h
   --secret source=key,target=k,mode=0400 --config site --mount 'src=v,dst=/v,ro,"volume-opt=o=a,b"' --entrypoint 'sh -c' --endpoint-mode dnsrr
@@ -69,7 +73,7 @@ it.each([
   --host a:10.0.0.1 --dns 10.0.0.2 --dns-search a.b --dns-option ndots:2 --cap-add NET_ADMIN --cap-drop ALL --sysctl a=1 --ulimit nofile=1:2
   --log-driver x --log-opt a=b --container-label c=d --placement-pref spread=node.labels.a --generic-resource gpu=1 --no-healthcheck
   --restart-max-attempts 2 --restart-window 1m --limit-pids 9 --credential-spec config://site --mount type=tmpfs,dst=/t,tmpfs-size=1m`,
-])('the command of a new service makes the same spec (%#)', async (flags) => {
+])('parsing the create command shown for a spec produces the same spec (case %#)', async (flags) => {
   const spec = await typed(`docker service create ${flags} nginx a "it's"`);
   expect(await typed(commandOf(spec).text)).toEqual(spec);
 });
@@ -79,7 +83,7 @@ it.each([
   ['--no-healthcheck', '--health-cmd a --health-interval 1s'],
   ['--no-healthcheck', ''],
   ['-p 1:80 -p 2:80 --secret key -e A=1 --mount dst=/a', '-p 2:80 --secret src=key,target=b -e A=2 --mount dst=/a,ro'],
-])('the command of an update leads from one spec to the other, and back (%#)', async (...both) => {
+])('the generated update command turns one spec into another, in both directions (case %#)', async (...both) => {
   const specs = await Promise.all(both.map((flags) => typed(`--name web ${flags} nginx`)));
   const { path, flags } = findCommand(findCommand(dockerCommand, 'service')!, 'update')!;
   const how = {
@@ -99,7 +103,7 @@ it.each([
   }
 });
 
-it('shows a command without its credentials', async () => {
+it('the command that a form displays hides passwords and tokens', async () => {
   const { text, shown } = commandOf(
     await typed(
       '-e DB_PASSWORD=hunter2 -l token=hunter2 --mount dst=/a,volume-opt=password=hunter2 redis --requirepass hunter2',
@@ -109,7 +113,7 @@ it('shows a command without its credentials', async () => {
   expect(shown).not.toContain('hunter2');
 });
 
-it('a list keeps the fields of an entry that the user leaves alone', () => {
+it('editing the list of mounts keeps all fields of the unchanged entries', () => {
   const { mounts } = serviceLists(new DataListing(client, () => {}), '/here');
   const old = { Type: 'bind', Source: '/a', Target: '/a', BindOptions: { CreateMountpoint: true } } as const;
   const spec = { Name: 'a', TaskTemplate: { ContainerSpec: { Mounts: [old] } } };

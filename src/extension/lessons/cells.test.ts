@@ -5,14 +5,14 @@ import { stepsIn, toMarkdown, toParts } from './cells';
 
 const folder = path.resolve(import.meta.dirname, '../../../examples/lessons');
 
-it('a notebook writes each lesson as its file has it', () => {
+it('converting each lesson to notebook cells and back reproduces its file', () => {
   for (const file of fs.readdirSync(folder)) {
     const text = fs.readFileSync(path.join(folder, file), 'utf8');
     expect(toMarkdown(toParts(text.replaceAll('\n', '\r\n')))).toBe(text);
   }
 });
 
-it('comments behind a block stay with it, and a step without a block gets one to type in', () => {
+it("a lesson notebook keeps a code block's comments, and adds an empty cell to a step without code", () => {
   const text = '# A\n\n## One\n\n```bash\nls\n```\n\n<!-- hint\nx\n-->\n\n## Two\n\nDo it.\n';
   const parts = toParts(text);
   expect(parts.map(({ kind, text: shown }) => `${kind}: ${shown}`)).toEqual([

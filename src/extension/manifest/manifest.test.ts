@@ -10,13 +10,13 @@ const all = Object.entries<Command>(commands);
 
 const inPalette = all.filter(([, { palette }]) => palette !== false && palette !== 'more').map(([name]) => name);
 
-it('the palette has no single faults, and one entry for the clock and the timeline', () => {
+it('the command palette has one entry for faults and one for time, not one per action', () => {
   expect(inPalette).toEqual(expect.arrayContaining(['addFault', 'timeActions']));
   for (const name of ['cutNode', 'splitCluster', 'pauseTime', 'setSpeed', 'showTimeline'])
     expect(inPalette).not.toContain(name);
 });
 
-it('the palette has each action of a node, service, network, stack or secret', () => {
+it('the command palette has the menu actions of nodes, services, networks, stacks and secrets', () => {
   const actions = menus['view/item/context']!.flatMap((entry) =>
     'command' in entry && /[ (|](node|service|network|stack|secrets?)[ )|]/.test(entry.when ?? '') ? entry.command : [],
   );
@@ -24,22 +24,22 @@ it('the palette has each action of a node, service, network, stack or secret', (
   expect([...new Set(actions)].filter((name) => !inPalette.includes(name))).toEqual(['showHistory']);
 });
 
-it('Ctrl+K R stays with VS Code outside our views', () => {
+it("the Ctrl+K R key binding applies only while one of the extension's views has focus", () => {
   expect(contributes.keybindings.find(({ key }) => key === 'ctrl+k r')?.when).toMatch(/^focusedView =~/);
 });
 
-it('a script that is not open does not load the extension', () => {
+it('only YAML files in the workspace activate the extension, not unopened scripts', () => {
   const searched = activationEvents.filter((event) => event.startsWith('workspaceContains:'));
   expect(searched.filter((event) => !/ya?ml\}?$/.test(event))).toEqual([]);
 });
 
-it('no two commands have the same key', () => {
+it('no two commands have the same key binding', () => {
   const keys = contributes.keybindings.map(({ key }) => key);
   expect(keys.length).toBeGreaterThan(0);
   expect(new Set(keys).size).toBe(keys.length);
 });
 
-it("a workspace can't let containers write the user's files", () => {
+it("the writeFiles setting is off by default, and a workspace can't turn it on", () => {
   const settings = Object.assign({}, ...contributes.configuration.map(({ properties }) => properties));
   expect(settings['swarmscope.writeFiles']).toMatchObject({ default: false, scope: 'application' });
 });

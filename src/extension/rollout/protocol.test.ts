@@ -5,7 +5,7 @@ import { readFromPage, readSavedState } from './protocol';
 const knobs = Object.fromEntries(knobNames.map((name) => [name, 'x']));
 const good = { kind: 'apply', side: 1, asked: 3, fails: false, knobs };
 
-it('comes back after a reload with what was on show, whatever was kept', () => {
+it('the rollout panel restores its saved state after a reload, and ignores invalid state', () => {
   const kept = { service: 'abc', view: 'past', form: 'table' };
   expect(readSavedState(kept)).toEqual(kept);
   expect(readSavedState({ service: 'abc', view: 7 })).toEqual({ service: 'abc', view: 'plan', form: 'picture' });
@@ -13,7 +13,7 @@ it('comes back after a reload with what was on show, whatever was kept', () => {
     expect(readSavedState(bad)).toBeUndefined();
 });
 
-it('takes what the page says, and nothing else', () => {
+it('the rollout panel accepts valid messages from its page, drops extra fields and rejects the rest', () => {
   expect(readFromPage({ ...good, more: 1, knobs: { ...knobs, spec: {} } })).toEqual(good);
   expect(readFromPage({ kind: 'ready', side: 0 })).toEqual({ kind: 'ready' });
   expect(readFromPage({ kind: 'past', at: '2026-01-01T00:00:00Z', more: 1 })).toEqual({

@@ -103,7 +103,7 @@ beforeAll(async () => {
 });
 afterAll(() => simulation.close());
 
-it('names commands, options with what they are for, and what the cluster has', async () => {
+it("completion in scripts offers docker commands, described options and the cluster's services", async () => {
   expect((await offered('docker service cr|')).map(({ label }) => label)).toEqual(['create']);
   expect(await offered('docker service create \\\n  --endp|')).toMatchObject([
     { label: '--endpoint-mode', detail: expect.stringMatching(/one address \(vip\)/) },
@@ -113,12 +113,12 @@ it('names commands, options with what they are for, and what the cluster has', a
   ]);
 });
 
-it('puts a word in the place of what was written of it', async () => {
+it('a completion in a script replaces the partly typed word', async () => {
   const [item] = await offered('ls\ndocker service cr|');
   expect(item?.range).toMatchObject({ start: { line: 1, character: 15 }, end: { line: 1, character: 17 } });
 });
 
-it('says nothing where no command of docker is', async () => {
+it('scripts get no completions or hovers for other programs, or for an unknown docker option', async () => {
   expect(await offered('ls -|')).toEqual([]);
   expect(await offered('echo do|')).toEqual([]);
   // Options of subcommands are listed only as hints, and `docker` itself has none with this prefix.
@@ -126,7 +126,7 @@ it('says nothing where no command of docker is', async () => {
   expect(await hover('grep --col|or x')).toBeUndefined();
 });
 
-it('tells what a command and an option are for, where the mouse rests', async () => {
+it('hovering over a docker command or option in a script shows its description', async () => {
   expect(await hover('docker serv|ice scale web=3')).toContain('docker service');
   expect(await hover('docker service sca|le web=3')).toContain('Change how many tasks services have');
   expect(await hover('docker run -d --na|me x nginx')).toMatch(/--name string[\s\S]*Its name/);

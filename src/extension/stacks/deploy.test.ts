@@ -15,14 +15,14 @@ import type { Form } from './run-form/protocol';
 
 const editor = vi.hoisted(() => ({
   files: new Map<string, string>(),
-  /** The messages shown so far. `press` is the button that the user presses. */
+  /** The messages shown so far. `press` is the button that the mock user presses in them. */
   told: [] as string[],
   press: undefined as string | undefined,
   cancel: undefined as (() => void) | undefined,
   /** The last form shown. `type` is the user's input in it. */
   form: undefined as Form | undefined,
   type: {} as Record<string, string>,
-  /** The dialogs' questions, with their details. */
+  /** The text of each modal dialog so far, with its details and buttons. */
   asked: [] as string[],
   /** The queued answers for the next dialogs and lists, which take precedence over `press`. */
   answers: [] as string[],
@@ -169,17 +169,17 @@ const services = async () =>
 const told = (text: string) => vi.waitFor(() => expect(editor.told.join('\n')).toContain(text), 20_000);
 const byHand = { file, isProgram: false };
 
-it('deploys a file, and tells when its services are ready', async () => {
+it('Deploy deploys a stack file, and reports when its services are ready', async () => {
   editor.files.set('/here/shop.yml', 'services: {web: {image: "nginx:1.27"}, old: {image: "redis:7"}}');
   expect(await deploy(app, documents, byHand)).toEqual({ stack: 'shop', services: ['shop_web', 'shop_old'] });
   await told('The stack shop is deployed: 2 services are ready.');
 });
 
-it('asks what becomes of services that the file no longer has; undo brings all of it back', async () => {
+it('Deploy offers to remove services that are no longer in the file, and Undo restores the stack', async () => {
   const before = await services();
   editor.files.set('/here/shop.yml', 'services: {web: {image: "nginx:1.28"}}');
   editor.press = 'Remove them';
-  // Undo must not write to another cluster that is active by then.
+  // Undo must write to the cluster of the deployment, even if the editor shows another one by then.
   const onShow = { ...app, client: new EngineClient(new ReadOnlyTransport(app.client.transport)) };
   await deploy(onShow as unknown as App, documents, byHand);
   expect(await services()).toEqual(['shop_web nginx:1.28']);
@@ -188,7 +188,7 @@ it('asks what becomes of services that the file no longer has; undo brings all o
   await vi.waitFor(async () => expect(await services()).toEqual(before), 20_000);
 });
 
-it('does nothing when the person turns back, or the file is refused', async () => {
+it('Deploy changes nothing if the user cancels or the file is invalid', async () => {
   const before = await services();
   expect(await deploy(app, documents, byHand)).toBeUndefined();
   editor.files.set('/here/shop.yml', 'services: {web: {image: "nginx:1.29", nonsense: 1}}');
@@ -196,7 +196,7 @@ it('does nothing when the person turns back, or the file is refused', async () =
   expect(await services()).toEqual(before);
 });
 
-it('removes everything after a question, networks too', async () => {
+it('removing a stack asks for confirmation, then removes its services and networks', async () => {
   expect(await remove(app, documents, { stack: 'shop', isProgram: false })).toBeUndefined();
   expect(await services()).toHaveLength(2);
   editor.press = 'Remove';
@@ -208,7 +208,7 @@ it('removes everything after a question, networks too', async () => {
   expect(editor.told).toContain('The stack shop is removed.');
 });
 
-it('Run It Here asks in one form, adds what the file expects, and remembers the answers for updates', async () => {
+it('Run It Here asks for variables in one form, creates missing networks, and remembers the answers', async () => {
   const text = `services:
   web:
     image: nginx:\${TAG:?}
@@ -248,7 +248,7 @@ networks: {edge: {external: true}}
   await remove(app, documents, { stack: 'shop', isProgram: false });
 });
 
-it('says that an example runs as soon as its tasks do, without the seconds that verify them', async () => {
+it('an example is reported as ready as soon as its tasks run, without the verification delay', async () => {
   editor.files.set('/here/shop.yml', 'services: {web: {image: "nginx:1.27"}}');
   const { lab } = app.client;
   await lab.setClock({ paused: true });
@@ -286,7 +286,7 @@ const on = (real: string) => ({ ...app, real }) as App;
 const passwordOf = async (stack: string) =>
   (await app.client.services.inspect(`${stack}_db`)).Spec.TaskTemplate.ContainerSpec?.Env?.join();
 
-it('Run It Here takes another name, and Deploy shares its .env on the simulation', async () => {
+it('Run It Here accepts another stack name, and on the simulation both it and Deploy read .env', async () => {
   editor.files.set('/here/vault.yml', 'services: {db: {image: nginx, environment: {DB_PASSWORD: $VAULT_PW}}}');
   editor.files.set('/here/.env', 'VAULT_PW=development');
   editor.type = { stack: 'mine' };
@@ -296,7 +296,7 @@ it('Run It Here takes another name, and Deploy shares its .env on the simulation
   expect([await passwordOf('mine'), await passwordOf('vault')]).toEqual(Array(2).fill('DB_PASSWORD=development'));
 });
 
-it('a deployment to a real swarm stops at an unset variable, and never takes .env unasked', async () => {
+it("a deployment to a real swarm stops at an unset variable, and doesn't read .env without asking", async () => {
   editor.files.set('/here/.env', 'VAULT_PW=changed');
   expect(await deploy(on('prod'), documents, vault)).toBeUndefined();
   expect(editor.asked).toEqual([expect.stringMatching(/^The variable VAULT_PW isn’t set for prod.*Leave Empty$/s)]);
@@ -308,7 +308,7 @@ it('a deployment to a real swarm stops at an unset variable, and never takes .en
   expect(await passwordOf('vault')).toBe('DB_PASSWORD=development');
 });
 
-it('each real swarm keeps its own file or values', async () => {
+it('each real swarm remembers its own variables file or typed values', async () => {
   editor.files.set('/here/prod.env', '\uFEFFVAULT_PW=production\r\n');
   editor.answers = ['Choose a File…', 'prod.env', 'Deploy'];
   await deploy(on('prod'), documents, vault);
@@ -323,14 +323,17 @@ it('each real swarm keeps its own file or values', async () => {
   expect(await passwordOf('vault')).toBe('DB_PASSWORD=production');
 });
 
-it.each([undefined, 'VAULT_PW="open', 'VAULT_PW=$VAULT_OTHER'])('a chosen file with %j stops it', async (text) => {
-  if (text === undefined) editor.files.delete('/here/prod.env');
-  else editor.files.set('/here/prod.env', text);
-  const call = { ...vault, isProgram: true, allowUnset: true };
-  await expect(deploy(on('prod'), documents, call)).rejects.toThrow('can’t read the variables in prod.env');
-});
+it.each([undefined, 'VAULT_PW="open', 'VAULT_PW=$VAULT_OTHER'])(
+  'a deployment to a real swarm fails if the content of the chosen variables file is %j',
+  async (text) => {
+    if (text === undefined) editor.files.delete('/here/prod.env');
+    else editor.files.set('/here/prod.env', text);
+    const call = { ...vault, isProgram: true, allowUnset: true };
+    await expect(deploy(on('prod'), documents, call)).rejects.toThrow('can’t read the variables in prod.env');
+  },
+);
 
-it('a deployment to a real swarm stops at a default that replaces a running value, and at no other', async () => {
+it("a deployment to a real swarm asks about a variable's default only if it replaces a running value", async () => {
   const call = { ...vault, file: vscode.Uri.file('/here/safe.yml'), stack: 'safe' };
   const text = (password: string) =>
     `services: {db: {image: nginx, user: "\${SAFE_USER:-root}", environment: {DB_PASSWORD: "${password}"}}}`;
@@ -358,7 +361,7 @@ it('a deployment to a real swarm stops at a default that replaces a running valu
   expect(await passwordOf('safe')).toBe('DB_PASSWORD=typed');
 });
 
-it('values from an earlier release count for the simulation only', async () => {
+it('variables saved by an earlier release apply to the simulation, but not to a real swarm', async () => {
   const secrets = { get: async () => '{"variables":{"VAULT_PW":"old"},"files":[],"stacks":[]}' };
   const store = new StackVariables({ ...app, context: { secrets } } as unknown as App);
   editor.files.delete('/here/.env');

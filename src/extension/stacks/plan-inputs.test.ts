@@ -84,7 +84,7 @@ async function planned(app = { model, context: { secrets: { get: async () => und
   return { says, app };
 }
 
-it('a plan is outdated while its files or variables differ from those that it read', async () => {
+it('a plan is outdated while its files or variables differ from the ones it was made from', async () => {
   write('/here/shop.yml', 'services: {}');
   const { says } = await planned();
   write('/here/shop.yml', 'services: {a: {}}');

@@ -24,7 +24,7 @@ const described = async () => {
   return { specs, objects: [...networks.map(({ Name }) => Name), ...names].sort() };
 };
 
-it('puts a stack back to what it was: changed, pruned and new services, and the objects that came with them', async () => {
+it("restoring a stack's snapshot reverts changed, pruned and new services, networks and secrets", async () => {
   await deploy(
     'services:\n  web: {image: "nginx:1.27", networks: [a]}\n  old: {image: redis, networks: [a]}\nnetworks:\n  a:\n',
   );
@@ -45,7 +45,7 @@ secrets: {s: {file: ./s}}
   expect(await described()).toEqual(wanted);
 });
 
-it('leaves nothing of a stack that was not there before', async () => {
+it("restoring a snapshot from before a stack's first deployment removes the whole stack", async () => {
   const before = await snapshot(trial.client, 'other');
   const { config } = loadStack({
     files: [{ name: 's.yml', text: 'services: {x: {image: redis}}' }],

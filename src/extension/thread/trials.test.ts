@@ -37,8 +37,8 @@ async function options(read: (path: string) => Promise<Uint8Array>) {
   return { stack: 'demo', loaded, read, host: nodeTimers };
 }
 
-describe('a trial in a thread of its own', () => {
-  it('gives what it gives here, with files that are read here', async () => {
+describe('a trial in a worker thread', () => {
+  it('a plan made in the worker thread equals one made in the main thread, which reads the files for it', async () => {
     const asked: string[] = [];
     const given = await options(async (name) => {
       asked.push(name);
@@ -50,7 +50,7 @@ describe('a trial in a thread of its own', () => {
     expect(new Set(asked)).toEqual(new Set(['/key.txt']));
   });
 
-  it('hears why a file cannot be read, and when it is given up', async () => {
+  it('a trial in the worker thread receives file read errors, and stops when aborted', async () => {
     const missing = Object.assign(new Error('no such file'), { code: 'ENOENT' });
     const given = await options(() => Promise.reject(missing));
     const plan = await trials.run('planStack', given);

@@ -3,7 +3,7 @@ import { eachSecond } from './each-second';
 
 afterEach(() => void vi.useRealTimers());
 
-it('is called at once, leaves a second between two calls, and forgets no last change', () => {
+it('eachSecond calls back at once, then at most once a second, and never drops the last change', () => {
   vi.useFakeTimers();
   const began = Date.now();
   const calls: number[] = [];

@@ -42,7 +42,7 @@ const questions: readonly WizardQuestion<Form>[] = [
 
 type Step = (asking: InputRequest | PickRequest) => Answer<string> | Answer<readonly string[]>;
 
-/** A mock UI that answers with the steps in order. Each step may inspect its question. */
+/** Returns a mock UI that answers each question with the next step. A step may inspect its question. */
 function script(steps: Step[]): WizardUi & { readonly left: () => number } {
   const answer = async (asking: InputRequest | PickRequest) => {
     const step = steps.shift();
@@ -68,7 +68,7 @@ const empty: Form = { name: '', driver: 'overlay', subnet: '' };
 const options = { title: 'Create', questions, state: empty, finish: async (form: Form) => form };
 
 describe('the wizard', () => {
-  it('asks all questions in order and gives their answers', async () => {
+  it('the wizard asks all questions in order, and returns their answers', async () => {
     const ui = script([
       (asking) => {
         expect(asking).toMatchObject({ title: 'Create: Name', step: 1, steps: 3, canGoBack: false });
@@ -80,7 +80,7 @@ describe('the wizard', () => {
     expect(await runWizard(ui, options)).toEqual({ name: 'a', driver: 'overlay', subnet: '10.0.3.0/24' });
   });
 
-  it('leaves out questions that do not apply', async () => {
+  it("the wizard skips questions that don't apply", async () => {
     expect(await runWizard(script([say('a'), choose('none')]), options)).toEqual({
       ...empty,
       name: 'a',
@@ -88,7 +88,7 @@ describe('the wizard', () => {
     });
   });
 
-  it('goes back with what was typed, also in the question that was left', async () => {
+  it("going back in the wizard keeps earlier answers and the current question's draft", async () => {
     const ui = script([
       say('a'),
       choose('overlay'),
@@ -110,7 +110,7 @@ describe('the wizard', () => {
     expect(await runWizard(ui, options)).toMatchObject({ name: 'b', subnet: '10.0.3.0/24' });
   });
 
-  it('a list that follows a text gives both, and keeps the text for the way back', async () => {
+  it('a wizard list that depends on typed text stores the picked item, and shows it again after Back', async () => {
     const typed: WizardQuestion<Form> = {
       kind: 'type',
       title: 'Name',
@@ -136,7 +136,7 @@ describe('the wizard', () => {
     expect(await runWizard(ui, { ...options, questions: [typed, questions[1]!] })).toMatchObject({ name: 'b-1' });
   });
 
-  it('a refusal leads to the row of the menu that it is about', async () => {
+  it('after an engine error, the wizard selects the menu row that the error is about', async () => {
     const menu: WizardQuestion<Form> = {
       kind: 'menu',
       title: 'Settings',
@@ -160,11 +160,11 @@ describe('the wizard', () => {
     expect(await runWizard(ui, { ...options, questions: [menu], finish })).toEqual(empty);
   });
 
-  it('ends without a result when the user goes away', async () => {
+  it('the wizard returns undefined when the user cancels', async () => {
     expect(await runWizard(script([say('a'), () => ({ go: 'away' })]), options)).toBeUndefined();
   });
 
-  it('goes back to the answer that the engine refuses, with its message and all that was typed', async () => {
+  it('the wizard returns to the question that the engine refused, with the error and all answers kept', async () => {
     let tries = 0;
     const ui = script([
       say('taken'),
@@ -191,7 +191,7 @@ describe('the wizard', () => {
     expect(tries).toBe(2);
   });
 
-  it('stays at the last question when it is not known which answer was refused', async () => {
+  it('the wizard stays at the last question if an error matches no question', async () => {
     let tries = 0;
     const ui = script([
       say('a'),
@@ -209,7 +209,7 @@ describe('the wizard', () => {
     expect(await runWizard(ui, { ...options, finish })).toMatchObject({ subnet: 'x' });
   });
 
-  it('a menu leads to questions and back to itself until it is done', async () => {
+  it('the wizard returns to a menu after each of its questions, until the user picks Done', async () => {
     const menu: WizardQuestion<Form> = {
       kind: 'menu',
       title: 'Settings',

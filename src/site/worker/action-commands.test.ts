@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { commandFor, joinNetwork } from './action-commands';
 
-it('a button becomes the command that does the same, on the node that has the container', () => {
+it("on the website, a button maps to the equivalent docker command, on the container's node", () => {
   const task = { type: 'task', id: 'abc', name: 'web.1', containerID: '0123456789abcdef', node: 'swarm-2' } as const;
   expect(commandFor('openShell', task)).toEqual({
     text: 'docker exec -it 0123456789ab sh',
@@ -13,7 +13,7 @@ it('a button becomes the command that does the same, on the node that has the co
   expect(commandFor('toString', task)).toBeUndefined();
 });
 
-it('names of a swarm from a link stay words', () => {
+it("the website quotes names from a shared swarm, so that they can't inject shell commands", () => {
   const odd = { type: 'service', id: 'x', name: 'a; rm -r ~\x1b[201~\r' } as const;
   const { text } = joinNetwork(odd, { type: 'network', id: 'n', name: '$(reboot)' });
   expect(text).toBe("docker service update --network-add \\$\\(reboot\\) $'a; rm -r ~\\E[201~\\r'");

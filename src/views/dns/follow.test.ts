@@ -16,7 +16,7 @@ const onRow = async (row: { service?: string; container?: string }) => {
   return panel.front();
 };
 
-it('a service’s row is answered from a task that shares a network with it', async () => {
+it('opening the DNS panel on a service looks it up from a task on a shared network', async () => {
   await panel.ask('web', { from: 'lonely' });
   expect(await onRow({ service: 'web' })).toMatchObject({ asker: expect.stringMatching(/^client/), result: '3 tasks' });
   expect(await onRow({ service: 'shop_db' })).toMatchObject({
@@ -25,12 +25,12 @@ it('a service’s row is answered from a task that shares a network with it', as
   });
 });
 
-it('a task’s row asks from that task for its service', async () => {
+it('opening the DNS panel on a task looks up its service from that task', async () => {
   const { id, name } = (await panel.client.lab.containers()).find((container) => container.name.startsWith('web.2'))!;
   expect(await onRow({ container: id })).toMatchObject({ asker: name, question: { name: 'web' } });
 });
 
-it('no unrelated task asks for a service; the answer comes with its first task', async () => {
+it('the DNS panel says "no task" if no task shares the service\'s network, and answers once one starts', async () => {
   await panel.client.networks.create({ Name: 'far', Driver: 'overlay' });
   await panel.create('late', 'far', 0);
   await panel.settle();
@@ -43,7 +43,7 @@ it('no unrelated task asks for a service; the answer comes with its first task',
   await poll(panel.front).toMatchObject({ result: '1 task' });
 });
 
-it('one button gives a service without a network its name', async () => {
+it("the DNS panel's fix creates a network for a service without one, and the name then resolves", async () => {
   const { finding, result } = await onRow({ service: 'lonely' });
   expect(result).toBe('not found');
   expect(finding?.causes).toMatchObject([{ fixes: [{ label: 'Create a Network and Connect lonely' }] }]);
@@ -51,7 +51,7 @@ it('one button gives a service without a network its name', async () => {
   await poll(panel.front).toMatchObject({ result: '1 task', finding: { targets: [{ network: 'app-net' }] } });
 });
 
-it('two services without a network join the same new one', async () => {
+it("the DNS panel's fix connects two services without networks to one new network", async () => {
   for (const name of ['left', 'right']) await panel.create(name, '', 1);
   await panel.settle();
   const [fix] = (await panel.ask('right', { from: 'left' })).causes[0]!.fixes!;
@@ -60,7 +60,7 @@ it('two services without a network join the same new one', async () => {
   await poll(panel.front).toMatchObject({ result: '1 task' });
 });
 
-it('the answer in front follows the swarm with dig’s text, and keeps its first result', async () => {
+it('the DNS panel updates the selected answer as the swarm changes, and keeps its first result', async () => {
   await panel.ask('web');
   const { history } = await panel.press('ask', 'tasks.web');
   await scale('web', 5);
@@ -74,7 +74,7 @@ it('the answer in front follows the swarm with dig’s text, and keeps its first
   await poll(() => panel.front(1)).toMatchObject({ result: '5 tasks' });
 });
 
-it('following sends a request again only after a change of the answer', async () => {
+it('the DNS panel repeats an HTTP request only when the DNS answer changes', async () => {
   const http = vi.spyOn(panel.client.lab, 'http');
   const lookUp = vi.spyOn(panel.client.lab, 'clock');
   await panel.ask('http://web/');
@@ -85,7 +85,7 @@ it('following sends a request again only after a change of the answer', async ()
   expect(http).toHaveBeenCalledTimes(2);
 });
 
-it('the table follows too, and marks only the rows that changed', async () => {
+it('the DNS panel updates its table of services, and marks only the rows that changed', async () => {
   await panel.press('everyService', 'web');
   await scale('web', 2);
   const changed = async () =>
@@ -93,7 +93,7 @@ it('the table follows too, and marks only the rows that changed', async () => {
   await poll(changed).toEqual(['client', 'shop_api', 'sick', 'web']);
 });
 
-it('says so when the container that asked is gone', async () => {
+it('the DNS panel reports when the querying container is gone', async () => {
   await panel.ask('web');
   await panel.client.services.remove('client');
   await panel.settle();

@@ -8,7 +8,7 @@ beforeAll(async () => {
 });
 afterAll(() => panel.close());
 
-it('answers with the virtual address, and the tasks behind it on their nodes', async () => {
+it("the DNS panel shows a service's virtual IP, and the tasks behind it with their nodes", async () => {
   const { sentence, targets, isGood } = await panel.ask('web');
   expect(sentence).toMatch(/^web resolves to 10\.0\.1\.\d+, the virtual address of web, which leads to 3 tasks\.$/);
   expect(isGood).toBe(true);
@@ -18,7 +18,7 @@ it('answers with the virtual address, and the tasks behind it on their nodes', a
   expect((await panel.ask('tasks.web')).targets).toEqual(behind);
 });
 
-it('makes a reverse lookup of an address', async () => {
+it('the DNS panel does a reverse lookup of an IP address, and names its owner', async () => {
   const [vip] = (await panel.ask('web')).targets;
   const { address, node } = vip!.behind![1]!;
   expect((await panel.ask(address)).sentence).toBe(`${address} belongs to web.2 on ${node}.`);
@@ -44,7 +44,7 @@ it.each([
   ['web.shop_back', 'On front, the network that both share', 'Ask for web'],
   ['web.2', 'ends in its ID', expect.stringMatching(/^Ask for web\.2\.\w{25}$/)],
   ['mailserver', 'No service, alias or container', undefined],
-])('names the cause for %s, and offers the fix', async (name, cause, label) => {
+])("the DNS panel explains why %s doesn't resolve, and offers a fix if there is one", async (name, cause, label) => {
   const { isGood, causes } = await panel.ask(name);
   expect(isGood).toBe(false);
   expect(causes.map(({ text }) => text)).toEqual([expect.stringContaining(cause)]);
@@ -53,7 +53,7 @@ it.each([
   if (fix?.kind === 'ask') expect((await panel.ask(fix.change.name!)).isGood).toBe(true);
 });
 
-it('tries the port of `web:80` and of a URL, and keeps no password', async () => {
+it('the DNS panel tests the port in `web:80` or a URL, and keeps passwords out of its history', async () => {
   expect((await panel.ask('web:80')).causes[0]).toEqual({ text: 'web:80 accepts connections.', isNote: true });
   expect((await panel.ask('http://web/')).causes[0]?.text).toBe('Request to http://web/: status 200.');
   expect(await panel.ask('web:8080')).toMatchObject({
@@ -67,7 +67,7 @@ it('tries the port of `web:80` and of a URL, and keeps no password', async () =>
   }
 });
 
-it('shows a name as each service sees it', async () => {
+it('the DNS panel shows how a name resolves from each service', async () => {
   const { everywhere } = await panel.press('everyService', 'web');
   const rows = everywhere!.answers.map(({ node, finding, learned }) => [
     node,
@@ -84,7 +84,7 @@ it('shows a name as each service sees it', async () => {
   });
 });
 
-it('names a container that isn’t a task', async () => {
+it('the DNS panel resolves the name of a standalone container', async () => {
   const post = (path: string, body?: object) => panel.client.transport.request({ method: 'POST', path, body });
   await post('/containers/create?name=box', {
     Image: (await panel.client.lab.containers())[0]!.image,
@@ -95,7 +95,7 @@ it('names a container that isn’t a task', async () => {
   expect((await panel.ask('box', { from: 'shop_db' })).causes[0]?.text).toMatch(/^No shared network: box is on front/);
 });
 
-it('shows a trouble of the network with its fix, also where the name resolves', async () => {
+it('the DNS panel reports a network fault and its fix, even if the name resolves', async () => {
   const { id } = await panel.client.lab.addFault({ kind: 'checksum offload', node: 'swarm-2' });
   const { isGood, causes, targets } = await panel.ask('web');
   expect([isGood, targets.length]).toEqual([false, 1]);
@@ -110,7 +110,7 @@ it('shows a trouble of the network with its fix, also where the name resolves', 
   await panel.send({ kind: 'unwatch' });
 });
 
-it('Connect joins the network, and the answer follows from the new task', async () => {
+it("the DNS panel's Connect fix attaches the service to the network, and the name then resolves", async () => {
   await panel.send({ kind: 'fix', label: 'Connect web to shop_back' });
   expect((await panel.client.services.inspect('web')).Spec.TaskTemplate.Networks).toHaveLength(1);
   await panel.ask('db');
@@ -121,7 +121,7 @@ it('Connect joins the network, and the answer follows from the new task', async 
   });
 });
 
-it("asks a connection's question from its service, and fills the form with it", async () => {
+it('opening the DNS panel on a connection fills in the form, and queries from the client service', async () => {
   const question = { from: 'client', name: 'web', port: 81, type: 'A', times: 1, cache: 'none' } as const;
   await panel.host.open({ connection: question });
   expect(panel.posted).toContainEqual(expect.objectContaining({ kind: 'fill', name: 'web:81' }));

@@ -7,7 +7,7 @@ import type { RealSwarm } from './real';
 import type { Panel } from './testing/testbed';
 import { openPanel } from './testing/testbed';
 
-// The testbed's swarm stands in for the real one.
+// The test's simulated swarm stands in for the real one.
 let panel: Panel;
 const copy = vi.fn<RealSwarm['expect']>(async (questions) =>
   expectedAnswers({ cluster: await readCluster(panel.client), profile: newestProfile, host: nodeTimers, questions }),
@@ -19,7 +19,7 @@ beforeAll(async () => {
 });
 afterAll(() => panel.close());
 
-it('gives the expected answer with the swarm’s own addresses, and only reads the swarm', async () => {
+it("on a real swarm, the DNS panel predicts the answer with the swarm's addresses, and writes nothing", async () => {
   const before = await panel.client.lab.journal();
   const [answer] = (await panel.press('ask', 'web:80')).history;
   const { answers } = await panel.client.lab.lookUp({ from: 'client', name: 'web' });
@@ -30,7 +30,7 @@ it('gives the expected answer with the swarm’s own addresses, and only reads t
   expect(await panel.client.lab.journal()).toBe(before);
 });
 
-it('doesn’t pass the simulated outside off as the real one', async () => {
+it('on a real swarm, the DNS panel says "Not checked" for an external name', async () => {
   const [answer] = (await panel.press('ask', 'docker.com')).history;
   expect(answer).toMatchObject({ outcome: 'unknown', text: '', finding: { targets: [] } });
   expect(answer!.finding!.causes[0]?.text).toMatch(/^Not checked/);
@@ -41,18 +41,18 @@ it.each([
   ['idle', 'no task'],
   ['api', 'another name'],
   ['docker.com', 'not checked'],
-])('lists %s in the history as "%s"', async (name, result) => {
+])('on a real swarm, the DNS history lists %s as "%s"', async (name, result) => {
   expect((await panel.press('ask', name)).history[0]!.result).toBe(result);
 });
 
-it('asks for every service on one copy', async () => {
+it('a DNS lookup from every service of a real swarm uses a single simulated copy', async () => {
   copy.mockClear();
   const { everywhere } = await panel.press('everyService', 'db');
   expect(everywhere!.answers.filter(({ finding }) => finding?.isGood).map(({ node }) => node)).toEqual(['shop_db']);
   expect(copy).toHaveBeenCalledTimes(1);
 });
 
-it('compares the real answer with the expected one', async () => {
+it("the DNS panel compares a real swarm's answer with the predicted one", async () => {
   const all = (await panel.ask('tasks.web')).targets.map(({ address }) => address);
   const verdict = async (answers: string[]) => {
     job.mockResolvedValueOnce({ rcode: 'NOERROR', answers, text: '' });
@@ -62,7 +62,7 @@ it('compares the real answer with the expected one', async () => {
   expect(await verdict(all.slice(1))).toMatch(/differs/);
 });
 
-it('runs no job on a read-only connection, and shows its answers on no other swarm', async () => {
+it('the DNS panel runs no job on a read-only swarm, and clears its history when the swarm changes', async () => {
   job.mockClear();
   panel.place.readOnly = true;
   await expect(panel.press('askForReal', 'web')).rejects.toThrow('read only');

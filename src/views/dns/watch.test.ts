@@ -11,7 +11,7 @@ afterEach(() => panel.close());
 
 const scale = (service: string, replicas: number) => panel.update(service, (spec) => scaled(spec, replicas));
 
-it('lists the tasks that come and go behind a virtual address, and leaves no mark in the journal', async () => {
+it('a DNS watch lists the tasks added and removed behind a virtual IP, without writing to the journal', async () => {
   const before = await panel.client.lab.journal();
   await panel.press('watch', 'web');
   expect((await panel.line(1)).text).toMatch(/\(web\) → 3 tasks$/);
@@ -26,7 +26,7 @@ it('lists the tasks that come and go behind a virtual address, and leaves no mar
   expect(added.map(({ owner }) => owner)).toEqual(removed.map(({ owner }) => owner));
 });
 
-it('DISC-11: a client that caches for the TTL goes on with addresses that are gone', async () => {
+it('DISC-11: a DNS watch shows that a client with a TTL cache keeps using removed addresses', async () => {
   await panel.press('watch', 'tasks.web', { cache: 'ttl' });
   const { added } = await panel.line(1);
   await scale('web', 1);
@@ -37,7 +37,7 @@ it('DISC-11: a client that caches for the TTL goes on with addresses that are go
   expect(await panel.line(3)).toMatchObject({ bad: false, text: '1 address' });
 });
 
-it('waits while the container that asks is gone, and goes on with its successor', async () => {
+it('a DNS watch waits while the querying container is gone, and resumes with its replacement', async () => {
   await panel.press('watch', 'web');
   const { text } = await panel.line(1);
   await scale('client', 0);

@@ -31,8 +31,8 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-describe('the model of the cluster', () => {
-  it('goes by the clock of a real engine, and by its own if the engine gives no time', async () => {
+describe('the cluster model', () => {
+  it("the cluster model uses a real engine's clock, or the local one if the engine reports no time", async () => {
     cluster.clock = undefined;
     await model.refresh();
     expect(model.now()).toBe(new Date().toISOString());
@@ -42,7 +42,7 @@ describe('the model of the cluster', () => {
     expect(model.now()).toBe('2040-01-01T00:00:02.000Z');
   });
 
-  it('lists everything at the start', () => {
+  it('the cluster model loads the nodes and tasks when it starts', () => {
     expect(model.state).toBe('running');
     expect(model.simulated).toBe(true);
     expect(model.objects.nodes.size).toBe(2);
@@ -50,13 +50,13 @@ describe('the model of the cluster', () => {
     expect(model.objects.tasksOfNode('id-swarm-2')).toHaveLength(2);
   });
 
-  it('does nothing while nothing changes and nothing is to come', async () => {
+  it('the cluster model sends no requests and sets no timers while the swarm is idle', async () => {
     await vi.advanceTimersByTimeAsync(3_600_000);
     expect(cluster.requests).toEqual([]);
     expect(vi.getTimerCount()).toBe(0);
   });
 
-  it('lists what a simulation says has changed, and what changed all the time not all the time', async () => {
+  it('the cluster model reloads only the tasks of a changed service, and throttles frequent changes', async () => {
     cluster.change(cluster.tasks, cluster.tasks[0]!.ID, { Status: { State: 'failed', Timestamp: 'x' } });
     for (let i = 0; i < 100; i++) {
       cluster.changed('id-web');
@@ -68,7 +68,7 @@ describe('the model of the cluster', () => {
     expect(lists.every((request) => request.includes('id-web') && !request.includes('id-db'))).toBe(true);
   });
 
-  it('of an earlier moment nothing is asked again; back in the present, what was missed is listed', async () => {
+  it('the cluster model ignores changes while it shows the past, and catches up in the present', async () => {
     const { clock } = cluster;
     cluster.clock = { ...clock!, present: clock!.now };
     await model.refresh();
@@ -82,7 +82,7 @@ describe('the model of the cluster', () => {
     expect(model.objects.tasksOfService('id-web')).toHaveLength(3);
   });
 
-  it('API-71: an event makes it list what the event names, once for many events', async () => {
+  it('API-71: the cluster model reloads only the service that events name, once for a burst of events', async () => {
     cluster.change(cluster.services, 'id-db', { UpdatedAt: 'later' });
     for (let i = 0; i < 5; i++) cluster.event('service', 'update', 'id-db');
     await vi.advanceTimersByTimeAsync(300);
@@ -92,7 +92,7 @@ describe('the model of the cluster', () => {
     expect(changes.map((change) => [...change.services])).toEqual([['id-db']]);
   });
 
-  it('API-71: on a real swarm, an event of a node makes it list the tasks there, and those of global services, which may start one', async () => {
+  it("API-71: on a real swarm, a node event reloads the tasks of that node's services and global ones", async () => {
     cluster.addService('agent', 0, 0);
     cluster.change(cluster.services, 'id-agent', {
       Spec: { Name: 'agent', TaskTemplate: {}, Mode: { Global: {} } },
@@ -113,7 +113,7 @@ describe('the model of the cluster', () => {
     real.stop();
   });
 
-  it('of a simulation, which names the services whose tasks changed, it lists no others after an event of a node', async () => {
+  it('on a simulation, a node event reloads the nodes, but no services or tasks', async () => {
     cluster.requests.length = 0;
     cluster.event('node', 'update', 'id-swarm-1');
     await vi.advanceTimersByTimeAsync(300);
@@ -121,7 +121,7 @@ describe('the model of the cluster', () => {
     expect(cluster.requests.filter((request) => /^GET \/(services|tasks)/.test(request))).toEqual([]);
   });
 
-  it('forgets a service that was removed, with its tasks', async () => {
+  it('the cluster model drops a removed service and its tasks', async () => {
     cluster.services.splice(1, 1);
     cluster.tasks.splice(2, 1);
     cluster.event('service', 'remove', 'id-db');
@@ -131,7 +131,7 @@ describe('the model of the cluster', () => {
     expect(model.objects.tasksOfNode('id-swarm-2')).toHaveLength(1);
   });
 
-  it('looks at the tasks of a real swarm while a service converges, slower by and by, and seldom when it has', async () => {
+  it("the model polls a real swarm's tasks with backoff while a service converges, and rarely afterwards", async () => {
     cluster.clock = undefined;
     const real = new ClusterModel(cluster.client);
     await real.start();
@@ -158,7 +158,7 @@ describe('the model of the cluster', () => {
     real.stop();
   });
 
-  it('waits for an event while a paused cluster has stopped in the middle', async () => {
+  it("the cluster model doesn't poll an unconverged service while the simulation is paused", async () => {
     cluster.clock = { ...cluster.clock!, paused: true };
     cluster.change(cluster.services, 'id-web', {
       ServiceStatus: { RunningTasks: 1, DesiredTasks: 2, CompletedTasks: 0 },
@@ -173,7 +173,7 @@ describe('the model of the cluster', () => {
     expect(cluster.requests.length).toBeGreaterThan(0);
   });
 
-  it('lists all anew after the event stream broke', async () => {
+  it('the cluster model reloads everything after the event stream breaks', async () => {
     const broken = new FakeCluster();
     broken.addNode('swarm-1', 'manager');
     let streams = 0;
@@ -192,7 +192,7 @@ describe('the model of the cluster', () => {
     other.stop();
   });
 
-  it('of a large cluster it shows nodes and services first; tasks come in slices, and all of them', async () => {
+  it('the model of a large cluster loads nodes and services first, then all tasks in batches', async () => {
     const large = new FakeCluster();
     large.addNode('swarm-1', 'manager');
     for (let index = 0; index < 10; index++) {
@@ -215,7 +215,7 @@ describe('the model of the cluster', () => {
     other.stop();
   });
 
-  it('says why it could not start', async () => {
+  it("the cluster model reports the engine's error if it can't start", async () => {
     const refusing = new FakeCluster();
     refusing.request = async () => ({ status: 500, headers: {}, body: { message: 'out of order' } });
     const other = new ClusterModel(refusing.client);

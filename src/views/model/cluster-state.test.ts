@@ -22,8 +22,8 @@ beforeEach(() => {
   take();
 });
 
-describe('what is known of tasks together', () => {
-  it('goes with each that comes, changes or goes', () => {
+describe("the cluster state's task counts and indexes", () => {
+  it('the task counts per service and node follow added, changed and removed tasks', () => {
     const live = () => [state.countOfService('id-web').live, state.countOfNode('id-swarm-1').live];
     expect(live()).toEqual([2, 2]);
     cluster.addTask('web', 3, 'swarm-1', 'running');
@@ -40,12 +40,12 @@ describe('what is known of tasks together', () => {
     expect(live()).toEqual([0, 0]);
   });
 
-  it('is the same whether a long listing is taken over at once or in steps', () => {
+  it('replacing the task list in steps has the same result as replacing it at once', () => {
     cluster.addNode('swarm-2', 'worker');
     cluster.addService('db', 1, 1);
     const other = new ClusterState();
     other.replaceTasks([...cluster.tasks]);
-    // One task changes its node, one goes and two come, so the first slots of `web` have other tasks.
+    // One task moves to another node, one is removed and two are added, so `web` has different tasks.
     cluster.change(cluster.tasks, cluster.tasks[0]!.ID, { NodeID: 'id-swarm-2' });
     cluster.tasks.pop();
     cluster.addTask('web', 3, 'swarm-2', 'running');
@@ -65,7 +65,7 @@ describe('what is known of tasks together', () => {
       );
     expect(ids(state)).toEqual(ids(other));
     expect(ids(state).map(({ length }) => length)).toEqual([1, 2]);
-    // Replaces all tasks of one service, and with them its group.
+    // Replaces all tasks of one service, which also replaces its entry in the index by service.
     cluster.tasks.splice(0, cluster.tasks.length, ...cluster.tasks.filter(({ ServiceID }) => ServiceID === 'id-db'));
     cluster.addTask('web', 9, 'swarm-1', 'running');
     const web = cluster.tasks.filter(({ ServiceID }) => ServiceID === 'id-web');
@@ -74,7 +74,7 @@ describe('what is known of tasks together', () => {
     expect(state.tasks.size).toBe(2);
   });
 
-  it('ORCH-101: a service settles while a task is on its way, but not while its node is down', () => {
+  it("ORCH-101: a service counts as converging while a task is stopping, unless that task's node is down", () => {
     const settling = () => isSettling(state.services.get('id-web')!, state);
     expect(settling()).toBe(false);
     cluster.change(cluster.tasks, cluster.tasks[0]!.ID, { DesiredState: 'shutdown' });

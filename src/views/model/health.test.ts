@@ -1,4 +1,4 @@
-// Sick services in rows, hovers and the progress of a change.
+// Tests how rows, hovers and progress messages report unhealthy services.
 import { afterAll, expect, it, vi } from 'vitest';
 import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
@@ -48,16 +48,19 @@ it.each([
   ['agent', { ...crash, global: true }, /^0\/3 · exits with 1/],
   ['large', { reserveMemory: '900g' }, /^0\/1 · no node has 900/],
   ['nowhere', { global: true, constraints: 'node.labels.a==b' }, /^0\/0 · no node meets/],
-])('the row of %s says why it is sick, and its progress ends', async (name, form, text) => {
-  const id = await create(name, form);
-  await shows(name, text);
-  await expect.poll(() => model.health.sick).toBe(1);
-  expect(await ending(id)).toMatchObject({ outcome: 'failed', text: expect.stringContaining(name) });
-  await client.services.remove(id);
-  expect(await ending(id)).toEqual({ outcome: 'removed' });
-});
+])(
+  'the row of the unhealthy service "%s" shows the cause, and waiting for it ends in failure',
+  async (name, form, text) => {
+    const id = await create(name, form);
+    await shows(name, text);
+    await expect.poll(() => model.health.sick).toBe(1);
+    expect(await ending(id)).toMatchObject({ outcome: 'failed', text: expect.stringContaining(name) });
+    await client.services.remove(id);
+    expect(await ending(id)).toEqual({ outcome: 'removed' });
+  },
+);
 
-it('a paused update shows the log and the next step, and a corrected service is well again', async () => {
+it("a paused update's hover shows the log and the next step, and a corrected service is healthy again", async () => {
   const id = await create('web', { endpointMode: 'dnsrr', replicas: '2', updateDelay: '10s' });
   await update(id, crash);
   await shows('web', /^1\/2 · update paused/);

@@ -36,16 +36,16 @@ function literals(where: string, call: string): string[] {
 
 const places = (text: string): string[] => [...text.matchAll(/\{\d+\}/g)].map(String).sort();
 
-describe('the translations', () => {
+describe('the Chinese translation', () => {
   const bundle = read('l10n/bundle.l10n.zh-cn.json');
 
-  it('every message is translated, and says the same values', () => {
+  it('every message has a Chinese translation with the same placeholders', () => {
     const missing = [...messages()].filter((message) => !bundle[message]);
     expect(missing).toEqual([]);
     for (const [message, translated] of Object.entries(bundle)) expect(places(translated)).toEqual(places(message));
   });
 
-  it('Chinese texts have Chinese punctuation', () => {
+  it('Chinese texts use Chinese punctuation', () => {
     const texts = Object.values({ ...bundle, ...read('package.nls.zh-cn.json') });
     const western = texts.filter((text) => {
       const words = text.replace(/`[^`]*`|\]\([^)]*\)|\w+:\/\/\S*|"[^"]*"/g, '');
@@ -54,7 +54,7 @@ describe('the translations', () => {
     expect(western).toEqual([]);
   });
 
-  it('the manifest’s texts are there in both languages', () => {
+  it('every text in package.json exists in English and Chinese', () => {
     const manifest = fs.readFileSync(path.join(root, 'package.json'), 'utf8');
     const keys = new Set([...manifest.matchAll(/"%([^%"]+)%"/g)].map(([, key]) => key as string));
     expect(keys.size).toBeGreaterThan(30);

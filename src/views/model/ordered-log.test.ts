@@ -12,35 +12,35 @@ beforeEach(() => {
 });
 afterEach(() => void vi.useRealTimers());
 
-/** Adds lines whose first character is their second, or `x` for the 20th. Returns all lines that are shown. */
+/** Adds log lines, and returns all lines shown. A line's first character is its timestamp in seconds; `x` means 20. */
 function add(lines: string, wait = 200): string {
   for (const line of lines.split(' ')) log.add(line, at(line[0] === 'x' ? 20 : Number(line[0])));
   vi.advanceTimersByTime(wait);
   return shown.trim().replaceAll('\n', ' ');
 }
 
-it('sorts the lines of all tasks by time, and keeps the order of lines with the same time', () => {
+it("the log sorts all tasks' lines by time, and keeps the order of lines with the same time", () => {
   expect(add('7b 7a 8 1 2 4')).toBe('1 2 4 7b 7a 8');
 });
 
-it('puts the earlier lines of a slow node in their place', () => {
+it('the log inserts late-arriving lines from a slow node in time order', () => {
   add('5 6 x', 20_000);
   expect(add('1 7')).toBe('1 5 6 7 x');
 });
 
-it('keeps a note after the lines that came before it', () => {
+it('the log keeps a note without a timestamp after the lines that preceded it', () => {
   log.add('empty');
   add('5 1', 0);
   log.add('end');
   expect(add('3')).toBe('empty 1 3 5 end');
 });
 
-it('only appends new lines, so that the reader keeps their place', () => {
+it("the log appends live lines without sorting them, so that the reader's position doesn't move", () => {
   log.add('later', at(21));
   expect(add('x')).toBe('later x');
 });
 
-it('writes nothing after it is cancelled', () => {
+it('the log writes nothing after it is cancelled', () => {
   log.add('line');
   log.cancel();
   vi.advanceTimersByTime(1_000);

@@ -33,8 +33,8 @@ const pending: TaskExplanation = {
   remedies: ['Reserve less than 0.5 CPUs'],
 };
 
-describe('the page that explains a task', () => {
-  it('shows every node against every filter that took part, and what would help', () => {
+describe("the page that explains a task's scheduling", () => {
+  it("a pending task's page shows each node's result for each active filter, and the remedies", () => {
     const page = explanationPage('web.1', pending);
     expect(page).toContain('# Why web\\.1 is pending');
     expect(page).toContain('> no suitable node \\(insufficient resources on 1 node');
@@ -45,7 +45,7 @@ describe('the page that explains a task', () => {
     expect(page).not.toContain('Plugin');
   });
 
-  it('SCHED-40: says by what the chosen node won', () => {
+  it("SCHED-40: a task's page says why the scheduler chose its node", () => {
     const page = explanationPage('web.1', {
       ...pending,
       outcome: 'assigned',
@@ -63,7 +63,7 @@ describe('the page that explains a task', () => {
   });
 });
 
-describe('logs', () => {
+describe('parsing logs', () => {
   const frame = (stream: number, text: string): Uint8Array => {
     const payload = new TextEncoder().encode(text);
     const bytes = new Uint8Array(8 + payload.length);
@@ -77,7 +77,7 @@ describe('logs', () => {
   }
   const join = (...parts: Uint8Array[]): Uint8Array => Uint8Array.from(parts.flatMap((part) => [...part]));
 
-  it('API-61: gives the lines of each stream, however the bytes come', async () => {
+  it('API-61: splits multiplexed logs into stdout and stderr lines, for any chunk size', async () => {
     const bytes = join(frame(1, 'one\ntw'), frame(2, 'bad\n'), frame(1, 'ö\nend'));
     for (const size of [1, 3, 1_000]) {
       const lines = [];
@@ -86,7 +86,7 @@ describe('logs', () => {
     }
   });
 
-  it('API-32: takes the task out of the details', () => {
+  it("API-32: parses the timestamp and the task ID from a log line's details", () => {
     const details = 'com.docker.swarm.node.id=n,com.docker.swarm.service.id=s,com.docker.swarm.task.id=t7';
     expect(splitLine(`${details} GET / 200`)).toEqual({ taskID: 't7', text: 'GET / 200' });
     expect(splitLine(`2030-01-02T03:04:05.678901234Z ${details}   at main`)).toEqual({
@@ -98,8 +98,8 @@ describe('logs', () => {
   });
 });
 
-describe('texts', () => {
-  it('ages grow in whole minutes', () => {
+describe('texts in the views', () => {
+  it('formats an age as "just now", or in whole minutes, hours or days', () => {
     const from = '2026-01-01T00:00:00.000000000Z';
     expect(age(from, '2026-01-01T00:00:59.000000000Z')).toBe('just now');
     expect(age(from, '2026-01-01T00:05:30.000000000Z')).toBe('5 min');
@@ -107,7 +107,7 @@ describe('texts', () => {
     expect(age(from, '2026-01-05T00:00:00.000000000Z')).toBe('4 d');
   });
 
-  it('escapes markup', () => {
+  it('escapes Markdown and HTML in text, and backticks in code spans', () => {
     expect(escapeMarkdown('[a](b) <i> **c**')).toBe('\\[a\\]\\(b\\) &lt;i&gt; \\*\\*c\\*\\*');
     expect(code('a``b')).toBe('``` a``b ```');
   });
@@ -117,9 +117,9 @@ describe('texts', () => {
     ['rpc error: code = FailedPrecondition desc = network x is in use by service y', 'off the network'],
     ['Invalid subnet 10.0.3.0 : invalid CIDR address: 10.0.3.0', '/24'],
     ['rpc error: code = FailedPrecondition desc = attempting to demote the last manager of the swarm', 'Promote'],
-  ])('says what to do about: %s', (message, advice) => expect(adviceFor(message)?.text).toContain(advice));
+  ])('gives advice for the engine error "%s"', (message, advice) => expect(adviceFor(message)?.text).toContain(advice));
 
-  it('gives no advice for the simulation on a real engine', () => {
+  it('error advice suggests powering a machine on or off only on the simulation, not on a real engine', () => {
     for (const message of [
       'Cannot connect to the Docker daemon at ssh://a',
       "node a is not down and can't be removed",

@@ -15,7 +15,7 @@ function looking() {
   return { next: new RefreshTimer(() => times.push(Date.now() - began)), times };
 }
 
-it('an earlier look takes the place of a later one, and not the other way round', () => {
+it('the refresh timer keeps only the earliest of several scheduled times', () => {
   const { next, times } = looking();
   next.schedule(1_000);
   next.schedule(300);
@@ -26,7 +26,7 @@ it('an earlier look takes the place of a later one, and not the other way round'
   expect(next.isScheduled).toBe(false);
 });
 
-it('events wait until the rest after much work is over; what was planned for another reason does not', () => {
+it("the refresh timer's throttle delays refreshes for events, but not other scheduled ones", () => {
   const { next, times } = looking();
   next.throttle(800);
   next.scheduleThrottled(40);

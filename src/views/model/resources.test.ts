@@ -13,7 +13,7 @@ const GiB = 2 ** 30;
 let cluster: FakeCluster;
 let model: ClusterModel;
 
-/** Adds a task with a reservation. A task without a node waits for one. */
+/** Adds a task that reserves CPUs and memory. If `node` is empty, the task is pending. */
 function reserve(node: string, cpus: number, memory: number, state: TaskState = 'running', Constraints: string[] = []) {
   const Spec = {
     Resources: { Reservations: { NanoCPUs: cpus * 1e9, MemoryBytes: memory * GiB } },
@@ -49,7 +49,7 @@ it('SCHED-18: a node’s hover and details sum the reservations of its tasks tha
   });
 });
 
-it('the topology gets a node again when its reservations change', async () => {
+it('the topology receives a node again when its reservations change', async () => {
   const feed = new Feed(model, new Keys(), new ColorSchemes());
   model.onDidChange((change) => feed.changed(change));
   feed.begin();
@@ -68,13 +68,16 @@ it.each([
   [0, 10, ['node.hostname==b'], 'b lacks 9GiB of memory'],
   [0, 10, ['node.hostname==c'], 'no suitable node'],
   [1, 1, [], 'no suitable node'],
-])('the row of a task that waits for %d CPUs and %d GiB with %j starts with "%s"', async (cpus, memory, on, text) => {
-  const task = reserve('', cpus, memory, 'pending', on);
-  await model.refresh();
-  expect(taskRow(model, task, { under: '', detail: '' }).description.split(' · ')[0]).toBe(text);
-});
+])(
+  'the row of a pending task that needs %d CPUs and %d GiB with constraints %j starts with "%s"',
+  async (cpus, memory, on, text) => {
+    const task = reserve('', cpus, memory, 'pending', on);
+    await model.refresh();
+    expect(taskRow(model, task, { under: '', detail: '' }).description.split(' · ')[0]).toBe(text);
+  },
+);
 
-it('a shortfall shrinks when another task ends', async () => {
+it('the reported lack of CPUs for a pending task shrinks when another task ends', async () => {
   const task = reserve('', 5, 0);
   await model.refresh();
   expect(model.health.shortfallOfService('id-web')).toBe('b lacks 2 CPU');

@@ -37,7 +37,7 @@ const labels = (tree: ServiceTree) => tree.roots().map(({ label }) => label);
 const rowOf = (tree: ServiceTree, name: string) => tree.roots().find(({ label }) => label === name)!;
 const service = (name: string) => model.objects.services.values().find(({ Spec }) => Spec.Name === name)!;
 
-it('the tree starts with the sick services, and the stacks follow, folded', () => {
+it('the Services tree lists unhealthy services first, then the collapsed stacks', () => {
   const tree = newTree();
   expect(labels(tree)).toEqual([...sick, ...stacks]);
   expect(rowOf(tree, 'mail').folding).toBe('folded');
@@ -48,14 +48,14 @@ it('the tree starts with the sick services, and the stacks follow, folded', () =
   expect(tree.pathTo(service('mail_web').ID)).toEqual(['stack:mail', inStack[5]!.id]);
 });
 
-it('the flat list and pickers have each service once, the sick ones first', () => {
+it('the flat list and the pickers show each service once, unhealthy ones first', () => {
   const flat = labels(newTree({ isFlat: true }));
   expect([flat.length, new Set(flat).size]).toEqual([60, 60]);
   expect(flat.slice(0, sick.length)).toEqual(sick);
   expect(sickFirst(model).map(({ Spec }) => Spec.Name)).toEqual(flat);
 });
 
-it('counts have the tasks on ready nodes, and failing nodes are missing from them', () => {
+it('replica counts include only running tasks on ready nodes', () => {
   const [flat, grouped] = [newTree({ isFlat: true }), newTree()];
   expect(service('monitoring_cadvisor').ServiceStatus?.RunningTasks).toBe(5);
   expect(rowOf(flat, 'monitoring_cadvisor').description).toMatch(/^4\/4 /);
@@ -64,7 +64,7 @@ it('counts have the tasks on ready nodes, and failing nodes are missing from the
   expect(rowOf(grouped, 'monitoring').icon.color).not.toBe(rowOf(grouped, 'auth').icon.color);
 });
 
-it('a row has the count, the trouble, ports, the address, and then the image without its registry', () => {
+it("a service's row shows the count, problem, ports, address, and the image without its registry", () => {
   const tree = newTree({ isFlat: true });
   expect(rowOf(tree, 'mail_smtp').description).toMatch(
     /^0\/2 · [a-z][^·]+ · \*:2525->80\/tcp · VIP [\d.]+ · mail\/smtp:1.4$/,
@@ -72,7 +72,7 @@ it('a row has the count, the trouble, ports, the address, and then the image wit
   expect(rowOf(tree, 'shop_worker').description).toBe('3/3 · DNS round robin · shop/worker:1.4');
 });
 
-it('the filter finds services by name, image, port and address', () => {
+it("the tree's filter finds services by name, image, port and address", () => {
   const found = (text: string, onlySick = false) => labels(newTree({ filter: { text, onlySick } }));
   const [task] = model.objects.tasksOfService(service('shop_db').ID);
   expect(found('GRAFANA')).toEqual(['monitoring_grafana']);
@@ -91,12 +91,12 @@ it.each([
   ['ci_artifacts', ['editNodeLabels']],
   ['analytics_warehouse', ['updateService']],
   ['monitoring_agent', []],
-])('the finding of %s has the remedies %j', (name, commands) => {
+])('the diagnosis of the service %s offers the commands %j', (name, commands) => {
   const remedies = remediesOf(model.health.of(service(name).ID)!, service(name));
   expect(remedies.map(({ command }) => command)).toEqual(commands);
 });
 
-it('a link keeps its argument, also when the editor decodes it twice', () => {
+it('a command link keeps its argument, even if the editor decodes it twice', () => {
   const argument = { copy: 'echo "100%20" $(id)) [x](command:y)' };
   const [, query = ''] = /^\[Copy\]\(command:c\?([^()\s]*)\)$/.exec(commandLink('Copy', 'c', argument)) ?? [];
   expect(JSON.parse(decodeURIComponent(decodeURIComponent(query)))).toEqual([argument]);
@@ -107,11 +107,11 @@ it.each([
   ['blog_search', /no container has started.*pulled/],
   ['mail_db', /don’t answer: swarm-5/],
   ['shop_db', /stdout and stderr/],
-])('an empty log of %s says why', (name, text) => {
+])('explains why the log of the service %s is empty', (name, text) => {
   expect(whyNoLog(model, 'service', service(name).ID)).toMatch(text);
 });
 
-it('rows keep their places when a service recovers, and when one falls sick under the pointer', async () => {
+it("rows don't move when a service recovers, or when one fails while the pointer is over the tree", async () => {
   const { services } = trial.client;
   const tree = newTree();
   const before = labels(tree);
@@ -130,7 +130,7 @@ it('rows keep their places when a service recovers, and when one falls sick unde
   expect(labels(tree)).toEqual([...sick.filter((name) => name !== 'shop_checkout'), 'new'].sort().concat(stacks));
 }, 60_000);
 
-it('a crash’s hover shows the line with the error once, also when advice follows it', async () => {
+it("a crashing service's hover shows the log's error line once, even if other lines follow it", async () => {
   const hoverOf = (name: string) => sicknessText(model, trial.client, service(name).ID);
   const count = model.health.sick;
   await trial.client.services.create({ Name: 'pg', TaskTemplate: { ContainerSpec: { Image: 'postgres:16' } } });

@@ -3,7 +3,7 @@ import { prefetch } from './task-slices';
 
 const slices = Array.from({ length: 20 }, (_, index) => index);
 
-it('asks for some slices ahead, gives the answers in order, and ends with the first that fails', async () => {
+it('prefetch requests a few batches ahead, yields the results in order, and throws at the first failure', async () => {
   let asked = 0;
   const seen: number[] = [];
   const answers = prefetch(slices, async (slice) => {

@@ -13,8 +13,8 @@ const request = {
   body: { Name: 'x', Data: 'aHVudGVy' },
 };
 
-describe('a shared swarm', () => {
-  it('comes back from its file, and tells where it is from', () => {
+describe("a shared swarm's file", () => {
+  it("a shared swarm's file keeps its requests and origin, but not the data of secrets", () => {
     const text = toFile([head, JSON.stringify(request), JSON.stringify({ t: start + 5 })], {
       by: '1.2',
       at: '2026-01-02',
@@ -25,7 +25,7 @@ describe('a shared swarm', () => {
     expect(file.lines).toHaveLength(3);
   });
 
-  it('is refused with a reason when it is something else', () => {
+  it('refuses an empty, foreign, newer or truncated swarm file, and says why', () => {
     for (const [text, why] of [
       ['', 'the journal is empty'],
       ['<html>', 'line 1 is not the head of a journal'],

@@ -47,8 +47,8 @@ async function begin(options: Partial<OpenSimulationOptions> = {}): Promise<() =
 
 beforeEach(() => begin());
 
-describe('travelling in time', () => {
-  it('shows a moment, refuses changes there, and comes back with nothing lost', async () => {
+describe('time travel', () => {
+  it('time travel shows a past moment, refuses changes there, and returns to the unchanged present', async () => {
     const { events } = await session.client().lab.timeline();
     const two = events.find(({ object }) => object?.name === 'two')!;
     expect(two).toMatchObject({ by: 'Swarmscope', kind: 'request' });
@@ -61,8 +61,8 @@ describe('travelling in time', () => {
     expect(model.clock?.present).toBeUndefined();
   });
 
-  it('when moments are chosen fast, the last one is shown', async () => {
-    // Waits until the history is read, which the list doesn't on a busy machine.
+  it('time travel shows the last of several moments that are chosen in quick succession', async () => {
+    // Waits until the whole history is read. On a busy machine, `timeline()` returns before that.
     await session.client().lab.servicePast('one');
     const { events } = await session.client().lab.timeline();
     const moments = events.filter(({ kind }) => kind === 'request').map(({ moment }) => moment);
@@ -71,7 +71,7 @@ describe('travelling in time', () => {
     expect(travel.going).toBe(false);
   });
 
-  it('steps from event to event, back and on, and ends in the present', async () => {
+  it('time travel steps backward and forward through events, and ends in the present', async () => {
     const seen: string[] = [];
     for (let step = 0; step < 40 && shown().length > 0; step++) {
       await travel.step(-1);
@@ -83,7 +83,7 @@ describe('travelling in time', () => {
     expect(shown()).toEqual(['one', 'two', 'three']);
   });
 
-  it('plays what happened until it is the present again', async () => {
+  it('playback runs through the history, and stops at the present', async () => {
     const { start } = await session.client().lab.timeline();
     await travel.goTo(start);
     travel.speed = 100;
@@ -96,7 +96,7 @@ describe('travelling in time', () => {
     expect(travel.playing).toBe(false);
   });
 
-  it('goes on from a moment, and returns to the history that was left', async () => {
+  it('time travel can branch off from a past moment, and return to the original history', async () => {
     const { events } = await session.client().lab.timeline();
     await travel.goTo(events.find(({ object }) => object?.name === 'one')!.moment);
     await travel.continueHere();
@@ -107,7 +107,7 @@ describe('travelling in time', () => {
     expect(shown()).toEqual(['one', 'two', 'three']);
   });
 
-  it('shows the lists of a moment where there is no memory for more, says so, and is whole again in the present', async () => {
+  it("with too little memory, time travel shows only a moment's object lists, and says so", async () => {
     const end = await begin({ memory: 5_000_000, remembers: true });
     const client = session.client();
     await client.networks.create({ Name: 'late', Driver: 'overlay' });
@@ -128,7 +128,7 @@ describe('travelling in time', () => {
     await end();
   });
 
-  it('what is still asked about a moment ends when another one is on show', async () => {
+  it('a pending request about a past moment is cancelled when the editor shows another moment', async () => {
     const { events } = await session.client().lab.timeline();
     session.moment = events[0]!.moment;
     const containers = session.client().lab.containers();
@@ -136,14 +136,14 @@ describe('travelling in time', () => {
     await expect(containers).rejects.toThrow(/another moment|was cancelled/);
   });
 
-  it('a moment that nobody knows changes nothing', async () => {
+  it('travelling to an invalid time fails, and leaves the views in the present', async () => {
     await expect(travel.goTo('yesterday')).rejects.toThrow('RFC 3339');
     expect(travel.moment).toBeUndefined();
     expect(shown()).toHaveLength(3);
   });
 });
 
-describe('a moment of which all but the lists takes long', () => {
+describe('a past moment whose details load slowly', () => {
   const moment = '2026-01-01T00:00:10Z';
   let looks: (readonly [moment: string | undefined, listsOnly: boolean])[];
   let arrive: () => void;
@@ -172,7 +172,7 @@ describe('a moment of which all but the lists takes long', () => {
     await gone;
   };
 
-  it('is shown with its lists, and the rest follows', async () => {
+  it("time travel shows a moment's object lists first, and the details when they have loaded", async () => {
     await go(moment);
     expect([travel.moment, travel.going, travel.following]).toEqual([moment, false, true]);
     arrive();
@@ -184,7 +184,7 @@ describe('a moment of which all but the lists takes long', () => {
     ]);
   });
 
-  it('keeps its lists when the person does not wait, and is left at once for another', async () => {
+  it('a loading moment keeps its lists if the user stops the load, and can be left at once', async () => {
     await go(moment);
     travel.stopLoading('enough');
     await vi.advanceTimersByTimeAsync(0);

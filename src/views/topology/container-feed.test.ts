@@ -25,7 +25,7 @@ const container = (name: string, more: object = {}): ContainerSummary =>
 
 const node = (name: string) => ({ ID: `node-${name}`, Description: { Hostname: name } }) as unknown as Node;
 
-describe('containers that are no tasks', () => {
+describe('standalone containers in the topology', () => {
   const objects = new ClusterState();
   objects.nodes.replace([node('swarm-1'), node('swarm-2')]);
   const keys = new Keys();
@@ -44,7 +44,7 @@ describe('containers that are no tasks', () => {
   };
   const names = () => [...graph.onNode(keys.find('node-swarm-2'))].map((task) => graph.taskName(task));
 
-  it('stand on the node at the other end and on their networks, with addresses and ports', () => {
+  it('the topology shows a standalone container on the connected node, with its address and ports', () => {
     // Even without containers, the webview learns that the initial load is complete.
     expect(deliver()).toEqual([true, false]);
     objects.containers.replace([container('plain')]);
@@ -57,7 +57,7 @@ describe('containers that are no tasks', () => {
     expect(keys.objectOf(look!.key)).toEqual({ type: 'container', id: 'id-of-plain' });
   });
 
-  it('are told of once, again when something about them changed, and when they are gone', () => {
+  it('a standalone container is sent to the topology only when it is new, changed or removed', () => {
     expect(deliver()).toEqual([]);
     objects.containers.replace([container('plain', { State: 'paused' }), container('other')]);
     deliver();

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readFromPage } from './protocol';
 
-describe('messages of the page', () => {
-  it('are taken when they are ones, with nothing in them that was not asked for', () => {
+describe("messages from the topology's webview", () => {
+  it("accepts valid messages from the topology's webview, and drops extra fields", () => {
     expect(readFromPage({ kind: 'ready', more: 1 })).toEqual({ kind: 'ready' });
     expect(readFromPage({ kind: 'select', key: 0 })).toEqual({ kind: 'select', key: 0 });
     expect(readFromPage({ kind: 'drop', key: 3, on: 'drain' })).toEqual({ kind: 'drop', key: 3, on: 'drain' });
@@ -15,7 +15,7 @@ describe('messages of the page', () => {
     expect(readFromPage({ kind: 'save', format: 'png', data: 'iVBORw0KGgo=' })).toBeDefined();
   });
 
-  it('are refused otherwise', () => {
+  it("rejects malformed messages from the topology's webview", () => {
     for (const message of [
       undefined,
       'ready',
@@ -33,7 +33,7 @@ describe('messages of the page', () => {
       expect(readFromPage(message)).toBeUndefined();
   });
 
-  it('never make the extension throw', () => {
+  it("parsing an arbitrary message from the topology's webview never throws", () => {
     fc.assert(fc.property(fc.anything(), (message) => void readFromPage(message)));
   });
 });

@@ -8,7 +8,7 @@ import { ColorSchemes } from './model/color-schemes';
 import { Feed } from './model/feed';
 import { Keys } from './model/keys';
 
-it('the page learns the sick services, true counts, and one colour for each stack', async () => {
+it('the topology receives the unhealthy services, correct task counts, and one colour per stack', async () => {
   const simulation = await openSimulation({ host: nodeTimers, paused: true });
   const client = new EngineClient(simulation.transportFor('swarm-1'));
   const model = new ClusterModel(client);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { chaosPage } from './chaos-page';
 
-it('begins with the verdict, and leaves names of the cluster as they are', () => {
+it('the chaos report starts with the verdict, lists services and probes, and escapes names', () => {
   const report = {
     seed: 7,
     lasted: 600_000,

@@ -28,14 +28,14 @@ const { record: _, ...tombstone } = entry('4', 9, { lamport: 2, reapAt: start + 
 const page = (nodes: NodeDatabase[]) =>
   networkDbPage(nodes, { title: 'Compare nodes', now: '2026-01-01T00:01:00Z', networkName: () => 'backend' });
 
-describe('what nodes know, side by side', () => {
-  it('TALK-12: nodes that learned the same version at other times agree', () => {
+describe("comparing the nodes' network databases", () => {
+  it('TALK-12: nodes that learned the same version of an entry at different times count as agreeing', () => {
     const [network] = compare([node('swarm-1', [entry('3', 1)]), node('swarm-2', [entry('3', 2)])]);
     expect(network!.entries.map(({ name, differs }) => [name.slice(0, 5), differs])).toEqual([['web.3', false]]);
     expect(page([node('swarm-1', [entry('3', 1)]), node('swarm-2', [entry('3', 2)])])).toContain('✓ All nodes agree.');
   });
 
-  it('differs where a node has another version, a tombstone, or nothing; not where it is not on the network', () => {
+  it("the comparison flags an entry that is deleted or missing on a node, unless it isn't on that network", () => {
     const known = [entry('3', 1), entry('4', 1)];
     const [network] = compare([
       node('swarm-1', [...known, entry('5', 1)]),
@@ -51,7 +51,7 @@ describe('what nodes know, side by side', () => {
     ]);
   });
 
-  it('DISC-86: says since when, what was deleted and when that is forgotten, and who is taken for dead', () => {
+  it('DISC-86: the NetworkDB page shows when entries were learned, deleted and expire, and dead nodes', () => {
     const text = page([
       node('swarm-1', [entry('4', 1)]),
       node('swarm-2', [tombstone], [{ node: 'swarm-1', since: start + 30e6 }]),

@@ -4,7 +4,7 @@ import { TrialCluster } from '../../../trials/copy/trial-cluster';
 import { configOf, pastUpdate, updateStarts } from './past';
 import { chartOf } from './rollout-chart';
 
-it('ORCH-85: the history of a simulation tells an update as it was, long after it', async () => {
+it("ORCH-85: the rollout chart rebuilds past updates and rollbacks from the simulation's history", async () => {
   const trial = await TrialCluster.open({ host: nodeTimers });
   const spec = (Image: string) => ({
     Name: 'web',

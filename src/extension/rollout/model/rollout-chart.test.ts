@@ -28,8 +28,8 @@ const fresh = (slot: number, from: number, failed?: number) => ({
   ],
 });
 
-describe('the film of an update', () => {
-  it('counts tasks from the first moment to the last', () => {
+describe('the rollout chart', () => {
+  it('the rollout chart counts the running tasks at each moment of an update', () => {
     const tasks = [old(1, 0, 200), fresh(1, 400), old(2, 500, 700), fresh(2, 900)];
     const rolloutChart = chartOf({ tasks, updates: [], end: 6_000, live: false }, undefined);
     expect(rolloutChart).toMatchObject({ before: 2, lowest: 1, sure: true });
@@ -41,13 +41,13 @@ describe('the film of an update', () => {
     ]);
   });
 
-  it('many slots are shown in the order in which they were replaced', () => {
+  it('the rollout chart can sort slots in the order of their replacement', () => {
     const tasks = [old(1, 700, 900), fresh(1, 1_000), old(2, 9_000, 9_000), old(3, 0, 200), fresh(3, 400)];
     const { rows } = chartOf({ tasks, updates: [], end: 6_000, live: false }, undefined);
     expect(byReplacement(rows).map(({ slot }) => slot)).toEqual(['3', '1', '2']);
   });
 
-  it('ORCH-90: counts failures while a new task is watched, and no later ones', () => {
+  it("ORCH-90: the rollout chart counts a new task's failure only within the monitor period", () => {
     const tasks = [old(1, 0, 200), fresh(1, 400, 1_400), old(2, 500, 700), fresh(2, 900, 9_000)];
     const rolloutChart = (MaxFailureRatio: number) =>
       chartOf({ tasks, updates: [], end: 10_000, live: false }, { Parallelism: 1, MaxFailureRatio });
@@ -62,7 +62,7 @@ describe('the film of an update', () => {
   });
 });
 
-describe('an update that is followed through the Engine API', () => {
+describe('recording an update through the Engine API', () => {
   const time = (seconds: number) => new Date(Date.UTC(2026, 0, 1) + seconds * 1_000).toISOString();
   const service = (State: string, CompletedAt?: string) =>
     ({
@@ -82,7 +82,7 @@ describe('an update that is followed through the Engine API', () => {
     }) as unknown as Task;
   const name = () => 'swarm-1';
 
-  it('takes the times of the engine, however late it looks', () => {
+  it("the update recorder uses the engine's timestamps, not the times of its polls", () => {
     const follower = new UpdateRecorder(time(0));
     follower.record(service('updating'), [task('a', -60, 'running', -50, 'shutdown')], name);
     follower.record(service('updating'), [task('a', -60, 'shutdown', 2, 'shutdown'), task('b', 1, 'running', 4)], name);
@@ -97,7 +97,7 @@ describe('an update that is followed through the Engine API', () => {
     );
   });
 
-  it('tasks that a rollback makes are as those before the update', () => {
+  it('the update recorder counts tasks that a rollback creates as the old version', () => {
     const follower = new UpdateRecorder(time(0));
     const made = (ID: string, at: number, Image: string) =>
       ({ ...task(ID, at, 'running', at + 1), Spec: { ContainerSpec: { Image } } }) as Task;
@@ -110,7 +110,7 @@ describe('an update that is followed through the Engine API', () => {
     ]);
   });
 
-  it('says so when nobody saw a task run, and leaves out what was over before', () => {
+  it('the chart is marked uncertain if a task was never seen running, and omits tasks that ended earlier', () => {
     const follower = new UpdateRecorder(time(0));
     const tasks = [task('x', -90, 'shutdown', -60, 'shutdown'), task('b', 1, 'failed', 5, 'shutdown')];
     follower.record(service('paused'), tasks, name);
@@ -120,7 +120,7 @@ describe('an update that is followed through the Engine API', () => {
   });
 });
 
-it('settings are refused in the words of the command line', () => {
+it("the rollout panel reports invalid settings with the CLI's error messages", () => {
   const spec = { Name: 'web', TaskTemplate: { ContainerSpec: { Image: 'nginx' } } };
   const knobs = readKnobs(spec);
   expect(checkKnobs(knobs, spec)).toEqual({});
@@ -131,7 +131,7 @@ it('settings are refused in the words of the command line', () => {
   });
 });
 
-it('times are short, and those of the axis round', () => {
+it('the rollout chart formats durations briefly, and puts axis ticks at round times', () => {
   expect([0, 800, 12_340, 125_000, 3_900_000].map(duration)).toEqual(['0s', '800ms', '12.3s', '2m5s', '1h5m']);
   expect(ticks(7_400, 8)).toEqual([0, 1, 2, 3, 4, 5, 6, 7].map((second) => second * 1_000));
 });

@@ -4,15 +4,15 @@ import { loadStack } from '../../../stack/compose/load';
 import { severityOf } from './severity';
 import { isStackFile } from './stack-file';
 
-describe('a stack file', () => {
-  it('has services that are to be deployed', () => {
+describe('recognizing a stack file', () => {
+  it('a file whose services have deploy.replicas or deploy.mode is a stack file', () => {
     expect(isStackFile('docker-compose.yml', 'services:\n  web:\n    image: x\n    deploy:\n      replicas: 2\n')).toBe(
       true,
     );
     expect(isStackFile('app.yml', 'version: "3"\nservices:\n  web: {image: x, deploy: {mode: global}}\n')).toBe(true);
   });
 
-  it('may be known by its name', () => {
+  it('a file is a stack file if its name says so and it has services', () => {
     expect(isStackFile('docker-stack.yml', 'services:\n  web:\n    image: x\n')).toBe(true);
     expect(isStackFile('stack.yml', 'functions:\n  hello:\n    handler: ./hello\n')).toBe(false);
   });
@@ -31,17 +31,17 @@ describe('a stack file', () => {
     ['localstack.yml', '', false],
     ['compose.full-stack.yml', '', false],
     ['stack.yml', '\napiVersion: v1', false],
-  ])('%s with %j: %s', (name, more, isOne) => {
+  ])('the file %s with %j is a stack file: %s', (name, more, isOne) => {
     expect(isStackFile(name, `services:\n  web:\n    image: x\n    ${more}\n`)).toBe(isOne);
   });
 
-  it('is not any Compose file, nor any file that deploys', () => {
+  it("a plain Compose file or a CI file with a deploy job isn't a stack file", () => {
     expect(isStackFile('docker-compose.yml', 'services:\n  web:\n    image: x # deploy: later\n')).toBe(false);
     expect(isStackFile('ci.yml', 'jobs:\n  deploy:\n    runs-on: x\n')).toBe(false);
   });
 });
 
-it('a clash with a port that a running service has is an error, also on the simulated swarm; other wishes are information there, and notes are hints', () => {
+it('on the simulation a port conflict is an error, an unmet constraint information, an ignored key a hint', () => {
   const text =
     'services: {web: {image: nginx, restart: always, ports: ["8080:80"], deploy: {placement: {constraints: [node.labels.a == b]}}}}';
   const cluster = readCluster('{nodes: [{name: a, role: manager}], services: [{name: other, ports: ["8080:80"]}]}');

@@ -18,7 +18,7 @@ const running = [
   service('blog', 'web', 'nginx:1.27'),
 ];
 
-/** Returns the files that may be the stack shop's, the most likely one first. */
+/** Returns the files that may define the stack `shop`, the most likely one first. */
 function offered(files: Record<string, string>): string[] {
   const rate = fileRating('shop', running);
   return Object.entries(files)
@@ -32,12 +32,12 @@ function offered(files: Record<string, string>): string[] {
 }
 const own = 'web: {image: "nginx:1.28", environment: {SITE: store}}, db: {image: "postgres:$V"}';
 
-it('finds a stack’s file under any name, ahead of similar and override files', () => {
+it("the search for a stack's file ranks the best match first, ahead of similar and override files", () => {
   const files = { 'a.yml': own.replace('store', 'news'), 'b.yml': 'web: {user: me}, db: {user: me}', 'z.yaml': own };
   expect(offered(files)).toEqual(['z.yaml', 'a.yml', 'b.yml']);
 });
 
-it('prefers the file that has the stack’s name, and leaves out the files of other stacks', () => {
+it("the search for a stack's file prefers a path with the stack's name, and skips other stacks' files", () => {
   const others = { 'blog-stack.yml': own, 'c.yml': 'web: {image: httpd}, db: {image: mysql}', 'shop.yml': 'x: {}' };
   expect(offered({ ...others, 'a.yml': own, 'shop/stack.yml': own })).toEqual(['shop/stack.yml', 'a.yml']);
 });

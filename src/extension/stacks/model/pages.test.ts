@@ -6,8 +6,8 @@ import { durationText } from './timeline-svg';
 const options = { file: 'shop.yml', cluster: 'it', nonce: 'n0', link: (command: string) => `command:${command}?"` };
 const empty: Plan = { stack: 'shop', objects: [], rollouts: [], pending: [], lostNames: [], settledAt: 0, doubts: [] };
 
-describe('the page of a plan', () => {
-  it('says first how it would end', () => {
+describe("the deployment plan's page", () => {
+  it("the plan page has a verdict: no change, a refusal, or tasks that wouldn't run", () => {
     const verdict = (plan: Partial<Plan>) =>
       /class="verdict \w+">([^<]*)</.exec(planPage({ ...empty, ...plan }, options))?.[1];
     expect(verdict({})).toBe('Nothing would change.');
@@ -18,7 +18,7 @@ describe('the page of a plan', () => {
     expect(verdict({ settledAt: undefined, pending })).toBe('1 task would not run.');
   });
 
-  it('lists broken connections below the verdict, with links only if the DNS panel shows that swarm', () => {
+  it('the plan page lists broken connections below the verdict, with DNS links only if available', () => {
     const question = { from: 'shop_web', name: 'db', port: 5432 };
     const connection = { kind: 'reference', service: 'shop_web', host: 'db', question } as const;
     const broken = (isNew: boolean) => ({ ...connection, isNew, message: `<${isNew}>`, fix: 'Join it.', codes: [] });
@@ -45,7 +45,7 @@ describe('the page of a plan', () => {
     expect(planPage({ ...plan, brokenConnections: [broken(false)] }, options)).toContain('verdict warn');
   });
 
-  it('shows an outdated verdict only as the earlier result, and offers to plan again', () => {
+  it('an outdated plan page shows its verdict only as the earlier result, and offers Plan Again', () => {
     const page = planPage(empty, { ...options, changes: ['The swarm has changed.'] });
     expect(page).toMatch(/verdict warn"[^>]*>This plan is outdated. The swarm has changed.*Its result was: Nothing/);
     expect(page).toMatch(/button primary"[^>]*>Plan Again/);
@@ -53,14 +53,14 @@ describe('the page of a plan', () => {
     expect(planPage(empty, options)).not.toContain('This plan is outdated');
   });
 
-  it('says which images are only assumed to work, and how to describe them', () => {
+  it('the plan page lists the images that are only assumed to work, and says how to describe them', () => {
     const page = planPage({ ...empty, assumedImages: ['acme/shop:1.4'] }, options);
     expect(page).toContain('<code>acme/shop:1.4</code>');
     expect(page).toContain('x-swarmscope');
     expect(planPage(empty, options)).not.toContain('x-swarmscope');
   });
 
-  it('shows the values of a service before and after', () => {
+  it("the plan page shows the old and new values of a service's changed fields", () => {
     const path = ['environment', 'MODE'];
     const service = {
       service: 'shop_web',
@@ -72,7 +72,7 @@ describe('the page of a plan', () => {
     expect(page).toContain('environment.MODE: &#60;b&#62; → x<br>environment.MODE</td>');
   });
 
-  it('draws each task of a slot where it runs, on one scale for all services', () => {
+  it("the plan page draws each task's running and stopping periods as bars on a time scale", () => {
     const running = (at: number) => ({ at, state: 'running' as const, message: '' });
     const over = { at: 2_000, state: 'shutdown' as const, message: '' };
     const page = planPage(
@@ -116,7 +116,7 @@ describe('the page of a plan', () => {
     expect(page).toContain('>web:2026-12-24-build-12… · two</text>');
   });
 
-  it('shows what others wrote as text, and runs no script', () => {
+  it('the plan page escapes HTML in names and messages, and allows no scripts', () => {
     const evil = '"><img src=x onerror=alert(1)>';
     const page = planPage({ ...empty, stack: evil, refusal: evil, doubts: [evil] }, { ...options, file: evil });
     expect(page).not.toContain('<img');
@@ -124,6 +124,6 @@ describe('the page of a plan', () => {
   });
 });
 
-it('times are said as people say them', () => {
+it('formats durations as seconds and minutes, such as "1 min 1 s"', () => {
   expect([0, 3_140, 59_960, 61_000, 120_000].map(durationText)).toEqual(['0 s', '3.1 s', '60 s', '1 min 1 s', '2 min']);
 });

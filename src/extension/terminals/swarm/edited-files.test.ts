@@ -25,7 +25,7 @@ vi.mock('vscode', () => {
 
 const { editInTab, registerEditedFiles } = await import('./edited-files');
 
-it("a tab can't save after its command has ended", async () => {
+it("an editor tab opened by a terminal command can't save after that command has ended", async () => {
   registerEditedFiles();
   const [save, say, command] = [vi.fn(async () => {}), vi.fn(), new AbortController()];
   const ended = editInTab({ path: '/etc/hosts', content: new Uint8Array(), save, say }, command.signal);

@@ -47,10 +47,10 @@ let another: (node?: string) => InstanceType<typeof SwarmTerminal>;
 let shown = '';
 const storage = fs.mkdtempSync(`${os.tmpdir()}/storage-`);
 const faults: unknown[] = [];
-/** The editor shows the real swarm while `name` is set, and `asked` collects the requests to it. */
+/** The mock real swarm. The editor shows it while `name` is set, and `asked` collects its requests. */
 const real = { name: undefined as string | undefined, asked: [] as string[], listeners: new Set<() => void>() };
 const labListeners = new Set<(path: string) => void>();
-/** While the editor shows the past, only a client of the present reaches the simulation. */
+/** While the editor shows the past, only clients created with `present` reach the simulation. */
 const past = { isShown: false };
 
 beforeAll(async () => {
@@ -118,13 +118,13 @@ async function type(text: string, answer: RegExp): Promise<string> {
 }
 const prompt = /\$ $/;
 
-it('takes what is typed before there is a shell, and has docker settings of its own', async () => {
+it('the terminal runs input typed before its shell has loaded, and has its own DOCKER_CONFIG', async () => {
   const text = await type('echo "<$DOCKER_CONFIG>"; docker context ls -q\r', /default\r\n[\s\S]*\$ $/);
   expect(text).toContain(`<${storage}/docker>`);
   expect(faults).toEqual([]);
 });
 
-it('a block of a script is run as if it were typed, and gives its exit status', async () => {
+it('the terminal runs a block of a script, and returns its exit code', async () => {
   expect(await terminal.run('docker run -d --name web nginx > /dev/null 2>&1\nfalse')).toBe(1);
   await type('\r', prompt);
 });
@@ -134,20 +134,20 @@ it.each([
   ['docker exec', 'docker exec -it web sh\r'],
   ['an alias of it', 'drit web sh\r'],
   ['docker attach', 'docker attach box\r'],
-])('API-60: ctrl-p ctrl-q leaves %s, and what was started goes on', async (_, command) => {
+])('API-60: Ctrl-P Ctrl-Q detaches from %s, and the container keeps running', async (_, command) => {
   // Attaching to a shell again prints no prompt.
   await type(command, command.includes('attach') ? /attach box\r\n$/ : /\/ # $|# $/);
   await type('\x10\x11', prompt);
   expect(await type('docker ps --format "{{.Names}}" | sort | xargs\r', /\n[\s\S]*\$ $/)).toContain('box web');
 });
 
-it('API-60: detach keys of one’s own', async () => {
+it('API-60: docker exec --detach-keys replaces the default detach keys', async () => {
   await type('docker exec -it --detach-keys ctrl-x,q web sh\r', /# $/);
   await type('\x10\x11', /.*/);
   await type('\x18q', prompt);
 });
 
-it('shows the files of the opened folder to containers of the first machine', async () => {
+it("a container on the first machine can read a bind-mounted file of the user's computer", async () => {
   const folder = fs.mkdtempSync(`${os.tmpdir()}/mount-`);
   fs.writeFileSync(`${folder}/my.conf`, 'from the editor\n');
   const text = await type(`docker run --rm -v ${folder}/my.conf:/c alpine cat /c\r`, /from the editor\r\n[\s\S]*\$ $/);
@@ -155,7 +155,7 @@ it('shows the files of the opened folder to containers of the first machine', as
   fs.rmSync(folder, { recursive: true });
 });
 
-it('containers change the files of a trusted workspace only while the setting allows it', async () => {
+it('containers can write to the workspace only if it is trusted and writeFiles is on', async () => {
   const folder = fs.mkdtempSync(`${os.tmpdir()}/mount-`);
   editor.workspace.workspaceFolders = [{ uri: { scheme: 'file', fsPath: folder } }];
   const touch = (name: string) => terminal.run(`docker run --rm -v ${folder}:/d alpine touch /d/${name}`);
@@ -195,7 +195,7 @@ const output = async (command: string) =>
     (await type(`echo "<$({ ${command}; } 2>&1 | xargs)>"\r`, /\n<.*>\r\n[\s\S]*\$ $/)).split(/\n(?=<)/).at(-1)!,
   )![1];
 
-it("a terminal shows the machines' files of the history that the swarm has gone back to", async () => {
+it("after a rewind or reset, the terminal shows the machines' files as they were at that time", async () => {
   const folder = fs.mkdtempSync(`${os.tmpdir()}/mount-`);
   fs.writeFileSync(`${folder}/f`, 'mine\n');
   const mounted = `docker run --rm -v ${folder}/f:/f alpine cat /f`;
@@ -221,7 +221,7 @@ it("a terminal shows the machines' files of the history that the swarm has gone 
   fs.rmSync(folder, { recursive: true });
 });
 
-it("a terminal's files go to the present while the editor shows the past", async () => {
+it('files written in a terminal are saved in the present, even while the editor shows the past', async () => {
   past.isShown = true;
   await terminal.run('echo now > /data/f');
   past.isShown = false;
@@ -230,11 +230,11 @@ it("a terminal's files go to the present while the editor shows the past", async
   });
 });
 
-it('docker swarm init says how to begin without a swarm', async () => {
+it('docker swarm init in an existing swarm prints a hint about the initialSwarm setting', async () => {
   expect(await type('docker swarm init\r', /daemon[\s\S]*\$ $/)).toMatch(/\r\n# .*swarmscope\.initialSwarm/);
 });
 
-it('docker-machine and multipass know their machines in later commands and other terminals', async () => {
+it('machines created by docker-machine and multipass are visible in other terminals', async () => {
   const second = another();
   second.open({ columns: 100, rows: 30 });
   await second.run(
@@ -250,7 +250,7 @@ it('docker-machine and multipass know their machines in later commands and other
   );
 });
 
-it("a page's tear-down leaves the built-in machines, and hints explain their names and addresses", async () => {
+it("a tutorial's cleanup commands spare the built-in machines, and hints explain names and addresses", async () => {
   const hints = async (command: string) =>
     (await type(`{ ${command}; } > /dev/null; echo end$?\r`, /end\d[\s\S]*\$ $/)).match(/^# .*/gm)?.join(' ');
   expect(await hints('for n in d1 d2 d3; do docker-machine create $n; done')).toMatch(/^# d2 has [\d.]+\.104, [^#]*$/);
@@ -266,7 +266,7 @@ it("a page's tear-down leaves the built-in machines, and hints explain their nam
   );
 });
 
-it("the terminal's own machine goes when its name is typed, and hints say how to get it back", async () => {
+it("the terminal's own machine can be stopped or deleted by name, and hints say how to get it back", async () => {
   await lab().addNode({ name: 'own', join: false });
   const own = another('own');
   let text = '';
@@ -279,7 +279,7 @@ it("the terminal's own machine goes when its name is typed, and hints say how to
   own.close();
 });
 
-it("a new terminal has Vagrant's ports, multipass's empty home, and the links among Docker's settings", async () => {
+it("Vagrant's ports, a multipass machine's empty home and links in ~/.docker carry over between terminals", async () => {
   await lab().reset();
   const folder = fs.mkdtempSync(`${os.tmpdir()}/ports-`);
   const lines = 'c.vm.box = "a"; c.vm.network "forwarded_port", guest: 2375, host: 4000';
@@ -297,7 +297,7 @@ it("a new terminal has Vagrant's ports, multipass's empty home, and the links am
   fs.rmSync(folder, { recursive: true });
 });
 
-it("a later terminal finds its machine's start", async () => {
+it('a second terminal sees the same boot time and boot ID on the same machine', async () => {
   const facts = 'uptime -s; cat /proc/sys/kernel/random/boot_id';
   await terminal.run(`{ ${facts}; } > /facts; sleep 2`);
   const later = another();
@@ -314,7 +314,7 @@ it('a shell reads a script from a pipe, a file or a here-document, and opens no 
   await type('\r', prompt);
 });
 
-it("a container's docker works after a reset, and while the editor shows the past", async () => {
+it('the docker CLI inside a container works after a reset, and while the editor shows the past', async () => {
   await lab().reset();
   const run = 'docker run -q -v /var/run/docker.sock:/var/run/docker.sock';
   expect(await output(`${run} --rm docker:cli docker node ls -q | wc -l`)).toBe('3');
@@ -325,7 +325,7 @@ it("a container's docker works after a reset, and while the editor shows the pas
   past.isShown = false;
 });
 
-it("a second terminal goes on with the mounts of the first, and leaves containers' files alone", async () => {
+it("a second terminal keeps the first one's bind mounts in sync, without overwriting a container's files", async () => {
   const folder = fs.mkdtempSync(`${os.tmpdir()}/mount-`);
   for (const name of ['edited', 'gone', 'theirs']) fs.writeFileSync(`${folder}/${name}`, 'old\n');
   await terminal.run(
@@ -344,7 +344,7 @@ it("a second terminal goes on with the mounts of the first, and leaves container
   fs.rmSync(folder, { recursive: true });
 });
 
-it('an open login gives its machine the files of each command', async () => {
+it('files written in an SSH session are saved on the machine after each command, before logout', async () => {
   await type('ssh swarm-3\r', /swarm-3:~[$#] $/);
   await type('echo login > /srv/f\r', /\n.*swarm-3:~[$#] $/);
   const { others } = await lab().writtenFiles('swarm-3', 0, undefined, 'test');
@@ -352,7 +352,7 @@ it('an open login gives its machine the files of each command', async () => {
   expect(others).toMatchObject({ '/srv/f': { text: 'login\n' } });
 });
 
-it('nano, vi and crontab -e save on the machine of their shell, with the line ends of Unix', async () => {
+it("nano, vi and crontab -e save files on their shell's machine, with Unix line endings", async () => {
   editor.edit = (file) => file.save(Buffer.concat([file.content, Buffer.from(`# a\r\n# ${file.path}`)]));
   await terminal.run("echo first > /srv/f; sudo nano /srv/f; ssh -t swarm-2 'cd /srv; vi +3 new'; crontab -e");
   expect(await output('cat /srv/f; ssh swarm-2 cat /srv/new; crontab -l | wc -l; crontab -r')).toBe(
@@ -362,14 +362,14 @@ it('nano, vi and crontab -e save on the machine of their shell, with the line en
 });
 
 it.each(['ssh-keygen -q', 'docker-machine rm swarm-3', 'docker secret create asked -'])(
-  'Ctrl-C ends %s at its question',
+  'Ctrl-C ends %s while it waits for input',
   async (command) => {
     await type(`echo go$?; ${command}\r`, /go\d/);
     await type('\x03', /\[130\] \$ $/);
   },
 );
 
-it('programs wait for a password, and hide it', async () => {
+it('ssh-keygen, passwd and adduser prompt for a password without echoing it', async () => {
   const secret = async (answer: RegExp, typed = 'hush') =>
     expect(await type(`${typed}\r`, answer)).not.toContain('hush');
   await type('ssh-keygen -q -t ed25519 -f /srv/key\r', /passphrase\): $/);
@@ -384,7 +384,7 @@ it('programs wait for a password, and hide it', async () => {
   await type('docker run -q --rm -it alpine sh -c "vi f; exit"\r', /Type cat > f[\s\S]*\$ $/);
 });
 
-it("a login reads its machine's own .bashrc, asks a person, and ends with logout", async () => {
+it("a login shell reads the simulated machine's .bashrc, shows prompts, and ends with logout", async () => {
   const folder = fs.mkdtempSync(`${os.tmpdir()}/home-`);
   fs.writeFileSync(`${folder}/.bashrc`, 'echo REAL\n');
   expect(await type(`HOME=${folder} bash -l\r`, /\n.*[$#] $/)).not.toContain('REAL');
@@ -400,7 +400,7 @@ it("a login reads its machine's own .bashrc, asks a person, and ends with logout
   fs.rmSync(folder, { recursive: true });
 });
 
-it('Start Over ends the jobs of the old swarm', async () => {
+it("Start Over ends the terminal's background jobs", async () => {
   await terminal.run('sleep 1000 &');
   const changeLab = (path: string) => labListeners.forEach((listener) => void listener(path));
   changeLab('/lab/clock');
@@ -429,7 +429,7 @@ it('a terminal, its jobs and its containers stay with the simulation while the e
   expect(real.asked).toEqual([]);
 });
 
-it("a real swarm's terminal has its own context, and no other engine gets past read only", async () => {
+it("a real swarm's terminal has its own Docker context, and stays read only in other contexts", async () => {
   fs.mkdirSync(`${storage}/docker`, { recursive: true });
   fs.writeFileSync(`${storage}/docker/config.json`, '{"currentContext":"stored"}');
   terminal.close();
@@ -448,16 +448,19 @@ it("a real swarm's terminal has its own context, and no other engine gets past r
   expect(fs.readFileSync(`${storage}/docker/config.json`, 'utf8')).toBe('{"currentContext":"stored"}');
 });
 
-it.each(['stage', undefined])("a real swarm's terminal ends its commands and doesn't follow to %s", async (next) => {
-  await type('echo go$?; sleep 1000\rdocker rm meant\r', /go\d/);
-  const waiting = terminal.run('docker rm meant');
-  await new Promise(setImmediate);
-  real.asked.length = 0;
-  show(next);
-  expect(await waiting).toBe(130);
-  await type('docker ps\r', /docker ps[\s\S]*This terminal belongs to prod[\s\S]*\$ $/);
-  expect(real.asked).toEqual([]);
-  show('prod');
-  await terminal.run('docker ps');
-  expect(real.asked).not.toEqual([]);
-});
+it.each(['stage', undefined])(
+  "switching from a real swarm to %s ends its terminal's commands, and blocks new ones",
+  async (next) => {
+    await type('echo go$?; sleep 1000\rdocker rm meant\r', /go\d/);
+    const waiting = terminal.run('docker rm meant');
+    await new Promise(setImmediate);
+    real.asked.length = 0;
+    show(next);
+    expect(await waiting).toBe(130);
+    await type('docker ps\r', /docker ps[\s\S]*This terminal belongs to prod[\s\S]*\$ $/);
+    expect(real.asked).toEqual([]);
+    show('prod');
+    await terminal.run('docker ps');
+    expect(real.asked).not.toEqual([]);
+  },
+);

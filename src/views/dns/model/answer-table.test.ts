@@ -9,8 +9,8 @@ const container = (name: string, node: string, networks: string[]): Asker => ({
   networks,
 });
 
-describe('the same question from every node', () => {
-  it('is asked by who shares the most networks with the asker, and by nobody where nobody does', () => {
+describe('the same DNS query from every node', () => {
+  it("picks each node's container with the most networks in common, and skips nodes without one", () => {
     const asker = container('client', 'swarm-1', ['front', 'back']);
     const best = askersByNode(asker, [
       container('a', 'swarm-1', ['front', 'back']),
@@ -21,7 +21,7 @@ describe('the same question from every node', () => {
     expect([...best].map(([node, { name }]) => `${node} ${name}`).sort()).toEqual(['swarm-1 client', 'swarm-2 c']);
   });
 
-  it('answers that are not the usual one are marked', () => {
+  it('marks the DNS answers that differ from the most common one', () => {
     const answers = ['10.0.1.3', '10.0.1.3', 'NXDOMAIN', ''].map((answer, index) => ({
       node: `swarm-${index}`,
       asker: 'c',

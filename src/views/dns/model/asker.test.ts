@@ -7,16 +7,16 @@ const db = asker('0', 'db.1.t0', 'n1');
 const web1 = asker('1', 'web.1.t1', 'n1', 'front');
 const web2 = asker('2', 'web.2.t2', 'n2', 'front');
 
-describe('who asks when the container that asked was replaced', () => {
+describe('choosing a successor for a replaced querying container', () => {
   const last = describeAsker('1', [db, web1, web2]);
 
-  it('is the one in its slot, wherever it runs', () => {
+  it('a replaced querying container is succeeded by the task in its slot, on any node', () => {
     const next = asker('9', 'web.1.t9', 'n3', 'front');
     expect(successorOf(last, [db, web2, next])).toBe(next);
     expect(successorOf(last, [db, web1, next])).toBe(web1);
   });
 
-  it('is else one of its service, then one on its network', () => {
+  it('without a task in the same slot, DNS queries move to the same service, then the same network', () => {
     expect(successorOf(last, [db, web2])).toBe(web2);
     const near = asker('5', 'api.1.t5', 'n3', 'front');
     expect(successorOf(last, [db, near])).toBe(near);

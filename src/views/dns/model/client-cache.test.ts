@@ -17,8 +17,8 @@ const reply = (addresses: string[]): DnsReply => ({
 });
 const asked = { from: 'c', name: 'web', type: 'A' };
 
-describe('caches of clients', () => {
-  it('C libraries keep nothing, a JVM 30 s or for ever, a caching resolver the TTL of 600 s (DISC-11)', () => {
+describe('DNS caches of clients', () => {
+  it('C libraries cache no DNS answers, a JVM for 30 s or forever, a resolver for the TTL (DISC-11)', () => {
     const found = reply(['10.0.1.3']);
     const seconds = (caches: ClientCache[], of: DnsReply) => caches.map((cache) => cacheSeconds(cache, of));
     expect(seconds(['none', 'glibc', 'musl'], found)).toEqual([0, 0, 0]);
@@ -26,7 +26,7 @@ describe('caches of clients', () => {
     expect(seconds(['jvm', 'jvm-forever', 'ttl'], reply([]))).toEqual([10, 10, 0]);
   });
 
-  it('give what they have until its time is over', () => {
+  it("a client's DNS cache returns an entry until it expires", () => {
     const caches = new ClientCaches();
     const key = cacheKey('jvm', asked);
     const start = 1_000 * second;

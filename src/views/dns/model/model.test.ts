@@ -27,8 +27,8 @@ function reply(addresses: string[], extra: Partial<DnsReply> = {}): DnsReply {
 const t = (message: string, ...values: (string | number | boolean)[]) =>
   message.replace(/\{(\d)\}/g, (_, index) => String(values[Number(index)]));
 
-describe('distribution of answers', () => {
-  it('counts who came first and who came at all', () => {
+describe('the distribution of DNS answers', () => {
+  it('counts how often each address comes first in DNS answers, and how often it appears', () => {
     const result = distribute([
       reply(['a', 'b']),
       reply(['b', 'a']),
@@ -49,7 +49,7 @@ describe('distribution of answers', () => {
   });
 });
 
-describe('names to complete', () => {
+describe('DNS names for completion and queries', () => {
   const service = (ID: string, Name: string, Networks: Service['Spec']['TaskTemplate']['Networks']): Service =>
     ({
       ID,
@@ -60,7 +60,7 @@ describe('names to complete', () => {
       Spec: { Name, TaskTemplate: { Networks } },
     }) as Service;
 
-  it('DISC-39, DISC-51, DISC-52: services with networks, their tasks and aliases; not those on ingress alone', () => {
+  it('DISC-39, DISC-51, DISC-52: completes the names, aliases and tasks of services that have a network', () => {
     const task = { ID: 'x1', ServiceID: 's1', Slot: 2, Status: { State: 'running' } } as Task;
     const stopped = { ID: 'x2', ServiceID: 's1', Slot: 1, Status: { State: 'failed' } } as Task;
     const names = knownNames(
@@ -71,7 +71,7 @@ describe('names to complete', () => {
     expect(names).toEqual(['tasks.web', 'tasks.www', 'web', 'www', 'web.front', 'www.front', 'web.2.x1']);
   });
 
-  it('turns an address into the name of its pointer', () => {
+  it("converts an address to its in-addr.arpa name for a PTR query, and builds dig's arguments", () => {
     expect(questionName('10.0.1.2', 'PTR')).toBe('2.1.0.10.in-addr.arpa');
     expect(questionName('10.0.1.2', 'A')).toBe('10.0.1.2');
     expect(questionName('web', 'PTR')).toBe('web');
@@ -81,8 +81,8 @@ describe('names to complete', () => {
   });
 });
 
-describe('the trace as text', () => {
-  it('TALK-8: tells each hop, with where a record was learned', () => {
+describe('the DNS trace as text', () => {
+  it('TALK-8: the DNS trace describes each hop, and the node that a record was learned from', () => {
     const lines = traceText(
       [
         { hop: 'ask', container: 'util.1', node: 'swarm-2', name: 'web', type: 'A' },
@@ -106,8 +106,8 @@ describe('the trace as text', () => {
   });
 });
 
-describe('messages of the page', () => {
-  it('are read strictly', () => {
+describe("messages from the DNS panel's page", () => {
+  it('the DNS panel normalizes valid messages from its page, and rejects malformed ones', () => {
     expect(readQuestion({ from: 'c', name: ' web ', type: 'a' })).toEqual({
       from: 'c',
       name: 'web',
@@ -139,8 +139,8 @@ describe('messages of the page', () => {
   });
 });
 
-describe('reasons in the user’s language', () => {
-  it('every reason that the resolver gives in fixed words is translated', () => {
+describe("translation of the resolver's reasons", () => {
+  it('every fixed reason text of the resolver has a translation', () => {
     const folder = path.resolve(import.meta.dirname, '../../../simulation/network/resolver');
     const source = fs
       .readdirSync(folder)
@@ -149,7 +149,7 @@ describe('reasons in the user’s language', () => {
       .join('\n');
     const texts = source.matchAll(/\b(?:why: |return )[^'\n]*'([^'\n]+ [^'\n]+)'(?: : '([^'\n]+ [^'\n]+)')?/g);
     const reasons = [...texts].flatMap(([, one, other]) => [one, other]);
-    // The panel words the reasons for an answer's order itself, and "other family" isn't a reason.
+    // Skips the reasons for an answer's order, which the panel words itself, and "other family", which isn't a reason.
     const others = /there is one address|shuffles them|^other family$/;
     const shown = reasons.filter((one) => one !== undefined && !others.test(one));
     expect(shown.length).toBeGreaterThan(8);

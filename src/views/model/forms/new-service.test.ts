@@ -8,7 +8,7 @@ const service = (Name: string, Image: string, ...networks: string[]) =>
   }) as unknown as Service;
 const network = (Name: string, Created: string) => ({ Id: `id-${Name}`, Name, Created }) as NetworkResource;
 
-describe('a new service from what is typed', () => {
+describe('a new service from typed text', () => {
   const first = (text: string, services: Service[] = []) => {
     const [{ name, image, args }] = newServices(text, services) as [{ name: string; image: string; args: string[] }];
     return [name, image, ...args].join(' ');
@@ -21,18 +21,21 @@ describe('a new service from what is typed', () => {
     ['web my/image:2', 'web my/image:2'],
     ['util alpine sleep "1 d"', 'util alpine sleep 1 d'],
     ['registry.local:5000/team/shop-api:1.2', 'shop-api registry.local:5000/team/shop-api:1.2'],
-  ])('"%s" makes %s', (text, made) => expect(first(text)).toBe(made));
+  ])('the input "%s" creates a service with the name, image and arguments "%s"', (text, made) =>
+    expect(first(text)).toBe(made),
+  );
 
-  it('gives a free name to an image whose name is taken, and offers the images that run already', () => {
+  it('the new-service form picks an unused name, and offers the images that are already running', () => {
     const services = [service('nginx', 'nginx:latest@sha256:1'), service('shop', 'shop:3@sha256:2')];
     expect(first('', services)).toBe('nginx-2 nginx');
     expect(newServices('', services).map(({ image }) => image)).toContain('shop:3');
   });
 
-  it('offers nothing while a quote is open', () => expect(newServices('a alpine "x', [])).toEqual([]));
+  it('the new-service form offers nothing while a quote is unclosed', () =>
+    expect(newServices('a alpine "x', [])).toEqual([]));
 });
 
-it('the common network has most services, else it is the newest', () => {
+it('the default network is the one with the most services, or else the newest', () => {
   const networks = [network('old', '2026-01-01'), network('new', '2026-02-01')];
   expect(commonNetwork(networks, [])?.Name).toBe('new');
   expect(commonNetwork(networks, [service('a', 'x', 'id-old'), service('b', 'x')])?.Name).toBe('old');

@@ -15,8 +15,8 @@ import { allSettings, applyForm } from './service-settings';
 import { emptyService, networkRequest, scaled, withMode } from './spec';
 import { joinWords } from './units';
 
-describe('units', () => {
-  it('words survive being joined and split', () => {
+describe('quoting of shell words', () => {
+  it('joining any arguments and splitting them again returns the same arguments', () => {
     fc.assert(
       fc.property(fc.array(fc.string()), (words) => {
         expect(splitWords(joinWords(words))).toEqual(words);
@@ -25,8 +25,8 @@ describe('units', () => {
   });
 });
 
-describe('ports', () => {
-  it('TALK-10: reads what --publish takes', () => {
+describe('parsing published ports', () => {
+  it('TALK-10: the ports field parses the short syntax of --publish, with lists and ranges', () => {
     expect(parsePortList('80:80/tcp')).toEqual({
       value: [{ Protocol: 'tcp', TargetPort: 80, PublishedPort: 80, PublishMode: 'ingress' }],
     });
@@ -39,7 +39,7 @@ describe('ports', () => {
     });
   });
 
-  it('reads the long form, and one target behind several ports, as the docker command does', () => {
+  it('the ports field parses the long syntax, and a range of ports for one target, as docker does', () => {
     const value = (text: string) => (parsePortList(text) as { value: { PublishedPort: number }[] }).value;
     expect(value('published=80,target=8080,mode=host published=81,target=80, 82:80')).toEqual([
       { Protocol: 'tcp', TargetPort: 8080, PublishedPort: 80, PublishMode: 'host' },
@@ -56,11 +56,13 @@ describe('ports', () => {
     ['80:80,80:81', 'EndpointSpec: duplicate published ports provided'],
     ['1-2:80-82', 'invalid ranges specified for container and host Ports: 80-82 and 1-2'],
     ['published=80', "missing mandatory field 'target'"],
-  ])('refuses %s', (text, error) => expect(parsePortList(text)).toEqual({ error }));
+  ])("the ports field refuses %s with Docker's error message", (text, error) =>
+    expect(parsePortList(text)).toEqual({ error }),
+  );
 });
 
-describe('checks that the engine would make', () => {
-  it('API-26: names of services', () => {
+describe("form validation with the engine's error messages", () => {
+  it('API-26: the form refuses invalid, too long and duplicate service names', () => {
     const check = checkServiceName(['web']);
     expect(check('a_b-c')).toBeUndefined();
     expect(check('')).toBeUndefined();
@@ -70,7 +72,7 @@ describe('checks that the engine would make', () => {
     expect(checkNetworkName(['x'])('x')).toBe('network with name x already exists');
   });
 
-  it('API-25: images', () => {
+  it('API-25: the form accepts valid image references, and refuses uppercase or empty ones', () => {
     for (const good of ['nginx', 'vfarcic/go-demo:1.1', 'localhost:5000/a/b', 'alpine@sha256:'.padEnd(78, 'a')]) {
       expect(checkImage(good)).toBeUndefined();
     }
@@ -78,7 +80,7 @@ describe('checks that the engine would make', () => {
     expect(checkImage('')).toBe('ContainerSpec: image reference must be provided');
   });
 
-  it('TALK-9: a subnet needs its prefix length', () => {
+  it('TALK-9: the form refuses a subnet without a prefix length, and a gateway outside the subnet', () => {
     expect(checkSubnet('10.0.3.0')).toBe('Invalid subnet 10.0.3.0 : invalid CIDR address: 10.0.3.0');
     expect(checkSubnet('10.0.3.0/24')).toBeUndefined();
     expect(checkSubnet('10.0.300.0/24')).toContain('invalid CIDR address');
@@ -88,20 +90,20 @@ describe('checks that the engine would make', () => {
     expect(checkSubnet('fd00::/129')).toContain('invalid CIDR address');
   });
 
-  it('SCHED-31: constraints', () => {
+  it('SCHED-31: the form refuses a constraint with an invalid operator, key or value', () => {
     expect(checkConstraints('node.role==worker, node.labels.a != b')).toBeUndefined();
     expect(checkConstraints('node.role=worker')).toBe('constraint expected one operator from ==, !=');
     expect(checkConstraints('x==1')).toBe("key 'x' is invalid");
     expect(checkConstraints('node.id==a@b')).toBe("value 'a@b' is invalid");
   });
 
-  it('SCHED-60: memory has a minimum', () => {
+  it('SCHED-60: the form refuses a memory value below 4 MiB', () => {
     expect(checkMemory('1m')).toBe('invalid memory value 1048576: Must be at least 4MiB');
   });
 });
 
-describe('settings', () => {
-  it('TALK-14: the fields of go-demo make its spec', () => {
+describe('converting form fields to specs', () => {
+  it("TALK-14: the form's image, environment and memory fields produce the spec of go-demo", () => {
     const spec = applyForm(emptyService('go-demo'), {
       image: 'vfarcic/go-demo',
       env: ['DB=go-demo-db'],
@@ -114,17 +116,17 @@ describe('settings', () => {
     });
   });
 
-  it('TALK-18: a delay comes with the parallelism of one that is usual', () => {
+  it('TALK-18: setting an update delay also sets the default parallelism of 1', () => {
     expect(applyForm(emptyService(), { updateDelay: '5s' }).UpdateConfig).toEqual({ Parallelism: 1, Delay: 5e9 });
   });
 
-  it('ALLOC-32: refuses ingress ports together with dnsrr', () => {
+  it('ALLOC-32: the form refuses ingress ports together with dnsrr', () => {
     expect(() => applyForm(emptyService(), { endpointMode: 'dnsrr', publish: '80:80' })).toThrow(
       "EndpointSpec: port published with ingress mode can't be used with dnsrr mode",
     );
   });
 
-  it('every setting reads what it wrote, and writes what it reads', () => {
+  it('every service setting reads back the value that it wrote to the spec', () => {
     const samples: Record<string, string> = {
       image: 'nginx:1.25',
       replicas: '4',
@@ -159,13 +161,13 @@ describe('settings', () => {
     }
   });
 
-  it('refuses to scale a global service in the command line’s words', () => {
+  it("refuses to scale a global service, with the CLI's error message", () => {
     expect(() => scaled(withMode(emptyService('g'), 'global'), 2)).toThrow(
       'g: scale can only be used with replicated or replicated-job mode',
     );
   });
 
-  it('TALK-9: an encrypted network with a subnet', () => {
+  it('TALK-9: the network form builds the request for an encrypted overlay network with a subnet', () => {
     expect(networkRequest({ name: 'collabnet', subnet: '10.0.3.0/24', encrypted: true })).toMatchObject({
       Name: 'collabnet',
       Driver: 'overlay',

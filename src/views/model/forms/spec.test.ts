@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { withNetwork } from './spec';
 
-describe('a further network', () => {
-  it('comes after those that the service is on, wherever they are written', () => {
+describe('adding a network to a service', () => {
+  it("adding a network keeps a service's existing ones, also those in the deprecated Networks field", () => {
     const spec = { Name: 'web', TaskTemplate: { ForceUpdate: 1, Networks: [{ Target: 'a', Aliases: ['www'] }] } };
     expect(withNetwork(spec, 'b').TaskTemplate).toEqual({
       ForceUpdate: 1,

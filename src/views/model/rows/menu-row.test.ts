@@ -13,14 +13,14 @@ const row: Row = {
   folding: 'none',
 };
 
-describe('menus of webviews', () => {
-  it('look at the same as those of the trees, and give commands the same thing', () => {
+describe('context menus of webviews', () => {
+  it("a webview's context menu has the same context and command argument as the tree row's", () => {
     const context = JSON.parse(menuContext(row));
     expect(context).toMatchObject({ viewItem: row.context, containerID: 'c1', preventDefaultContextMenuItems: true });
     expect(readMenuRow({ ...context, webview: 'swarmscope.topology' })).toEqual(row.object);
   });
 
-  it('are not mistaken for what a program calls with', () => {
+  it("a program's command argument or a malformed row isn't treated as a webview's menu row", () => {
     expect(readMenuRow({ row: row.object })).toBeUndefined();
     for (const wrong of [
       null,

@@ -41,8 +41,8 @@ beforeEach(async () => {
 
 const labels = (rows: { row: { label: string } }[]) => rows.map((element) => element.row.label);
 
-describe('trees', () => {
-  it('services: mode, replicas, image, ports; live tasks by slot, history folded behind them', () => {
+describe('the tree views', () => {
+  it('the Services tree shows replicas, ports, VIP and image, then live tasks and a collapsed history', () => {
     const tree = new RowTree(new ServiceRows(model));
     const [api, web] = tree.children();
     expect(api?.row.label).toBe('api');
@@ -56,7 +56,7 @@ describe('trees', () => {
     expect(failed?.row.icon).toEqual({ name: 'error', color: 'testing.iconFailed' });
   });
 
-  it('nodes: role and tasks on each', () => {
+  it("the Nodes tree shows each node's role and tasks", () => {
     const tree = new RowTree(new NodeRows(model));
     const nodes = tree.children();
     expect(nodes.map((element) => element.row.description)).toEqual(['1 task · manager, leader', '2 tasks · worker']);
@@ -64,7 +64,7 @@ describe('trees', () => {
     expect(labels(tree.children(nodes[1]))).toEqual(['api.1', 'web.2', 'History']);
   });
 
-  it('nodes: what is unusual comes first', async () => {
+  it("a node's row starts with Drain or Down if the node is in that state", async () => {
     cluster.change(cluster.nodes, 'id-swarm-1', { Spec: { Role: 'manager', Availability: 'drain' } });
     cluster.change(cluster.nodes, 'id-swarm-2', { Status: { State: 'down', Addr: '' } });
     await model.refresh();
@@ -72,7 +72,7 @@ describe('trees', () => {
     expect(texts).toEqual(['Drain · 1 task · manager, leader', 'Down · 2 tasks · worker']);
   });
 
-  it('services: tasks on a node that was lost don’t count', async () => {
+  it("a service's running count excludes tasks on a node that is down", async () => {
     cluster.change(cluster.nodes, 'id-swarm-2', { Status: { State: 'down', Addr: '' } });
     cluster.change(cluster.services, 'id-web', {
       ServiceStatus: { RunningTasks: 3, DesiredTasks: 2, CompletedTasks: 0 },
@@ -81,7 +81,7 @@ describe('trees', () => {
     expect(new ServiceRows(model).roots()[1]?.description).toMatch(/^1\/2 · /);
   });
 
-  it('tasks: why one waits comes first; during an update each says its version', async () => {
+  it("a task's row starts with why it is pending, and says old or new version during an update", async () => {
     const image = { TaskTemplate: { ContainerSpec: { Image: 'nginx:2' } } };
     cluster.change(cluster.services, 'id-web', {
       Spec: { Name: 'web', ...image },
@@ -99,7 +99,7 @@ describe('trees', () => {
     expect(texts[3]).toMatch(/^no suitable node · Pending/);
   });
 
-  it('networks: subnet, encryption, VIPs, addresses of tasks; local ones in a group of their own', () => {
+  it('the Networks tree shows subnet, encryption, VIPs and task addresses, and groups local networks', () => {
     const tree = new RowTree(new NetworkRows(model));
     const [front, local] = tree.children();
     expect(front?.row.description).toBe('overlay · 10.0.1.0/24 · encrypted');
@@ -112,7 +112,7 @@ describe('trees', () => {
     ]);
   });
 
-  it('a changed task refreshes its row alone', async () => {
+  it('a changed task refreshes only its own row', async () => {
     const tree = new RowTree(new ServiceRows(model));
     const [, web] = tree.children();
     const [first] = tree.children(web);
@@ -126,7 +126,7 @@ describe('trees', () => {
     expect(first?.row.description).toContain('1 h');
   });
 
-  it('a task that comes refreshes its service, whose other rows stay the same objects', async () => {
+  it("a new task refreshes its service's row, and the existing rows remain the same objects", async () => {
     const tree = new RowTree(new ServiceRows(model));
     const [api, web] = tree.children();
     const before = tree.children(web);
@@ -139,7 +139,7 @@ describe('trees', () => {
     expect(tree.get(api!.row.id)).toBe(api);
   });
 
-  it('a row that can be unfolded from now on refreshes its siblings too, so that all stand in one line', async () => {
+  it('a row that becomes expandable also refreshes its siblings, so that they stay aligned', async () => {
     const tree = new RowTree(new NodeRows(model));
     cluster.tasks.splice(0);
     await model.refresh();
@@ -150,13 +150,13 @@ describe('trees', () => {
     expect(tree.refresh()).toBe('all');
   });
 
-  it('networks: a service under a network has its tooltip too', () => {
+  it("a service listed under a network has the service's tooltip", () => {
     const tree = new RowTree(new NetworkRows(model));
     const [front] = tree.children();
     expect(tree.tooltip(tree.children(front)[0]!)).toContain('Image');
   });
 
-  it('a service that comes or goes refreshes the roots, and what stays keeps its ID', async () => {
+  it("removing a service refreshes the tree's roots, and the remaining rows keep their identity", async () => {
     const tree = new RowTree(new ServiceRows(model));
     const [, web] = tree.children();
     cluster.services.splice(1, 1);
@@ -165,7 +165,7 @@ describe('trees', () => {
     expect(tree.children()).toEqual([web]);
   });
 
-  it('texts of others cannot become markup in a tooltip', async () => {
+  it("an image name can't inject Markdown or HTML into a tooltip", async () => {
     cluster.change(cluster.services, 'id-api', {
       Spec: {
         ...cluster.services[1]!.Spec,

@@ -30,7 +30,7 @@ afterAll(async () => {
   await trial.close();
 });
 
-it('each stack has its services under their short names; services of no stack are left out', () => {
+it("the stack rows list each stack's services by short name, and omit services without a stack", () => {
   const rows = new StackRows(model, (stack) => (stack === 'shop' ? 'shop.yml' : undefined));
   const roots = rows.roots();
   expect(roots.map(({ label, description, context }) => [label, description, context])).toEqual([

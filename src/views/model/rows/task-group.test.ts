@@ -5,7 +5,7 @@ import { isHistory, TaskGroup } from './task-group';
 
 const states = ['pending', 'starting', 'running', 'shutdown', 'failed', 'remove'] as const satisfies TaskState[];
 
-it('counts of a group are those of the tasks that are in it', () => {
+it("a task group's counts and reservations match its tasks after any additions and deletions", () => {
   const task = fc.record({
     Status: fc.record({ State: fc.constantFrom(...states), Err: fc.constantFrom('', 'no suitable node') }),
     Spec: fc.constantFrom({}, { Resources: { Reservations: { NanoCPUs: 1, MemoryBytes: 2 } } }),

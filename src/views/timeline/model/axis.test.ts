@@ -5,8 +5,8 @@ import { bucketCount, columns } from './axis';
 const times = { start: '2026-01-01T00:00:00.000000000Z', read: '2026-01-01T00:33:20.000000000Z' };
 const at = (part: number, requests = 1): LabDensity => ({ part, requests, failures: 0, others: 2 });
 
-describe('the time axis', () => {
-  it('covers all of the time, in order, and loses no event', () => {
+describe("the timeline's axis", () => {
+  it("the timeline's columns cover the whole period without gaps, and count every request", () => {
     for (const parts of [
       [],
       [0],
@@ -23,7 +23,7 @@ describe('the time axis', () => {
     }
   });
 
-  it('gives long idle times one column, and short ones their own', () => {
+  it('the timeline collapses a long idle period into one column, but not a short one', () => {
     const found = columns({ ...times, density: [at(10), at(12), at(1_000)] });
     expect(found.map(({ idle, requests }) => (idle ? 'idle' : requests))).toEqual(['idle', 1, 0, 1, 'idle', 1, 'idle']);
   });

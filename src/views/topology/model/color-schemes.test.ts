@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { palettes } from '../picture/theme';
 import { ColorSchemes, coloursOf, hues, schemeCount } from './color-schemes';
 
-describe('liveries of services', () => {
-  it('stay the same for a name, also after a reload', () => {
+describe('colour schemes of services', () => {
+  it('a service keeps its colour scheme after a reload', () => {
     const colorSchemes = new ColorSchemes();
     const before = ['web', 'api', 'db'].map((name) => colorSchemes.of(name));
     const again = new ColorSchemes(JSON.parse(JSON.stringify(colorSchemes.takeSnapshot())));
@@ -11,7 +11,7 @@ describe('liveries of services', () => {
     expect(again.takeSnapshot()).toBeUndefined();
   });
 
-  it('differ as long as there are any left, plain colours first', () => {
+  it('services get distinct colour schemes until they run out, single colours first', () => {
     const colorSchemes = new ColorSchemes();
     const given = Array.from({ length: schemeCount }, (_, index) => colorSchemes.of(`service-${index}`));
     expect(new Set(given).size).toBe(schemeCount);
@@ -22,7 +22,7 @@ describe('liveries of services', () => {
     expect(colorSchemes.of('one more')).toBeLessThan(schemeCount);
   });
 
-  it('takes only what it wrote itself from a memory', () => {
+  it('ignores malformed saved colour schemes', () => {
     for (const remembered of ['x', 5, null, [['web']], [['web', -1]], [[1, 2]], [['web', 1.5]]])
       expect(new ColorSchemes(remembered).of('web')).toBe(new ColorSchemes().of('web'));
   });
@@ -58,7 +58,7 @@ function distance(a: Triple, b: Triple): number {
 
 /** Matrices that simulate colour blindness (Machado, Oliveira and Fernandes 2009, severity 1). */
 const sights: Readonly<Record<string, readonly Triple[]>> = {
-  everybody: [
+  'normal vision': [
     [1, 0, 0],
     [0, 1, 0],
     [0, 0, 1],
@@ -83,19 +83,19 @@ const sights: Readonly<Record<string, readonly Triple[]>> = {
 describe.each(['dark', 'light'] as const)('the %s palette', (kind) => {
   const colours = palettes[kind].map(light);
 
-  it.each(Object.keys(sights))('has colours that are told apart with %s', (name) => {
+  it.each(Object.keys(sights))("the palette's colours can be told apart with %s", (name) => {
     const seen = colours.map((colour) => times(sights[name]!, colour));
     const distances = seen.flatMap((one, index) => seen.slice(0, index).map((other) => distance(one, other)));
     expect(distances).toHaveLength((hues * (hues - 1)) / 2);
     expect(Math.min(...distances)).toBeGreaterThan(0.12);
   });
 
-  it('has no colour near the red and yellow of trouble', () => {
+  it('the palette has no colour close to the red of errors or the yellow of warnings', () => {
     for (const trouble of kind === 'dark' ? ['#f14c4c', '#cca700'] : ['#e51400', '#bf8803'])
       for (const colour of colours) expect(distance(colour, light(trouble))).toBeGreaterThan(0.14);
   });
 
-  it('stands out from the background', () => {
+  it('every palette colour has enough contrast with the background', () => {
     const ground = light(kind === 'dark' ? '#1f1f1f' : '#ffffff');
     for (const colour of colours) expect(contrast(colour, ground)).toBeGreaterThan(kind === 'dark' ? 3 : 2);
   });

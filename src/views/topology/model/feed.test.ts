@@ -16,7 +16,7 @@ let keys: Keys;
 /** The number of messages with nodes, services or networks. */
 let things: number;
 
-/** Delivers all pending messages, and returns the sizes of the slices. */
+/** Delivers all pending messages, and returns the number of tasks in each batch. */
 function deliver(most = 100): number[] {
   const sizes: number[] = [];
   for (let message = feed.next(most); message; message = feed.next(most)) {
@@ -54,8 +54,8 @@ beforeEach(async () => {
 
 afterEach(() => model.stop());
 
-describe('what the page is told', () => {
-  it('is everything at first, in slices', async () => {
+describe('the feed of updates to the topology', () => {
+  it('the topology feed first sends all objects, with the tasks in batches', async () => {
     for (let slot = 3; slot <= 250; slot++) cluster.addTask('web', slot, 'swarm-2', 'running');
     await model.refresh();
     feed.begin();
@@ -65,7 +65,7 @@ describe('what the page is told', () => {
     expect(graph.onNode([...graph.nodes.keys()][1]!).size).toBe(249);
   });
 
-  it('is afterwards only what changed', async () => {
+  it('after the first load, the topology feed sends only what changed', async () => {
     await model.refresh();
     expect(feed.isEmpty).toBe(true);
     const [first] = cluster.tasks;
@@ -78,7 +78,7 @@ describe('what the page is told', () => {
     expect(names()).toEqual(['web.1 failed', 'web.2 running']);
   });
 
-  it('ORCH-51: a failed task leaves the picture with its successor, which tells how many failed before it', async () => {
+  it('ORCH-51: the topology replaces a failed task with its successor, which carries the failure count', async () => {
     const [first] = cluster.tasks;
     cluster.change(cluster.tasks, first!.ID, {
       Status: { ...first!.Status, State: 'failed' },
@@ -91,7 +91,7 @@ describe('what the page is told', () => {
     expect([...graph.tasks.values()].map(({ failures }) => failures).sort()).toEqual([0, 1]);
   });
 
-  it('a task that was stopped is no part of the picture, and one that is removed leaves it', async () => {
+  it('the topology omits tasks that are shut down or removed', async () => {
     const [first, second] = cluster.tasks;
     cluster.change(cluster.tasks, first!.ID, {
       Status: { ...first!.Status, State: 'shutdown' },
@@ -109,7 +109,7 @@ describe('what the page is told', () => {
     expect([keys.find(first!.ID), keys.find(second!.ID)]).toEqual([expect.any(Number), 0]);
   });
 
-  it('comes to the picture that a new page gets, also when tasks without a slot get their node', async () => {
+  it('incremental topology updates match a fresh load, also when tasks without a slot get a node', async () => {
     const random = new Random(7);
     const picture = () => [...graph.tasks.values()].toSorted((one, other) => one.key - other.key);
     for (let step = 10; step < 60; step++) {
@@ -142,7 +142,7 @@ describe('what the page is told', () => {
     }
   });
 
-  it('keeps nothing of what is gone, however many tasks come and go', async () => {
+  it("the topology doesn't leak keys or tasks when tasks are replaced many times", async () => {
     const before = keys.size;
     for (let round = 1; round <= 30; round++) {
       for (const old of cluster.tasks.splice(0)) expect(old.ServiceID).toBe('id-web');
@@ -153,7 +153,7 @@ describe('what the page is told', () => {
     expect([keys.size, graph.tasks.size]).toEqual([before, 2]);
   });
 
-  it('nodes, services and networks that are gone leave the picture', async () => {
+  it('removed nodes, services and networks disappear from the topology', async () => {
     cluster.addNetwork('backend');
     await model.refresh();
     deliver();

@@ -28,8 +28,8 @@ const plain: TaskItem = {
   addresses: [],
 };
 
-describe('tasks on their way to the page', () => {
-  it('arrive as they were sent', () => {
+describe("packing tasks for the topology's webview", () => {
+  it('packing and unpacking tasks for the webview preserves them', () => {
     fc.assert(
       fc.property(fc.array(task, { maxLength: 20 }), (tasks) => {
         expect(unpackTasks(packTasks(tasks))).toEqual(tasks);
@@ -37,15 +37,15 @@ describe('tasks on their way to the page', () => {
     );
   });
 
-  it('addresses are numbers, and written as addresses again', () => {
+  it('converts IPv4 addresses to numbers and back, and an IPv6 address to 0', () => {
     for (const address of ['10.0.1.3', '192.168.99.101', '255.255.255.255', '172.17.0.2'])
       expect(addressText(addressNumber(`${address}/24`))).toBe(address);
     expect(addressNumber('fd00::1/64')).toBe(0);
   });
 });
 
-describe('how a task stands', () => {
-  it('ORCH-10: tells those that come, go, wait in vain, failed and are done', () => {
+describe("a task's phase in the topology", () => {
+  it('ORCH-10: classifies a task as running, starting, stuck, stopping, failed or complete', () => {
     const standing = (more: Partial<TaskItem>) => phaseOf({ ...plain, ...more });
     expect(standing({})).toBe('well');
     expect(standing({ state: 'preparing' })).toBe('coming');
@@ -57,7 +57,7 @@ describe('how a task stands', () => {
     expect(standing({ desired: 'complete' })).toBe('well');
   });
 
-  it('a slot that failed before needs a look even while its task runs', () => {
+  it('a task in a slot with earlier failures counts as a problem only while it is starting', () => {
     expect(isTrouble(plain)).toBe(false);
     expect(isTrouble({ ...plain, failures: 2 })).toBe(false);
     expect(isTrouble({ ...plain, failures: 2, state: 'starting' })).toBe(true);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { makeGraph, service, task } from '../testing/testbed';
 import { createMatcher } from './query';
 
-describe('finding', () => {
+describe('searching the topology', () => {
   const graph = makeGraph(3, 3, 9);
   graph.updateTasks([task(50, { state: 'failed' }), task(51, { slot: 12, failures: 3, state: 'starting' })], []);
   const found = (text: string, trouble = false): string[] => {
@@ -12,7 +12,7 @@ describe('finding', () => {
       .map((one) => `${graph.taskName(one)} ${one.state}`);
   };
 
-  it('words have to fit all: names, slots, states and addresses', () => {
+  it('a topology search finds tasks that match every word, by name, slot, node, state or address', () => {
     expect(found('')).toHaveLength(11);
     expect(found('api')).toEqual(['api.1 running', 'api.2 running', 'api.3 running']);
     expect(found('web.12')).toEqual(['web.12 starting']);
@@ -25,12 +25,12 @@ describe('finding', () => {
     graph.updateObjects({ nodes: [], networks: [], services: [service(0)], gone: [] });
   });
 
-  it('only what needs a look', () => {
+  it("the topology's problem filter keeps only failed tasks and those restarting after failures", () => {
     expect(found('', true)).toEqual(['web.51 failed', 'web.12 starting']);
     expect(found('web.12', true)).toEqual(['web.12 starting']);
   });
 
-  it('things are meant by their own names', () => {
+  it('a topology search finds a node by name in any case, and a service by its port', () => {
     const fits = createMatcher(graph, { text: 'SWARM-2', trouble: false })!;
     expect([...graph.nodes.values()].filter(({ key }) => fits.object(key)).map(({ name }) => name)).toEqual([
       'swarm-2',

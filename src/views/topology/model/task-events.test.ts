@@ -15,8 +15,8 @@ function play() {
   return { graph, one, two, three, tell, nodes: graph.sortedNodes().map(({ key }) => key) as [number, number, number] };
 }
 
-describe('what happens is told', () => {
-  it('ORCH-100: a drained node’s task is made anew elsewhere; it does not move', () => {
+describe('announcements of task events', () => {
+  it("ORCH-100: announces a drained task's replacement once, when it is assigned to another node", () => {
     const { three, tell, nodes } = play();
     const next = task(50, { slot: three.slot, node: 0, state: 'pending' });
     expect(tell([{ ...three, desired: 'shutdown' }, next])).toEqual([]);
@@ -24,7 +24,7 @@ describe('what happens is told', () => {
     expect(tell([{ ...next, node: nodes[0] }], [three.key])).toEqual([]);
   });
 
-  it('an update replaces tasks, a larger number starts new ones, a smaller one stops some', () => {
+  it('announces replaced tasks for an update, and started or stopped tasks for scaling', () => {
     const { one, two, three, tell } = play();
     const again = [one, two, three].map((old, index) => task(60 + index, { slot: old.slot, node: old.node }));
     expect(tell(again, [one.key, two.key, three.key])).toEqual(['replacedMany web 3 swarm-1']);
@@ -39,7 +39,7 @@ describe('what happens is told', () => {
     expect(tell([], [one.key, two.key, three.key])).toEqual(['stopsMany web 3 ?']);
   });
 
-  it('a failure is told once', () => {
+  it("announces a task's failure only once", () => {
     const { one, tell } = play();
     const failed = { ...one, state: 'failed' as const };
     expect(tell([failed])).toEqual(['failedOne web.1 swarm-1 ?']);

@@ -62,8 +62,8 @@ function way({ stops }: Path): string[] {
   return names.filter((name, index) => name !== names[index - 1]);
 }
 
-describe('ways through the picture', () => {
-  it('TALK-8: a name is asked from the container by way of its node and network, and the answer comes back', async () => {
+describe('request paths in the topology', () => {
+  it("TALK-8: a DNS query's path goes from the container through its node and network, and back", async () => {
     const asker = taskOf('client.1');
     const path = dnsPath('web', await client.lab.dns({ from: asker.ID, name: 'web' }), places);
     const node = model.objects.nodes.get(asker.NodeID!)!.Description.Hostname;
@@ -71,7 +71,7 @@ describe('ways through the picture', () => {
     expect(way(path)).toEqual(['client.1', node, 'network backend', 'web on network', 'client.1']);
   });
 
-  it('DISC-70: a request goes by the VIP and the overlay to the task that answers', async () => {
+  it("DISC-70: an HTTP request's path goes through the VIP and the overlay network to a task", async () => {
     const response = await client.lab.http({ from: taskOf('client.1').ID, url: 'http://web/' });
     const path = httpPath('http://web/', response, places);
     expect(path).toMatchObject({ good: true, outcome: 'status 200' });
@@ -85,13 +85,13 @@ describe('ways through the picture', () => {
     expect(JSON.stringify(path)).not.toContain(taskOf('web.1').ID);
   });
 
-  it('DISC-71: from outside it goes by the published port of any node', async () => {
+  it("DISC-71: an external request's path goes through the published port and the ingress network", async () => {
     const path = httpPath('x', await client.lab.http({ url: 'http://swarm-3:8080/' }), places);
     expect(way(path).slice(0, 4)).toEqual(['port of web', 'swarm-3', 'network ingress', 'web on network']);
     expect(way(path).at(-1)).toBe('web.1');
   });
 
-  it('where it ends in vain is marked, on the last thing it came by', async () => {
+  it('the path of a refused connection or an unknown name is marked as failed', async () => {
     const refused = httpPath(
       'x',
       await client.lab.http({ from: taskOf('client.1').ID, url: 'http://web:81/' }),

@@ -13,8 +13,8 @@ const inside = (inner: Rect, outer: Rect): boolean =>
   inner.x + inner.width <= outer.x + outer.width + 0.01 &&
   inner.y + inner.height <= outer.y + outer.height + 0.01;
 
-describe('places of things', () => {
-  it('do not overlap, and are inside of the picture and of what they belong to', () => {
+describe("the topology's layout", () => {
+  it("ports, networks and nodes don't overlap in the layout, and tasks stay inside their nodes", () => {
     const cluster = fc.record({
       nodes: fc.integer({ min: 1, max: 60 }),
       services: fc.integer({ min: 1, max: 14 }),
@@ -45,7 +45,7 @@ describe('places of things', () => {
     );
   });
 
-  it('a few nodes stand side by side, down to the end of the picture', () => {
+  it('the layout puts a few nodes side by side, and fills the full height', () => {
     for (const width of [520, 800, 1_280]) {
       const { lanes, height } = arrange(makeGraph(3, 3, 12), options(width, 700));
       expect(new Set(lanes.map(({ y }) => y)).size).toBe(1);
@@ -53,7 +53,7 @@ describe('places of things', () => {
     }
   });
 
-  it('many tasks are drawn smaller, then grouped, then counted by service, then as heat', () => {
+  it('as tasks increase, the layout shrinks them, groups them, counts them, then draws a heat map', () => {
     const format = (nodes: number, tasks: number) =>
       arrange(makeGraph(nodes, 20, tasks), options(1_280, 760)).format.name;
     expect([format(3, 12), format(6, 60), format(20, 300), format(100, 3_000), format(1_000, 20_000)]).toEqual([
@@ -65,7 +65,7 @@ describe('places of things', () => {
     ]);
   });
 
-  it('groups stay inside their lanes, and none covers another', () => {
+  it("task groups stay inside their node's box, and don't overlap", () => {
     for (const [width, height] of [
       [1_000, 600],
       [500, 600],
@@ -81,18 +81,18 @@ describe('places of things', () => {
     }
   });
 
-  it('a sick service keeps its place on its network where others have no room', () => {
+  it('an unhealthy service stays visible on a network that has no room for all its services', () => {
     const graph = stackedGraph();
     const [rail] = arrange(graph, options(600, 600)).rails;
     expect(rail!.more).toBeGreaterThan(50);
     expect(rail!.pills[0]!.text).toBe('stack7_web');
   });
 
-  it('a thousand tasks keep the names of their services also in half a window', () => {
+  it('the layout of a thousand tasks still shows service names in half a window', () => {
     expect(arrange(makeGraph(20, 7, 960), options(920, 372)).format.name).toBe('groups');
   });
 
-  it('the size stays where it is while a service goes to and fro at the edge of another', () => {
+  it("the layout's level of detail doesn't flicker when the task count hovers at a threshold", () => {
     const size = options(1_280, 760);
     const fresh = (tasks: number) => arrange(makeGraph(10, 3, tasks), size).format.name;
     const edge = Array.from({ length: 150 }, (_, index) => 20 + index).find(
@@ -108,7 +108,7 @@ describe('places of things', () => {
     expect(seen.length).toBeLessThanOrEqual(2);
   });
 
-  it('tasks that wait for a node have a place of their own, and only what is looked for is there', () => {
+  it("the layout has a separate box for unassigned tasks, and a search hides what doesn't match", () => {
     const graph = makeGraph(3, 3, 9);
     graph.updateTasks([task(100, { node: 0, state: 'pending', error: true })], []);
     const all = arrange(graph, options(1_280, 760));
@@ -120,7 +120,7 @@ describe('places of things', () => {
   });
 });
 
-it('unfolded rails have a place for every service, above the nodes', () => {
+it('an expanded network in the topology has room for every service, above the nodes', () => {
   const graph = makeGraph(3, 14, 14);
   expect(arrange(graph, options(600, 500)).rails[0]!.more).toBeGreaterThan(0);
   const { rails, lanes, foot } = arrange(graph, options(600, 500, { unfolded: true }));

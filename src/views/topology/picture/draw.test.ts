@@ -54,8 +54,8 @@ function texts(file: string): string[] {
   return [...file.matchAll(/<text [^>]*>([^<]*)<\/text>/g)].map(([, text]) => text!);
 }
 
-describe('the picture as a file', () => {
-  it('in narrow lanes nodes keep their whole names, and tasks say of which service they are', () => {
+describe('the topology as an SVG file', () => {
+  it('a narrow topology shows whole node names, and the service of each task group', () => {
     const graph = makeGraph(30, 10, 300);
     const arrangement = arrange(graph, options(560, 700));
     const pen = new SvgPen((text, width, { size = 12 }) => (text.length * size * 0.6 <= width ? text : 'cut'));
@@ -69,7 +69,7 @@ describe('the picture as a file', () => {
     expect(found.filter((text) => text === 'db ×10')).not.toEqual([]);
   });
 
-  it('names each group of tasks below its stack, and draws only sick services in red', () => {
+  it('the topology labels task groups under their stack, and draws only unhealthy services in red', () => {
     const graph = stackedGraph();
     const file = svg(graph);
     const found = texts(file);
@@ -83,7 +83,7 @@ describe('the picture as a file', () => {
     expect(svg(graph).split(`stroke="${theme.bad}"`)).toHaveLength(2);
   });
 
-  it('has every node, service, port and task in it, with states as text', () => {
+  it("the SVG contains every node, service, port and task, with the tasks' states as text", () => {
     const graph = makeGraph(3, 3, 9);
     graph.updateTasks([task(50, { slot: 9, state: 'preparing' })], []);
     const found = texts(svg(graph));
@@ -103,7 +103,7 @@ describe('the picture as a file', () => {
     expect(found.filter((text) => text === 'Running')).toHaveLength(9);
   });
 
-  it('takes names as text, whatever is in them', () => {
+  it('the SVG escapes markup in names, and drops control characters', () => {
     const graph = makeGraph(1, 1, 0);
     const name = '<script>"a"&\u0000b</script>';
     graph.updateObjects({ nodes: [node(0, { name })], services: [service(0, { name })], networks: [], gone: [] });
@@ -112,7 +112,7 @@ describe('the picture as a file', () => {
     expect(texts(file)).toContain('&lt;script&gt;&quot;a&quot;&amp;b&lt;/script&gt;');
   });
 
-  it('has containers in it that are no tasks, beside the tasks and not counted as such', () => {
+  it("the SVG shows standalone containers beside the tasks, but doesn't count them as tasks", () => {
     const graph = makeGraph(1, 1, 2);
     const look = { mode: 'container', name: 'plain', update: 'paused', networks: [{ network: 1, vip: '10.0.1.9' }] };
     const { key } = service(5);
@@ -123,7 +123,7 @@ describe('the picture as a file', () => {
     expect(found).toEqual(expect.arrayContaining(['10.0.1.9', 'Paused', 'leader · tasks 2']));
   });
 
-  it('names services on no network where networks come first', () => {
+  it("the topology's network view also lists services that are on no network", () => {
     const graph = makeGraph(1, 1, 0);
     graph.updateObjects({
       nodes: [],
@@ -135,7 +135,7 @@ describe('the picture as a file', () => {
     expect(texts(svg(graph, { arrangement }))).toEqual(expect.arrayContaining(['noNetwork', 'lonely']));
   });
 
-  it('can be drawn in every format, with anything selected, and while a path is shown', () => {
+  it('the topology draws valid SVG at every level of detail, with any selection, and with a request path', () => {
     const graph = makeGraph(4, 9, 60);
     for (let format = 0; format < 8; format++)
       for (const selected of [0, 1, 101, 2_001, 10_001]) texts(svg(graph, { selected }, format));

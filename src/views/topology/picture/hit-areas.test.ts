@@ -7,11 +7,11 @@ import { hitAreaAt, hitAreasOf, nextHitArea } from './hit-areas';
 
 const directions: readonly Direction[] = ['left', 'right', 'up', 'down'];
 
-describe.each(['nodes', 'networks'] as const)('the picture of %s', (view) => {
+describe.each(['nodes', 'networks'] as const)("the topology's view of %s", (view) => {
   const graph = makeGraph(5, 3, 40);
   const picture = arrange(graph, options(900, 700, { view }));
 
-  it('arrow keys lead to everything', () => {
+  it('the arrow keys can reach every object in the topology', () => {
     const name = ({ kind, key, x, y }: HitArea) => `${kind} ${key} ${x} ${y}`;
     const first = nextHitArea(graph, picture, undefined, 'down')!;
     const found = new Map([[name(first), first]]);
@@ -26,7 +26,7 @@ describe.each(['nodes', 'networks'] as const)('the picture of %s', (view) => {
     if (view === 'nodes') expect([...graph.nodes.keys()].filter((key) => !keys.has(key))).toEqual([]);
   });
 
-  it('what is pointed at is what stands there', () => {
+  it('hit testing finds each task and service at the place where it is drawn', () => {
     for (const key of [...graph.tasks.keys(), ...graph.services.keys()]) {
       const places = hitAreasOf(graph, picture, key);
       expect(places.length).toBeGreaterThan(0);
@@ -37,13 +37,13 @@ describe.each(['nodes', 'networks'] as const)('the picture of %s', (view) => {
   });
 });
 
-describe('arrow keys on nodes side by side', () => {
+describe('arrow keys on nodes that are side by side', () => {
   const graph = makeGraph(3, 1, 6);
   const picture = arrange(graph, options(1_200, 700));
   const spot = (key: number) => hitAreasOf(graph, picture, key)[0]!;
   const [one, two, three] = graph.sortedNodes().map(({ key }) => spot(key)) as [HitArea, HitArea, HitArea];
 
-  it('left and right go from node to node, down to its tasks and up again', () => {
+  it("Left and Right move between nodes, Down moves to a node's tasks, and Up moves back", () => {
     expect(nextHitArea(graph, picture, one, 'right')?.key).toBe(two.key);
     expect(nextHitArea(graph, picture, three, 'left')?.key).toBe(two.key);
     expect(nextHitArea(graph, picture, three, 'right')).toBeUndefined();
@@ -54,7 +54,7 @@ describe('arrow keys on nodes side by side', () => {
   });
 });
 
-it('a group stands for its service, and is the place of its tasks', () => {
+it('pointing at a task group selects its service, and its tasks are located at the group', () => {
   const graph = stackedGraph();
   const picture = arrange(graph, options(1_000, 600));
   for (const task of graph.tasks.values()) {

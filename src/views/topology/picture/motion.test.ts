@@ -3,8 +3,8 @@ import { Motion } from './motion';
 
 const box = { x: 0, y: 0, width: 10, height: 10 };
 
-describe('motion', () => {
-  it('takes a chip to its new place, fast at first, and then rests', () => {
+describe("the topology's animation", () => {
+  it('a task moves to its new position fast at first, and then the animation stops', () => {
     const motion = new Motion<string>();
     expect(motion.place(1, 0, 0, 1_000)).toEqual({ x: 0, y: 0 });
     motion.place(1, 100, 50, 1_000);
@@ -16,7 +16,7 @@ describe('motion', () => {
     expect(motion.isMoving(2_000)).toBe(false);
   });
 
-  it('is none for who wants less of it; where a task went is shown by a line that stands for a while', () => {
+  it('with reduced motion nothing is animated, and a temporary line shows where a task moved', () => {
     const motion = new Motion<string>();
     motion.reduced = true;
     motion.place(1, 0, 0, 0);
@@ -29,7 +29,7 @@ describe('motion', () => {
     expect(motion.moves(3_000)).toEqual([]);
   });
 
-  it('forgets what is no longer drawn', () => {
+  it('the animation forgets the positions of items that are no longer drawn', () => {
     const motion = new Motion<string>();
     motion.place(1, 0, 0, 0);
     for (let frame = 0; frame < 100; frame++) {
