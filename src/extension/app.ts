@@ -25,7 +25,7 @@ export interface App {
   /** Fires just before the editor connects to a real cluster or leaves one. */
   readonly onWillSwitch: vscode.Event<void>;
   /**
-   * Opens the cluster and subscribes to it. Returns the same promise until a start-over; `again` retries a failed
+   * Opens the cluster and subscribes to it. Returns the same promise until Start Over. With `again`, retries a failed
    * start.
    */
   start(again?: boolean): Promise<void>;

@@ -48,7 +48,8 @@ export function createApp(context: vscode.ExtensionContext): App {
   const stop = model.onDidChange((change) => {
     const { file } = active;
     updateContextKeys(model, active, session.guest);
-    // Don't save a guest's pace: its clock is paused and follows the other window's journal.
+    // Don't save the clock's speed and pause state while mirroring another window: this clock is paused and follows
+    // that window's journal.
     if (model.clock && !model.clock.present && file === undefined && !session.guest && model.state === 'running')
       rememberPace(context, model.clock);
     if (!change.clock || change.services.size + change.nodes.size + change.networks.size > 0) changed.fire();

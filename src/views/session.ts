@@ -64,9 +64,9 @@ export class Session {
   #real: OpenCluster | undefined;
   #closed = false;
   #moment: string | undefined;
-  /** Aborts pending requests for the displayed moment when another moment replaces it. */
+  /** Aborts pending requests for the displayed past moment when the user goes to another time. */
   #momentAbort = new AbortController();
-  /** True to request only those lists of an earlier moment that are available at once. */
+  /** True to request only those object lists of a past moment that are available at once. */
   listsOnly = false;
 
   constructor(opener: Opener) {
@@ -91,7 +91,7 @@ export class Session {
     return other && !this.#closed ? Promise.resolve(other) : this.simulation();
   }
 
-  /** Returns the cluster that replaces the simulation for a client, if any. */
+  /** Returns the cluster that a client should use instead of the simulation, if any. */
   #other(simulated = false): OpenCluster | undefined {
     return simulated && !this.#real?.simulated ? undefined : this.#real;
   }
@@ -221,7 +221,7 @@ export class Session {
   }
 }
 
-/** The name of the editor's requests in the cluster's history. */
+/** The user agent that identifies the editor's requests in the cluster's history. */
 const userAgent = 'Swarmscope';
 
 /** The paths that ignore the displayed moment: event streams follow the present, and the history is always the same. */
@@ -272,7 +272,7 @@ class SessionTransport implements Transport {
     const whole = { ...this.#withHeaders(request), ...(signal && { signal }) };
     const response = await this.#request(whole);
     const { method, path } = request;
-    // A worker stands in only until a manager answers again.
+    // If a worker answered `/info`, try the other nodes, so that the views return to a manager as soon as one answers.
     if (path === '/info' && this.#current !== undefined && isOfNoManager(response)) {
       const cluster = await this.#session.open(this.#simulated);
       const other = (isUseless: typeof noManager) => this.#tryOtherNodes(cluster, this.#current, whole, isUseless);

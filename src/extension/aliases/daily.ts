@@ -1,4 +1,4 @@
-// biome-ignore-all lint/suspicious/noTemplateCurlyInString: shells write their arguments so
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: these strings are shell code with parameter expansions
 import type { Shell } from '../../terminal/aliases/shells';
 import { t } from '../../views/model/l10n';
 

@@ -29,8 +29,8 @@ async function save(aliases: Aliases): Promise<void> {
 }
 
 /**
- * If the text repeats the mistake in the talk's first alias, explains it and offers the fix. Returns undefined if the
- * user cancels.
+ * Warns if an alias passes Docker's table to another command, as `docker rmi $(docker images -a)` does, and offers the
+ * fix. Returns undefined if the user cancels.
  */
 async function confirmAliasText(text: string): Promise<string | undefined> {
   const mistake = mistakeIn(text);

@@ -3,14 +3,14 @@ import type { Shell } from '../../terminal/aliases/shells';
 import { aliasLine, functionLine } from '../../terminal/aliases/shells';
 import { dailyAliases } from './daily';
 
-/** The aliases from the talk (TALK-23) and the everyday aliases, as data and as text for four shells. */
+/** The shell aliases from the talk (TALK-23) and other everyday aliases, as data and as text for four shells. */
 
 export type { Shell } from '../../terminal/aliases/shells';
 export { shells } from '../../terminal/aliases/shells';
 
 export interface TalkAlias {
   readonly name: string;
-  /** The definition as the talk showed it, for a POSIX shell. */
+  /** The alias's original definition from the talk, for a POSIX shell. */
   readonly talk: string;
   readonly text: string;
 }

@@ -81,7 +81,10 @@ export class ActiveSwarm {
     return this.#started;
   }
 
-  /** Rejects while a real swarm has never answered. The model retries by itself, and the views show the cause. */
+  /**
+   * Starts the model on a real swarm, and rejects if the swarm has never answered. The model retries by itself, and the
+   * views show the cause.
+   */
   async #startReal(again: boolean): Promise<void> {
     const { model } = this.#options;
     if (again && model.state === 'failed') await model.refresh();
@@ -176,7 +179,7 @@ export class ActiveSwarm {
     return this.#switchTo(undefined, {});
   }
 
-  /** Lists everything again. During an outage, the last lists stay until the manager answers. */
+  /** Reloads all objects. During an outage, the views keep the old data until the manager answers. */
   async reconnect(): Promise<void> {
     if (this.#options.model.connection.outage) return this.#options.model.refresh();
     this.#options.model.stop();
@@ -196,7 +199,7 @@ export class ActiveSwarm {
     remember(names.real === undefined ? undefined : this.#place);
     await session.show(cluster);
     await this.start().catch((error: unknown) => {
-      // A real swarm that can't be listed stays connected, so that it can be diagnosed.
+      // Stay connected to a real swarm whose objects can't be listed, so that the user can diagnose it.
       if (names.real === undefined) throw error;
     });
   }

@@ -12,7 +12,7 @@ export class ConnectionNames {
 
   async of(place: RealTarget, transport: Transport): Promise<string> {
     const { label } = place;
-    // A context's name contains neither `:` nor `/`.
+    // A label with `:` or `/` is an address, because a Docker context's name contains neither.
     const wanted = (/[:/]/.test(label) && (await hostOf(place, transport))) || label;
     let name = wanted;
     for (let number = 2; (this.#labels.get(name) ?? label) !== label; number++) name = `${wanted} (${number})`;

@@ -6,12 +6,12 @@ import { lock } from '../../simulation/engine/listeners/lock';
 /** Poll intervals in wall-clock milliseconds: the owner's for handover requests, and the requester's for the reply. */
 const ownerPollInterval = 1_000;
 const replyPollInterval = 100;
-/** The time that an owner has to reply. An owner that stays silent is closing or hung. */
+/** The time that the owning window has to answer a handover request. A window that stays silent is closing or hung. */
 const replyTimeout = 7_000;
 
 interface HandoverRequest {
   readonly token: string;
-  /** True if the user demands the journal even while its owner is in use. */
+  /** True to take over the journal even while the window that owns it is in use. */
   readonly force: boolean;
 }
 
@@ -22,8 +22,9 @@ const files = (journal: string) => ({
 });
 
 /**
- * Locks a journal for this window, or returns undefined if its owner is in use. An unused owner hands it over on
- * request. With `force` any owner does, and a silent owner loses the lock, so that its later writes don't count.
+ * Locks a journal for this window, or returns undefined if the window that owns it is in use. An idle window hands the
+ * journal over on request. With `force` any window does, and an unresponsive one loses the lock, so that its later
+ * writes are ignored.
  */
 export async function takeJournal(journal: string, force: boolean, lost: () => void): Promise<HeldLock | undefined> {
   const { lock: place, wanted, used } = files(journal);

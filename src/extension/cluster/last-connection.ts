@@ -1,4 +1,4 @@
-// The key that stores a workspace's real swarm, so that a reloaded window doesn't show the simulation instead.
+// Remembers a workspace's real swarm, so that a reloaded window doesn't show the simulation instead.
 import type * as vscode from 'vscode';
 import { messageOf } from '../../api/errors';
 import { listDockerContexts } from '../../client/node/docker-contexts';
@@ -36,7 +36,7 @@ export async function resumeConnection(state: vscode.Memento, shown: ActiveSwarm
   try {
     await shown.start();
   } catch {
-    // The views show the failure, and the model retries.
+    // Ignore the error: the views show the failure, and the model retries.
     return;
   }
   if (shown.real !== undefined)

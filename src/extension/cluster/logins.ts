@@ -13,7 +13,8 @@ const CHOICES = 'swarmscope.loginChoices';
 const hasRegistry = (image: string): boolean => isImageReference(image) && !/^(sha256:)?[a-f\d]{64}$/.test(image);
 
 /**
- * The caller that sends logins. A program is never prompted: by default it sends the logins that the user has allowed.
+ * The caller's options for sending registry logins. A program is never prompted: by default it sends the logins that
+ * the user has allowed.
  */
 export interface Sender {
   readonly isProgram: boolean;

@@ -61,7 +61,7 @@ export function simulationOpener(host: OpenerHost): Opener {
       host.reopen();
     };
     takeover.lost = () => void lost();
-    /** Hands the swarm to another window, and follows it once this window is in use again. */
+    /** Hands the swarm to another window. When this window is used again, it mirrors that window's swarm. */
     const giveUp = async (release: HeldLock): Promise<void> => {
       log.info('another window takes this swarm over');
       await simulation?.checkpoint();
@@ -117,7 +117,7 @@ export function rememberPace(context: vscode.ExtensionContext, { speed, paused }
   if (text === remembered) return;
   remembered = text;
   void context.workspaceState.update(PACE, { speed, paused });
-  // If the write fails, the workspace state still has the pace.
+  // Ignore a failed write: the workspace state also stores the clock's speed and pause state.
   fs.writeFile(paceFile(journalPath(context)), text).catch(() => {});
 }
 
@@ -126,7 +126,7 @@ async function readPace(context: vscode.ExtensionContext, journal: string): Prom
     const { speed, paused } = JSON.parse(await fs.readFile(paceFile(journal), 'utf8'));
     if (typeof speed === 'number' && speed >= 0 && typeof paused === 'boolean') return { speed, paused };
   } catch {
-    // The file is missing or truncated: fall back to the pace that this window last saved.
+    // The file is missing or truncated: fall back to the clock settings that this window last saved.
   }
   return context.workspaceState.get<Pace>(PACE);
 }
@@ -247,7 +247,7 @@ async function isWindowAlive(): Promise<boolean> {
   return Promise.race([answer.then(() => true), late]);
 }
 
-/** Passes the lock of a swarm that was just taken over to the next call of the opener. */
+/** The lock of a swarm that was just taken over, kept until this window reopens the simulation. */
 interface PendingTakeover {
   held?: HeldLock | undefined;
   lost(): void;

@@ -162,7 +162,7 @@ export const simulationOpener: typeof machine.simulationOpener = ({ context, log
 /** Locks a file for this tab until the tab closes. Returns false if another tab holds the lock. */
 function lockFile(file: string): Promise<boolean> {
   const { locks } = (globalThis as { readonly navigator?: { readonly locks?: Locks } }).navigator ?? {};
-  if (!locks) return Promise.resolve(true); // Web Locks need HTTPS.
+  if (!locks) return Promise.resolve(true); // The Web Locks API is missing without HTTPS, so continue without a lock.
   return new Promise((resolve) => {
     void locks.request(`swarmscope ${file}`, { ifAvailable: true }, (lock) => {
       resolve(lock !== null);

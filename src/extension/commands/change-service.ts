@@ -53,7 +53,7 @@ export async function scaleService(
   const object = await target(app, 'service', input);
   if (!object) return undefined;
   const service = await app.client.services.inspect(object.id);
-  // Undo applies to this swarm, even after a switch.
+  // Bind the client to this swarm, so that Undo applies to it even if the editor shows another swarm by then.
   const { services } = app.session.clientForCommand();
   const before = replicas(service.Spec);
   const scale = async (count: number): Promise<number> => {
@@ -72,7 +72,7 @@ export async function scaleService(
       await send(app, input, now, scaled(now.Spec, before), t('Scaling {0} to {1}', object.name, before));
     },
   });
-  if (isGlobal(service.Spec)) scaled(service.Spec, 0); // Throws the CLI's error.
+  if (isGlobal(service.Spec)) scaled(service.Spec, 0); // For a global service, `scaled` throws the CLI's error.
   let count: number | undefined;
   if (input.form) {
     const wanted = input.text('replicas') ?? '';

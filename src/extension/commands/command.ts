@@ -30,11 +30,12 @@ export class CommandInput {
   /** The selected rows, if the command's row is among them. */
   readonly selected: readonly RowObject[];
 
-  /** The entries that a finding's button proposes for the command's list. */
+  /** The list entries, such as node labels, that a diagnosis suggests adding. */
   readonly proposed: readonly string[] = [];
 
   constructor(argument: unknown, selection?: unknown) {
-    // A history row carries its owner's object, but doesn't select it.
+    // Skip History rows: they carry their service or node as their object, but selecting one doesn't select that
+    // object.
     this.selected = selectedRows(argument, selection).flatMap(({ kind, object }) =>
       object?.type === kind ? object : [],
     );
@@ -63,12 +64,12 @@ export class CommandInput {
     return { isProgram: this.form !== undefined, withRegistryAuth: typeof given === 'boolean' ? given : undefined };
   }
 
-  /** Returns the confirmation of this command's change. */
+  /** Builds the confirmation prompt for this command's change. */
   asking(question: string, button?: string): Confirmation {
     return { question, button, isProgram: this.form !== undefined };
   }
 
-  /** Returns the confirmation of a removal, which the simulation asks for too. */
+  /** Builds the confirmation prompt for a removal, which is shown for the simulation too. */
   askingToRemove(question: string, warning: string): Confirmation {
     return { ...this.asking(question, t('Remove')), warning };
   }

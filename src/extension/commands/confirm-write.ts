@@ -1,4 +1,4 @@
-// Confirms each write to a real swarm with what the write did to a copy of that swarm.
+// Asks the user to confirm each write to a real swarm, and shows the write's effect on a simulated copy of that swarm.
 import * as vscode from 'vscode';
 import type { ProfileName } from '../../api';
 import { profileFor } from '../../api';
@@ -21,13 +21,16 @@ import { confirm } from '../ui/undo';
 import type { Findings } from './forecast-text';
 import { forecastText } from './forecast-text';
 
-/** A change to a swarm. It runs once more for its forecast, so it must have no other effect than its requests. */
+/**
+ * A function that changes a swarm. It is run an extra time for the forecast, so it must have no side effects besides
+ * its requests.
+ */
 export type Write<T = unknown> = (client: EngineClient) => Promise<T>;
 
 export interface Confirmation {
   readonly question: string;
   readonly button?: string;
-  /** An explanation above the forecast. A change that has one is confirmed in the simulation too. */
+  /** A warning shown above the forecast. A change with a warning needs confirmation in the simulation too. */
   readonly warning?: string;
   /** True for a program's call, which is never prompted. */
   readonly isProgram?: boolean;
@@ -72,7 +75,7 @@ export async function confirmDeployment(
   const findings = await tryOnCopy(app, client, async (options, show) => {
     show(deploymentChanges(options.cluster, loaded.config, stack, prune));
     const registry = await queryRegistries(client, loaded.config, options.cluster);
-    // A deployment from the editor offers to send the login.
+    // Assume that registry logins are sent, because the editor offers that when it deploys.
     const more = { registry, withRegistryAuth: true, translations: vscode.l10n.bundle };
     return trials.run('forecastDeployment', { ...options, ...deployment, ...more });
   });

@@ -1,4 +1,4 @@
-// Words the confirmation of a change to a real swarm.
+// Builds the text of the dialog that confirms a change to a real swarm.
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { formatMessage } from '../../formats/message';
@@ -12,7 +12,7 @@ import { t } from '../../views/model/l10n';
 
 export interface Findings {
   readonly changes: readonly Change[];
-  /** The events in the copy, or the reason why the change isn't checked. */
+  /** The change's effects on a simulated copy, or the reason why they couldn't be checked. */
   readonly forecast: Forecast | string;
 }
 

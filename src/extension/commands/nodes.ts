@@ -17,7 +17,7 @@ import { confirmWrite, sendWrite, undoWrite } from './confirm-write';
 type Done = { readonly node: string };
 type Added = { readonly ID: string; readonly Hostname: string };
 
-/** Changes the current spec of a node, and returns the former one. */
+/** Updates a node's current spec, and returns the previous spec. */
 async function updateNode({ nodes }: EngineClient, id: string, change: (spec: NodeSpec) => Partial<NodeSpec>) {
   const { Version, Spec } = await nodes.inspect(id);
   await nodes.update(id, Version.Index, { ...Spec, ...change(Spec) });

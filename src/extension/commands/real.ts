@@ -135,7 +135,7 @@ async function askAndConnect(app: App): Promise<{ label: string } | undefined> {
     async finish({ host, place: target = targetAt(host), readOnly }) {
       await app.connect(target, readOnly);
       const { label } = target;
-      // Don't remember an address with a password, which differs from its label.
+      // Don't remember an address that contains a password. Such an address differs from its label.
       if (label === target.endpoint.host)
         await globalState.update(ADDRESSES, [...new Set([label, ...recent])].slice(0, maxAddresses));
       return { label };

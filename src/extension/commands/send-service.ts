@@ -61,8 +61,8 @@ export async function sendService(
 }
 
 /**
- * Returns the version to send with an update. Every rollout step raises the version, so the stale one, which the engine
- * refuses, is returned only if another client changed the spec.
+ * Returns the service version to send with an update. Every rollout step raises the version, so this is the current
+ * one, unless another client changed the spec: then it is the old one, which the engine refuses.
  */
 async function versionOf(client: EngineClient, before: Service): Promise<number> {
   const now = await client.services.inspect(before.ID);

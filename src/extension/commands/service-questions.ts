@@ -125,7 +125,7 @@ export function settingQuestion(setting: Setting): Question {
       write: ([value], spec) => setting.write(value ?? '', spec),
     };
   }
-  // Hide the image's digest: left behind a changed tag, it would keep the old image.
+  // Hide the image's digest: if the user changed only the tag, the digest would still select the old image.
   const value = (spec: ServiceSpec) =>
     setting.key === 'image' ? setting.read(spec).replace(/(:[^/@]+)@.*/, '$1') : setting.read(spec);
   return { ...common, kind: 'input', value, check: setting.check, write: setting.write };
@@ -226,7 +226,7 @@ export function createQuestions(app: App) {
       : t('The swarm has no network yet, so other services won’t find this one by its name.');
   };
   let accepted: (Choice & { readonly text: string }) | undefined;
-  /** The typed flags that the settings menu's edits are based on. */
+  /** The spec of the typed options, as JSON, at the time when the user opened the settings menu. */
   let flags: string | undefined;
   let missing: readonly string[] = [];
   /** Returns the typed networks that must be created before the service. */
@@ -257,7 +257,7 @@ export function createQuestions(app: App) {
       const { spec, missingNetworks }: Choice = JSON.parse(picked);
       missing = missingNetworks;
       if (flagsOf(spec) !== flags) return spec;
-      // The settings stay when the user goes back for another name or image.
+      // Keep the settings when the user goes back to change the name or image.
       const { Image, Args } = container(spec);
       return inContainer({ ...before, Name: spec.Name }, { Image, ...(Args && { Args }) });
     },

@@ -11,7 +11,7 @@ export function registerDoctor(app: App): void {
   registerAll(app, [
     {
       id: 'diagnose',
-      // Don't wait for the lists: a swarm that is too sick to be listed needs the diagnosis most.
+      // Don't wait for the object lists: a swarm that can't even list them needs the diagnosis most.
       opens: false,
       async run() {
         const report = await tab.show().diagnose();

@@ -32,7 +32,7 @@ export interface Page {
   /** The current step, or the error that ended it. */
   readonly status: string;
   readonly hasFailed: boolean;
-  /** Says why the report no longer describes the swarm; empty while it does. */
+  /** The reason why the report is outdated; empty while it is current. */
   readonly outdated: string;
   readonly report?: PageReport | undefined;
 }

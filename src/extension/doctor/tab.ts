@@ -88,7 +88,7 @@ export class DoctorTab implements Tab {
       this.#hasSeenOutage = this.app.model.connection.outage !== undefined;
       const { client, real } = this.app;
       const swarm = await readForReport(client, { signal });
-      // A simulation's own state has its faults and files too, but takes long to load if it is large.
+      // A simulation's full state includes its faults and files, but is slow to load for a large swarm.
       const isSmall = real === undefined && swarm.tasks !== undefined && swarm.tasks.length <= maxExactTasks;
       const state = isSmall ? await client.lab.state() : undefined;
       return { swarm, diagnosis: await trials.run('fullReport', { swarm, state, host: timers, signal }) };
@@ -176,7 +176,7 @@ export class DoctorTab implements Tab {
     this.#setStatus(failure || (signal.aborted ? t('Cancelled.') : ''), failure !== '');
   }
 
-  /** Says that an outage has begun or ended since the swarm was read. */
+  /** Returns a notice if an outage has begun or ended since the report was made, or else an empty string. */
   get #outdated(): string {
     if (!this.#results) return '';
     const outage = outageTexts(this.app.model.connection);

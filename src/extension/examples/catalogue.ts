@@ -11,7 +11,7 @@ export interface Example {
   readonly update: { readonly service: string; readonly image: string };
 }
 
-/** The first example is the default. Their ports differ, so that several can run side by side. */
+/** The bundled example stacks. The first is the default. Their ports differ, so that several can run side by side. */
 export const examples: readonly Example[] = [
   {
     id: 'demo',

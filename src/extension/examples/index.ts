@@ -14,7 +14,8 @@ import { nextSteps, offerSteps } from './next-steps';
 import { registerStepLenses } from './step-lenses';
 
 /**
- * The clock's speed while an example starts, and when it applies, in wall-clock milliseconds. Most tasks start earlier.
+ * The clock's speed while an example starts. It applies from `after` to `until`, in wall-clock milliseconds. Most tasks
+ * have started before that.
  */
 const speedUp = { speed: 5, after: 2_000, until: 8_000 };
 

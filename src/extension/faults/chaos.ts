@@ -58,12 +58,12 @@ async function askSeed(): Promise<string | undefined> {
   return vscode.window.showInputBox({
     prompt: t('Seed: the same number repeats the same failures'),
     value: String(Math.floor(Math.random() * 1_000)),
-    ignoreFocusOut: true, // The page with the button regains the focus between two prompts.
+    ignoreFocusOut: true, // Keep the prompt open on focus loss: the page that started the command regains the focus between two prompts.
     validateInput: (text) => (/^\d{1,9}$/.test(text) ? undefined : t('Enter a whole number.')),
   });
 }
 
-/** A run with more tasks would keep the user waiting too long. */
+/** The most tasks in a chaos run. A larger run would keep the user waiting too long. */
 const maxTasks = 500;
 
 /** Returns all services or, in a large cluster, those that the user picks. */

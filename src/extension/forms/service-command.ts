@@ -197,7 +197,7 @@ const defaults: readonly (readonly [RegExp, string])[] = [
   [/^endpoint-mode$/, 'vip'],
 ];
 
-/** The key functions of the lists whose `-rm` flag removes all entries with a key. */
+/** For each list option, the function that returns an entry's key. The `-rm` flag removes all entries with that key. */
 const removedBy: Readonly<Record<string, (entry: string) => string>> = {
   secret: fieldOf('source'),
   config: fieldOf('source'),

@@ -13,7 +13,7 @@ export interface TypedService {
   readonly purpose: string | undefined;
   readonly spec: ServiceSpec;
   readonly resolvesImage: boolean;
-  /** The networks that the text names and the swarm lacks. The spec names them too. */
+  /** The networks that the typed text names but that don't exist yet. `spec` includes them. */
   readonly missingNetworks: readonly string[];
 }
 

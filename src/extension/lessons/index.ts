@@ -49,7 +49,7 @@ export function registerLessons(app: App): void {
       opens: false,
       async run(_, input) {
         const started = start(app, activeLesson, input);
-        // Links and buttons pass an argument like programs do, but their user needs to see the error.
+        // A link or button passes an argument, as a program does, but show the error because a user clicked it.
         return input.text('lesson') === undefined
           ? started.catch((error: unknown) => showError(app.log, error))
           : started;

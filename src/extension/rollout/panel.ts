@@ -215,7 +215,10 @@ export class RolloutPanel implements vscode.Disposable {
     }
   }
 
-  /** Tries a change on a copy. A later request from the same side cancels this one. */
+  /**
+   * Tries a change on a simulated copy of the swarm. A later request for the same side of the comparison cancels this
+   * one.
+   */
   async #runTrial({ side, asked, knobs, fails }: Extract<FromPage, { readonly knobs: Knobs }>): Promise<void> {
     const service = this.#currentService;
     if (!service) return;
@@ -296,7 +299,9 @@ function updateText(past: LabServicePast, start: string): string {
   return [clockTime(start), shortImage(image)].filter(Boolean).join(' · ');
 }
 
-/** Returns the spec to try and apply. If the change would replace no task, it forces a restart of all. */
+/**
+ * Returns the spec to preview and apply. If the change would replace no task, the spec forces a restart of all tasks.
+ */
 function planned(knobs: Knobs, spec: ServiceSpec): ServiceSpec {
   const changed = applyKnobs(knobs, spec);
   return replaces(changed, spec) ? changed : forced(changed);

@@ -33,7 +33,7 @@ export function say(message: Message): string {
 /** A diagnostic's quick fixes, with the range in which they are offered. */
 export interface FixOffer {
   readonly diagnostic: vscode.Diagnostic;
-  /** The diagnostic's own range, or that of a repeated finding merged into it. */
+  /** The diagnostic's own range, or the range of a duplicate finding that was merged into the diagnostic. */
   readonly range: vscode.Range;
   readonly fixes: readonly Fix[];
 }
@@ -47,7 +47,10 @@ export class StackDiagnostics implements vscode.Disposable {
   readonly #offers = new Map<string, { readonly version: number; readonly offers: readonly FixOffer[] }>();
   /** The other files that each document's checks read, such as its base file. */
   readonly #watches = new Map<string, FileWatch>();
-  /** The newest check of each document. An older one may have read other files before they changed. */
+  /**
+   * A token for each document's newest check. Older checks are discarded, because they may have read files that have
+   * changed since.
+   */
   readonly #turns = new Map<string, symbol>();
   readonly #subscriptions: vscode.Disposable[];
 

@@ -25,7 +25,7 @@ export const currentSwarm = ({ real, realLabel = real }: App): SwarmIdentity =>
 
 export interface Variables {
   readonly source: VariableSource;
-  /** The merged variables: the source's file overrides its typed values, and both override the editor's environment. */
+  /** The merged variables. The variables file overrides typed values, and both override the editor's environment. */
   readonly env: Environment;
   /** The source's label, such as `Variables: prod.env`. */
   readonly title: string;
@@ -77,7 +77,8 @@ export class StackVariables implements vscode.Disposable {
       );
       return { source, env: { ...given, ...own }, title: titleOf(name) };
     } catch (error) {
-      // The simulation doesn't need its `.env` file, and the diagnostics report errors in it.
+      // Ignore a missing or invalid `.env` file on the simulation: it is optional there, and the diagnostics report its
+      // errors.
       if (isSimulated && source.file === dotEnv) return { source, env: given, title: titleOf() };
       const problem = t('Swarmscope can’t read the variables in {0}: {1}', name, messageOf(error));
       return { source, env: given, title: titleOf(t('{0} (unreadable)', name)), problem };

@@ -14,9 +14,9 @@ export interface Answers {
   readonly variables: Readonly<Record<string, string>>;
   /** The sources of variables, keyed by swarm and stack file. */
   readonly sources: Readonly<Record<string, VariableSource>>;
-  /** The missing files that count as empty. */
+  /** The missing files that are treated as empty. */
   readonly files: readonly string[];
-  /** The stacks that *Run It Here* deployed. Their updates also go through it. */
+  /** The stacks that *Run It Here* deployed. Later deployments of these stacks also use *Run It Here*. */
   readonly stacks: readonly string[];
 }
 

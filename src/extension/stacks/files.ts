@@ -38,7 +38,7 @@ export async function chooseFile(documents: StackDocuments, call: StackCall): Pr
     .sort((a, b) => (a.description < b.description ? -1 : 1));
   const browse = { label: `$(folder-opened) ${t('Another file…')}`, description: '', uri: undefined };
   const title = call.stack === undefined ? t('Choose a stack file') : t('Choose the file of the stack {0}', call.stack);
-  // Enter alone must never deploy another stack's file under this stack's name.
+  // Order the list so that pressing Enter alone never deploys another stack's file under this stack's name.
   const items = call.stack === undefined ? [...others, browse] : [...own.map(item), browse, ...others];
   const picked = items.length > 1 ? await vscode.window.showQuickPick(items, { title }) : browse;
   if (!picked || picked.uri) return picked?.uri;

@@ -78,7 +78,7 @@ export function registerStacks(app: App, documents: StackDocuments): void {
     command('deployStack', (call) => deployOrUpdate(app, documents, call)),
     command('runHere', (call) => runHere(app, documents, call)),
     command('planStack', (call) => plans.run(call)),
-    // A plan's page passes its file, so that it is planned again at once.
+    // If a plan's page passed its stack file, plan that file again at once on the new cluster.
     command('choosePlanCluster', async (call) => (await choosePlanCluster(app)) && call.file && plans.run(call), false),
     command('chooseVariables', choose, false),
     command('choosePlanVariables', (call) => plans.chooseVariables(call)),

@@ -32,7 +32,7 @@ export class StackPlans implements vscode.Disposable {
   readonly #panels = new Map<string, vscode.WebviewPanel>();
   /** The inputs of the plan in each panel. */
   readonly #inputs = new Map<string, PlanInputs>();
-  /** The swarm of each file's last plan, and the variables whose defaults would replace its values. */
+  /** For each file's last plan: its swarm, and the variables whose defaults would replace running values. */
   readonly #last = new Map<string, { readonly swarm: SwarmIdentity; readonly defaulted: readonly string[] }>();
 
   constructor(
@@ -92,7 +92,7 @@ export class StackPlans implements vscode.Disposable {
       loaded,
       env,
       registry: await target.ask?.(loaded.config),
-      // A deployment from the editor offers to send the login.
+      // Assume that registry logins are sent, because the editor offers that when it deploys.
       withRegistryAuth: true,
       translations: vscode.l10n.bundle,
       cluster: target.cluster,
@@ -127,7 +127,7 @@ export class StackPlans implements vscode.Disposable {
         deploys: name === undefined && inputs.isCurrentSwarm && !app.readOnly,
         isUnwatched: name !== undefined && !snapshot && !inputs.isCurrentSwarm,
       };
-      // A new page loses its scroll position.
+      // Skip the redraw if nothing changed, because replacing the HTML loses the scroll position.
       if (shown === JSON.stringify(state)) return;
       shown = JSON.stringify(state);
       panel.title = changes.length > 0 ? t('Plan of {0} (outdated)', plan.stack) : t('Plan of {0}', plan.stack);

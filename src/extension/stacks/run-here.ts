@@ -97,7 +97,9 @@ export async function deployOrUpdate(
   return (again ? runHere : deploy)(app, documents, { ...call, file });
 }
 
-/** Loads a stack file and fills its gaps. With `fillsAll`, examples replace everything that is missing. */
+/**
+ * Loads a stack file and fills in its missing parts. With `fillsAll`, everything that is missing gets an example value.
+ */
 function loadCompleted(file: vscode.Uri, env: CompleteStack['env'], fillsAll: boolean): Promise<CompleteStack> {
   const name = nameOf(file);
   return completeStack(

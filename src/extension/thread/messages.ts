@@ -28,7 +28,7 @@ export type ToTrials =
     };
 
 export type FromTrials =
-  /** Calls the function behind a run's stub number `stub`. */
+  /** Asks the main thread to call a callback from a trial's arguments. `stub` is the callback's index. */
   | {
       readonly kind: 'call';
       readonly id: number;

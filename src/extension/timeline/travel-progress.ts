@@ -4,8 +4,8 @@ import type { App } from '../app';
 import { notifyProgress } from '../ui/notify';
 
 /**
- * The delay before a progress notification, in wall-clock milliseconds. Until then, only the timeline shows that names
- * are loading.
+ * The delay before a progress notification, in wall-clock milliseconds. Until then, only the timeline shows that the
+ * moment is still loading.
  */
 const progressDelay = 2_000;
 /** The interval between polls of the loading progress, in wall-clock milliseconds. */

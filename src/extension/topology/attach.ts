@@ -51,7 +51,7 @@ export async function attachNewNetwork(app: App, name: string, services: readonl
   return true;
 }
 
-/** Changes a service's current spec, and returns the former one. */
+/** Updates a service's current spec, and returns the previous spec. */
 async function update({ services }: EngineClient, id: string, change: (spec: ServiceSpec) => ServiceSpec) {
   const { Version, Spec } = await services.inspect(id);
   await services.update(id, Version.Index, change(Spec));

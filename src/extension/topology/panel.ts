@@ -26,7 +26,10 @@ export class TopologyPanel implements vscode.Disposable {
   /** Resolves when the page has loaded. */
   readonly shown: Promise<void>;
   #isShown = (): void => {};
-  /** True if the cluster was sent before the page's `ready`. VS Code queues messages until a new page has loaded. */
+  /**
+   * True if the cluster's data was sent before the page's `ready` message. VS Code queues messages until a new page has
+   * loaded.
+   */
   #isSent = true;
 
   constructor(app: App, panel: vscode.WebviewPanel) {

@@ -51,7 +51,7 @@ export function registerTrees(app: App, { names }: StackDocuments): (view: TreeN
       async run(_, input) {
         try {
           await app.start(true);
-          // For a past moment, only the lists may be loaded.
+          // For a past moment, only the object lists may be available so far.
           await (session.listsOnly ? model.refreshLists() : model.refresh());
         } catch (error) {
           if (input.form || !model.connection.outage) throw error;

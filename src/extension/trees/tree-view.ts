@@ -34,7 +34,10 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
   readonly #disposables: vscode.Disposable[];
   #ageTimer: ReturnType<typeof setTimeout> | undefined;
   #refreshTimer: ReturnType<typeof setTimeout> | undefined;
-  /** The rows whose hovers name an outage, with that text. VS Code keeps a hover until its row is refreshed. */
+  /**
+   * The rows whose hovers contain an outage notice, with that notice. VS Code caches a hover until its row is
+   * refreshed.
+   */
   readonly #notedHovers = new Map<TreeElement, string>();
   #refreshed = 0;
   #note = '';
@@ -68,7 +71,8 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
     try {
       if (!element) await this.#app.start().then(() => this.source.prepare?.());
     } catch {
-      // `start` reports its own failure, and the welcome text offers remedies. An outage has a row.
+      // `start` reports its own failure, and the empty view's welcome text offers remedies. An outage is shown as a row
+      // instead.
       if (!this.#app.model.connection.outage) return [];
     }
     return this.rows.children(element);

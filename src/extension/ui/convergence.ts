@@ -9,8 +9,8 @@ import { notify } from './notify';
 import { notifyWithUndo } from './undo';
 
 /**
- * The time to wait for a sick service, in cluster milliseconds. A user waits less, as the service's row still shows its
- * state.
+ * The time to wait for an unhealthy service, in cluster milliseconds. It is shorter for a user, who can still see the
+ * state in the service's row.
  */
 const sickTimeouts = { person: 10_000, program: 120_000 };
 

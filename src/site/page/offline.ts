@@ -1,6 +1,6 @@
 /** The service worker. It caches the site's files, so that later visits work offline. */
 
-/** The build inserts the site's files, and a mark that changes with their content. */
+/** The site's files, inserted by the build along with a version string that changes with their content. */
 declare const SITE_FILES: readonly string[];
 declare const SITE_MARK: string;
 

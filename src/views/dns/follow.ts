@@ -21,14 +21,17 @@ export interface FollowOptions<Shown> {
   readonly options: (signal: AbortSignal) => Promise<AskOptions>;
   /** The minimum wall time between two polls, in milliseconds. */
   readonly rest: number;
-  /** Receives the current answer after each poll, and the reason if it can't be renewed. */
+  /** Receives the current answer after each poll, and the reason if the answer can't be updated. */
   readonly show: (shown: Shown, halted?: string) => void;
 }
 
-/** Repeats a query only when a lookup shows a change, since a query may send a request or fill a client's cache. */
+/**
+ * Keeps a DNS answer current. Repeats the full query only when a plain lookup shows a change, because the query may
+ * send a request or fill a client's cache.
+ */
 export function followAnswer(answer: Answer, caches: ClientCaches, how: FollowOptions<Answer>): Follower {
   const { question } = answer;
-  // A lookup ignores ports and caches, so only some fields of its first result are comparable.
+  // A plain lookup ignores ports and caches, so only some fields of its first result can be compared with the answer.
   const parts = question.port === undefined && question.cache === 'none' ? undefined : ['targets', 'behind', 'address'];
   let seen: string | undefined;
   const serviceIn = ({ directory }: AskOptions) => directory.state.services.get(answer.service ?? '');
@@ -95,7 +98,10 @@ function goneText(container: string, { directory }: AskOptions): string {
     : t('{0} is gone, so this answer no longer follows the swarm.', name);
 }
 
-/** Calls `renew` whenever a `NameWatch` polls, which covers late gossip. `renew` returns the reason if it fails. */
+/**
+ * Calls `renew` whenever a `NameWatch` polls, so that changes delayed by gossip are seen too. `renew` returns the
+ * reason if it fails.
+ */
 function follow<Shown>(
   question: Question,
   { options, rest, show }: FollowOptions<Shown>,

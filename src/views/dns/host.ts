@@ -264,7 +264,7 @@ export class DnsHost {
 
   /** Runs a query from a container: for its service's name, or else for its own name. */
   async #askFrom(container: string, options: AskOptions): Promise<void> {
-    // A row identifies a task by its container, but a real swarm's queries need the task's ID.
+    // A tree row identifies a task by its container ID, but a query on a real swarm needs the task ID.
     const task = options.directory.state.tasks
       .values()
       .find(({ Status }) => Status.ContainerStatus?.ContainerID === container);
@@ -410,7 +410,7 @@ export class DnsHost {
     this.#unwatch();
     this.#watch = new NameWatch(question, {
       changed: () => this.#refreshSoon(),
-      // Each poll lists all containers and copies a real swarm, so space the polls out.
+      // Each poll lists all containers and, for a real swarm, copies it, so space the polls out.
       rest: (this.#environment.real ? 2_000 : 0) + this.#askers.length / 10,
       findAsker: async () => {
         const options = await this.#options();

@@ -38,7 +38,7 @@ export interface Target {
   readonly behind?: readonly Target[];
 }
 
-/** A button that fixes a cause. Services and networks are given by ID. */
+/** A button that fixes the cause of a DNS failure. Services and networks are given by ID. */
 export type Fix = { readonly label: string } & (
   | { readonly kind: 'ask'; readonly change: Partial<Question> }
   | { readonly kind: 'connect'; readonly service: string; readonly network: string }
@@ -53,7 +53,7 @@ export type Fix = { readonly label: string } & (
 
 export interface Cause {
   readonly text: string;
-  /** The cause in a few words, for the history. */
+  /** The failure's cause in a few words, for the history list. */
   readonly brief?: string;
   readonly advice?: string;
   readonly fixes?: readonly Fix[];
@@ -147,7 +147,7 @@ export interface Answer {
   readonly service?: string;
   /** The wall time of the answer, in milliseconds. Earlier releases didn't store it. */
   readonly answeredAt?: number;
-  /** The original result, set once the answer was updated to follow the swarm. */
+  /** The original result, set once the answer has been updated after a change in the swarm. */
   readonly first?: { readonly result: string; readonly ends: readonly Target[] };
   /** Absent in answers that earlier releases stored. */
   readonly finding?: Finding;
@@ -172,7 +172,7 @@ export type ToPage =
       readonly selected: string;
       readonly names: readonly string[];
       readonly history: readonly (Answer & { readonly result: string })[];
-      /** The reason why the displayed answer currently doesn't follow the simulation. */
+      /** The reason why the displayed answer isn't being updated at present. */
       readonly halted?: string;
       /** True while a query is running. */
       readonly busy: boolean;

@@ -47,7 +47,8 @@ export const replyOf = ({ rcode, answers }: Pick<LabDnsLookup, 'rcode' | 'answer
 });
 
 export function queryContextOf(asker: Asker, { resolver, directory }: AskOptions): QueryContext {
-  // A real swarm's copy knows only the managers' lists, so a lookup would add nothing.
+  // Skip extra lookups on a real swarm's copy: it knows only the objects that the managers list, so they would add
+  // nothing.
   const lookUp = async (name: string, type: string) =>
     resolver.real ? [] : (await resolver.lookUp({ from: asker.id, name, type })).answers.map(({ data }) => data);
   return { asker, directory, lookUp, isExpected: resolver.real !== undefined };
@@ -101,7 +102,7 @@ export async function askDns(
       view,
     );
   }
-  // A copy can't know what the servers outside a real swarm answer.
+  // A real swarm's copy can't know what external DNS servers answer, so its NXDOMAIN is uncertain.
   const isOpen = view.isExpected && first.reply.rcode === 'NXDOMAIN';
   return {
     question,

@@ -45,7 +45,7 @@ export function expectedResolver(real: RealSwarm, model: ClusterModel, signal?: 
       const { reply, troubles } = await dns(request);
       return { rcode: reply.rcode, answers: reply.answers, troubles, now: model.now() };
     },
-    // Reports a paused clock: answers change only with the swarm's objects, so a watch needs no timer.
+    // Reports a paused clock: answers change only when the swarm's objects do, so a DNS watch needs no timer.
     clock: async () => ({ now: model.now(), paused: true, speed: 1 }),
     containers: async () =>
       model.objects.tasks
@@ -86,7 +86,7 @@ export async function compareWithExpected(
   const answers = got.answers.map((data) => ({ name, type, ttl: 0, data }));
   const reply = replyOf({ rcode: got.rcode as DnsRcode, answers });
   const found = await findingOf(expected.question, { reply }, { ...view, isExpected: false });
-  // The job on the real swarm saw only addresses, not the tasks behind a VIP.
+  // Drop the tasks behind a VIP, because the query on the real swarm saw only addresses.
   const targets = found.targets.map(({ behind: _, ...target }) => target);
   const addresses = targets.map(({ address, owner }) => `${address} (${owner})`).join(', ');
   const hasVip = found.targets.some(({ behind }) => behind);

@@ -15,7 +15,7 @@ import { replyOf, textWithOwners } from './queries';
 
 /** Polling delays in wall milliseconds: short after a change, then longer while gossip is pending. */
 const delays = { debounce: 60, fastest: 200, slowest: 5_000, atMost: 2 ** 30 } as const;
-/** The virtual time after which a watch stops waiting for gossip, which a fault must be blocking. */
+/** The virtual time after which a DNS watch stops waiting for gossip, and assumes that a fault blocks it. */
 const gossipTimeout = 60 * second;
 const maxLines = 200;
 

@@ -16,14 +16,17 @@ export class AssumedImages {
   readonly #onFound: (services: ReadonlySet<string>) => void;
   readonly #assumed = new Map<string, boolean>();
 
-  /** `found` is called with the services whose images are only assumed. */
+  /** `found` is called with the services whose images the simulation doesn't know. */
   constructor(client: EngineClient, objects: ClusterState, found: (services: ReadonlySet<string>) => void) {
     this.#client = client;
     this.#objects = objects;
     this.#onFound = found;
   }
 
-  /** Returns true if a container's image is only assumed to work. An image described by a label isn't assumed. */
+  /**
+   * Returns true if the simulation doesn't know a container's image, and only assumes that it works. False if a label
+   * describes the image.
+   */
   has({ Image = '', Labels }: ContainerSpec = {}): boolean {
     return !Labels?.[descriptionLabel] && this.#assumed.get(Image) === true;
   }

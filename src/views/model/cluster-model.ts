@@ -67,12 +67,12 @@ export class ClusterModel {
   /** True if the present changed while an earlier moment was shown. */
   #missed = false;
   #refreshing: Promise<void> | undefined;
-  /** Called once everything except a large cluster's tasks is listed, or the manager turns out not to answer. */
+  /** Resolves `start`. Called once everything but a large cluster's tasks is loaded, or an outage is detected. */
   #opened = (): void => {};
   #abort: AbortController | undefined;
   #streams: AbortController | undefined;
   #requests = 0;
-  /** True if only the managers' store is listed, because the rest of the displayed moment isn't known yet. */
+  /** True if only the managers' objects are loaded, because the rest of a past moment isn't available yet. */
   #listsOnly = false;
   /** Removed objects that listeners haven't been notified of yet. */
   #gone: Change = noChange();
@@ -97,7 +97,7 @@ export class ClusterModel {
     return this.#state;
   }
 
-  /** Says whether the lists are current. A change of it, or of the lists' age, is emitted as a change of the clock. */
+  /** Returns the connection's state. A change of that state, or of the data's age, is emitted as a clock change. */
   get connection(): Connection {
     return this.#watch.state;
   }
@@ -167,7 +167,7 @@ export class ClusterModel {
     this.#client.lab.clock().catch(() => abort.signal.aborted || this.#watch.expectAnswer());
     this.#stale = StaleSet.everything();
     try {
-      // An outage resolves this promise before the listing rejects.
+      // During an outage, this promise resolves before the refresh rejects, so `start` doesn't throw.
       await new Promise<void>((done, fail) => {
         this.#opened = done;
         this.#refresh().then(done, fail);
@@ -296,7 +296,7 @@ export class ClusterModel {
       try {
         for await (const message of open()) {
           if (signal.aborted) return;
-          // An earlier moment doesn't change, so only note the missed event.
+          // A past moment doesn't change, so only record that an event was missed.
           if (this.#clock?.present) this.#missed = true;
           else if (take(message)) this.#refreshSoon();
         }
@@ -342,18 +342,18 @@ export class ClusterModel {
   }
 
   #retryAfter(delay: number): void {
-    this.#stale = StaleSet.everything(); // The failed refresh left its objects stale.
+    this.#stale = StaleSet.everything(); // Reload everything, because the failed refresh didn't update its objects.
     this.#timer.cancel();
     this.#timer.scheduleThrottled(delay);
   }
 
-  /** Marks the lists as old or unread, and schedules a retry. */
+  /** Records an outage: marks the data as old or never read, and schedules a retry. */
   #lose(outage: Outage): void {
     const isNews = JSON.stringify(outage) !== JSON.stringify(this.connection.outage);
     this.#watch.lose(outage);
     this.#retryAfter(this.#clock ? delays.reconnect : retryPause(this.#retries++));
     if (!this.#clock) {
-      // Each attempt to reopen a stream would be another SSH login.
+      // Close the streams, because each attempt to reopen one could be another SSH login.
       this.#streams?.abort();
       if (this.connection.kind === 'unread') [this.#state, this.#failure] = ['failed', wordsOf(outage)[1]];
     }
@@ -361,7 +361,7 @@ export class ClusterModel {
     if (isNews) this.redraw();
   }
 
-  /** Records that the manager answered. After an outage, only a complete listing makes the lists current. */
+  /** Records that the manager answered. After an outage, only a complete refresh makes the data current again. */
   #confirm(isComplete: boolean): void {
     const { outage } = this.connection;
     if (outage && !isComplete) return;
@@ -371,7 +371,7 @@ export class ClusterModel {
     this.#state = 'running';
     if (this.#streams?.signal.aborted) {
       this.#subscribe();
-      this.touchAll(); // Changes since this listing began had no events.
+      this.touchAll(); // The event streams were closed, so changes during this refresh were missed.
     }
     this.redraw();
   }
@@ -395,7 +395,7 @@ export class ClusterModel {
   async #list(abort: AbortController): Promise<void> {
     const stale = this.connection.outage ? StaleSet.everything() : this.#stale;
     this.#stale = new StaleSet();
-    // Only a real swarm needs guessing: a simulation names the services whose tasks changed.
+    // Guess the affected services only on a real swarm: a simulation reports the services whose tasks changed.
     if (!this.#clock) stale.addAffectedServices(this.objects);
     this.#requests++;
     this.#timer.throttle(delays.apart);
@@ -439,7 +439,7 @@ export class ClusterModel {
         : undefined,
       clockRead,
     ]).catch(async (error: unknown) => {
-      // A simulation's time runs on without a leader.
+      // Update the clock even if the listing failed: a simulation's time keeps running without a leader.
       const clock = await clockRead;
       if (clock && !abort.signal.aborted && this.#takeClock(clock)) this.redraw();
       throw error;
@@ -471,13 +471,14 @@ export class ClusterModel {
   #takeInfo({ Name, SystemTime, Swarm: { LocalNodeState, ControlAvailable } }: SystemInfo): void {
     this.#name = Name;
     this.#skew = Date.parse(String(SystemTime)) - Date.now() || 0;
-    // A real manager that restarts isn't back in its swarm at once. Its lists stay, and their requests give the reason.
+    // A restarted real manager takes a while to rejoin its swarm. Treat it as active, so that the old data stays and
+    // the failing list requests report the cause.
     const isAway = !this.#clock && this.objects.nodes.size > 0 && /^(pending|error|locked)$/.test(LocalNodeState);
     if (ControlAvailable || isAway) this.#swarm = 'active';
     else this.#swarm = LocalNodeState === 'active' ? 'worker' : LocalNodeState;
   }
 
-  /** Stores a simulation's clock. Returns true if its pace or the displayed moment changed. */
+  /** Stores a simulation's clock. Returns true if its speed, its pause state or the displayed moment changed. */
   #takeClock(clock: LabClock): boolean {
     const known = this.#clock;
     this.#clock = clock;
@@ -490,8 +491,8 @@ export class ClusterModel {
   }
 
   /**
-   * Tracks changed services. A real swarm's are polled until stable, since counts and tasks are listed at different
-   * times.
+   * Tracks changed services. On a real swarm they are polled until stable, because task counts and tasks are listed at
+   * different times.
    */
   #trackChanges(changed: ReadonlySet<string>, looked: ReadonlySet<string> | 'all'): void {
     if (this.#clock) {
@@ -559,14 +560,12 @@ export class ClusterModel {
       for (const id of settling) this.#stale.watched.add(id);
       if (restless || bridge) return;
       if (this.#swarm !== 'active') this.#stale = StaleSet.everything();
-      this.#stale.services = 'all'; // List the counts. Tasks follow where the counts differ.
+      this.#stale.services = 'all'; // Reload the task counts. Tasks are reloaded only where they differ.
       this.#stale.nodes = true;
     });
   }
 
-  /**
-   * Returns true while docker_gwbridge is missing. Engines create it shortly after joining a swarm, without an event.
-   */
+  /** Returns true while docker_gwbridge is missing. Engines create it soon after joining a swarm, with no event. */
   get #lacksBridge(): boolean {
     if (this.#swarm !== 'active' || this.#clock?.present || this.#bridgePolls > maxBridgePolls) return false;
     return !this.objects.networks.values().some(({ Name }) => Name === 'docker_gwbridge');

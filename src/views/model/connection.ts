@@ -3,14 +3,17 @@ import { isRefusal } from '../../client/transport';
 import { NoAnswer, withTimeout } from '../../diagnosis/requests';
 import { t } from './l10n';
 
-/** The reason why the manager doesn't confirm the lists. */
+/** The reason why the manager doesn't answer, so that the displayed data may be old. */
 export interface Outage {
   readonly cause: 'no-quorum' | 'no-leader' | 'locked' | 'silent' | 'unreachable' | 'refused';
   /** The error's message, without gRPC's prefix. */
   readonly error: string;
 }
 
-/** Says whether the model's lists are current. `since` is their last confirmation, in wall milliseconds. */
+/**
+ * The state of the model's data: current, old or never read. `since` is the time when it was last known to be current,
+ * in wall milliseconds.
+ */
 export type Connection =
   | { readonly kind: 'current'; readonly outage?: undefined }
   | { readonly kind: 'old'; readonly outage: Outage; readonly since: number }
@@ -18,13 +21,16 @@ export type Connection =
 
 /** Delays in wall milliseconds. A hanging manager is noticed after `silence` plus `patience` at most. */
 const delays = {
-  /** The time without a confirmation after which a probe is sent. The model's slowest poll comes earlier. */
+  /**
+   * The time without an answer from the manager after which a probe is sent. It is longer than the model's slowest
+   * poll.
+   */
   silence: 17_000,
-  /** The same for a swarm that was never read. */
+  /** The time after which a probe is sent to a swarm that has never answered. */
   firstSilence: 4_000,
   /** The timeout of a probe. */
   patience: 8_000,
-  /** The step in which an age below a minute is shown. */
+  /** The granularity of the displayed data age while it is below a minute. */
   ageStep: 5_000,
 };
 
@@ -70,7 +76,7 @@ export interface OutageTexts {
   readonly text: string;
 }
 
-/** Returns the words that a view shows while the manager doesn't confirm its data. Otherwise returns undefined. */
+/** Returns the texts that a view shows during an outage, or undefined if there is no outage. */
 export function outageTexts(connection: Connection): OutageTexts | undefined {
   if (!connection.outage) return undefined;
   const [cause, reason] = wordsOf(connection.outage);
@@ -97,10 +103,13 @@ interface WatchListener {
   onAged(): void;
 }
 
-/** Holds the state of the connection, and probes a real swarm's manager when no listing has confirmed it for a while. */
+/** Holds the state of the connection, and probes a real swarm's manager when no listing has succeeded for a while. */
 export class ConnectionWatch {
   #state: Connection = { kind: 'unread' };
-  /** Undefined for a simulation, which reports every change and so is current until a listing fails. */
+  /**
+   * The time of the manager's last answer. Undefined for a simulation, which reports every change and so is current
+   * until a listing fails.
+   */
   #confirmedAt: number | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
 

@@ -22,7 +22,7 @@ export class DataListing {
   #objects: readonly DataObject[] = [];
   #timer: ReturnType<typeof setTimeout> | undefined;
   #begun = 0;
-  /** Listings with a number up to this value are outdated. */
+  /** The sequence number up to which listings are outdated, and their results are ignored. */
   #taken = 0;
 
   constructor(

@@ -17,7 +17,10 @@ const stallTimeout = 10 * 60_000;
 export interface FollowOptions {
   /** True to stop when all tasks first run, without the verification period. */
   readonly untilRunning?: boolean;
-  /** The cluster milliseconds for which the remaining services may be sick, since one may be waiting for another. */
+  /**
+   * The time for which the remaining services may stay unhealthy, in cluster milliseconds, since one may be waiting for
+   * another.
+   */
   readonly sickTimeout: number;
   readonly signal?: AbortSignal;
   readonly report?: (text: string) => void;
@@ -105,7 +108,7 @@ function failure({ services, failures }: Pick<Verdict, 'services' | 'failures'>)
   return { outcome: 'failed', text: sentences.join(' ').trim(), service };
 }
 
-/** Returns the result for healthy services, which may still have been rolled back or run nowhere. */
+/** Returns the result once all services have settled. It isn't `ready` if one was rolled back or runs on no node. */
 function success(services: readonly WatchedService[]): FollowResult {
   const failures = services.flatMap((followed) =>
     followed.state.findings

@@ -11,7 +11,7 @@ import { shortfallText } from './resources';
 
 /** The interval for rechecking findings that depend on time, and the longest slice of work, in wall milliseconds. */
 const pace = { again: 3_000, slice: 8 };
-/** A service with more tasks than this is diagnosed from a sample of its troubled slots. */
+/** A service with more tasks than this is diagnosed from a sample of the slots that have problems. */
 const maxTasks = 2_000;
 
 /** Converts the model's objects to the input of the diagnosis. */
@@ -57,7 +57,7 @@ export class Health {
   readonly #due = new Set<string>();
   readonly #unsettled = new Set<string>();
   #timer: ReturnType<typeof setTimeout> | undefined;
-  /** The shortfalls found since the last change, by service, node and reservation. */
+  /** A cache of the resources that pending tasks lack, by service, node and reservation. Each change clears it. */
   #room: { readonly swarm: Observation; readonly texts: Map<string, string | undefined> } | undefined;
 
   constructor(
@@ -81,7 +81,7 @@ export class Health {
     return [...this.#states.keys()].filter((id) => this.of(id)).length;
   }
 
-  /** Says how much is missing on the best node, if a task waits for nothing but room. */
+  /** Describes the resources that a pending task lacks on its best node, if resources are the only obstacle. */
   shortfallOf(task: Task): string | undefined {
     const { objects } = this.model;
     const service = objects.services.get(task.ServiceID ?? '');
@@ -97,7 +97,7 @@ export class Health {
     return texts.get(key);
   }
 
-  /** Returns the shortfall of a service's first task that waits for room. */
+  /** Describes the lacking resources of a service's first task that is pending for that reason. */
   shortfallOfService(id: string): string | undefined {
     const waiting = this.model.objects.tasksOfService(id).find((task) => this.shortfallOf(task));
     return waiting && this.shortfallOf(waiting);
@@ -110,7 +110,7 @@ export class Health {
 
   /** Diagnoses the changed and unsettled services. Call it after their tasks are listed. */
   diagnose(): void {
-    // Old lists are no evidence that a task has lasted.
+    // Skip the diagnosis during an outage: old data doesn't show how long a task has stayed in its state.
     if (this.model.connection.outage) return;
     this.touch(this.#unsettled);
     this.#diagnoseDue();

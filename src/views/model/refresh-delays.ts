@@ -5,7 +5,7 @@ export const refreshDelays = {
   /** The minimum time between the starts of two refreshes. */
   apart: 250,
   /**
-   * The polling interval for a real swarm's unsettled tasks, which have no events, and how long it applies after a
+   * The polling interval for a real swarm's unsettled tasks, which have no events. It applies for `livelyFor` after a
    * change.
    */
   lively: 700,
@@ -14,7 +14,10 @@ export const refreshDelays = {
   slow: 4_000,
   /** The polling interval for a settled real swarm. */
   idle: 15_000,
-  /** The retry delays after a broken stream or refused listing: for the first failure, and for a simulation's next. */
+  /**
+   * The retry delay after the first broken stream or refused listing. `reconnect` is the delay after later failures on
+   * a simulation.
+   */
   again: 250,
   reconnect: 1_000,
 };

@@ -8,7 +8,7 @@ export interface Remedy {
   /** The command's ID, without the prefix `swarmscope.`. */
   readonly command: string;
   readonly label: string;
-  /** The labels that the finding names, and its node unless the user has to choose one. */
+  /** The node labels that the finding suggests. `node` is their node, and is absent if the user must choose one. */
   readonly entries?: readonly string[];
   readonly node?: string;
 }
@@ -18,7 +18,8 @@ export function remediesOf(
   { code, command = '', task, mayRollBack }: Partial<Pick<Finding, 'code' | 'command' | 'task' | 'mayRollBack'>>,
   service?: Service,
 ): Remedy[] {
-  // A stack's service has a plan as its command, and the forms still change it at once.
+  // For a stack's service, the finding suggests `swarmscope plan`. Treat that as an update, since the forms change the
+  // service directly.
   const update = service && /^(?:docker service update|swarmscope plan) (.*)/.exec(command)?.[1];
   const isRollback =
     service?.PreviousSpec !== undefined && (mayRollBack || command.startsWith('docker service rollback '));

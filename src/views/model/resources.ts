@@ -22,7 +22,7 @@ export function resourceFacts(objects: ClusterState, node: Node): (readonly [str
   ];
 }
 
-/** Says how much a waiting task lacks on its best node, as in `swarm-2 lacks 0.5 CPU + 2GiB`. */
+/** Describes the resources that a pending task lacks on its best node, as in `swarm-2 lacks 0.5 CPU + 2GiB`. */
 export function shortfallText({ node, nanoCPUs, memoryBytes, generic }: Shortfall): string {
   const amounts = [
     nanoCPUs > 0 && `${formatCpus(nanoCPUs)} CPU`,

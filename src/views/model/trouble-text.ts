@@ -3,13 +3,13 @@ import { describeTrouble } from '../../diagnosis/causes';
 import { formatMessage } from '../../formats/message';
 import type { Translate } from './l10n';
 
-/** Returns true if a healthy swarm has this trouble too, so that it harms only some applications. */
+/** Returns true if a network problem also occurs in a healthy swarm, and harms only some applications. */
 export const isByDesign = (trouble: Trouble): boolean =>
   trouble.kind === 'idle-timeout'
     ? !trouble.isDropped
     : trouble.kind === 'hidden-client' || trouble.kind === 'kept-connection';
 
-/** Returns the cause of a trouble and its fix, as plain text. */
+/** Returns a network problem's cause and fix, as plain text. */
 export function troubleText(trouble: Trouble, t: Translate): { readonly cause: string; readonly fix: string } {
   const { cause, fix } = describeTrouble(trouble);
   return { cause: formatMessage(cause, t), fix: formatMessage(fix, t) };

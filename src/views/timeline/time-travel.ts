@@ -9,7 +9,10 @@ const frameInterval = 250;
 /** The speed that "as fast as possible" means during playback, where changes should stay visible. */
 const maxPlaybackSpeed = 600;
 
-/** The wall milliseconds to wait for a whole moment. After that its lists count as shown, and the rest follows. */
+/**
+ * The time to wait for a past moment's full state, in wall milliseconds. After that, the object lists count as shown,
+ * and the rest loads in the background.
+ */
 const loadTimeout = 1_000;
 
 interface TimeTravelOptions {
@@ -101,7 +104,7 @@ export class TimeTravel {
     await this.#going;
   }
 
-  /** Stops loading the rest of the moment, and keeps its lists. */
+  /** Stops loading the past moment's full state, and keeps showing its object lists. */
   stopLoading(why: string): void {
     if (!this.#following) return;
     this.#loadAbort?.abort();
@@ -139,7 +142,7 @@ export class TimeTravel {
     }
   }
 
-  /** Shows those lists of a moment that are available at once. */
+  /** Shows those object lists of a past moment that are available at once. */
   async #showLists(moment: string): Promise<void> {
     if (!readMoment(moment)) throw new Error(`${moment} isn't a valid RFC 3339 time`);
     this.#options.session.moment = moment;
@@ -148,7 +151,7 @@ export class TimeTravel {
     this.#notify();
   }
 
-  /** Replays a cluster up to the moment, to get its full state. If that fails, the lists stay. */
+  /** Replays the history up to a past moment, to get its full state. If that fails, the object lists stay visible. */
   async #loadFully(moment: string, signal: AbortSignal): Promise<void> {
     const { client, session } = this.#options;
     this.#following = true;
@@ -284,7 +287,10 @@ function timeOf(moment: string): number {
   return parseTimestamp(moment.split('/')[0]!);
 }
 
-/** Compares two moments. A moment without an entry count comes after all entries at its time. */
+/**
+ * Compares two moments of the form `time/count`. A moment without a count of journal entries comes after all entries at
+ * its time.
+ */
 function compare(a: string, b: string): number {
   const entries = (moment: string) => Number(moment.split('/')[1] ?? Number.MAX_SAFE_INTEGER);
   return timeOf(a) - timeOf(b) || entries(a) - entries(b);

@@ -16,7 +16,7 @@ import { pageStrings } from './strings';
 
 /** The number of objects per message, which takes two or three milliseconds to pack. */
 const objectsPerMessage = 800;
-/** The number of unacknowledged messages, which is enough for the first diagram of most clusters. */
+/** The limit on unacknowledged messages to the webview. It is enough for the first diagram of most clusters. */
 const maxInFlight = 5;
 /** Changes within this many milliseconds are sent together. */
 const batchDelay = 60;
@@ -141,7 +141,7 @@ export class TopologyHost {
     }
   }
 
-  /** Sends a few slices. Each acknowledgement allows one more, so that neither side falls behind. */
+  /** Sends a few batches of changes. Each acknowledgement allows one more, so that neither side falls behind. */
   #send(): void {
     if (!this.#ready || !this.#environment.visible) return;
     this.#resetIfNeeded();
@@ -162,7 +162,7 @@ export class TopologyHost {
     else this.#showDetails();
   }
 
-  /** Notifies the webview of a new moment, and of whether playback led to it. */
+  /** Tells the webview that another moment is displayed, and whether playback led to it. */
   #sendMoment(): void {
     const { moment, playing } = this.#context.travel;
     if (moment === this.#moment) return;

@@ -40,7 +40,7 @@ export interface Stop {
   readonly detail: string;
   readonly outcome: 'step' | 'hit' | 'miss';
   readonly keys: readonly number[];
-  /** The network whose rail shows the stop's services: -1 for their published ports, and 0 for any. */
+  /** The network on whose line the stop's services are drawn: -1 for their published ports, and 0 for any. */
   readonly on: number;
 }
 

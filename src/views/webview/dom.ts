@@ -51,8 +51,8 @@ export function showReal(name: string): void {
 }
 
 /**
- * Shows a banner with an outage's cause and the data's age, and takes the green out of the page. An empty text removes
- * the banner.
+ * Shows a banner with an outage's cause and the data's age, and removes the page's green status colours. An empty text
+ * removes the banner.
  */
 export function showOutage(text: string, button?: { readonly title: string; run(): void }): void {
   document.body.classList.toggle('outage', text !== '');

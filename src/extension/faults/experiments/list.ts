@@ -11,7 +11,10 @@ const nodeOf = ({ nodes }: ClusterSnapshot, { nodeID }: ExperimentTarget) => nod
 const now = ({ services }: ClusterSnapshot, { service }: ExperimentTarget): Service | undefined =>
   services.find(({ ID }) => ID === service.ID);
 
-/** Returns the share of the service's wanted tasks that run, as the judge counts them. A removed service has none. */
+/**
+ * Returns the fraction of the service's desired tasks that are running, as the diagnosis counts them. Returns 0 for a
+ * removed service.
+ */
 function runningShare(snapshot: ClusterSnapshot, target: ExperimentTarget): number {
   const service = now(snapshot, target);
   if (!service) return 0;

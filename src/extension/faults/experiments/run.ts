@@ -66,7 +66,7 @@ export class ExperimentRun {
     for (const [index, { within, lasting, holds }] of this.#experiment.expects.entries()) {
       const before = this.#outcomes[index]!;
       if (before.state !== 'waits') continue;
-      // Requests fail during a leader election, which decides nothing before the deadline.
+      // Without a snapshot, as during a leader election, the expectation stays undecided until its deadline.
       const held = now ? await holds(now, this.#target, this.#client) : lasting === true;
       const over = at >= within;
       if (lasting ? !held : !held && over) this.#outcomes[index] = { ...before, state: 'missed', at };

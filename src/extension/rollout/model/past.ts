@@ -29,7 +29,7 @@ export function configOf(past: LabServicePast, started: string): UpdateConfig | 
 export function pastUpdate(past: LabServicePast, started: string): UpdateHistory | undefined {
   const begin = parseTimestamp(started) / 1_000;
   const at = (time: string): number => parseTimestamp(time) / 1_000 - begin;
-  // The update's own first entry may be slightly later than `started`.
+  // The first recorded entry of this update may be slightly later than `started`.
   const own = past.updates.find((update) => at(update.at) >= 0)?.at;
   const next = updateStarts(past).find((start) => at(start) >= 0 && start !== own);
   const updates = past.updates

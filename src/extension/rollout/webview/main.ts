@@ -30,7 +30,7 @@ let live = false;
 let knobs: Knobs | undefined;
 let asked = 0;
 let timers: (ReturnType<typeof setTimeout> | undefined)[] = [];
-/** The playhead's time. Infinity means the end, until the user seeks. */
+/** The playhead's position in time. It is Infinity, meaning the end, until the user seeks. */
 let time = Number.POSITIVE_INFINITY;
 let frame = 0;
 

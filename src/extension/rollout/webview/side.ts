@@ -43,7 +43,7 @@ export class SideView {
   set ends(ended: boolean) {
     if (ended) this.#buttons.hidden = true;
   }
-  /** The sequence number of this side's last trial request. */
+  /** The sequence number of the last preview request for this side of the comparison. */
   asked = 0;
 
   constructor(
@@ -197,7 +197,7 @@ export class SideView {
     const parts: (string | HTMLElement)[] = [say('runningNow', running, rolloutChart.before)];
     if (rolloutChart.borne === undefined) parts.push(` · ${say('failures', failures)} · ${say('uncounted')}`);
     else {
-      // Omit the meter if it would have one mark, which adds nothing to the text.
+      // Omit the failure meter if it would have only one mark, which adds nothing to the text.
       const marks = rolloutChart.borne > 0 ? Math.min(12, rolloutChart.borne + 1) : 0;
       this.#meter.replaceChildren(
         ...Array.from({ length: marks }, (_, index) =>

@@ -31,7 +31,7 @@ export function fileRating(
 function likeness(service: YamlValue, spec: ServiceSpec | undefined): number {
   if (!spec) return 0;
   const image = isMap(service) ? service.image : undefined;
-  // An override file has no image, and a variable may stand for any.
+  // An override file names no image. An image with a variable may match any image.
   if (typeof image !== 'string') return 0.5;
   if (!image.includes('$') && repositoryOf(image) !== repositoryOf(spec.Labels?.[imageLabel] ?? '')) return 0.2;
   const [words, deployed] = [wordsIn(service), new Set(wordsIn(spec))];
@@ -40,6 +40,8 @@ function likeness(service: YamlValue, spec: ServiceSpec | undefined): number {
 
 const repositoryOf = (image: string): string => image.replace(/(?::[^/]*)?(?:@.*)?$/, '');
 
-/** Returns the words of all values, since a file and a spec have different keys. */
+/**
+ * Returns the words in all nested values. Keys are ignored, because a stack file and a service spec use different ones.
+ */
 const wordsIn = (value: unknown): string[] =>
   typeof value === 'object' ? Object.values(value ?? {}).flatMap(wordsIn) : (String(value).match(/[a-z\d]+/gi) ?? []);

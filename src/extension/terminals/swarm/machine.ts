@@ -20,7 +20,10 @@ export interface TerminalMachine extends ShellMachine {
   readonly env: Readonly<Record<string, string>>;
   /** Returns the name of the swarm, node or context that `docker` currently uses, for the prompt. */
   place(): string;
-  /** Ends a run that *Restore Files…* can undo. Returns a notice if the run changed existing files. */
+  /**
+   * Ends the current group of file changes that *Restore Files…* can undo. Returns a notice if existing files were
+   * changed.
+   */
   endRun(): readonly string[];
 }
 
@@ -61,8 +64,8 @@ export async function machineFor(app: App, node: string, folder?: string, real?:
     simulation: () => (real ? undefined : app.session.client(undefined, { present: true, simulated: true }).lab),
     now: () => clock.now(),
   });
-  // Keep the chosen context in memory: all terminals and windows share Docker's settings, so a stored one would
-  // override their swarms.
+  // Keep the chosen Docker context in memory. All terminals and windows share Docker's settings folder, so a stored
+  // context would redirect them all.
   const context = { folder: env.DOCKER_CONFIG!, name: 'default' };
   // A terminal becomes read only once the editor leaves its real swarm.
   const access = {
@@ -106,7 +109,8 @@ export async function machineFor(app: App, node: string, folder?: string, real?:
       if (real && app.real !== real) throw new Error(disconnectedText(real));
       const machine = (name: string) => {
         const client = app.session.clientForCommand(name, { ...options, simulated: true });
-        // A terminal's machine can mount the files that the terminal shows.
+        // Containers on the terminal's machine, or on the one with the user's files, can bind-mount the files that the
+        // terminal sees.
         return name === node || name === machineOfFiles ? mountsOf(app, name, folder).withFiles(client) : client;
       };
       const here = real ? app.session.clientForCommand() : machine(node);

@@ -78,7 +78,10 @@ async function report(run: Run, { restored, removed, left }: RestoreResult): Pro
     await showSkipped(run, left);
 }
 
-/** Runs *Restore Files…*, which undoes a run that began in the workspace. For a program, it undoes the last one. */
+/**
+ * Runs *Restore Files…*, which undoes the file changes of a terminal run that began in the workspace. If a program
+ * calls it, it undoes the last run.
+ */
 export async function restoreFiles(input: CommandInput): Promise<RestoreResult | undefined> {
   const open = vscode.workspace.workspaceFolders?.filter(({ uri }) => uri.scheme === 'file') ?? [];
   const folders = open.length > 0 ? open.map(({ uri }) => uri.fsPath) : [homeFolder()];

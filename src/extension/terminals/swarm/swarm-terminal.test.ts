@@ -110,7 +110,7 @@ async function type(text: string, answer: RegExp): Promise<string> {
   shown = '';
   terminal.handleInput(text);
   return vi.waitFor(() => {
-    // biome-ignore lint/suspicious/noControlCharactersInRegex: what steers the terminal is not looked at
+    // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern strips terminal escape sequences
     const plain = shown.replace(/\x1b\][^\x07]*\x07|\x1b\[[0-9;?]*[@-~]/g, '');
     expect(plain).toMatch(answer);
     return plain;

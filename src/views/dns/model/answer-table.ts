@@ -5,8 +5,8 @@ import type { Asker, NodeAnswer } from '../protocol';
 import { outcomeOf } from './distribution';
 
 /**
- * Picks a container on each node to repeat a query: the asker on its own node, elsewhere the container that shares the
- * most networks with it, then by name. Skips nodes without a shared network.
+ * Picks a container on each node to repeat a DNS query: the original container on its own node, and elsewhere the one
+ * that shares the most networks with it, then the first by name. Skips nodes without a shared network.
  */
 export function askersByNode(asker: Asker, containers: readonly Asker[]): Map<string, Asker> {
   const shared = (other: Asker) => other.networks.filter((network) => asker.networks.includes(network)).length;

@@ -48,8 +48,8 @@ export function replacementOf(container: string, askers: readonly Asker[]): Aske
 }
 
 /**
- * Picks a container that shares a network with a service. Prefers `chosen`, then its stack, any other client, and its
- * own tasks. For a service without a network, picks one of its own tasks.
+ * Picks a container that shares a network with a service. Prefers `chosen`, then a task of the service's stack, then
+ * any other client, then the service's own tasks. For a service without a network, picks one of its own tasks.
  */
 export function askerNear(service: Service, directory: Directory, chosen?: string): Asker | undefined {
   const networks = directory.memberships(service).map(({ network }) => network.Name);

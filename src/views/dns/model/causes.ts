@@ -1,4 +1,4 @@
-/** The reasons why a name doesn't resolve, each with its fix. */
+/** Explains why a DNS name doesn't resolve, and offers a fix for each cause. */
 import type { Service, Trouble } from '../../../api';
 import { closest } from '../../../formats/spelling';
 import { shortName as nameInStack, stackLabel } from '../../../stack/convert/namespace';
@@ -14,7 +14,7 @@ const stackOf = (service: Service | undefined): string => service?.Spec.Labels?.
 
 export const askFor = (name: string): Fix => ({ kind: 'ask', label: t('Ask for {0}', name), change: { name } });
 
-/** Converts the troubles that the simulation met in a lookup or request to causes. */
+/** Converts the network problems that the simulation found during a lookup or request to causes for display. */
 export function troubleCauses(troubles: readonly Trouble[] = []): Cause[] {
   return troubles.map((trouble) => {
     const { cause, fix } = troubleText(trouble, t);

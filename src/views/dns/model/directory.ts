@@ -49,7 +49,7 @@ export class Directory {
     return networks.filter((name) => hasNames(this.network(name) ?? { Name: name }));
   }
 
-  /** A task's container has the task's ID at the end of its name. */
+  /** Returns a container's service. A task's container has the task's ID at the end of its name. */
   serviceOf({ name }: Asker): Service | undefined {
     return this.state.services.get(this.state.tasks.get(name.slice(-25))?.ServiceID ?? '');
   }

@@ -83,7 +83,7 @@ async function success(
       targets.push(target);
       continue;
     }
-    // The asker's node balances over the tasks that it has learned, which may differ from the managers' list.
+    // The querying node balances over the tasks that it knows from gossip, which may differ from the managers' list.
     const addresses = view.isExpected
       ? directory.tasksBehind(owner)
       : await view.lookUp(`tasks.${target.owner}.${owner.network}`, 'A');

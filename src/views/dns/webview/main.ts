@@ -48,7 +48,7 @@ function sendQuestion(kind: Extract<FromPage, { question: Question }>['kind'], c
     status.textContent = say('nameMissing');
     return;
   }
-  status.textContent = ''; // The status was about the previous query.
+  status.textContent = ''; // Clear the status, which was about the previous query.
   failure.hidden = true;
   const kept = cache.value as Question['cache'];
   send({ kind, question: { from: from.value, name: name.value, type: type.value, times: count, cache: kept } });
@@ -88,7 +88,7 @@ function showAskers(askers: readonly Asker[], selected: string): void {
     const nobody = make('option', '', say('noContainers'));
     nobody.value = '';
     from.append(nobody);
-    status.textContent = ''; // The status may name a container that is gone.
+    status.textContent = ''; // Clear the status, which may name a container that is gone.
   }
   from.disabled = askers.length === 0;
   if (chosen) from.value = chosen;
@@ -159,13 +159,16 @@ function showResult(): void {
   );
 }
 
-/** Returns false once the form has another name. The answer is hidden then, so that it isn't taken for that name's. */
+/**
+ * Returns false if the form now holds another name than the question's. The answer is then hidden, so that it isn't
+ * mistaken for the new name's.
+ */
 function isInForm({ name: host, port, path }: Question): boolean {
   const typed = formatQueryInput(parseQueryInput(name.value));
   return name.value.trim() === '' || typed === formatQueryInput({ host, port, path });
 }
 
-/** Shows the age of an answer that doesn't follow the swarm. */
+/** Shows the age of a DNS answer that isn't updated automatically. */
 function showAge(): void {
   const front =
     typeof shown === 'number' ? state?.history[shown] : shown === 'everywhere' ? state?.everywhere : undefined;
@@ -184,7 +187,8 @@ function ageText(answeredAt: number | undefined): string {
 }
 
 /**
- * Repeats a query. A query from a service's row picks its container again, so that an unrelated task never sends it.
+ * Repeats a DNS query. If it was started from a service's row, the container is chosen again, so that an unrelated task
+ * never sends it.
  */
 function askAgain({ question, service }: Answer): void {
   if (service === undefined) repeat(question);
@@ -271,7 +275,7 @@ function setBusy(busy: boolean): void {
 }
 
 function showState(next: State): void {
-  // Another swarm has its own history, which the last name would hide.
+  // Clear the name field when the swarm changes, because the old name would hide the new swarm's last answer.
   if (state && state.real !== next.real) name.value = '';
   state = next;
   if (isNew('strings', next.strings)) applyStrings(next.strings);

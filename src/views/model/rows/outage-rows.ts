@@ -13,7 +13,7 @@ export function outageNote({ connection }: Pick<ClusterModel, 'connection'>): st
   return texts ? `**${escapeMarkdown(texts.text)}**\n\n` : '';
 }
 
-/** Returns a row without the colour and the motion that say that something works or progresses now. */
+/** Returns a row without the icon colour and animation that would suggest that the object is healthy or progressing. */
 function faded(row: Row): Row {
   const { name, color } = row.icon;
   if (color !== colors.good && color !== colors.busy) return row;
@@ -27,7 +27,7 @@ export class OutageRows implements RowSource {
     private readonly source: RowSource,
   ) {}
 
-  /** Reads nothing during an outage, because a request that hangs would hold the tree back. */
+  /** Skips loading during an outage, because a hanging request would block the tree. */
   async prepare(): Promise<void> {
     if (this.model.connection.kind === 'current') await this.source.prepare?.();
   }

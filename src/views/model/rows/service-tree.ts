@@ -99,7 +99,7 @@ export class ServiceTree implements RowSource {
 
   #firstRow(service: Service): Row {
     const row = serviceRow(this.model, service, isSick(this.model, service) ? undefined : t('was sick'));
-    // Its stack lists the service too, and two rows can't share an ID.
+    // Prefix the row's ID if the service also appears under its stack, because two rows can't share an ID.
     return this.#isInStack(service) ? { ...row, id: `sick/${row.id}` } : row;
   }
 }

@@ -10,14 +10,14 @@ export function isHistory(task: Task): boolean {
 /** The counts of a service's or node's tasks, updated with each added or removed task. */
 export interface TaskCounts {
   readonly all: number;
-  /** The number of tasks that aren't history. */
+  /** The number of tasks that haven't ended and aren't being stopped. */
   readonly live: number;
   /** The number of live tasks that report an error. */
   readonly stuck: number;
   /** The sums of the reservations that the tasks hold. */
   readonly nanoCPUs: number;
   readonly memoryBytes: number;
-  /** Returns the IDs of nodes with unsettled tasks. An empty ID stands for tasks that depend on no node. */
+  /** Returns the IDs of nodes with unsettled tasks. An empty ID stands for tasks whose progress depends on no node. */
   movingOn(): Iterable<string>;
 }
 

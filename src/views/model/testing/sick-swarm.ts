@@ -1,4 +1,5 @@
-// A large, sick swarm for judging screens. Walks load this file too, so it imports only types.
+// A large swarm with unhealthy services, for checking the views. The UI tests load this file directly, so it imports
+// only types.
 import type { ServiceSpec, TaskSpec } from '../../../api';
 import type { TransportRequest, TransportResponse } from '../../../client/transport';
 

@@ -188,7 +188,8 @@ function show(next: State): void {
   element('play').hidden = next.running;
   element('pause').hidden = !next.running;
   element('travel').hidden = !inPast;
-  // Only the owner's window may move the clock or fork the history. A guest may still play the past back.
+  // Only the window that owns the swarm may move the clock or fork the history. Other windows may still play the past
+  // back.
   for (const id of ['play', 'pause', 'next', 'speed']) element<HTMLButtonElement>(id).disabled = next.guest && !inPast;
   for (const id of ['fork', 'branches']) element<HTMLButtonElement>(id).disabled = next.guest;
   element('nothing').textContent = say(next.guest ? 'nothingHere' : 'nothing');

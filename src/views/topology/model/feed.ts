@@ -37,7 +37,7 @@ export class Feed {
   readonly #objects: ClusterState;
   readonly #keys: Keys;
   readonly #colorSchemes: ColorSchemes;
-  /** The services' conditions and the nodes' reservations as last sent, in JSON. */
+  /** The services' health and the nodes' reservations as last sent, in JSON. */
   readonly #sentConditions = new Map<string, string>();
   #slots = new Slots();
   readonly #dirty: Readonly<Record<Kind, Set<string>>> = {

@@ -143,7 +143,7 @@ export function addressText(number: number): string {
   return [24, 16, 8, 0].map((shift) => (number >>> shift) & 0xff).join('.');
 }
 
-/** A task's state, simplified for spotting trouble. */
+/** A task's state, simplified so that problems stand out. */
 export type TaskPhase = 'well' | 'coming' | 'going' | 'waiting' | 'failed' | 'done';
 
 export function phaseOf({ state, desired, error }: TaskItem): TaskPhase {

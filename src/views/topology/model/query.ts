@@ -2,7 +2,7 @@ import type { TaskItem } from './items';
 import { addressText, isTrouble } from './items';
 import type { TopologyGraph } from './topology-graph';
 
-/** A search in the topology: words that must all match, and whether to show only trouble. */
+/** A search in the topology: words that must all match, and a flag to show only problems. */
 export interface Query {
   readonly text: string;
   readonly trouble: boolean;

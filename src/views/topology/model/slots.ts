@@ -13,7 +13,7 @@ type ServiceSlots = Map<string | number, readonly SlotMember[]>;
 
 const none: readonly SlotMember[] = [];
 
-/** Sets the members of a task's slot. */
+/** Sets the list of tasks in a task's slot. */
 function fill(slots: ServiceSlots, task: Task, members: readonly SlotMember[]): void {
   for (const member of members) member.slot = members;
   if (members.length > 0) slots.set(nameOf(task), members);
@@ -22,11 +22,11 @@ function fill(slots: ServiceSlots, task: Task, members: readonly SlotMember[]): 
 
 /** Indexes tasks by slot. */
 export class Slots {
-  /** The members by service, then by slot. For a global service, the node is the slot. */
+  /** The tasks by service, then by slot. For a global service, the node is the slot. */
   readonly #services = new Map<string, ServiceSlots>();
   readonly #members = new Map<string, SlotMember>();
 
-  /** Adds or updates a task. Returns the members of its slot whose display may have changed. */
+  /** Adds or updates a task. Returns the tasks of its slot whose display may have changed. */
   update(task: Task): readonly SlotMember[] {
     const known = this.#members.get(task.ID);
     if (known && nameOf(known.task) === nameOf(task)) {
@@ -44,7 +44,7 @@ export class Slots {
     return known ? [...left, ...member.slot] : member.slot;
   }
 
-  /** Removes a task, and returns its member, whose `slot` then lists the remaining tasks. */
+  /** Removes a task, and returns its entry, whose `slot` then lists the remaining tasks. */
   remove(id: string): SlotMember | undefined {
     const member = this.#members.get(id);
     if (member) member.slot = this.#leave(member);
@@ -52,7 +52,7 @@ export class Slots {
     return member;
   }
 
-  /** Takes a member out of its slot, and returns the others. */
+  /** Removes a task from its slot, and returns the slot's other tasks. */
   #leave(member: SlotMember): readonly SlotMember[] {
     const { task, slot } = member;
     const slots = this.#slotsOf(task);

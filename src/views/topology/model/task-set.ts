@@ -7,7 +7,7 @@ export class TaskSet {
   #sorted: readonly TaskItem[] | undefined;
   #trouble = 0;
   #containers = 0;
-  /** The counts of all tasks and of troubled tasks, by service. */
+  /** The counts of all tasks and of tasks with problems, by service. */
   readonly #services = new Map<number, { count: number; trouble: number }>();
 
   get size(): number {

@@ -58,7 +58,9 @@ export class KeyLookup {
 /** Shortens `web.1.<task>` to `web.1`, since the diagram shows which task is meant. */
 const withoutIDs = (text: string): string => text.replace(/\.[0-9a-z]{25}\b/g, '');
 
-/** Builds a stop of a path. `on` is the network whose rail has the service, or `portsRail` for its port. */
+/**
+ * Builds a stop of a traced path. `on` is the network on whose line the service is drawn, or `portsRail` for its port.
+ */
 const stop = (text: Pick<Stop, 'title' | 'detail' | 'outcome'>, keys: readonly number[], on = 0): Stop => ({
   title: text.title,
   detail: withoutIDs(text.detail),
@@ -105,7 +107,7 @@ function dnsStops(hops: readonly DnsHop[], keyLookup: KeyLookup): Stop[] {
   });
 }
 
-/** The key of the pseudo-rail that holds the published ports. */
+/** The key that stands for the row of published ports, in place of a network's key. */
 const portsRail = -1;
 
 /** Converts an HTTP request's trace to a path, starting with its DNS lookup. */

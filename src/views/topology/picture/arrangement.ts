@@ -22,7 +22,7 @@ export interface Rail extends Rect {
   /** The network's key, or 0 for services without a network. */
   readonly network: number;
   readonly pills: readonly Pill[];
-  /** The height of the rail's first row, which has the name and the line. */
+  /** The height of the network's first row, which has its name and its line. */
   readonly step: number;
   /** The x coordinate at which the line begins, after the name. */
   readonly line: number;
@@ -44,7 +44,7 @@ export interface Block extends Rect {
   readonly chip: Format['chip'];
   /** The label of the block's service, drawn before the block. */
   readonly pill?: Pill;
-  /** The number of troubled tasks, set for a service's group on a node. */
+  /** The number of tasks with problems, set for a service's group on a node. */
   readonly trouble?: number;
 }
 
@@ -77,7 +77,7 @@ export interface Arrangement {
   readonly rails: readonly Rail[];
   /** The number of networks that don't fit. */
   readonly moreRails: number;
-  /** The position of the button below the rails that expands or collapses them. */
+  /** The position of the button below the networks that expands or collapses them. */
   readonly foot?: { readonly x: number; readonly y: number };
   readonly lanes: readonly Lane[];
   /** The number of lanes side by side. */
@@ -89,11 +89,11 @@ export interface ArrangeOptions {
   readonly width: number;
   readonly height: number;
   readonly measure: (text: string) => number;
-  /** The index of the format that the user chose. The default is the largest that fits. */
+  /** The index of the level of detail that the user chose. The default is the most detailed one that fits. */
   readonly format?: number;
   /** A search that hides everything except its matches. */
   readonly only?: SearchMatcher;
-  /** Returns true for services that take priority on a full rail. */
+  /** Returns true for the services to show first if a network's line has no room for all. */
   readonly first?: (service: number) => boolean;
   /** True to show all ports, networks and services, in as many rows as they need. */
   readonly unfolded?: boolean;

@@ -185,7 +185,7 @@ function drawHeat(scene: Scene, pen: Pen, lane: Lane, node: NodeItem): void {
   const shape = roleShape(node);
   const ink = theme.text;
   if (shape) pen.shape(shape, x + corner * 0.7 + 1, y + corner * 0.7 + 1, corner, ink);
-  // Centre the trouble sign, unless the cell is wide enough to show the name there.
+  // Centre the warning sign, unless the cell is wide enough to show the node's name there.
   const [across, down] = width < 44 ? [width / 2, height / 2] : [width - corner * 0.7 - 1, corner * 0.7 + 1];
   if (trouble) pen.shape(trouble.bad ? 'failed' : 'shutdown', x + across, y + down, corner * 1.2, ink);
   else if (taskSet.trouble > 0)

@@ -93,7 +93,7 @@ export function drawPill(scene: Scene, pen: Pen, pill: Pill, port: boolean, alph
   const { theme, selected, hovered } = scene;
   const { x, y, width, height, service, text, detail } = pill;
   if (alpha < 1) {
-    // Paint an opaque background, so that the rail doesn't show through a faded label.
+    // Paint an opaque background, so that the network's line doesn't show through a faded label.
     pen.setOpacity(1);
     pen.box(x, y, width, height, { fill: theme.background, radius: port ? 4 : height / 2 });
   }

@@ -25,8 +25,8 @@ const formats: readonly Format[] = [
 export const formatNamed = (wanted: Format['name']): Format => formats.find(({ name }) => name === wanted)!;
 
 /**
- * Returns a view's formats. Numbers and marks have no room for a name, so only the network view uses them, beside their
- * service.
+ * Returns a view's levels of detail. `numbers` and `marks` have no room for a name, so only the network view uses them,
+ * next to the service's label.
  */
 export function formatsOf(view: 'nodes' | 'networks'): readonly Format[] {
   const absent = view === 'nodes' ? ['numbers', 'marks'] : ['groups', 'cells', 'dots'];
@@ -35,5 +35,5 @@ export function formatsOf(view: 'nodes' | 'networks'): readonly Format[] {
 
 export const margin = 14;
 export const laneGap = 10;
-/** The most services that a lane of cells names. The rest are only counted. */
+/** The most services that a node's box names in the `cells` format. The rest are only counted. */
 export const maxCells = 6;

@@ -8,7 +8,10 @@ import { chipAt, contains, overlaps } from './arrangement';
 export interface HitArea extends Rect {
   readonly key: number;
   readonly kind: 'port' | 'service' | 'network' | 'node' | 'task';
-  /** For a service, the network of its rail: -1 for a published port, and undefined for its group on a node. */
+  /**
+   * For a service, the network on whose line it is drawn: -1 for a published port, and undefined for its group on a
+   * node.
+   */
   readonly on?: number;
 }
 
@@ -68,7 +71,7 @@ function laneArea(lane: Lane): HitArea | undefined {
   return { ...rectOf(lane), key: lane.key, kind: lane.kind === 'node' ? 'node' : 'network' };
 }
 
-/** Returns all areas in which an object appears, the most telling first. */
+/** Returns all areas in which an object appears. A service's groups on nodes come last. */
 export function hitAreasOf(
   graph: TopologyGraph,
   arrangement: Arrangement,
@@ -120,7 +123,7 @@ export function nextHitArea(
   let least = Number.POSITIVE_INFINITY;
   for (const area of areas) {
     if (area.key === from.key && area.x === from.x && area.y === from.y) continue;
-    // A lane's content counts as below its header, not beside it.
+    // For Left and Right, skip the tasks inside the focused node's or network's box: they count as below its header.
     const aside = direction === 'left' || direction === 'right';
     if (aside && isLane(from) && contains(from, area.x, area.y)) continue;
     const there = anchor(area);

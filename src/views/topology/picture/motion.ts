@@ -1,6 +1,6 @@
 import type { Rect } from './arrangement';
 
-/** The milliseconds that a chip takes to reach its new position. */
+/** The time that a task's box takes to reach its new position, in milliseconds. */
 const glideTime = 420;
 const fadeInTime = 500;
 const fadeOutTime = 700;
@@ -17,7 +17,7 @@ interface AnimatedPosition {
   seen: number;
 }
 
-/** The chip of a removed task, while it fades out. */
+/** The box of a removed task, while it fades out. */
 export interface FadingChip<T> {
   readonly what: T;
   readonly rect: Rect;
@@ -33,8 +33,8 @@ export interface Move {
 }
 
 /**
- * Animates the diagram's chips. With reduced motion, chips jump to their positions, and a static line marks a move.
- * Callers pass the time in milliseconds.
+ * Animates the diagram's task boxes ("chips"). With reduced motion, they jump to their positions, and a static line
+ * marks a move. Callers pass the time in milliseconds.
  */
 export class Motion<T> {
   /** True if the user prefers reduced motion. */
@@ -46,7 +46,7 @@ export class Motion<T> {
   #frame = 0;
   #until = 0;
 
-  /** Returns the current position of a chip that is heading for `x`, `y`. */
+  /** Returns the current position of a task's box that is moving towards `x`, `y`. */
   place(key: number, x: number, y: number, now: number): { readonly x: number; readonly y: number } {
     const place = this.#places.get(key);
     if (!place || this.reduced) {
@@ -63,12 +63,12 @@ export class Motion<T> {
     return interpolate(place, now);
   }
 
-  /** Returns the position at which a chip was last placed, if any. */
+  /** Returns the position at which a task's box was last placed, if any. */
   last(key: number): { readonly x: number; readonly y: number } | undefined {
     return this.#places.get(key);
   }
 
-  /** Returns the opacity of a chip that is fading in, from 0 to 1. */
+  /** Returns the opacity of a task's box that is fading in, from 0 to 1. */
   opacity(key: number, now: number): number {
     const born = this.#appearedAt.get(key);
     if (born === undefined) return 1;
@@ -98,7 +98,7 @@ export class Motion<T> {
     this.#until = Math.max(this.#until, now + (this.reduced ? staticMoveTime : moveTime));
   }
 
-  /** Returns the chips that are fading out, with their remaining opacity. */
+  /** Returns the task boxes that are fading out, with their remaining opacity. */
   fadingChips(now: number): { readonly fadingItem: FadingChip<T>; readonly left: number }[] {
     this.#fadingChips = this.#fadingChips.filter(({ began }) => now - began < fadeOutTime);
     return this.#fadingChips.map((fadingItem) => ({ fadingItem, left: 1 - (now - fadingItem.began) / fadeOutTime }));
@@ -114,7 +114,7 @@ export class Motion<T> {
     });
   }
 
-  /** Ends a frame, and periodically drops the positions of chips that are no longer drawn. */
+  /** Ends a frame, and periodically drops the positions of tasks that are no longer drawn. */
   endFrame(): void {
     if (this.#frame % 32 === 0) {
       for (const [key, { seen }] of this.#places) if (seen < this.#frame - 32) this.#places.delete(key);

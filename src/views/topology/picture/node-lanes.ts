@@ -95,7 +95,7 @@ export function blockIn(
     count,
     columns,
     look: name,
-    // Small chips aren't stretched, so marks stay square.
+    // Small task boxes aren't stretched, so that they stay square in the `marks` format.
     chip: chip.width < 60 ? chip : { ...chip, width: Math.min(stretched, chip.width * 2.2) },
   };
 }

@@ -14,7 +14,7 @@ export interface Scene {
   readonly say: (name: string, ...values: (string | number)[]) => string;
   readonly motion: Motion<TaskItem>;
   readonly selected: number;
-  /** The rail on which the selected service was clicked: a network's key, or -1 for its published port. */
+  /** The place where the selected service was clicked: a network's key, or -1 for its published port. */
   readonly selectedOn: number;
   readonly hovered: number;
   /** A search that hides everything except its matches. */
@@ -31,7 +31,7 @@ export interface Scene {
 
 export interface PathStop {
   readonly keys: readonly number[];
-  /** The network whose rail shows the stop's services: -1 for their published ports, and 0 for any. */
+  /** The network on whose line the stop's services are drawn: -1 for their published ports, and 0 for any. */
   readonly on: number;
   readonly outcome: 'step' | 'hit' | 'miss';
 }

@@ -6,7 +6,7 @@ const round = (value: number): string => String(Math.round(value * 100) / 100);
 const escapes: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 const escapeText = (text: string): string =>
   // Remove the characters that XML forbids.
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: these are meant
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern must match control characters
   text.replace(/[&<>"]/g, (sign) => escapes[sign]!).replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f]/g, '');
 
 /** Draws the diagram as SVG, with the same strokes as on the screen. */

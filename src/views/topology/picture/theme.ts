@@ -21,8 +21,8 @@ export interface Theme {
 }
 
 /**
- * The stacks' colours, found by a search to be distinguishable with any colour blindness. None is near the red and
- * yellow of trouble.
+ * The stacks' colours, chosen by a search to be distinguishable with any colour blindness. None is close to the red of
+ * errors or the yellow of warnings.
  */
 export const palettes: Readonly<Record<'dark' | 'light', readonly string[]>> = {
   dark: ['#2588ff', '#06d286', '#d7a4fe', '#a6731f', '#88ffff', '#e128c3', '#d0f94d', '#626b7b'],

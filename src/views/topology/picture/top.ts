@@ -4,7 +4,7 @@ import type { ArrangeOptions, Pill, Rail } from './arrangement';
 import type { Format } from './formats';
 import { margin } from './formats';
 
-/** The width of the network names before their rails. */
+/** The width of the column of network names, left of the networks' lines. */
 const railName = 168;
 const pillHeight = 24;
 const pillGap = 8;
@@ -30,7 +30,8 @@ export function arrangeTop(graph: TopologyGraph, format: Format, options: Arrang
     const step = format.chip.height > 30 ? 36 : 30;
     const most = unfolded ? Number.POSITIVE_INFINITY : Math.max(1, Math.floor((height * 0.32) / step));
     const all = railsOf(graph, services);
-    // If not all rails fit, keep networks with a prioritized or sick service. Prefer its own network to ingress.
+    // If not all networks fit, keep those with a prioritized or unhealthy service, and prefer the service's own network
+    // to ingress.
     const rank = ({ network, on }: (typeof all)[number]) => {
       const least = on.reduce((best, named) => Math.min(best, rankOf(named, options)), 2);
       return least < 2 && graph.networks.get(network)?.ingress ? least + 0.5 : least;
@@ -52,12 +53,12 @@ export function arrangeTop(graph: TopologyGraph, format: Format, options: Arrang
   return { edge, ports: ports.pills, morePorts: ports.more, rails, moreRails, foot, bottom: y };
 }
 
-/** Returns the extra height of pills that wrap below their first row. */
+/** Returns the extra height of service labels that wrap below their first row. */
 const furtherRows = (pills: readonly Pill[]): number => (pills.at(-1)?.y ?? 0) - (pills[0]?.y ?? 0);
 
 type PillContent = { readonly service: ServiceItem; readonly text: string; readonly detail: string };
 
-/** Ranks a service for a full rail. Lower ranks are kept. */
+/** Ranks a service for a network's line that has no room for all services. Lower ranks are kept. */
 const rankOf = ({ service }: PillContent, { first }: ArrangeOptions): number =>
   first?.(service.key) ? 0 : service.sickness ? 1 : 2;
 
@@ -81,7 +82,7 @@ function railsOf(graph: TopologyGraph, services: readonly ServiceItem[]): { netw
   return none ? [...rails, { network: 0, on: none }] : rails;
 }
 
-/** Lays out as many pills in a row as fit. If some don't, prioritized services come first, then sick services. */
+/** Lays out as many labels in a row as fit. If some don't, prioritized services come first, then unhealthy services. */
 function row(
   items: readonly PillContent[],
   x: number,
@@ -114,7 +115,7 @@ function pillsOf(
     const detail = pillWidth(text, more, measure) > width ? '' : more;
     const size = pillWidth(text, detail, measure);
     const last = index === items.length - 1;
-    // Leave room for the "+N" count of the remaining pills.
+    // Leave room for the "+N" count of the remaining labels.
     if (at + size > x + width - (last || unfolded ? 0 : 44) && pills.length > 0) {
       if (!unfolded) break;
       at = x;

@@ -155,7 +155,7 @@ export class CanvasInput {
     }
   }
 
-  /** Zooms by one format for each notch of the wheel, while Ctrl is held. */
+  /** Zooms by one level of detail for each notch of the wheel, while Ctrl is held. */
   #wheel(event: WheelEvent): void {
     if (!event.ctrlKey) return;
     event.preventDefault();
@@ -166,7 +166,7 @@ export class CanvasInput {
   }
 
   #menu(event: MouseEvent): void {
-    // The synthetic event from `openMenu` has its context, and must reach VS Code.
+    // Let the synthetic event from `openMenu` through: it already has its menu context, and must reach VS Code.
     if ((event.target as HTMLElement).dataset.vscodeContext) return;
     event.preventDefault();
     event.stopPropagation();

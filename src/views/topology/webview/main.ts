@@ -139,7 +139,7 @@ function updateTablesSoon(): void {
 function updateTables(): void {
   clearTimeout(tableTimer);
   tableTimer = undefined;
-  if (!begun) return; // The texts come with the first message.
+  if (!begun) return; // The translated texts arrive with the first message, so wait for it.
   const { finder: fits, selected } = canvas.showing;
   let [matches, troubled] = [0, 0];
   for (const task of graph.tasks.values()) {

@@ -17,7 +17,7 @@ import { readTheme } from './theme';
 
 /** The milliseconds for which the dots on a traced path keep moving. */
 const pathAnimationTime = 9_000;
-/** Tasks get the waiting lane after this many milliseconds without a node. */
+/** A task without a node is shown in the box of waiting tasks after this many milliseconds. */
 const unassignedDelay = 1_500;
 const maxCachedWidths = 10_000;
 /** The largest canvas side, in pixels, that browsers reliably draw. */
@@ -134,7 +134,7 @@ export class TopologyCanvas {
     else if (end > scrollTop + clientHeight) this.scroller.scrollTop = end - clientHeight;
   }
 
-  /** Zooms in or out by one format. `0` fits the diagram to the screen. */
+  /** Zooms in or out by one level of detail. `0` fits the diagram to the screen. */
   resize(by: -1 | 0 | 1): void {
     const formats = formatsOf(this.showing.view);
     const now = formats.indexOf(this.arrangement.format);

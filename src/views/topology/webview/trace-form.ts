@@ -49,7 +49,10 @@ export class TraceForm {
     else if (this.#asked) this.#ask(this.#asked);
   }
 
-  /** Ends the wait after a trace's result or error arrived. */
+  /**
+   * Records that a trace's result or error has arrived, and repeats the trace if the displayed moment changed
+   * meanwhile.
+   */
   answered(): void {
     this.#waits = false;
     if (this.#isLate) this.askAgain();
