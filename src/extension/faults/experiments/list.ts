@@ -50,6 +50,11 @@ const elsewhere = (within: number): Expectation => ({
 
 /** Returns the guided experiments. Their texts are built on each call, in the user's language. */
 export function experiments(): readonly Experiment[] {
+  return [...powerExperiments(), ...networkExperiments(), ...taskExperiments()];
+}
+
+/** Returns the experiments that power off a node. */
+function powerExperiments(): Experiment[] {
   return [
     {
       id: 'worker',
@@ -84,6 +89,12 @@ export function experiments(): readonly Experiment[] {
         },
       ],
     },
+  ];
+}
+
+/** Returns the experiments that cut a node off from the others, wholly or on one network plane. */
+function networkExperiments(): Experiment[] {
+  return [
     {
       id: 'cable',
       title: t('Pull a cable'),
@@ -122,6 +133,12 @@ export function experiments(): readonly Experiment[] {
       breaks: ({ node }) => ({ faults: [{ kind: 'cut', node, plane: 'data' }] }),
       expects: [stays(minute)],
     },
+  ];
+}
+
+/** Returns the experiments that make a task fail or start slowly. */
+function taskExperiments(): Experiment[] {
+  return [
     {
       id: 'registry',
       title: t('Lose the registry'),
