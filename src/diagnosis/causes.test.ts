@@ -6,14 +6,14 @@ import { causes, codesIn } from './causes';
 
 const file = (name: string) => fs.readFileSync(path.resolve(import.meta.dirname, '../..', name), 'utf8');
 
-it("translates any spelling, and leaves a tool's own codes alone", () => {
+it("codesIn translates a cause's code between tools, and keeps own and unknown codes", () => {
   expect(codesIn('lab', 'gossip-blocked')).toEqual(['gossip-port-closed']);
   expect(codesIn('check', 'ambiguous-name')).toEqual(['shared-name']);
   expect(codesIn('lab', 'subnet-overlap')).toEqual(['subnet-overlap']);
   expect(codesIn('check', 'nonsense')).toEqual(['nonsense']);
 });
 
-it('each code has its page, and scenario files know all spellings', () => {
+it("the manual documents each cause's code, and the scenario schema accepts all its spellings", () => {
   const spellings: string[] = JSON.parse(file('media/schemas/scenario.json')).definitions.cause.enum;
   for (const { lab, doctor, check, page } of causes) {
     for (const code of lab) expect(file(`docs/${page.split('#')[0]}`)).toContain(`\`${code}\``);

@@ -16,8 +16,8 @@ const global = { Mode: { Global: {} } };
 const Healthcheck = { Test: ['CMD', 'false'], Interval: 2e9, Retries: 2 };
 const hostPort = { EndpointSpec: { Ports: [{ TargetPort: 80, PublishedPort: 8080, PublishMode: 'host' }] } } as const;
 
-describe('a healthy swarm', () => {
-  it('has no trouble with jobs, one-shots, timers, old failures and a drained node, and a warning for a rollback', async () => {
+describe('the diagnosis of a healthy swarm', () => {
+  it('the diagnosis accepts jobs, periodic tasks, old failures and a drained node, but warns of a rollback', async () => {
     const swarm = await testSwarm();
     await swarm.network('front');
     await swarm.create('agent', { ...global, network: 'front' });
@@ -50,7 +50,7 @@ describe('a healthy swarm', () => {
     await finds(swarm, rolledBack);
   });
 
-  it('has none at any moment of a start and an update', async () => {
+  it("the diagnosis reports no problem at any second of a service's start and update", async () => {
     const swarm = await testSwarm();
     await swarm.network('front');
     const web = { replicas: 3, network: 'front', script: 'sleep 9999', ...hostPort };
@@ -63,46 +63,50 @@ describe('a healthy swarm', () => {
   });
 });
 
-describe('a sick service', () => {
+describe('the diagnosis of a failing service', () => {
   it.each<[string, ServiceOptions, RegExp]>([
-    ['a command that ends', { script: 'true' }, /^error exit-loop/],
-    ['a command that ends before its health check', { script: 'true', container: { Healthcheck } }, /^error exit-loop/],
+    ['a command that exits at once', { script: 'true' }, /^error exit-loop/],
     [
-      'no restart',
+      'a command that exits before its health check',
+      { script: 'true', container: { Healthcheck } },
+      /^error exit-loop/,
+    ],
+    [
+      'a crash and restarts disabled',
       { script: 'exit 2', task: { RestartPolicy: { Condition: 'none' } } },
       /^error task-failed.*no further task/,
     ],
-    ['a job that fails', { script: 'exit 2', Mode: { ReplicatedJob: {} } }, /^error crash-loop/],
+    ['a failing job task', { script: 'exit 2', Mode: { ReplicatedJob: {} } }, /^error crash-loop/],
     [
-      'a constraint',
+      'an unmet constraint',
       { task: { Placement: { Constraints: ['node.role==worker', 'node.labels.disk==ssd'] } } },
       /^error no-suitable-node.*meets node.labels.disk==ssd\..*--label-add disk=ssd/,
     ],
-    ['a global constraint', { ...global, on: 'nowhere' }, /^warning runs-nowhere/],
+    ['global mode and an unmet constraint', { ...global, on: 'nowhere' }, /^warning runs-nowhere/],
     [
-      'replicas per node',
+      'more replicas than its limit per node allows',
       { replicas: 4, task: { Placement: { MaxReplicas: 1 } } },
       /^error no-suitable-node.*at most 1 per node/,
     ],
     [
-      'a health check',
+      'a failing health check',
       { script: 'sleep 9999', container: { Healthcheck } },
       /^error unhealthy.*app fails.*Health check: false/,
     ],
-    ['a health check and exit 0', { container: { Healthcheck } }, /^error unhealthy.*probably/],
+    ['a failing health check and exit code 0', { container: { Healthcheck } }, /^error unhealthy.*probably/],
     [
-      'a bind path',
+      'a missing bind mount source',
       { ...global, container: { Mounts: [{ Type: 'bind', Source: '/no such', Target: '/x' }] } },
       /^error bind-path-missing.*swarm-1, swarm-2, swarm-3.*mkdir -p '\/no such'/,
     ],
-  ])('%s', async (_, wishes, pattern) => {
+  ])('the diagnosis names the cause for a service with %s', async (_, wishes, pattern) => {
     const swarm = await testSwarm();
     await swarm.create('app', wishes);
     await swarm.pass(70);
     await finds(swarm, pattern);
   });
 
-  it('a crash loop shows at every moment, with its error line and without the password', async () => {
+  it('the diagnosis reports a crash loop at every second, with its error line and without the password', async () => {
     const swarm = await testSwarm();
     await swarm.create('app', { script: 'echo "FATAL: no postgres://app:hunter2@db/x"; echo bye; sleep 3; exit 3' });
     await swarm.pass(40);
@@ -112,7 +116,7 @@ describe('a sick service', () => {
     }
   });
 
-  it("a log loses the credentials of its spec, and comes from a second node when the first doesn't answer", async () => {
+  it("the diagnosis hides credentials in a log, and reads a second task's log if the first request fails", async () => {
     const swarm = await testSwarm();
     const container = { Env: ['DB_PASSWORD=tulips', 'QUEUE=amqp://app:daisies@mq'] };
     await swarm.create('app', { ...global, container, script: 'echo error: tried $DB_PASSWORD and daisies; exit 1' });
@@ -125,7 +129,7 @@ describe('a sick service', () => {
     await finds({ client }, /Log: error: tried \(hidden\) and \(hidden\) /);
   });
 
-  it('a crash loop stays one when its node dies', async () => {
+  it("the diagnosis still reports a crash loop after the task's node has died", async () => {
     const swarm = await testSwarm();
     await swarm.create('app', { script: 'exit 1', task: { Placement: { Constraints: ['node.role==worker'] } } });
     await swarm.pass(40);
@@ -135,7 +139,7 @@ describe('a sick service', () => {
     await finds(swarm, /^error node-down/, /^error crash-loop/);
   });
 
-  it('a missing image is one finding for all of its services', async () => {
+  it('the diagnosis reports a missing image once for all services that use it', async () => {
     const swarm = await testSwarm();
     await swarm.client.lab.addFault({ kind: 'failing pull', image: 'shop:9' });
     for (const name of ['a', 'b']) await swarm.create(name, { container: { Image: 'shop:9' } });
@@ -143,7 +147,7 @@ describe('a sick service', () => {
     await finds(swarm, /^error image-missing a.*shop:9 of b/);
   });
 
-  it('too little memory comes with the numbers of the scheduler', async () => {
+  it('the diagnosis shows the needed and the free memory when no node has enough', async () => {
     const swarm = await testSwarm();
     const all = (await swarm.client.nodes.list())[0]!.Description.Resources!.MemoryBytes!;
     const reserve = (MemoryBytes: number) => ({ task: { Resources: { Reservations: { MemoryBytes } } } });
@@ -162,7 +166,7 @@ describe('a sick service', () => {
       { container: { Env: ['A=1'] }, UpdateConfig: { Parallelism: 1, Order: 'start-first' } },
       /^error update-stuck.*8080 in use.*--update-order stop-first/,
     ],
-  ])('an update is %s', async (_, change, pattern) => {
+  ])('the diagnosis names the cause and the fix of an update that is %s', async (_, change, pattern) => {
     const swarm = await testSwarm();
     await swarm.create('app', { replicas: 3, ...hostPort });
     await swarm.pass(30);
@@ -171,7 +175,7 @@ describe('a sick service', () => {
     await finds(swarm, pattern);
   });
 
-  it('a drain stops a task that may not restart, and one that may run nowhere else', async () => {
+  it('after a drain, the diagnosis reports a task that may not restart and a task pinned to that node', async () => {
     const swarm = await testSwarm();
     await swarm.create('a', { on: 'swarm-2', task: { RestartPolicy: { Condition: 'none' } } });
     await swarm.create('b', { on: 'swarm-2' });
@@ -181,7 +185,7 @@ describe('a sick service', () => {
     await finds(swarm, /^error tasks-missing a/, /^error no-suitable-node b.*--availability active swarm-2/);
   });
 
-  it('a pull that takes long is first unchecked, then a warning', async () => {
+  it('the diagnosis lists a slow image pull as unchecked at first, and later warns of it', async () => {
     const swarm = await testSwarm();
     await swarm.client.lab.addFault({ kind: 'slow pulls', factor: 1000 });
     await swarm.create('app', { container: { Image: 'postgres:16' } });
@@ -196,8 +200,8 @@ describe('a sick service', () => {
   });
 });
 
-describe('a sick network', () => {
-  it('a subnet fills up', async () => {
+describe('the diagnosis of network problems', () => {
+  it('the diagnosis warns of a nearly full subnet, and reports an error once it is full', async () => {
     const swarm = await testSwarm();
     await swarm.network('tiny', '10.20.0.0/28');
     await swarm.create('app', { network: 'tiny', replicas: 8 });
@@ -210,7 +214,7 @@ describe('a sick network', () => {
     await finds(swarm, /^error subnet-full tiny.*app gets no network address for 5.*later gets/);
   });
 
-  it('a name points to a task that has gone', async () => {
+  it('the diagnosis reports a DNS record of a task that has ended', async () => {
     const swarm = await testSwarm();
     await swarm.network('front');
     await swarm.create('app', { ...global, network: 'front' });
@@ -221,14 +225,14 @@ describe('a sick network', () => {
     await finds(swarm, new RegExp(`^error stale-name front.*belonged to ${name}`));
   });
 
-  it('a subnet covers the nodes', async () => {
+  it("the diagnosis warns of an overlay subnet that covers the nodes' addresses", async () => {
     const swarm = await testSwarm();
     await swarm.network('lan', '192.168.99.0/24');
     await swarm.pass(1);
     await finds(swarm, /^warning subnet-overlap lan.*swarm-1 192.168.99.101/);
   });
 
-  it('two stacks have one name', async () => {
+  it('the diagnosis warns when services of two stacks have the same name on a network', async () => {
     const swarm = await testSwarm();
     await swarm.network('shared');
     for (const [stack, name, alias] of [
@@ -246,7 +250,7 @@ describe('a sick network', () => {
     await finds(swarm, /^warning ambiguous-name shared.*blog_db, shop_db/);
   });
 
-  it.each(['swarm-3', 'swarm-1'])('the gossip of %s is blocked', async (node) => {
+  it.each(['swarm-3', 'swarm-1'])('the diagnosis reports that the gossip port of %s is blocked', async (node) => {
     const swarm = await testSwarm();
     await swarm.network('front');
     await swarm.create('app', { ...global, network: 'front' });
@@ -256,15 +260,15 @@ describe('a sick network', () => {
     await swarm.pass(60);
     const pattern = new RegExp(`^error gossip-blocked ${node}.*7946`);
     await finds(swarm, pattern);
-    // With only one direction blocked, the node is among the peers now and then.
+    // If the gossip is blocked in only one direction, the node still appears in the peer list at times.
     const seen = await read(swarm.client);
     const networks = seen.networks!.map((one, index) => ({ ...one, Peers: before.networks![index]!.Peers }));
     expect(troubles(diagnose({ ...seen, networks }).findings)).toEqual([expect.stringMatching(pattern)]);
   });
 });
 
-describe('sick nodes', () => {
-  it('a dead worker is one finding, with the services that wait for it', async () => {
+describe('the diagnosis of node problems', () => {
+  it('the diagnosis reports a dead worker once, and lists the services that wait for it', async () => {
     const swarm = await testSwarm();
     await swarm.network('front');
     await swarm.create('agent', { ...global, network: 'front' });
@@ -275,7 +279,7 @@ describe('sick nodes', () => {
     await finds(swarm, /^error node-down swarm-3.*heartbeat failure.*a is pending.*Also affected: d, e/);
   });
 
-  it('managers go, until the quorum is lost', async () => {
+  it('the diagnosis reports a dead manager, and a lost quorum after the second of three dies', async () => {
     const swarm = await testSwarm({ managers: 3 });
     await swarm.client.lab.power('swarm-3', 'off');
     await swarm.pass(40);
@@ -285,7 +289,7 @@ describe('sick nodes', () => {
     await finds(swarm, /^error quorum-lost.*--force-new-cluster/);
   });
 
-  it("the root certificate ends within 30 days of the engine's time", async () => {
+  it("the diagnosis warns when the root certificate expires within 30 days of the engine's time", async () => {
     const day = 86_400;
     const swarm = await testSwarm({ start: expiryOf(certificateOne)! - 400 * day * 1e6 });
     const { Version, Spec } = await swarm.client.swarm.inspect();
@@ -297,15 +301,15 @@ describe('sick nodes', () => {
     await finds(swarm, /^warning certificate-expiry.*2036-12.*swarm ca --rotate/);
   });
 
-  it('two managers are a warning, and a worker gives no all-clear', async () => {
+  it('the diagnosis warns of a swarm with two managers, and reports an error when run on a worker', async () => {
     const swarm = await testSwarm({ managers: 2 });
     await finds(swarm, /^warning two-managers/);
     await finds({ client: swarm.clientOf('swarm-3') }, /^error no-manager.*192.168.99.101/);
   });
 });
 
-describe('reading', () => {
-  it('sends only GET, and no more requests for more tasks', async () => {
+describe('reading a swarm for the diagnosis', () => {
+  it("reading a swarm sends only GET requests, and their number doesn't grow with the tasks", async () => {
     const swarm = await testSwarm();
     await swarm.create('well', { replicas: 20 });
     await swarm.create('sick', { replicas: 10, script: 'exit 1' });
@@ -319,7 +323,7 @@ describe('reading', () => {
     ['/logs', 'docker service logs'],
     ['/nodes', 'docker node ls'],
     ['/info', 'docker info'],
-  ])('goes on when %s hangs', async (part, command) => {
+  ])('the diagnosis continues when the request for %s hangs, and lists it as unchecked', async (part, command) => {
     const swarm = await testSwarm();
     await swarm.create('sick', { script: 'exit 1' });
     await swarm.pass(30);

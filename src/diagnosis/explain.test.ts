@@ -4,7 +4,7 @@ import { explainTask } from './explain';
 import { read } from './read';
 import { testSwarm } from './testing/swarm';
 
-it('explains tasks from the lists as the scheduler itself does', async () => {
+it("explainTask derives the same explanation from the API's lists as the scheduler gives", async () => {
   const { client, create, pass } = await testSwarm();
   const MemoryBytes = (await client.nodes.list())[0]!.Description.Resources!.MemoryBytes! * 0.75;
   for (const name of ['runs', 'waits']) {

@@ -1,4 +1,5 @@
-// Each command that a finding prints runs here against its fault, on a swarm with a volume, digests and a proxy to lose.
+// These tests cause each fault and run the command that its finding suggests. The swarm has a volume, image digests and
+// a proxy, which the command must not lose.
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import type { EngineClient } from '../client/engine-client';
@@ -65,27 +66,38 @@ const drainApp: Step = async (swarm) => {
 };
 const slowly = '--replicas 3 --update-monitor 20s --update-delay 30s --rollback-monitor 20s --rollback-delay 30s';
 
-describe('a command that changes something makes the swarm well', () => {
+describe('suggested commands that repair the swarm', () => {
   it.each(
     Object.entries<Case>({
-      'a missing label': {
+      'a missing node label': {
         steps: [create('--constraint node.labels.disk==ssd')],
         code: 'no-suitable-node',
         words: { NODE: 'swarm-2' },
       },
-      'a constraint': { steps: [create('--constraint node.hostname==gone')], code: 'no-suitable-node' },
-      'a global constraint': {
+      'an unmet constraint': { steps: [create('--constraint node.hostname==gone')], code: 'no-suitable-node' },
+      'a global service without a matching node': {
         steps: [create('--mode global --constraint node.hostname==gone')],
         code: 'runs-nowhere',
       },
-      'a drained node': {
+      'a service pinned to a drained node': {
         steps: ['docker node update --availability drain swarm-2', create(on2)],
         code: 'no-suitable-node',
       },
-      'replicas per node': { steps: [create('--replicas 8 --replicas-max-per-node 1')], code: 'no-suitable-node' },
-      'too much memory': { steps: [create('--reserve-memory 900g')], code: 'no-suitable-node', words: { SIZE: '64m' } },
-      'too many processors': { steps: [create('--reserve-cpu 900')], code: 'no-suitable-node', words: { CPUS: '0.5' } },
-      'a memory limit': {
+      'a low replica limit per node': {
+        steps: [create('--replicas 8 --replicas-max-per-node 1')],
+        code: 'no-suitable-node',
+      },
+      'an excessive memory reservation': {
+        steps: [create('--reserve-memory 900g')],
+        code: 'no-suitable-node',
+        words: { SIZE: '64m' },
+      },
+      'an excessive CPU reservation': {
+        steps: [create('--reserve-cpu 900')],
+        code: 'no-suitable-node',
+        words: { CPUS: '0.5' },
+      },
+      'a low memory limit': {
         steps: [
           create('--limit-memory 64m --restart-condition none'),
           20,
@@ -94,7 +106,7 @@ describe('a command that changes something makes the swarm well', () => {
         ],
         code: 'task-failed',
       },
-      'a wrong image': {
+      'a wrong image name': {
         steps: [
           ({ client }) => client.lab.addFault({ kind: 'failing pull', image: 'shop:9' }),
           create('--no-resolve-image', 'shop:9'),
@@ -102,12 +114,12 @@ describe('a command that changes something makes the swarm well', () => {
         code: 'image-missing',
         words: { IMAGE: 'nginx' },
       },
-      'a missing folder': {
+      'a missing bind mount folder': {
         steps: [create(`${on2} --mount type=bind,source=/srv/data,target=/data`)],
         code: 'bind-path-missing',
         on: 'swarm-2',
       },
-      'a stopped server': {
+      'a stopped server that is not restarted': {
         steps: [
           create('--constraint node.role==manager -p 80:80 --restart-condition on-failure'),
           20,
@@ -115,7 +127,7 @@ describe('a command that changes something makes the swarm well', () => {
         ],
         code: 'tasks-missing',
       },
-      'a reboot without restarts': {
+      'a task lost in a reboot, with restarts disabled': {
         steps: [
           `docker service create -d --name other ${on2} nginx`,
           create(`${on2} --restart-condition none`),
@@ -126,7 +138,7 @@ describe('a command that changes something makes the swarm well', () => {
         ],
         code: 'tasks-missing',
       },
-      'a quick reboot without restarts': {
+      'a task lost in a quick reboot, with restarts disabled': {
         steps: [create(`${on2} --restart-condition none`), 60, power('swarm-2', 'off'), 3, power('swarm-2', 'on')],
         code: 'task-failed',
       },
@@ -162,8 +174,8 @@ describe('a command that changes something makes the swarm well', () => {
         code: 'update-stuck',
       },
       'a stopped engine': { steps: [stopEngine('swarm-3')], code: 'node-down', on: 'swarm-3' },
-      'a node that has joined again': { steps: [rejoin], code: 'node-replaced' },
-      'lost labels': {
+      'the stale entry of a node that has rejoined': { steps: [rejoin], code: 'node-replaced' },
+      'labels that a node lost by rejoining': {
         steps: [
           'docker node update --label-add db=true swarm-2',
           create('--constraint node.labels.db==true'),
@@ -172,7 +184,7 @@ describe('a command that changes something makes the swarm well', () => {
         ],
         code: 'labels-lost',
       },
-      'two managers': { steps: [], managers: 2, code: 'two-managers', words: { NODE: 'swarm-3' } },
+      'a swarm with two managers': { steps: [], managers: 2, code: 'two-managers', words: { NODE: 'swarm-3' } },
       'a locked manager': {
         steps: [
           'docker swarm update --autolock',
@@ -181,9 +193,13 @@ describe('a command that changes something makes the swarm well', () => {
         ],
         code: 'swarm-locked',
       },
-      'no ingress network': { steps: ['echo y | docker network rm ingress'], code: 'no-ingress' },
-      'a single manager': { steps: [], code: 'single-manager', words: { NODE: 'swarm-2', OTHER: 'swarm-3' } },
-      'a label that the node with the data has lost': {
+      'a missing ingress network': { steps: ['echo y | docker network rm ingress'], code: 'no-ingress' },
+      'a swarm with a single manager': {
+        steps: [],
+        code: 'single-manager',
+        words: { NODE: 'swarm-2', OTHER: 'swarm-3' },
+      },
+      'a label missing on the node with the data': {
         steps: [
           'docker node update --label-add db=true swarm-3',
           create(`--constraint node.labels.db==true ${volume}`),
@@ -192,11 +208,11 @@ describe('a command that changes something makes the swarm well', () => {
         ],
         code: 'no-suitable-node',
       },
-      'a move away from a volume': {
+      'a task that left its volume behind': {
         steps: [create(`${volume} --network edge`), 30, drainApp],
         code: 'data-left-behind',
       },
-      'attempts that an outage has used up': {
+      'a service that used up its restart attempts in an outage': {
         steps: [
           create(
             `--network edge --restart-max-attempts 2 --restart-delay 1s`,
@@ -214,7 +230,7 @@ describe('a command that changes something makes the swarm well', () => {
         ],
         code: 'probe-leftovers',
       },
-      'a stale record': {
+      'a stale DNS record': {
         steps: [
           'docker network create -d overlay front',
           create('--mode global --network front'),
@@ -229,7 +245,7 @@ describe('a command that changes something makes the swarm well', () => {
         on: 'swarm-1',
       },
     }),
-  )('%s', async (_, fault) => {
+  )('the suggested command repairs %s', async (_, fault) => {
     const { swarm, command, fix } = await commandOf(fault, site);
     const isLocked = fault.code === 'swarm-locked';
     const { app, ...others } = isLocked ? { app: undefined } : await belongings(swarm);
@@ -244,7 +260,7 @@ describe('a command that changes something makes the swarm well', () => {
       expect(fix).toContain('can replace all tasks of app');
   });
 
-  it('a root certificate that expires', async () => {
+  it('the suggested command renews a root certificate that is about to expire', async () => {
     const swarm = await swarmWithShell(1, expiryOf(certificateOne)! - 400 * 86_400e6);
     const { Version, Spec } = await swarm.client.swarm.inspect();
     const body = { ...Spec, CAConfig: { ...Spec.CAConfig, SigningCACert: certificateOne, SigningCAKey: keyOne } };
@@ -256,7 +272,7 @@ describe('a command that changes something makes the swarm well', () => {
     await expectWell(swarm, code);
   });
 
-  it('a lost quorum', async () => {
+  it('the suggested command restores a lost quorum', async () => {
     const { swarm, command } = await commandOf(
       {
         steps: [power('swarm-2', 'off'), power('swarm-3', 'off'), 30],
@@ -277,7 +293,7 @@ describe('a command that changes something makes the swarm well', () => {
   it.each([
     ['subnet-full', '10.20.0.0/29'],
     ['subnet-overlap', '192.168.99.0/24'],
-  ])('%s', async (code, subnet) => {
+  ])('the suggested command creates a replacement network that resolves %s', async (code, subnet) => {
     const steps = [`docker network create -d overlay --subnet ${subnet} old`, create('--replicas 6 --network old')];
     const { swarm, command } = await commandOf({ steps, code, words: { SUBNET: '10.30.0.0/24', NAME: 'new' } });
     await take(swarm, [
@@ -292,7 +308,7 @@ describe('a command that changes something makes the swarm well', () => {
   it.each([
     ['subnet-full', '10.20.0.0/29'],
     ['subnet-overlap', '192.168.99.0/24'],
-  ])('%s of the ingress network', async (code, subnet) => {
+  ])('the suggested command resolves %s of the ingress network, once the old one is removed', async (code, subnet) => {
     const removal = ['echo y | docker network rm ingress', 10];
     const steps = [
       ...removal,
@@ -315,25 +331,36 @@ describe('a command that changes something makes the swarm well', () => {
   });
 });
 
-describe("a stack's service gets an edit of its file", () => {
+describe('suggested edits of a stack file', () => {
   const limits = { resources: { limits: { memory: '64M' } }, restart_policy: { condition: 'none' } };
   const kill: Step = async ({ client }) =>
     client.lab.addFault({ kind: 'crash', container: (await containerOf(client, 'app')).id, exitCode: 137 });
   const onFailure = { restart_policy: { condition: 'on-failure' }, ...onManager };
 
   it.each<[string, string, object, Step[], unknown?]>([
-    ['replicas per node', 'no-suitable-node', { deploy: { replicas: 5, placement: { max_replicas_per_node: 1 } } }, []],
-    ['a reservation', 'no-suitable-node', { deploy: { resources: { reservations: { memory: '900G' } } } }, [], '64M'],
-    ['a constraint', 'no-suitable-node', { deploy: { placement: { constraints: ['node.hostname==gone'] } } }, [], []],
-    ['a memory limit', 'task-failed', { deploy: limits }, [20, kill]],
     [
-      'a stopped server',
+      'a low replica limit per node',
+      'no-suitable-node',
+      { deploy: { replicas: 5, placement: { max_replicas_per_node: 1 } } },
+      [],
+    ],
+    ['a reservation', 'no-suitable-node', { deploy: { resources: { reservations: { memory: '900G' } } } }, [], '64M'],
+    [
+      'an unmet constraint',
+      'no-suitable-node',
+      { deploy: { placement: { constraints: ['node.hostname==gone'] } } },
+      [],
+      [],
+    ],
+    ['a low memory limit', 'task-failed', { deploy: limits }, [20, kill]],
+    [
+      'a stopped server that is not restarted',
       'tasks-missing',
       { ports: ['80:80'], deploy: onFailure },
       [20, 'docker stop $(docker ps -qf name=app)'],
     ],
-    ['a move away from a volume', 'data-left-behind', { volumes: ['data:/data'] }, [30, drainApp]],
-  ])('and the edit makes the swarm well: %s', async (_, code, settings, steps, chosen) => {
+    ['a task that left its volume behind', 'data-left-behind', { volumes: ['data:/data'] }, [30, drainApp]],
+  ])('the suggested edit of the stack file repairs %s', async (_, code, settings, steps, chosen) => {
     const app = structuredClone({ image: 'nginx', networks: ['edge'], ...settings });
     const file = { services: { app }, networks: { edge: { external: true } }, volumes: { data: {} } };
     const { swarm, command, fix } = await commandOf({ steps: [deploy('shop', file), ...steps], code }, site);
@@ -354,10 +381,10 @@ describe("a stack's service gets an edit of its file", () => {
   });
 });
 
-describe('no command is printed that would do harm', () => {
+describe('findings suggest no command that would do harm', () => {
   it.each<[string, Step[], RegExp]>([
     [
-      'an ambiguous name keeps the site on the network of its proxy',
+      "the fix for an ambiguous name doesn't take a site off its proxy's network",
       [
         deploy('blog', {
           services: { web: { image: 'nginx', networks: ['edge'] } },
@@ -367,12 +394,12 @@ describe('no command is printed that would do harm', () => {
       /^warning ambiguous-name.*loses its proxy.*\$ swarmscope plan --stack STACK FILE$/,
     ],
     [
-      'a service with data keeps its constraint',
+      'no command is suggested that removes the constraint of a service with data',
       [create(`--constraint node.hostname==gone ${volume}`)],
       /^error no-suitable-node.*copy the data in data.*\$ undefined$/,
     ],
     [
-      'an image keeps its digest while the registry is down',
+      "the fix for a failed pull keeps the image's digest while the registry is down",
       [
         create('', 'redis:7'),
         30,
@@ -384,7 +411,7 @@ describe('no command is printed that would do harm', () => {
       /^error image-missing.*The name is right.*registry answers.*\$ docker pull redis:7@sha256:\w+$/,
     ],
     [
-      'a folder with data on another node is copied, not created empty',
+      'no command is suggested that creates an empty folder if another node has the data',
       [
         'ssh root@swarm-2 mkdir -p /srv/data',
         create(`${on2} --restart-delay 30s --mount type=bind,source=/srv/data,target=/data`),
@@ -401,17 +428,17 @@ describe('no command is printed that would do harm', () => {
   });
 });
 
-describe('a command that only looks shows the cause', () => {
+describe('suggested read-only commands that show the cause', () => {
   it.each(
     Object.entries<Case & { readonly shows: RegExp }>({
       'a crash': { steps: [create(crash)], code: 'crash-loop', shows: /FATAL: bad flag/ },
-      'a health check': {
+      'a failing health check': {
         steps: [create(`${on2} ${unhealthy}`)],
         code: 'unhealthy',
         on: 'swarm-2',
         shows: /no database/,
       },
-      'a long start': {
+      'a stalled start': {
         steps: [
           create(`${on2} ${unhealthy} --health-interval 10m --health-start-interval 10m --health-start-period 999h`),
           4_000,
@@ -420,7 +447,7 @@ describe('a command that only looks shows the cause', () => {
         on: 'swarm-2',
         shows: /no database/,
       },
-      'a missing plugin': {
+      'a missing volume plugin': {
         steps: [create('--mount source=data,target=/data,volume-driver=nope')],
         code: 'no-suitable-node',
         shows: /missing plugin/,
@@ -436,7 +463,7 @@ describe('a command that only looks shows the cause', () => {
         shows: /timed out/,
       },
       'an engine without a swarm': { steps: ['docker swarm leave --force'], code: 'no-manager', shows: /default/ },
-      'a pull on one node': {
+      'a pull that fails on one node': {
         steps: [
           create('--mode global --constraint node.role==manager', 'redis:7'),
           30,
@@ -448,13 +475,13 @@ describe('a command that only looks shows the cause', () => {
         shows: /Error response from daemon/,
       },
     }),
-  )('%s', async (_, fault) => {
+  )('the suggested read-only command shows the details of %s', async (_, fault) => {
     const { swarm, command } = await commandOf(fault);
     const { out, err } = await swarm.run(command, fault.on);
     expect(out + err).toMatch(fault.shows);
   });
 
-  it("the journal has the allocator's error", async () => {
+  it("the command suggested for a task without an address shows the allocator's error", async () => {
     const swarm = await swarmWithShell();
     await take(swarm, [
       'docker network create -d overlay --subnet 10.20.0.0/29 old',
@@ -471,7 +498,7 @@ describe('a command that only looks shows the cause', () => {
     });
   });
 
-  it('the list of tasks shows the job that a wait gave up on', async () => {
+  it("the command suggested after a wait times out lists the job's running task", async () => {
     const swarm = await swarmWithShell();
     await take(swarm, [create('--label com.docker.stack.namespace=shop --mode replicated-job', 'alpine sleep 1d'), 20]);
     let polls = 0;
@@ -482,7 +509,7 @@ describe('a command that only looks shows the cause', () => {
   });
 
   // No simulated engine stays in the state `error`, so the test reports that state.
-  it('a node whose swarm has failed shows its journal', async () => {
+  it('the command suggested for a node in the swarm state "error" shows the engine\'s journal', async () => {
     const swarm = await swarmWithShell();
     await take(swarm, ['docker swarm leave --force']);
     const seen = await read(swarm.client);
@@ -490,11 +517,11 @@ describe('a command that only looks shows the cause', () => {
     expect(await swarm.run(command!, 'swarm-1')).toMatchObject({ code: 0, out: expect.stringMatching(/dockerd/) });
   });
 
-  // The simulation has no full disk and no mount that hangs, so the test gives the task that status.
+  // The simulation has no full disks or hanging mounts, so the test sets the task's status itself.
   it.each([
     ['disk-full', { State: 'rejected', Err: 'write /var/lib/docker/tmp: no space left on device' }, /^Images +1 /m],
     ['start-stalled', { State: 'preparing' }, /dockerd/],
-  ] as const)('the node shows its storage or its journal: %s', async (code, status, shows) => {
+  ] as const)("the command suggested for %s shows the node's disk usage or journal", async (code, status, shows) => {
     const swarm = await swarmWithShell();
     await take(swarm, [create(on2), 20]);
     const seen = await read(swarm.client);
@@ -506,13 +533,13 @@ describe('a command that only looks shows the cause', () => {
   });
 });
 
-describe("a command of the probe's findings", () => {
+describe('commands suggested by the network probe', () => {
   const probed = async ({ client, pass }: Swarm, network: string) => {
     const plan = planProbe(await read(client), { network });
     return (await probe(client, plan, { pause: (milliseconds) => pass(milliseconds / 1_000) })).findings;
   };
 
-  it('captures the packets that a node sends to a closed VXLAN port', async () => {
+  it("the command that the probe suggests for a closed VXLAN port captures the node's packets", async () => {
     const swarm = await swarmWithShell();
     await take(swarm, [
       'docker network create -d overlay old',
@@ -535,7 +562,7 @@ describe("a command of the probe's findings", () => {
       ({ client }) => client.lab.addFault({ kind: 'large packets', node: 'swarm-3', largest: 1400 }),
       'new',
     ],
-  ])('makes the next probe pass: %s', async (code, fault, network) => {
+  ])('the command that the probe suggests for %s makes the next probe pass', async (code, fault, network) => {
     const swarm = await swarmWithShell();
     await take(swarm, [`docker network create -d overlay ${code === 'esp-blocked' ? '-o encrypted' : ''} old`, fault]);
     const findings = await probed(swarm, 'old');

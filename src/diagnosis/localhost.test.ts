@@ -4,7 +4,7 @@ import { diagnose } from './diagnose';
 import { read } from './read';
 import { testSwarm } from './testing/swarm';
 
-it('names ::1 as a cause only for wget of localhost on an image that may be Alpine', async () => {
+it('the diagnosis blames ::1 only if a health check runs wget on localhost in a likely Alpine image', async () => {
   const swarm = await testSwarm();
   const probes = {
     alpine: ['alpine', 'localhost'],

@@ -7,7 +7,7 @@ import { stateOf } from './state';
 import type { ServiceFacts, Stage } from './testing/timeline';
 import { at, checked, image, oneShot, port, restart, serviceOf, swarmAt, taskOf } from './testing/timeline';
 
-/** A task's stage, the times of its creation and last change, and other fields. */
+/** A test task: its state or exit code, the times of its creation and last change, and other fields. */
 type Row = [Stage, number, number, Partial<Task>?];
 
 const second = { Slot: 2 };
@@ -36,13 +36,13 @@ const crashes: Row[] = [
   [1, 7, 13],
 ];
 
-/** A title, a service, its tasks, and the verdicts by time. */
+/** A test case: its title, the service, its tasks, and the expected state at each second. */
 type Case = [string, ServiceFacts, Row[], Record<number, string>];
 
 const cases: Case[] = [
-  ['a task has to run for five seconds', {}, [['running', 0, 1]], { 5: verifying, 6: 'well' }],
+  ['a task counts after it has run for five seconds', {}, [['running', 0, 1]], { 5: verifying, 6: 'well' }],
   [
-    'every task has to last',
+    'every replica has to run for five seconds',
     { replicas: 2 },
     [
       ['running', 0, 1],
@@ -51,19 +51,19 @@ const cases: Case[] = [
     { 24: verifying, 25: 'well' },
   ],
   [
-    'a first start lasts as long as its monitor',
+    'a first task has to run for the update monitor period',
     { UpdateConfig: { Parallelism: 1, Monitor: 20e9 } },
     [['running', 0, 1]],
     { 20: verifying, 21: 'well' },
   ],
   [
-    'a first start lasts a minute at most',
+    'a first task has to run for a minute at most, despite a longer monitor period',
     { UpdateConfig: { Parallelism: 1, Monitor: 600e9 } },
     [['running', 0, 1]],
     { 60: verifying, 61: 'well' },
   ],
   [
-    'a task has to outlive a quick crash by half',
+    'after a quick crash, the next task has to run 1.5 times as long',
     {},
     [
       [1, 0, 20],
@@ -72,7 +72,7 @@ const cases: Case[] = [
     { 54: verifying, 55: 'well' },
   ],
   [
-    'a late crash asks for no longer run',
+    'after a late crash, the next task has to run only five seconds',
     {},
     [
       [1, 0, 36],
@@ -90,7 +90,7 @@ const cases: Case[] = [
     { 29: verifying, 30: 'well' },
   ],
   [
-    'one crash is retried',
+    'a single crash is not yet a crash loop',
     {},
     [
       [1, 0, 1],
@@ -99,7 +99,7 @@ const cases: Case[] = [
     { 2: 'changing exited with 1' },
   ],
   [
-    'two crashes are a loop while no task runs',
+    'two crashes are a crash loop as long as no task runs',
     {},
     [
       [1, 0, 1],
@@ -109,13 +109,13 @@ const cases: Case[] = [
     { 8: 'sick crash-loop', 3000: 'sick crash-loop' },
   ],
   [
-    'a loop ends when a task has run for ten seconds',
+    'a crash loop ends when a task has run for ten seconds',
     {},
     [...crashes, ['running', 13, 18]],
     { 27: 'sick crash-loop', 28: 'well' },
   ],
   [
-    'a slow loop ends when a task outlives the crashes by half',
+    'a slow crash loop ends when a task runs 1.5 times as long as the crashed ones',
     {},
     [
       [1, 0, 200],
@@ -125,7 +125,7 @@ const cases: Case[] = [
     { 604: 'sick crash-loop', 605: 'well' },
   ],
   [
-    "two kills after long runs aren't a loop",
+    "two kills after long runs aren't a crash loop",
     {},
     [
       [137, 0, 200],
@@ -147,7 +147,7 @@ const cases: Case[] = [
     { 8: 'sick exit-loop' },
   ],
   [
-    'work that runs for ten seconds may repeat',
+    'a task that works for ten seconds and exits with 0 may repeat',
     { changed: -999 },
     [
       [0, 0, 15],
@@ -156,7 +156,7 @@ const cases: Case[] = [
     { 16: 'well exit-loop' },
   ],
   [
-    'periodic work needs no new proof',
+    'a periodic task that has succeeded before counts at once',
     { task: restart('any', 60) },
     [
       [0, 0, 1],
@@ -165,7 +165,7 @@ const cases: Case[] = [
     { 61: 'well' },
   ],
   [
-    'a health check stops tasks that exit with 0',
+    'tasks that exit with 0 when their health check can fail count as unhealthy',
     { task: checked, ...port },
     [
       [0, 0, 40],
@@ -174,7 +174,7 @@ const cases: Case[] = [
     ],
     { 81: 'sick unhealthy' },
   ],
-  ['a one-shot service is done', { task: restart('none') }, [[0, 0, 9]], { 10: 'well' }],
+  ['a completed one-shot service is well', { task: restart('none') }, [[0, 0, 9]], { 10: 'well' }],
   [
     'a service with a port has to keep running',
     { task: restart('none'), ...port },
@@ -182,19 +182,19 @@ const cases: Case[] = [
     { 10: 'sick tasks-missing final' },
   ],
   [
-    'a label makes a service permanent',
+    'a service labelled one-shot=false has to keep running',
     { task: restart('none'), ...oneShot('false') },
     [[0, 0, 9]],
     { 10: 'sick tasks-missing final' },
   ],
   [
-    'a label lets a service with a port and a check end',
+    'a service labelled one-shot may exit despite a port and a health check',
     { task: { ...checked, ...restart('none') }, ...port, ...oneShot('True') },
     [[0, 0, 90]],
     { 91: 'well' },
   ],
   ['a job has to complete', { Mode: { ReplicatedJob: {} } }, [['running', 0, 1]], { 9000: 'changing running' }],
-  ["a task on a lost node doesn't run", {}, [['running', 0, 1, { NodeID: 'down' }]], { 60: 'changing starting' }],
+  ["a task on a lost node isn't counted", {}, [['running', 0, 1, { NodeID: 'down' }]], { 60: 'changing starting' }],
   [
     'a start without progress is sick after ten minutes',
     { Mode: { Global: {} } },
@@ -217,7 +217,7 @@ const cases: Case[] = [
     { 120: 'changing updating', 602: 'sick update-stuck' },
   ],
   [
-    'an update without a status yet has begun',
+    'a changed spec counts as updating before the update has a status',
     { previous: true },
     [['running', -99, -98, old]],
     { 59: 'changing updating', 60: 'well' },
@@ -242,7 +242,7 @@ const cases: Case[] = [
     { 10: 'well rolled-back' },
   ],
   [
-    'a paused update with old tasks is final',
+    'a paused update with old tasks is a final failure',
     { replicas: 2, update: ['paused', 0] },
     [
       ['running', 0, 1],
@@ -252,8 +252,8 @@ const cases: Case[] = [
   ],
 ];
 
-describe.each([0, -10, 15, -7_200, 120])('the judge, with nodes whose clocks are off by %i seconds', (skew) => {
-  it.each(cases)('%s', (_, facts, rows, expected) => {
+describe.each([0, -10, 15, -7_200, 120])("a service's state when the nodes' clocks are off by %i seconds", (skew) => {
+  it.each(cases)('service state: %s', (_, facts, rows, expected) => {
     const found = Object.keys(expected).map((now) => [now, verdict(facts, rows, Number(now), 0, skewed(skew))]);
     expect(Object.fromEntries(found)).toEqual(expected);
   });
@@ -264,9 +264,9 @@ function expectVerdicts(minUptime: number, ...[, facts, rows, expected]: Case): 
   expect(Object.fromEntries(found)).toEqual(expected);
 }
 
-describe('the judge, on tasks that end', () => {
+describe("a service's state when its tasks exit", () => {
   const running = (...Command: string[]) => ({ task: { ContainerSpec: { Image: 'app:2', Command } }, changed: -999 });
-  /** Two tasks that end in the same way after `life` seconds, and their successor. */
+  /** Returns two tasks that each end in the same way after `life` seconds, and their successor. */
   const twice = (end: Stage, life: number): Row[] => [
     [end, 0, life],
     [end, life, 2 * life],
@@ -278,16 +278,21 @@ describe('the judge, on tasks that end', () => {
   ];
   const lost = { Status: { State: 'failed', Timestamp: at(100), Err: 'No such container: app' } } as const;
   it.each<Case>([
-    ['a worker may end by a timeout command', running('timeout', '3', 'work'), twice(124, 8), { 17: 'well exit-loop' }],
-    ['a server may not', { ...running('timeout', '3', 'work'), ...port }, twice(124, 8), { 17: 'sick crash-loop' }],
+    ['a worker may exit through timeout(1)', running('timeout', '3', 'work'), twice(124, 8), { 17: 'well exit-loop' }],
     [
-      'another status under a timeout command is a crash',
+      'a server may not time out',
+      { ...running('timeout', '3', 'work'), ...port },
+      twice(124, 8),
+      { 17: 'sick crash-loop' },
+    ],
+    [
+      'exit code 1 under a timeout command is a crash',
       running('timeout', '3', 'work'),
       twice(1, 8),
       { 17: 'sick crash-loop' },
     ],
-    ['a worker may end by its own limit', running('work', '--max-jobs', '1'), twice(0, 6), { 13: 'well exit-loop' }],
-    ["nine seconds aren't periodic work", running('work'), twice(0, 14), { 29: 'sick exit-loop' }],
+    ['a worker may exit at --max-jobs', running('work', '--max-jobs', '1'), twice(0, 6), { 13: 'well exit-loop' }],
+    ['repeated runs of nine seconds are an exit loop', running('work'), twice(0, 14), { 29: 'sick exit-loop' }],
     [
       "a server that ends after 20 seconds isn't periodic",
       { ...running('serve'), ...port },
@@ -297,31 +302,31 @@ describe('the judge, on tasks that end', () => {
     ['a server may restart after five minutes', { ...running('serve'), ...port }, twice(0, 306), { 613: 'well' }],
     ['a server may restart after a long delay', { task: restart('any', 30), ...port }, twice(0, 31), { 63: 'well' }],
     [
-      "an exit before the check can fail isn't the check's",
+      "an exit before the health check can fail isn't blamed on the check",
       { task: checked, ...port },
       twice(0, 28),
       { 57: 'sick exit-loop' },
     ],
-    ['a worker that outlives its check is periodic', { task: checked }, twice(0, 141), { 283: 'well' }],
+    ['a worker that outlives its health check is periodic', { task: checked }, twice(0, 141), { 283: 'well' }],
     [
-      'a worker that ends while its check can fail is unhealthy',
+      'a worker that exits while its health check can fail is unhealthy',
       { task: checked },
       twice(0, 140),
       { 281: 'sick unhealthy' },
     ],
-    ['a short first run on a node may have been a pull', { changed: -9 }, once(0, 59), { 60: 'changing starting' }],
-    ['a long first run is work', { changed: -9 }, once(0, 60), { 61: 'well' }],
+    ['a short first run may have been an image pull', { changed: -9 }, once(0, 59), { 60: 'changing starting' }],
+    ['a first run of a minute counts as periodic work', { changed: -9 }, once(0, 60), { 61: 'well' }],
     ["a service's first task has to work for a minute", {}, once(0, 64), { 65: 'changing starting' }],
     ['a first task that has worked for a minute may repeat', {}, once(0, 65), { 66: 'well' }],
-    ['a second run on a node is work', { changed: -9 }, twice(0, 20), { 41: 'well exit-loop' }],
+    ['a second run on a node counts as periodic work', { changed: -9 }, twice(0, 20), { 41: 'well exit-loop' }],
     [
-      'a first run with a sleep is work',
+      'a first run of a sleep command counts as periodic work',
       { ...running('sleep', '15'), changed: 0 },
       once(0, 20),
       { 21: 'well exit-loop' },
     ],
     [
-      "a reboot isn't a crash",
+      "a task lost in a reboot doesn't count as a crash",
       {},
       [
         [1, -9, 0],
@@ -331,7 +336,7 @@ describe('the judge, on tasks that end', () => {
       { 101: 'changing starting' },
     ],
     [
-      "an early eviction doesn't end a loop",
+      "a task that is evicted early doesn't end a crash loop",
       {},
       [
         [1, 0, 1],
@@ -342,7 +347,7 @@ describe('the judge, on tasks that end', () => {
       { 14: 'sick crash-loop' },
     ],
     [
-      'a late eviction ends it',
+      'a task that is evicted after a long run ends a crash loop',
       {},
       [
         [1, 0, 1],
@@ -353,14 +358,14 @@ describe('the judge, on tasks that end', () => {
       { 38: 'changing exited with 1' },
     ],
     [
-      'a crash before a long delay is sick at once',
+      'one crash with a long restart delay is sick at once',
       { task: restart('any', 601) },
       once(1, 1),
       { 2: 'sick task-failed' },
     ],
     ['a rejected task is sick at once', {}, once('rejected', 1), { 2: 'sick image-missing' }],
     [
-      "rejections don't count against a running task",
+      "earlier rejected tasks don't count against a running task",
       {},
       [
         ['rejected', 0, 1],
@@ -370,15 +375,15 @@ describe('the judge, on tasks that end', () => {
       { 17: 'well' },
     ],
     [
-      "a job's failure stays, as a note after a day",
+      'a failed job still counts as failed after a day',
       { Mode: { ReplicatedJob: {} } },
       [[1, 0, 1]],
       { 2: 'sick task-failed final', 90000: 'sick task-failed final' },
     ],
-  ])('%s', (...row) => expectVerdicts(0, ...row));
+  ])('service state: %s', (...row) => expectVerdicts(0, ...row));
 });
 
-describe('the judge, on slots and progress', () => {
+describe("a service's state with unwanted slots and slow progress", () => {
   const global = { Mode: { Global: {} } };
   const slowly = { UpdateConfig: { Parallelism: 1, Delay: 300e9, Monitor: 100e9 } };
   it.each<Case>([
@@ -401,13 +406,13 @@ describe('the judge, on slots and progress', () => {
       { 9: 'well' },
     ],
     [
-      "a task that was scaled away doesn't count",
+      "a task that a scale-down removes doesn't count",
       { replicas: 0 },
       [['running', 0, 1, { DesiredState: 'remove' }]],
       { 2: 'well' },
     ],
     [
-      "an ended slot beside enough others doesn't count",
+      'a failed slot is ignored if enough other slots run',
       {},
       [
         ['running', 0, 1],
@@ -428,19 +433,19 @@ describe('the judge, on slots and progress', () => {
       { 9: 'changing starting' },
     ],
     [
-      "an update's delay and monitor aren't a stall",
+      "an update isn't stuck during its delay and monitor period",
       { update: ['updating', 0], ...slowly },
       [['running', 0, 0]],
       { 1000: 'changing updating', 1001: 'sick update-stuck' },
     ],
     [
-      'a pull may take an hour',
+      'an image pull may take up to an hour',
       {},
       [['preparing', 0, 0]],
       { 600: 'changing starting', 660: 'changing preparing for 11 minutes', 3601: 'sick start-stalled' },
     ],
     [
-      'a pause is a warning when all tasks are new',
+      'a paused update is only a warning if all tasks are up to date',
       { update: ['paused', 0] },
       [['running', 0, 1]],
       { 9: 'well update-paused' },
@@ -451,16 +456,21 @@ describe('the judge, on slots and progress', () => {
       [[0, 0, 1]],
       { 9: 'well' },
     ],
-  ])('%s', (...row) => expectVerdicts(0, ...row));
+  ])('service state: %s', (...row) => expectVerdicts(0, ...row));
 });
 
-describe('the judge, with a minimum uptime of 30 seconds', () => {
+describe("a service's state with a minimum uptime of 30 seconds", () => {
   const young = `${verifying} young`;
   const noCheck = { ContainerSpec: { Image: 'app:2', Healthcheck: { Test: ['NONE'] } } };
   it.each<Case>([
-    ['a task without a health check waits', {}, [['running', 0, 1]], { 5: verifying, 6: young, 30: young, 31: 'well' }],
     [
-      'the youngest task decides',
+      'an unchecked task has to run that long',
+      {},
+      [['running', 0, 1]],
+      { 5: verifying, 6: young, 30: young, 31: 'well' },
+    ],
+    [
+      'the youngest task has to run that long',
       { replicas: 2 },
       [
         ['running', 0, 1],
@@ -468,10 +478,10 @@ describe('the judge, with a minimum uptime of 30 seconds', () => {
       ],
       { 49: young, 50: 'well' },
     ],
-    ['a passed health check keeps the short wait', { task: checked }, [['running', 0, 1]], { 6: 'well' }],
-    ["a disabled health check doesn't", { task: noCheck }, [['running', 0, 1]], { 6: young }],
+    ['a task that passed its health check needs five seconds', { task: checked }, [['running', 0, 1]], { 6: 'well' }],
+    ['a task with a disabled health check has to run that long', { task: noCheck }, [['running', 0, 1]], { 6: young }],
     [
-      'a crash within a minute has to be outlived',
+      'a task has to outlive a predecessor that crashed within a minute',
       {},
       [
         [1, 0, 50],
@@ -480,7 +490,7 @@ describe('the judge, with a minimum uptime of 30 seconds', () => {
       { 129: verifying, 130: 'well' },
     ],
     [
-      'periodic work needs no uptime',
+      'a periodic task still counts at once',
       { task: restart('any', 60) },
       [
         [0, 0, 1],
@@ -488,11 +498,11 @@ describe('the judge, with a minimum uptime of 30 seconds', () => {
       ],
       { 62: 'well' },
     ],
-  ])('%s', (...row) => expectVerdicts(30, ...row));
+  ])('with a minimum uptime, %s', (...row) => expectVerdicts(30, ...row));
 });
 
-describe('the counts of the judge', () => {
-  it('counts a task that was scaled away as surplus', () => {
+describe("the task counts in a service's state", () => {
+  it('stateOf counts a task that still runs after a scale-down as surplus', () => {
     const state = judge(
       { replicas: 2 },
       [
@@ -504,7 +514,7 @@ describe('the counts of the judge', () => {
     expect(state).toMatchObject({ running: 1, surplus: 1 });
   });
 
-  it("doesn't count periodic work as completed while it runs", () => {
+  it("stateOf doesn't count a periodic task as completed while it runs", () => {
     const state = judge(
       { task: restart('any', 60) },
       [
@@ -516,7 +526,7 @@ describe('the counts of the judge', () => {
     expect(state).toMatchObject({ running: 1, completed: 0 });
   });
 
-  it('counts slots, and tasks beside them or in a loop apart', () => {
+  it('stateOf counts running slots, surplus tasks and crash-looping tasks separately', () => {
     const leaving = { ...old, ...second, DesiredState: 'shutdown' } as const;
     const rows: Row[] = [...crashes, ['running', 13, 18], ['running', 0, 1, second], ['running', -9, -8, leaving]];
     expect(judge({ replicas: 3 }, rows, 19)).toMatchObject({
@@ -529,46 +539,46 @@ describe('the counts of the judge', () => {
   });
 });
 
-describe("the time of a task's state", () => {
+describe('the time at which a task reached its state', () => {
   it.each<[string, number, number, number]>([
-    ["takes the managers' time from a node that is ahead", 700, 600, 600],
-    ["takes the managers' time from a node that is behind", 300, 600, 600],
-    ["takes the managers' time if the node's precedes the task", -1, 600, 600],
+    ["uses the managers' time if the node's clock is ahead", 700, 600, 600],
+    ["uses the managers' time if the node's clock is behind", 300, 600, 600],
+    ["uses the managers' time if the node's time precedes the task's creation", -1, 600, 600],
     ["keeps the node's time if the managers rewrote the task much later", 299, 600, 299],
-  ])('%s', (_, reported, written, expected) => {
+  ])('stateSince %s', (_, reported, written, expected) => {
     const task = taskOf(serviceOf('app'), 'running', 0, reported, { UpdatedAt: at(written) });
     expect(stateSince(task)).toBe(at(expected));
   });
 
-  it("doesn't take old crashes for a loop after a node has reconnected", () => {
+  it("stateOf doesn't treat old crashes as a crash loop after a node has reconnected", () => {
     const rewritten = (task: Task) => ({ ...task, UpdatedAt: at(200) });
     expect(verdict({}, [...crashes, ['running', 13, 18]], 215, 0, rewritten)).toBe('well');
   });
 });
 
-describe('tasks that end together', () => {
+describe("detecting a node's restart from tasks that end at the same time", () => {
   const [app, other] = [serviceOf('app'), serviceOf('other')];
   const earlier = taskOf(app, 143, -60, 0);
   it.each<[string, Stage, Task[], boolean]>([
-    ['an end just before counts', 143, [taskOf(other, 0, 0, 99.6)], true],
-    ['an end just after counts', 143, [taskOf(other, 137, 0, 100.4)], true],
-    ["an end a second later doesn't", 143, [taskOf(other, 137, 0, 101)], false],
-    ["an end on another node doesn't", 143, [taskOf(other, 137, 0, 100, { NodeID: 'drained' })], false],
-    ["another service's crash doesn't", 143, [taskOf(other, 1, 0, 100)], false],
-    ["a task that keeps ending wasn't interrupted", 143, [earlier, taskOf(other, 137, 0, 100)], false],
-    ['lost containers show a reboot anyway', 255, [earlier, taskOf(other, 255, 0, 100)], true],
-    ["lost containers of one service don't", 255, [taskOf(app, 255, 0, 100, second)], false],
-  ])('%s', (_, end, others, expected) => {
+    ["another service's task that ended just before is a sign", 143, [taskOf(other, 0, 0, 99.6)], true],
+    ["another service's task that ended just after is a sign", 143, [taskOf(other, 137, 0, 100.4)], true],
+    ["a task that ended a second later isn't a sign", 143, [taskOf(other, 137, 0, 101)], false],
+    ["a task on another node isn't a sign", 143, [taskOf(other, 137, 0, 100, { NodeID: 'drained' })], false],
+    ["another service's crash isn't a sign", 143, [taskOf(other, 1, 0, 100)], false],
+    ["a task that keeps ending isn't a sign", 143, [earlier, taskOf(other, 137, 0, 100)], false],
+    ['lost containers of two services are always a sign', 255, [earlier, taskOf(other, 255, 0, 100)], true],
+    ["lost containers of one service aren't a sign", 255, [taskOf(app, 255, 0, 100, second)], false],
+  ])('restart detection: %s', (_, end, others, expected) => {
     const task = taskOf(app, end, 0, 100);
     expect(isInterrupted(task, swarmAt(200, [app, other], [task, ...others]))).toBe(expected);
   });
 
-  it("doesn't take a quick exit for an interruption", () => {
+  it("isInterrupted doesn't blame a node's restart for a task that exited soon after its start", () => {
     const task = taskOf(app, 143, 86, 100);
     expect(isInterrupted(task, swarmAt(200, [app, other], [task, taskOf(other, 143, 0, 100)]))).toBe(false);
   });
 
-  it('reads each task as often among many services as among few', () => {
+  it('stateOf reads each task about as often with 200 services as with 10', () => {
     const readsPerService = (count: number) => {
       let reads = 0;
       const counted = (task: Task) =>

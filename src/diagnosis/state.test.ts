@@ -22,19 +22,19 @@ const open = async ({ client }: TestSwarm) =>
 const once = { RestartPolicy: { Condition: 'on-failure' } } as const;
 const port = { EndpointSpec: { Ports: [{ TargetPort: 80, PublishedPort: 8080 }] } };
 
-describe('the state of a service', () => {
+describe('the state of a service in a simulated swarm', () => {
   it.each<[string, ServiceOptions, number, string]>([
-    ['a start', { replicas: 2 }, 0, 'changing 0+0/2'],
-    ['a server', { replicas: 2 }, 30, 'well 2+0/2'],
-    ['no replicas', { replicas: 0 }, 0, 'well 0+0/0'],
+    ['a service that is starting', { replicas: 2 }, 0, 'changing 0+0/2'],
+    ['a running server', { replicas: 2 }, 30, 'well 2+0/2'],
+    ['a service without replicas', { replicas: 0 }, 0, 'well 0+0/0'],
     ['a job that runs', { script: 'sleep 9999', Mode: { ReplicatedJob: {} } }, 1_000, 'changing 1+0/1'],
     ['a job that has completed', { script: 'true', Mode: { GlobalJob: {} } }, 30, 'well 0+3/3'],
     ['a one-shot service', { script: 'true', task: once }, 30, 'well 0+1/1'],
     ['a server that has ended', { script: 'true', task: once, replicas: 2, ...port }, 30, 'sick 0+0/2'],
-    ['periodic work', { script: 'true', task: { RestartPolicy: { Delay: 86_400e9 } } }, 4_000, 'well 0+1/1'],
-    ['periodic work that fails', { script: 'false', task: { RestartPolicy: { Delay: 86_400e9 } } }, 30, 'sick 0+0/1'],
+    ['a periodic task', { script: 'true', task: { RestartPolicy: { Delay: 86_400e9 } } }, 4_000, 'well 0+1/1'],
+    ['a failing periodic task', { script: 'false', task: { RestartPolicy: { Delay: 86_400e9 } } }, 30, 'sick 0+0/1'],
     [
-      'a start of days',
+      'a task that has been starting for days',
       {
         container: {
           Healthcheck: { Test: ['CMD', 'false'], Interval: 3_600e9, StartInterval: 3_600e9, StartPeriod: 9e15 },
@@ -43,14 +43,14 @@ describe('the state of a service', () => {
       200_000,
       'sick 0+0/1',
     ],
-  ])('%s', async (_, wishes, seconds, text) => {
+  ])('stateOf returns the state and the task counts of %s', async (_, wishes, seconds, text) => {
     const swarm = await testSwarm();
     await swarm.create('app', wishes);
     if (seconds > 0) await swarm.pass(seconds);
     expect(await stateText(swarm)).toBe(text);
   });
 
-  it("counts no task on a dead node, and isn't well before an update has begun", async () => {
+  it('stateOf ignores tasks on a dead node, and reports "changing" as soon as an update is requested', async () => {
     const swarm = await testSwarm();
     await swarm.create('app', { replicas: 3 });
     await swarm.pass(30);
@@ -61,7 +61,7 @@ describe('the state of a service', () => {
     expect(await stateText(swarm)).toBe('changing 3+0/3');
   });
 
-  it('needs evidence where no rule knows a cause', async () => {
+  it('stateOf reports missing tasks without a known cause, and "unknown" without the task or node list', async () => {
     const swarm = await testSwarm();
     await swarm.create('app', { Mode: { Global: {} } });
     await swarm.pass(1_000);
@@ -73,12 +73,12 @@ describe('the state of a service', () => {
   });
 });
 
-describe('no false alarm', () => {
+describe('the diagnosis raises no false alarms', () => {
   it.each<[string, ServiceOptions]>([
     ['a restart delay', { script: 'true', task: { RestartPolicy: { Delay: 20e9 } } }],
-    ['a sleep', { script: 'sleep 30' }],
-    ['a time limit', { script: 'timeout 8 sleep 9999; exit $?' }],
-  ])('for work that repeats by %s', async (_, wishes) => {
+    ['a sleep command', { script: 'sleep 30' }],
+    ['a timeout command', { script: 'timeout 8 sleep 9999; exit $?' }],
+  ])('the diagnosis reports no problem for a task that repeats on purpose with %s', async (_, wishes) => {
     const swarm = await testSwarm();
     await swarm.create('app', wishes);
     for (let look = 0; look < 15; look++) {
@@ -87,7 +87,7 @@ describe('no false alarm', () => {
     }
   });
 
-  it('about the gossip after a restart of an engine', async () => {
+  it('the diagnosis waits before it reports blocked gossip on an engine that has just restarted', async () => {
     const swarm = await testSwarm();
     await swarm.network('front');
     await swarm.create('app', { Mode: { Global: {} }, network: 'front' });
@@ -103,27 +103,32 @@ describe('no false alarm', () => {
   });
 });
 
-describe('the cause and the fix', () => {
+describe("the cause and the fix in a service's finding", () => {
   const bind = (Source: string) => ({ container: { Mounts: [{ Type: 'bind' as const, Source, Target: '/x' }] } });
   it.each<[string, ServiceOptions, number, RegExp]>([
     [
-      'crashes every few minutes',
+      'a task that crashes every few minutes',
       { script: 'sleep 150; echo panic: full; exit 2' },
       350,
       /^error crash-loop.*Log: panic: full/,
     ],
-    ['kills every minute', { script: 'sleep 60; exit 137' }, 210, /^error crash-loop/],
-    ['an empty log', { script: 'exit 2' }, 40, /wrote nothing.*\$ undefined$/],
-    ['a missing file', bind('/srv/nginx.conf'), 40, /^error bind-path-missing.*Copy the file.*\$ undefined$/],
-    ['a command that ends', { script: 'true' }, 40, /^error exit-loop.*\$ undefined$/],
-  ])('%s', async (_, wishes, seconds, pattern) => {
+    ['a task that is killed every minute', { script: 'sleep 60; exit 137' }, 210, /^error crash-loop/],
+    ['a crash with an empty log', { script: 'exit 2' }, 40, /wrote nothing.*\$ undefined$/],
+    [
+      'a missing bind-mounted file',
+      bind('/srv/nginx.conf'),
+      40,
+      /^error bind-path-missing.*Copy the file.*\$ undefined$/,
+    ],
+    ['a command that exits at once', { script: 'true' }, 40, /^error exit-loop.*\$ undefined$/],
+  ])('the diagnosis explains %s', async (_, wishes, seconds, pattern) => {
     const swarm = await testSwarm();
     await swarm.create('app', wishes);
     await swarm.pass(seconds);
     expect(await found(swarm)).toMatch(pattern);
   });
 
-  it('no rollback to a spec that failed too, or whose tasks are forgotten', async () => {
+  it('the diagnosis suggests no rollback if the previous spec failed too, or its tasks were pruned', async () => {
     const swarm = await testSwarm();
     await swarm.create('app', { script: 'exit 1' });
     await swarm.pass(20);

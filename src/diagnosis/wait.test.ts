@@ -18,7 +18,7 @@ const course =
     return [service, slotAt(now, service, typeof attempt === 'function' ? attempt : () => attempt)];
   };
 
-/** A service whose only task has run for days. */
+/** Builds a service whose only task has run for more than a day. */
 const steady =
   (name: string, facts: ServiceFacts = { changed: -100_000 }): Course =>
   () => {
@@ -42,7 +42,7 @@ const command: WaitOptions = { awaitsOneShots: true, followsPause: true, minUpti
 
 interface Run extends WaitOptions {
   readonly timeout?: number;
-  /** The seconds between which the swarm can't be read. */
+  /** The start and end, in seconds, of a period in which the swarm can't be read. */
   readonly gap?: readonly [number, number];
   readonly lacksNodes?: boolean;
 }
@@ -85,21 +85,31 @@ type Case = [string, Course[], string, Run?];
 const check = (_: string, courses: Course[], expected: string, run?: Run) =>
   expect(outcomeOf(courses, { ...command, ...run })).toBe(expected);
 
-describe('the evidence that a wait needs', () => {
+describe('the evidence that a deployment wait needs', () => {
   it.each<Case>([
-    ['a task without a health check runs for the minimum uptime', [course('app')], 'well 30'],
-    ['a passed health check needs five seconds', [course('app', { task: checked }, { starts: 10 })], 'well 15'],
+    ['a task without a health check has to reach the minimum uptime', [course('app')], 'well 30'],
+    ['a healthy task has to run five seconds', [course('app', { task: checked }, { starts: 10 })], 'well 15'],
     ['every service has to be well', [steady('db'), course('app', {}, { starts: 50 })], 'well 80'],
     ['a crash after 20 seconds fails', [course('app', {}, { runs: 20 })], 'failed 70 crash-loop after 10'],
-    ['five seconds suffice at the timeout', [steady('db'), course('app')], 'well 5', { timeout: 5 }],
-    ["four seconds don't", [steady('db'), course('app')], 'open 4', { timeout: 4 }],
-    ["five seconds after a crash don't", [course('app', {}, { runs: 20 })], 'open 40', { timeout: 40 }],
-    ["a running update isn't an outcome", [course('app', { update: ['updating', 0] })], 'open 120', { timeout: 120 }],
-    ["an unknown state isn't well", [steady('app')], 'open 20', { timeout: 20, lacksNodes: true }],
-  ])('%s', check);
+    ['five seconds of uptime pass at the timeout', [steady('db'), course('app')], 'well 5', { timeout: 5 }],
+    ["four seconds of uptime don't pass at the timeout", [steady('db'), course('app')], 'open 4', { timeout: 4 }],
+    [
+      "a task restarted after a crash doesn't pass at the timeout",
+      [course('app', {}, { runs: 20 })],
+      'open 40',
+      { timeout: 40 },
+    ],
+    [
+      'a running update keeps the outcome open',
+      [course('app', { update: ['updating', 0] })],
+      'open 120',
+      { timeout: 120 },
+    ],
+    ['an unreadable node list keeps the outcome open', [steady('app')], 'open 20', { timeout: 20, lacksNodes: true }],
+  ])('deployment wait: %s', check);
 });
 
-describe('the time that a sick service gets', () => {
+describe('the grace period of a failing service in a deployment wait', () => {
   const rejected = course('app', {}, { runs: 1, end: 'rejected' });
   const on = (Spec: object) =>
     changed(course('app', {}, crash), (tasks) =>
@@ -112,58 +122,71 @@ describe('the time that a sick service gets', () => {
     return [{ ...task, Status: { ...task.Status, Err } }];
   });
   it.each<Case>([
-    ['a lone service gets ten seconds', [course('app', {}, crash)], 'failed 17 crash-loop after 10'],
+    ['a lone service may crash for ten seconds', [course('app', {}, crash)], 'failed 17 crash-loop after 10'],
     [
-      'a service beside others gets two minutes',
+      'a service beside others may crash for two minutes',
       [steady('db'), course('app', {}, crash)],
       'failed 127 crash-loop after 120',
     ],
-    ["a service on another stack's network gets them too", [on(foreign)], 'failed 127 crash-loop after 120'],
-    ["the ingress network doesn't count", [on({ ...foreign, Ingress: true })], 'failed 17 crash-loop after 10'],
-    ['a client may recover in that time', [steady('db'), course('app', {}, crashesUntil(100))], 'well 132'],
     [
-      'the time begins when the others have lasted',
+      "a service on another stack's network may crash for two minutes",
+      [on(foreign)],
+      'failed 127 crash-loop after 120',
+    ],
+    [
+      "the ingress network doesn't extend the grace period",
+      [on({ ...foreign, Ingress: true })],
+      'failed 17 crash-loop after 10',
+    ],
+    ['a client may recover within the grace period', [steady('db'), course('app', {}, crashesUntil(100))], 'well 132'],
+    [
+      'the grace period starts once the other services run',
       [course('db', {}, { starts: 60 }), course('app', {}, crash)],
       'failed 184 crash-loop after 120',
     ],
     [
-      'the time begins again when another service recovers',
+      'the grace period starts again when another service recovers',
       [course('api', {}, crashesUntil(100)), course('app', {}, crash)],
       'failed 232 crash-loop after 120',
     ],
-    ['an option sets the time', [course('app', {}, crash)], 'failed 37 crash-loop after 30', { gracePeriod: 30_000 }],
     [
-      'a missing image gets only a retry',
+      'an option sets the grace period',
+      [course('app', {}, crash)],
+      'failed 37 crash-loop after 30',
+      { gracePeriod: 30_000 },
+    ],
+    [
+      'a missing image fails after a retry, whatever the grace period',
       [steady('db'), rejected],
       'failed 11 image-missing',
       { gracePeriod: 300_000 },
     ],
-    ["a task without room gets 45 seconds to take another's", [steady('db'), crowded], 'failed 45 no-suitable-node'],
+    ['a task may wait 45 seconds for resources to be freed', [steady('db'), crowded], 'failed 45 no-suitable-node'],
     [
-      'a task without a restart gets no time',
+      'a crash fails at once if restarts are disabled',
       [steady('db'), course('app', { task: restart('none') }, crash)],
       'failed 1 task-failed',
     ],
     [
-      'an interruption starts the time again',
+      'the grace period starts again after a lost connection',
       [course('app', {}, crash)],
       'failed 70 crash-loop after 10',
       { gap: [10, 60] },
     ],
     [
-      "a task in its start period hasn't failed",
+      "a task in its health check's start period hasn't failed yet",
       [course('app', { task: checked }, crashesUntil(10, { starts: 100 }))],
       'well 122',
     ],
     [
-      'a task fails at the end of its start period',
+      'a task that crashes at the end of its start period fails',
       [course('app', { task: checked }, crashesUntil(10, { starts: 100, runs: 0 }))],
       'failed 112 crash-loop after 10',
     ],
-  ])('%s', check);
+  ])('deployment wait: %s', check);
 });
 
-describe('the updates that count', () => {
+describe('rollbacks and paused updates in a deployment wait', () => {
   const back = (start: number, end: number, state: 'rollback_completed' | 'completed' = 'rollback_completed') =>
     steady('api', { update: [state, start, end], previous: false });
   const web = (start: number, name = 'web') => steady(name, { update: ['completed', start, start + 1] });
@@ -177,11 +200,11 @@ describe('the updates that count', () => {
   const paused = (attempt: Parameters<typeof course>[2]) =>
     withOldTask(course('api', { replicas: 2, update: ['paused', 0] }, attempt));
   it.each<Case>([
-    ['a rollback fails', [back(-20, -5), web(-19)], 'failed 0 rolled-back'],
-    ['a rollback that is marked as completed fails', [back(-20, -5, 'completed')], 'failed 0 rolled-back'],
+    ['an automatic rollback is a failure', [back(-20, -5), web(-19)], 'failed 0 rolled-back'],
+    ['a rollback marked as completed is a failure', [back(-20, -5, 'completed')], 'failed 0 rolled-back'],
     ['a rollback early in a slow deployment fails', [back(-70, -60), web(-40), web(-10, 'db')], 'failed 0 rolled-back'],
-    ["a rollback before the latest deployment doesn't", [back(-41, -30), web(-10)], 'well 0'],
-    ["a rollback that ended over an hour ago doesn't", [back(-4_000, -3_601)], 'well 0'],
+    ['a rollback before the latest deployment is ignored', [back(-41, -30), web(-10)], 'well 0'],
+    ['a rollback that ended over an hour ago is ignored', [back(-4_000, -3_601)], 'well 0'],
     ['a long rollback that has just ended fails', [back(-4_000, -3_599)], 'failed 0 rolled-back'],
     [
       'an earlier rollback that still runs fails',
@@ -189,61 +212,65 @@ describe('the updates that count', () => {
       'failed 0 rolled-back',
     ],
     ['a new rollback after an old one fails', [later, course('web')], 'failed 10 rolled-back'],
-    ['a requested rollback is the deployment', [requested], 'well 0'],
+    ['a rollback that the user requested succeeds', [requested], 'well 0'],
     [
       'a requested rollback fails when it pauses',
       [course('api', { update: ['rollback_paused', -1] })],
       'failed 0 update-paused',
     ],
     [
-      "an earlier pause doesn't fail",
+      'an update that was paused before the deployment is ignored',
       [withOldTask(steady('api', { replicas: 2, update: ['paused', -500] })), web(-10)],
       'well 0',
     ],
-    ['a pause fails when the new task has lasted', [paused(crashesUntil(1))], 'failed 36 update-paused'],
+    ['a paused update fails once its new task is stable', [paused(crashesUntil(1))], 'failed 36 update-paused'],
     [
-      'a pause fails soon when the new tasks keep crashing',
+      'a paused update fails soon if the new tasks keep crashing',
       [steady('db'), paused(crash)],
       'failed 17 update-paused after 10',
     ],
     [
-      'a pause waits for a database that has restarted',
+      "a paused update's verdict waits for a database that has restarted",
       [course('db'), paused(crashesUntil(60))],
       'failed 90 update-paused',
     ],
-    ['a pause fails at the timeout', [paused(crashesUntil(1))], 'failed 20 update-paused', { timeout: 20 }],
-  ])('%s', check);
+    ['a paused update fails at the timeout', [paused(crashesUntil(1))], 'failed 20 update-paused', { timeout: 20 }],
+  ])('deployment wait: %s', check);
 
-  it('keeps an earlier pause as a warning', () => {
+  it('a deployment wait reports an update that was paused long before it only as a warning', () => {
     const [{ services }] = follow([withOldTask(steady('api', { replicas: 2, update: ['paused', -5_000] }))]);
     expect(services[0]!.state.findings).toMatchObject([{ code: 'update-paused', severity: 'warning' }]);
   });
 
   it.each<Case>([
-    ['a server needs five seconds', [course('app')], 'well 5'],
-    ['a pause fails at once', [paused({})], 'failed 0 update-paused'],
-    ['a rollback ends well', [back(-20, -5)], 'well 0'],
-    ['any cause gets the same time', [course('app', {}, { runs: 1, end: 'rejected' })], 'failed 21 image-missing'],
-  ])("for the editor's progress, %s", (_, courses, expected) => {
+    ['a server succeeds after five seconds', [course('app')], 'well 5'],
+    ['a paused update fails at once', [paused({})], 'failed 0 update-paused'],
+    ['a completed rollback counts as success', [back(-20, -5)], 'well 0'],
+    [
+      'every failure gets the same timeout',
+      [course('app', {}, { runs: 1, end: 'rejected' })],
+      'failed 21 image-missing',
+    ],
+  ])("in the editor's deployment progress, %s", (_, courses, expected) => {
     expect(outcomeOf(courses, { sickTimeout: 20_000, followsRollback: true })).toBe(expected);
   });
 });
 
-describe('services that run once', () => {
+describe('one-shot services in a deployment wait', () => {
   const [none, onFailure] = [{ task: restart('none') }, { task: restart('on-failure') }];
   it.each<Case>([
-    ['the wait lasts until the task has completed', [course('app', none, { runs: 90, end: 0 })], 'well 90'],
-    ['a late failure counts', [course('app', none, { runs: 90 })], 'failed 90 task-failed'],
-    ["a task that hasn't completed fails the timeout", [course('app', none)], 'open 20', { timeout: 20 }],
-    ['a label ends the wait for a permanent service', [course('app', { ...none, ...oneShot('false') })], 'well 30'],
+    ['a one-shot task is awaited until it completes', [course('app', none, { runs: 90, end: 0 })], 'well 90'],
+    ['a one-shot task that fails late is a failure', [course('app', none, { runs: 90 })], 'failed 90 task-failed'],
+    ["an unfinished one-shot task doesn't pass at the timeout", [course('app', none)], 'open 20', { timeout: 20 }],
+    ["a service labelled one-shot=false needn't exit", [course('app', { ...none, ...oneShot('false') })], 'well 30'],
     [
-      'a task from a few minutes before the wait is awaited',
+      'a one-shot task that started a few minutes earlier is awaited',
       [changed(course('app', none), (_, service) => [taskOf(service, 'running', -290, -290)])],
       'open 9',
       { timeout: 9 },
     ],
-    ["a task from before the deployment isn't awaited", [steady('app', none)], 'well 0'],
-  ])('%s', check);
+    ["a one-shot task from before the deployment isn't awaited", [steady('app', none)], 'well 0'],
+  ])('deployment wait: %s', check);
 
   it.each<[string, ServiceFacts, string, (0 | 'shutdown')?]>([
     ['app', {}, 'permanent'],
@@ -260,7 +287,7 @@ describe('services that run once', () => {
     ['app', { ...onFailure, ...port, ...oneShot('true') }, 'once'],
     ['app', { task: { ContainerSpec: { Image: 'app:2', ...oneShot('true') } } }, 'once'],
     ['app', { ...none, ...oneShot('maybe') }, 'once, guessed'],
-  ])('takes %s with %j for %s', (name, facts, expected, before) => {
+  ])('lifetimeOf classifies the service %s with %j as %s', (name, facts, expected, before) => {
     const service = serviceOf(name, facts);
     const task = taskOf(service, 'running', 0, 1);
     const { runsOnce, isGuess } = lifetimeOf(
@@ -272,17 +299,17 @@ describe('services that run once', () => {
   });
 });
 
-describe('a short task history', () => {
+describe('a deployment wait with a low task history limit', () => {
   const limited = (limit: number, attempt: Parameters<typeof course>[2]) =>
     changed(course('app', {}, attempt), (tasks) => tasks.slice(-limit));
   it.each<Case>([
-    ['a limit of 1 hides no crash loop', [limited(1, crash)], 'failed 17 crash-loop after 10'],
-    ['a limit of 2 hides none', [limited(2, crash)], 'failed 17 crash-loop after 10'],
-    ['a limit of 1 hides no late crash', [limited(1, { runs: 20 })], 'failed 70 crash-loop after 10'],
-    ["one restart isn't a loop", [limited(1, crashesUntil(1))], 'well 36'],
-  ])('%s', check);
+    ['a crash loop is found with a history limit of 1', [limited(1, crash)], 'failed 17 crash-loop after 10'],
+    ['a crash loop is found with a history limit of 2', [limited(2, crash)], 'failed 17 crash-loop after 10'],
+    ['late crashes are found with a history limit of 1', [limited(1, { runs: 20 })], 'failed 70 crash-loop after 10'],
+    ["a single restart isn't a crash loop", [limited(1, crashesUntil(1))], 'well 36'],
+  ])('deployment wait: %s', check);
 
-  it('names the limit only if it hides the exit status', () => {
+  it('a deployment wait mentions the task history limit only if the limit hides the exit code', () => {
     const messageAt = (limit: number) => english(follow([limited(limit, crash)])[0].failures[0]!.finding.message);
     expect([messageAt(1), messageAt(2)]).toEqual([
       expect.stringContaining('history is too short'),
@@ -291,13 +318,13 @@ describe('a short task history', () => {
   });
 
   it.each<[string, Partial<Task>, number]>([
-    ['keeps a task that ended by itself', {}, 2],
+    ['restores a pruned task that ended by itself', {}, 2],
     ['drops a task that an update replaced', { Spec: image('app:1') }, 1],
     ['drops a task of a lost node', { NodeID: 'down' }, 1],
     ['drops a task of a drained node', { NodeID: 'drained' }, 1],
-    ['drops a task that was scaled away', { DesiredState: 'remove' }, 1],
+    ['drops a task that a scale-down removed', { DesiredState: 'remove' }, 1],
     ['drops a task whose slot is gone', { Slot: 2 }, 1],
-  ])('%s', (_, more, count) => {
+  ])('withPrunedTasks %s', (_, more, count) => {
     const service = serviceOf('app');
     const swarm = swarmAt(10, [service], [taskOf(service, 'ready', 9, 9)]);
     expect(withPrunedTasks([taskOf(service, 'running', 0, 1, more)], swarm)).toHaveLength(count);

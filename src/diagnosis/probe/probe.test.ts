@@ -24,12 +24,12 @@ const objectsOf = async ({ services, networks }: EngineClient) =>
     ...(await networks.list({ scope: ['swarm'] })).map(({ Name }) => Name),
   ].sort();
 
-describe('the probe', () => {
+describe('the network probe', () => {
   it.each<[string, LabFaultRequest, RegExp]>([
     ['name', { kind: 'cut', node: 'swarm-3', plane: 'gossip' }, /^error gossip-blocked swarm-3.*7946/],
     ['small', { kind: 'cut', node: 'swarm-3', plane: 'data' }, /^error vxlan-blocked swarm-3.*4789/],
     ['large', { kind: 'large packets', node: 'swarm-3', largest: 1400 }, /^error mtu-too-large swarm-3.*mtu=1400/],
-  ])('finds the node where the step "%s" fails', async (step, fault, pattern) => {
+  ])('the network probe names the node on which its step "%s" fails', async (step, fault, pattern) => {
     const swarm = await testSwarm();
     await swarm.client.lab.addFault(fault);
     await swarm.pass(30);
@@ -39,7 +39,7 @@ describe('the probe', () => {
     expect(await objectsOf(swarm.client)).toEqual(['ingress']);
   });
 
-  it('DISC-114: finds a node without IPVS, and tests the mesh only with a port', async () => {
+  it('DISC-114: the probe finds a node without IPVS, and tests the routing mesh only if given a port', async () => {
     const swarm = await testSwarm();
     const healthy = await probed(swarm, { published: 18_080 });
     expect([healthy.matrix.virtualIP.join(), healthy.matrix.mesh?.nodes.join()]).toEqual(['ok,ok,ok', 'ok,ok,ok']);
@@ -58,17 +58,20 @@ describe('the probe', () => {
   it.each([
     ['esp', 'esp-blocked', 'ok,ok,ok'],
     ['data', 'vxlan-blocked', 'partly,partly,partly'],
-  ] as const)('tells a closed plane "%s" from the other on an encrypted network', async (plane, code, mesh) => {
-    const swarm = await testSwarm();
-    await swarm.network('safe', undefined, { Options: { encrypted: '' } });
-    await swarm.client.lab.addFault({ kind: 'cut', node: 'swarm-3', plane });
-    const { matrix, findings } = await probed(swarm, { network: 'safe', published: 18_080 });
-    expect(findings.map(({ code, subject }) => [code, subject.name])).toEqual([[code, 'swarm-3']]);
-    expect(matrix.mesh?.nodes.join()).toBe(mesh);
-    expect(await objectsOf(swarm.client)).toEqual(['ingress', 'safe']);
-  });
+  ] as const)(
+    'on an encrypted network, the probe identifies blocked "%s" traffic as the cause',
+    async (plane, code, mesh) => {
+      const swarm = await testSwarm();
+      await swarm.network('safe', undefined, { Options: { encrypted: '' } });
+      await swarm.client.lab.addFault({ kind: 'cut', node: 'swarm-3', plane });
+      const { matrix, findings } = await probed(swarm, { network: 'safe', published: 18_080 });
+      expect(findings.map(({ code, subject }) => [code, subject.name])).toEqual([[code, 'swarm-3']]);
+      expect(matrix.mesh?.nodes.join()).toBe(mesh);
+      expect(await objectsOf(swarm.client)).toEqual(['ingress', 'safe']);
+    },
+  );
 
-  it("doesn't blame the firewall where the engines' versions can't agree on the encryption", async () => {
+  it('the probe blames the engine versions, not the firewall, if their encryption is incompatible', async () => {
     const swarm = await testSwarm();
     await swarm.network('safe', undefined, { Options: { encrypted: '' } });
     await swarm.client.lab.addFault({ kind: 'cut', node: 'swarm-3', plane: 'esp' });
@@ -78,7 +81,7 @@ describe('the probe', () => {
     expect(findings.map(({ code }) => code)).toEqual(['engine-fault']);
   });
 
-  it('names a mesh or a virtual IP that fails although all paths work', async () => {
+  it('the probe reports a failing routing mesh or virtual IP although all paths between nodes work', async () => {
     const plan = planProbe(await read((await testSwarm()).client));
     const cells = plan.nodes.map(() => plan.nodes.map(() => 'ok' as const));
     const mesh = { port: 80, nodes: ['silent', 'partly', 'ok'] } as const;
@@ -89,7 +92,7 @@ describe('the probe', () => {
     ]);
   });
 
-  it('runs without privileges, names the nodes that it leaves out, and removes only its own objects', async () => {
+  it('the probe runs unprivileged, names the nodes that it skips, and removes only its own objects', async () => {
     const swarm = await testSwarm();
     await swarm.network('front');
     await swarm.create('swarmscope-probe-other', { Labels: { [probeLabel]: 'swarmscope-probe-other' } });
@@ -106,15 +109,18 @@ describe('the probe', () => {
     expect(await objectsOf(swarm.client)).toEqual(['front', 'ingress', 'swarmscope-probe-other']);
   });
 
-  it.each(['/networks/create', '/services/create', '/logs'])('cleans up when it is cancelled at %s', async (part) => {
-    const swarm = await testSwarm();
-    const stop = new AbortController();
-    const client = intercepted(swarm.client, ({ path }) => path.includes(part) && stop.abort());
-    await expect(probed(swarm, {}, client, stop.signal)).rejects.toThrow('aborted');
-    expect(await objectsOf(swarm.client)).toEqual(['ingress']);
-  });
+  it.each(['/networks/create', '/services/create', '/logs'])(
+    'the probe removes its objects when it is cancelled during the request %s',
+    async (part) => {
+      const swarm = await testSwarm();
+      const stop = new AbortController();
+      const client = intercepted(swarm.client, ({ path }) => path.includes(part) && stop.abort());
+      await expect(probed(swarm, {}, client, stop.signal)).rejects.toThrow('aborted');
+      expect(await objectsOf(swarm.client)).toEqual(['ingress']);
+    },
+  );
 
-  it("ends by itself when it can't clean up, and the next diagnosis reports it", async () => {
+  it("if the probe can't clean up, its tasks exit by themselves and the diagnosis reports the leftovers", async () => {
     const swarm = await testSwarm({ nodes: 1 });
     const client = intercepted(swarm.client, ({ method }) => method === 'DELETE' && Promise.reject(new Error('gone')));
     await expect(probed(swarm, {}, client)).rejects.toThrow(/docker service rm .*; docker network rm/);
@@ -125,7 +131,7 @@ describe('the probe', () => {
     ]);
   });
 
-  it('refuses a missing image, an unknown network and one that it would fill', async () => {
+  it('the probe refuses a missing image, an unknown network and a network with too few addresses', async () => {
     const swarm = await testSwarm();
     await swarm.network('tiny', '10.9.0.0/29');
     await swarm.client.lab.addFault({ kind: 'failing pull', image: 'box:1' });
@@ -136,8 +142,8 @@ describe('the probe', () => {
   });
 });
 
-describe('a question asked for real', () => {
-  it('gets the answer that the task gets, and leaves nothing', async () => {
+describe('a DNS query from a temporary job', () => {
+  it('askForReal returns the DNS answer that a task would get, and removes its temporary job', async () => {
     const swarm = await testSwarm();
     await swarm.network('front', '10.9.0.0/24');
     await swarm.create('web', { network: 'front', replicas: 2 });

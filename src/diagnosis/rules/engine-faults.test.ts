@@ -22,7 +22,7 @@ async function swarmOn(network: { Driver?: string; Scope?: string; Options?: Rec
   };
 }
 
-it('warns of an encrypted network only between engines that derive different keys', async () => {
+it('the diagnosis warns of an encrypted network only if its engines derive different keys', async () => {
   const encrypted = await swarmOn({ Options: { encrypted: '' } });
   expect(encrypted('28.5.2+dfsg4', '29.1.3').found).toMatch(
     /^warning engine-fault.*: net\..*Engine 29\.1\.3 runs on swarm-2.*#51798/,
@@ -34,14 +34,14 @@ it('warns of an encrypted network only between engines that derive different key
   expect((await swarmOn({}))('28.5.2', '29.1.3').found).toBe('');
 });
 
-it('warns of engines that lose the tasks of other nodes, where they share an overlay', async () => {
+it('the diagnosis warns of engine releases that lose peers, if their nodes share an overlay network', async () => {
   const plain = await swarmOn({});
   for (const version of ['28.2.0', '28.2.2', '25.0.11']) expect(plain(version).found, version).toContain('#50129');
   for (const versions of ['28.1.1', '28.3.0', '25.0.12', '28.5.2 28.5.2 28.2.2'])
     expect(plain(...versions.split(' ')).found, versions).toBe('');
 });
 
-it("warns of 29.0.0 on a bridge, and says that it can't see the local ones", async () => {
+it('the diagnosis warns of engine 29.0.0 on a swarm-scoped bridge, and lists local bridges as unchecked', async () => {
   const bridge = await swarmOn({ Driver: 'bridge', Scope: 'swarm' });
   expect(bridge('29.0.0').found).toContain('#51491');
   expect(bridge('29.0.1')).toEqual({ found: '', unchecked: expect.not.stringContaining('29.0.0') });

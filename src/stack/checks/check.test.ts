@@ -39,14 +39,14 @@ const cases: Readonly<Record<Exclude<PageCode, 'lost-in-merge' | 'override-file'
   ...dataCases,
 };
 
-describe('checks of stack files', () => {
-  it('look at a service whose name is commented out', () => {
+describe('the checks of a stack file', () => {
+  it("check reports an error, and doesn't crash, if a service's name is commented out", () => {
     const text = 'services:\n#  web:\n    image: nginx\n    ports: ["80:80", {target: 1}]\n    networks: [[{a: 1}]]\n';
     expect(diagnose(text).some(({ severity }) => severity === 'error')).toBe(true);
   });
 
   for (const [code, ofCode] of Object.entries(cases)) {
-    it(`${code}: ${pages[code as PageCode].title}`, () => {
+    it(`check reports ${code} only for the faulty file: ${pages[code as PageCode].title}`, () => {
       for (const { bad, marks, fine, ...beside } of ofCode) {
         expect(marked(code, bad, beside)).toContain(marks);
         expect(marked(code, fine, beside)).toEqual([]);
@@ -56,7 +56,7 @@ describe('checks of stack files', () => {
     });
   }
 
-  it('know what .env sets as Compose reads it, and the line that cannot be read', () => {
+  it("check parses .env as Compose does, and names a line that can't be parsed", () => {
     const told = (dotEnv: string) =>
       diagnose('services: {web: {image: nginx, user: "$A"}}', undefined, dotEnv).map(({ message }) => english(message));
     expect(told('B="two\nlines"\nexport A = $B')).toEqual([expect.stringContaining('doesn’t read .env')]);
@@ -67,12 +67,12 @@ describe('checks of stack files', () => {
     ]);
   });
 
-  it('say once what an anchor brings to several services', () => {
+  it('check reports a mistake in a YAML anchor once, although several services use the anchor', () => {
     const text = 'x-all: &all {dns_opt: [x]}\nservices:\n  a: {<<: *all, image: x}\n  b: {<<: *all, image: x}\n';
     expect(diagnose(text).map(({ code }) => code)).toEqual(['unknown-key']);
   });
 
-  it('explain a slip of the indentation', () => {
+  it("check explains a wrongly indented line, and doesn't blame indentation for other syntax errors", () => {
     const told = (text: string) => diagnose(text).map(({ message }) => english(message));
     expect(told('services:\n  a:\n    image: x\n   ports: ["80:80"]\n')[0]).toMatch(
       /^The indentation of this line fits none/,
@@ -80,7 +80,7 @@ describe('checks of stack files', () => {
     expect(told('services:\n  a:\n    image: "x" y\n')[0]).not.toContain('indentation');
   });
 
-  it('name all data of a service that stays on a node in one message', () => {
+  it('check names all node-local volumes and folders of a service in one message', () => {
     const text =
       'services: {db: {image: mysql, volumes: ["data:/var/lib/mysql", "./files:/files"]}}\nvolumes: {data: {}}\n';
     const found = diagnose(text).filter(({ code }) => code === 'local-data');
@@ -98,11 +98,11 @@ describe('checks of stack files', () => {
     ['services: {a: {image: x}}\nnetworks: {default: {ipam: {config: [{subnet: 172.18.4.0/24}]}}}', 'docker_gwbridge'],
     ['services: {a: {image: x, environment: {A: "Zx81$"}}}', ': (hidden)'],
     ['services: {a: {image: x, healthcheck: {test: [CMD, redis-cli -a Zx81 ping]}}}', '-a (hidden) ping'],
-  ])('have one message for %j', (text, words) => {
+  ])('check reports exactly one message for the mistake in %j', (text, words) => {
     expect(diagnose(text).map(({ message }) => english(message))).toEqual([expect.stringContaining(words)]);
   });
 
-  it('are one message for unset variables and for each ignored key', () => {
+  it('groupDiagnostics merges all unset variables into one message, and likewise each ignored key', () => {
     const one = (name: string) => `  ${name}: {image: x, user: $${name}, build: ., restart: always}\n`;
     const found = diagnose(`services:\n${one('a')}${one('b')}`);
     expect(found).toHaveLength(6);
@@ -113,7 +113,7 @@ describe('checks of stack files', () => {
     ]);
   });
 
-  it('are one message for each reason, which names the other places', () => {
+  it('groupDiagnostics returns one message for each cause, which lists the other affected services', () => {
     const told = (text: string, files = {}) =>
       groupDiagnostics(diagnose(text, undefined, undefined, files)).map(({ message }) => english(message));
     const each = (body: (name: string) => string) =>
@@ -141,7 +141,7 @@ describe('checks of stack files', () => {
     ]);
   });
 
-  it('join the fixes of a merged message, unless their edits collide', () => {
+  it('groupDiagnostics combines the quick fixes of a merged message, unless their edits collide', () => {
     const fixes = (text: string) =>
       groupDiagnostics(diagnose(text))[0]!.fixes.map(({ title, edits }) => [english(title), edits.length]);
     const two = (body: string) => `services:\n  a: {image: x, ${body}}\n  b: {image: x, ${body}}\n`;
@@ -162,7 +162,7 @@ describe('checks of stack files', () => {
     ],
     ['include', 'include: [b.yml]\nservices: {a: {image: x, networks: [n], environment: {DB_HOST: db}}}'],
     ['profiles', 'services: {a: {image: x, profiles: [debug]}}'],
-  ])('have one message for %s, with the way through Compose before the removal', (key, text) => {
+  ])('check reports "%s" once, and recommends `docker compose config` over removing the key', (key, text) => {
     const found = diagnose(text);
     expect(found.map(({ message }) => english(message))).toEqual([
       expect.stringMatching(`"${key}".*: docker compose -p NAME config \\| sed .* \\| docker stack deploy -c - NAME$`),
@@ -171,7 +171,7 @@ describe('checks of stack files', () => {
     expect(pageText(found[0]!.code)).toContain('docker compose -p NAME config');
   });
 
-  it('still miss the image of a service that extends nothing, and name a forbidden key once', () => {
+  it('check reports a missing image only for a service without "extends", and each refused key once', () => {
     const text = 'services: {a: {extends: c}, b: {user: me}, c: {image: x, mem_limit: 5m}}';
     expect(diagnose(text).map(({ code, subject }) => `${subject} ${code}`)).toEqual([
       'a refused-key',
@@ -180,7 +180,7 @@ describe('checks of stack files', () => {
     ]);
   });
 
-  it('warn of wget and localhost only where the server is likely to lack IPv6', () => {
+  it('check warns of "wget localhost" in a health check only if the server probably lacks IPv6', () => {
     const severities = (more: string, engine?: Case['engine']) => {
       const text = `services: {a: {image: "nginx:alpine", healthcheck: {test: wget localhost}, ${more}}}\nconfigs: {c: {file: c}}`;
       return diagnose(text, undefined, undefined, {}, engine).map(({ severity }) => severity);
@@ -190,13 +190,13 @@ describe('checks of stack files', () => {
     expect([severities('read_only: true'), severities('user: nginx')]).toEqual([['information'], ['information']]);
   });
 
-  it('are silenced by a comment, unless Docker refuses the file', () => {
+  it('a swarmscope-ignore comment silences a finding, unless Docker would refuse the file', () => {
     const text =
       'services: {a: {image: x, user: $A, restart: always, odd: 1}} # swarmscope-ignore ignored-key, unknown-key\r\n';
     expect(diagnose(text).map(({ code }) => code)).toEqual(['unset-variable', 'unknown-key']);
   });
 
-  it('only warn of a name that a service may just write into a file', () => {
+  it('an unreachable host name is only a warning if the command may just write it to a file', () => {
     const severity = (command: string) =>
       diagnose(
         `services: {a: {image: x, command: "sh -c '${command}'"}, db: {image: x, networks: [b]}}\nnetworks: {b: {}}`,
@@ -207,7 +207,7 @@ describe('checks of stack files', () => {
     ]);
   });
 
-  it('say what they find in words with all values filled in', () => {
+  it('no message of check has an unfilled placeholder or the word "undefined"', () => {
     for (const { bad, cluster } of Object.values(cases).flat()) {
       for (const { message } of diagnose(bad, cluster)) expect(english(message)).not.toMatch(/\{\d\}|undefined/);
     }

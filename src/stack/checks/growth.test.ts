@@ -14,7 +14,7 @@ function processorTimeOfCheck(count: number): number {
   return user + system;
 }
 
-it('checks of stack files take time in proportion to the number of services', () => {
+it('the time to check a stack file grows linearly with the number of services', () => {
   processorTimeOfCheck(300); // Warms up the JIT compiler.
   expect(processorTimeOfCheck(3_000) / processorTimeOfCheck(300)).toBeLessThan(30);
 });

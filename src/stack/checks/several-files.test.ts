@@ -24,7 +24,7 @@ function messagesOf(code: string, a: string, b: string): string[] {
     .map(({ file, range, message }) => `${file} ${texts[file]!.slice(range.start, range.end)}: ${english(message)}`);
 }
 
-describe('the merge of two files', () => {
+describe('settings that are lost when two stack files are merged', () => {
   const both = 'ports: ["443:443", "443:443/udp"]';
   const twice = 'secrets: [{source: s, target: one}, {source: s, target: two}]';
   const aliased = base('networks: {n: {aliases: [www]}}');
@@ -44,7 +44,7 @@ describe('the merge of two files', () => {
     [base('healthcheck: {test: a}'), web('healthcheck: {test: [CMD, b]}'), /^b test: .*appends/],
     [driven, web('', 'volumes: {v: }'), /^b v: .*drops "driver"/],
     [base('', 'networks: {n: {attachable: true}}'), web('', 'networks: {n: {driver: overlay}}'), /"attachable"/],
-  ])('drops an entry of %j under %j', (a, b, message) => {
+  ])('check reports a lost setting when %j is overridden by %j', (a, b, message) => {
     expect(messagesOf('lost-in-merge', a, b)).toEqual([expect.stringMatching(message)]);
   });
 
@@ -60,18 +60,18 @@ describe('the merge of two files', () => {
     [base('healthcheck: {test: a}'), web('healthcheck: {retries: 2}')],
     [driven, web('', 'volumes: {v: {external: true}}')],
     [base(''), web('', 'secrets: {s: {file: key.txt}}')],
-  ])('does what %j and %j ask for', (a, b) => {
+  ])('check reports no lost setting when %j is overridden by %j', (a, b) => {
     expect(messagesOf('lost-in-merge', a, b)).toEqual([]);
   });
 
-  it('leaves a mount in the file that has it', () => {
+  it('a finding about a mount in merged files points to the file that declares the mount', () => {
     expect(messagesOf('local-data', base('volumes: ["./z:/z"]'), web('volumes: ["/mnt/a:/a"]'))).toEqual([
       expect.stringMatching(/^a ".\/z:\/z": Each node has its own ".\/z"/),
     ]);
   });
 });
 
-describe('a Traefik in another stack', () => {
+describe('checking a service whose Traefik proxy is in another stack', () => {
   const app = `services:
   app: {image: x, networks: [web, back], deploy: {labels: {traefik.http.routers.a.rule: x}}}
 networks: {web: {external: true, name: edge_web}, back: {}}`;
@@ -82,13 +82,13 @@ networks: {web: {external: true, name: edge_web}, back: {}}`;
       .map(({ severity }) => severity);
   };
 
-  it('needs no label of the network when it has a default', () => {
+  it('check asks for a Traefik network label only if the proxy has no default network', () => {
     expect(severities('--providers.swarm.network=edge_web')).toEqual([]);
     expect(severities('--providers.swarm=true')).toEqual(['warning']);
   });
 });
 
-describe('the base of a file', () => {
+describe('finding the base file of an override file', () => {
   const found = async (name: string, text: string, beside: Record<string, string>) => {
     const read = async (file: string) => beside[file] ?? Promise.reject(new Error('no such file'));
     return (await baseFileOf(load({ [name]: text }), name, read))?.name;
@@ -102,7 +102,7 @@ describe('the base of a file', () => {
     ['docker-compose-dev.yml', web('build: .'), 'docker-compose.yml'],
     ['prod.yml', part, 'base.yml'],
     ['docker-stack.yml', part, 'docker-compose.yml'],
-  ])('is beside %s', async (name, text, other) => {
+  ])('baseFileOf finds the base file of %s, if it has the same services', async (name, text, other) => {
     expect(await found(name, text, { [other]: whole })).toBe(other);
     expect(await found(name, text, { [other]: 'services: {db: {image: x}}' })).toBeUndefined();
   });
@@ -111,7 +111,7 @@ describe('the base of a file', () => {
     ['shop.prod.yml', whole, 'shop.yml'],
     ['compose.yml', part, 'stack.yml'],
     ['dev.yml', web('build: .'), 'stack.yml'],
-  ])('is not beside %s', async (name, text, other) => {
+  ])("baseFileOf doesn't treat an unrelated file as the base of %s", async (name, text, other) => {
     expect(await found(name, text, { [other]: whole })).toBeUndefined();
   });
 });

@@ -43,8 +43,8 @@ const codes = (text: string) => {
 const serving = 'image: nginx';
 const idle = 'image: alpine, command: sleep 1000000';
 
-describe('what checks say comes true', () => {
-  it('DISC-53: a health check that asks for its own service never succeeds', async () => {
+describe('the predictions of check come true in the simulation', () => {
+  it("DISC-53: a health check that requests its own service's name never passes, as check predicts", async () => {
     const text = (host: string) =>
       `services:\n  web: {${serving}, healthcheck: {test: "curl -f http://${host}/", interval: 2s, retries: 2}}\n`;
     expect(codes(text('web'))).toContain('health-check-cycle');
@@ -53,7 +53,7 @@ describe('what checks say comes true', () => {
     expect(await (await deployed(text('localhost'))).running('web')).toBe(1);
   });
 
-  it('ALLOC-36: the engine refuses services on a network of one node', async () => {
+  it('ALLOC-36: the engine refuses a service on a node-local bridge network, as check predicts', async () => {
     const text = (driver: string) => `services:\n  web: {${idle}, networks: [a]}\nnetworks: {a: {driver: ${driver}}}\n`;
     expect(codes(text('bridge'))).toEqual(['local-network']);
     await expect(deployed(text('bridge'))).rejects.toThrow('cannot be used with services');
@@ -61,7 +61,7 @@ describe('what checks say comes true', () => {
     expect(await (await deployed(text('overlay'))).running('web')).toBe(1);
   });
 
-  it('SCHED-34: no node calls its architecture amd64', async () => {
+  it('SCHED-34: a constraint on the architecture amd64 matches no node, as check predicts', async () => {
     const text = (placement: string) => `services:\n  web: {${idle}, deploy: {placement: {${placement}}}}\n`;
     const arch = (name: string) => text(`constraints: [node.platform.arch == ${name}]`);
     expect(codes(arch('amd64'))).toEqual(['impossible-constraint']);
@@ -70,7 +70,7 @@ describe('what checks say comes true', () => {
     expect(await (await deployed(arch('x86_64'))).running('web')).toBe(1);
   });
 
-  it('DISC-39: names resolve for those who share a network, and ports do not count', async () => {
+  it('DISC-39: a name resolves only between services that share a network, despite published ports', async () => {
     const text = (network: string) => `services:
   web: {${idle}, ports: ["80:80"], networks: [${network}], environment: {DB_HOST: db}}
   db: {${idle}, ports: ["81:80"], networks: [back], hostname: box, container_name: old}
@@ -84,7 +84,7 @@ networks: {front: {}, back: {}}
     expect(await Promise.all(names.map((name) => resolve('web', name)))).toEqual([1, 1, 1, 1, 0]);
   });
 
-  it('SCHED-16, ORCH-89: with start-first and a port of the node, an update of a global service never ends', async () => {
+  it('SCHED-16, ORCH-89: a start-first update of a global service with a host port never ends', async () => {
     const text = (image: string) => `services:
   edge:
     image: ${image}
@@ -98,7 +98,7 @@ networks: {front: {}, back: {}}
     expect((await client.services.inspect('s_edge')).UpdateStatus?.State).toBe('updating');
   });
 
-  it('ALLOC-15: services on a network with the addresses of another never start', async () => {
+  it('ALLOC-15: a service never starts on a network whose subnet overlaps another, as check predicts', async () => {
     const text = (subnet: string) => `services:
   a: {${idle}, networks: [one]}
   b: {${idle}, networks: [two]}
@@ -113,7 +113,7 @@ networks:
     expect(await (await deployed(text('10.8.1.0/24'))).running('b')).toBe(1);
   });
 
-  it('ALLOC-42: a subnet of eight addresses has room for a service with one task on each of two nodes', async () => {
+  it('ALLOC-42: a /29 subnet has room for two replicas but not for four, as check predicts', async () => {
     const text = (replicas: number) => `services:
   a: {${idle}, networks: [n], deploy: {replicas: ${replicas}}}
 networks: {n: {ipam: {config: [{subnet: 10.9.0.0/29}]}}}

@@ -25,7 +25,7 @@ const changed = `services:
   old: {image: busybox, command: ["a", "$$b"]}
 `;
 
-it('the file as it runs has the values of the swarm at their places, and all else as it was written', () => {
+it("runningText writes the swarm's current values into a stack file, and keeps comments and layout", () => {
   const { config } = load(changed);
   const when = '2000-01-01T00:00:00Z';
   const services = Object.keys(config.services).map((name) => ({

@@ -30,7 +30,7 @@ it.each([
   ['A="x\nDB_PW="§!"', 'line 3: text follows a closing quote'],
   ['A="x\nDB_PW="§="', 'line 3: the value has no closing quote'],
   ['§:"§', 'line 2: the value has no closing quote'],
-])('names the line of %j, and no part of a password', (lines, expected) => {
+])('the .env parser names the faulty line of %j, and reveals no part of the password', (lines, expected) => {
   for (const password of ['Zq7xKv9w', 'swordfish', 'SWORDFISH']) {
     const messages = messagesOf(`# first\r\n${lines.replaceAll('§', password)}\n`);
     expect(messages).toContain(expected);
@@ -38,7 +38,7 @@ it.each([
   }
 });
 
-it('names an unset variable only if it has braces and upper case', () => {
+it('the .env parser names an unset variable only if it is in braces and in upper case', () => {
   expect(messagesOf('A=x${DB_HOST}')).toBe('DB_HOST');
   for (const value of ['x${Zq7xKv9w}', 'x${ZQ7XKV9W:?}', 'x${sesame}'])
     expect(messagesOf(`A=${value}`)).not.toMatch(/zq|sesame/i);
@@ -49,15 +49,15 @@ it.each([
   ['open sesame', 'variable contains whitespaces on line 2'],
   ['DB_PW =Zq7x', "variable 'DB_PW ' contains whitespaces on line 2"],
   ['=Zq7x', 'no variable name on line 2'],
-])('names the line of %j in an env_file, and no value', (line, expected) => {
+])('the env_file parser names the line number of %j, and reveals no value', (line, expected) => {
   expect(() => parseEnvFile(`A=1\n${line}\n`, 'f')).toThrow(new Error(`invalid env file (f): ${expected}`));
 });
 
-it('refuses a value that nests without end', () => {
+it('the .env parser refuses a value whose variable references are nested too deeply', () => {
   expect(readDotEnv(`A=${'${B:-'.repeat(9_000)}${'}'.repeat(9_000)}`, nothing).refusal?.why).toContain('too deeply');
 });
 
-it('reads a long file without going over its earlier lines again', () => {
+it('the .env parser reads a long file without rescanning earlier lines', () => {
   const text = `${Array.from({ length: 2_000 }, (_, index) => `# note\nV_${index}="a\nb"\n`).join('')}A="`;
   const slice = vi.spyOn(String.prototype, 'slice');
   const { variables, refusal } = readDotEnv(text, nothing);

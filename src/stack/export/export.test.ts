@@ -104,8 +104,8 @@ const viewOf = (Spec: ServiceSpec) => ({
   services: [{ ID: 'a', Version: { Index: 1 }, CreatedAt: when, UpdatedAt: when, Spec, Endpoint: {} }],
 });
 
-describe('a stack that runs', () => {
-  it('any service comes back from its file', () => {
+describe('exporting a running stack as a stack file', () => {
+  it('a random service that is exported and loaded again equals the original', () => {
     fc.assert(
       fc.property(service, (Spec) => {
         const view = viewOf(Spec);
@@ -123,7 +123,7 @@ describe('a stack that runs', () => {
     );
   });
 
-  it('a service on the network of its machine says so, though no list has that network', () => {
+  it('export and comparison recognize the host network, although the network list omits it', () => {
     const text = 'services: {web: {image: nginx, networks: [own]}}\nnetworks: {own: {external: true, name: host}}\n';
     const { config: wanted } = loadStack({ files: [{ name: 'a.yml', text }], folder, env: {} });
     const Networks = [{ Target: '8vapd2mvrzdscz6hjjtbp67qn' }];
@@ -139,7 +139,7 @@ describe('a stack that runs', () => {
     });
   });
 
-  it('what no file can say is told', () => {
+  it("exportStack reports the settings that a stack file can't express", () => {
     const task = { ContainerSpec: { Image: 'nginx', Hosts: ['192.0.2.1 a'], DNSConfig: { Options: ['ndots:1'] } } };
     const Networks = [{ Target: 'shop_default', Aliases: ['web'] }];
     const { lost } = exportStack(
@@ -150,7 +150,7 @@ describe('a stack that runs', () => {
   });
 
   it.each(files.map((file) => [path.basename(file), file]))(
-    '%s is exported as a file that changes nothing',
+    'deploying and exporting %s yields a file that matches the running stack',
     async (_, file) => {
       const from = { folder, env: {}, read: (name: string) => fs.readFile(name) };
       const { loaded, read } = await completeStack([file], from, { fillsGaps: true, fillsAll: true });

@@ -14,7 +14,7 @@ function symbolsOf(text: string): StackSymbols {
   return new StackSymbols(new StackView(loadStack({ files, folder: '/', env: {}, keepUnset: true }), 'some'));
 }
 
-it('every name of published stacks can be renamed, and is found as often as before', () => {
+it('every name in the published stack files can be renamed without losing a reference', () => {
   let renamed = 0;
   for (const file of files) {
     const text = fs.readFileSync(path.join(folder, file), 'utf8');

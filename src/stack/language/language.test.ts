@@ -91,8 +91,8 @@ function renamed(source: string, offset: number, to: string): string {
     .reduce((all, edit) => all.slice(0, edit.start) + edit.text + all.slice(edit.end), source);
 }
 
-describe('names in a stack file', () => {
-  it('lead to what they stand for, also from within texts (DISC-50, DISC-51)', () => {
+describe('navigating and renaming the names in a stack file', () => {
+  it('Go to Definition resolves names in a stack file, also inside strings (DISC-50, DISC-51)', () => {
     const definition = (offset: number) => linesOf(symbols.definitions(symbols.at(offset)!))[0];
     expect(definition(at('db\n      API'))).toBe(24);
     expect(definition(at('api:8080'))).toBe(30);
@@ -104,12 +104,12 @@ describe('names in a stack file', () => {
     expect(symbols.at(at('postgres'))).toBeUndefined();
   });
 
-  it('are found wherever they are used, once each', () => {
+  it('Find References lists each use of a service or network exactly once', () => {
     expect(linesOf(symbols.occurrencesOf({ kind: 'service', name: 'db' }))).toEqual([8, 10, 16, 24, 35]);
     expect(linesOf(symbols.occurrencesOf({ kind: 'network', name: 'back' }))).toEqual([2, 6, 33, 38]);
   });
 
-  it('are renamed with all their uses, and everything else stays', () => {
+  it('renaming a service changes all its uses and nothing else', () => {
     const changed = renamed(text, at('db:\n    <<'), 'store');
     expect(changed).toBe(
       text
@@ -124,13 +124,13 @@ describe('names in a stack file', () => {
     );
   });
 
-  it('ask for a look at words that may mean something else', () => {
+  it('renaming a service marks an edit as unsure if the word may mean something else', () => {
     const result = rename(symbols, at('db:\n    <<'), 'store');
     const unsure = result.refusal ? [] : result.edits.filter((edit) => !edit.isSure);
     expect(unsure.map(lineOf)).toEqual([10]);
   });
 
-  it('are not renamed to what is taken, is no name, or is hidden in a variable', () => {
+  it('rename refuses a name that is taken or invalid, and a name that is written with a variable', () => {
     const refusal = (source: string, offset: number, to: string) => {
       const result = rename(symbolsOf(source), offset, to);
       return result.refusal && english(result.refusal);
@@ -144,7 +144,7 @@ describe('names in a stack file', () => {
     );
   });
 
-  it('keep their quotes', () => {
+  it('renaming a quoted name keeps its quotes', () => {
     const quoted = `services:\n  "a": {image: x, networks: ['n']}\nnetworks:\n  "n": {}\n`;
     expect(renamed(quoted, quoted.lastIndexOf('n'), 'm')).toBe(quoted.replace("'n'", "'m'").replace('"n"', '"m"'));
   });
@@ -160,14 +160,14 @@ networks: [shared]
   tasksOf: () => [],
 };
 
-describe('completion', () => {
+describe('completion of values in a stack file', () => {
   const labels = (typed: string, before = text) => {
     const source = before.replace('    depends_on: [db]\n', `${typed}\n`);
     const offset = source.indexOf(typed) + typed.length;
     return complete(source, offset, symbols, cluster).map(({ label }) => label);
   };
 
-  it('gives names where they are used', () => {
+  it("completion offers the file's networks, secrets, configs and volumes where a service uses them", () => {
     expect(labels('    networks: [front, ba')).toEqual(['front', 'back']);
     expect(labels('    networks:\n      - ')).toEqual(['front', 'back']);
     expect(labels('    secrets:\n    - ')).toEqual(['key']);
@@ -177,14 +177,14 @@ describe('completion', () => {
     expect(labels('    # networks: [')).toEqual([]);
   });
 
-  it('gives services that resolve from there, in values that name hosts (DISC-51)', () => {
+  it('completion offers resolvable service names in variables that hold a host (DISC-51)', () => {
     expect(labels('    environment:\n      REDIS_HOST: ')).toEqual(['tasks.web', 'db', 'api']);
     expect(labels('    environment:\n      - REDIS_HOST=d')).toContain('db');
     expect(labels('    environment:\n      X: postgres://me:secret@')).toContain('db');
     expect(labels('    environment:\n      COLOR: ')).toEqual([]);
   });
 
-  it('leaves out services that share no network with the one that asks', () => {
+  it('completion omits services that share no network with the edited service', () => {
     const source = `services:
   far: {image: a, networks: [x]}
   near: {image: b, networks: [y]}
@@ -197,7 +197,7 @@ describe('completion', () => {
     expect(found.map(({ label }) => label)).toEqual(['near']);
   });
 
-  it('gives labels and nodes of the cluster in constraints', () => {
+  it("completion offers the cluster's roles, labels and host names in placement rules", () => {
     const found = labels('    deploy:\n      placement:\n        constraints:\n          - node.');
     expect(found).toEqual([
       'node.role == manager',
@@ -213,21 +213,21 @@ describe('completion', () => {
     ]);
   });
 
-  it('takes the place of what is typed', () => {
+  it('a completion replaces the text that is already typed', () => {
     const source = 'services:\n  a:\n    networks: [fr';
     const [first] = complete(source, source.length, symbols);
     expect(source.slice(first!.range.start, first!.range.end)).toBe('fr');
   });
 });
 
-describe('keys of the format', () => {
+describe('completion of keys in a stack file', () => {
   const keys = (source: string) => {
     const offset = source.indexOf('|');
     return stackKeys(source.replace('|', ''), offset);
   };
   const names = (source: string) => keys(source).map(({ label }) => label);
 
-  it('are completed with an explanation, and with what follows', () => {
+  it('completion offers the keys that are valid at the cursor, with an explanation and the colon', () => {
     const [healthcheck] = keys('services:\n  web:\n    image: nginx\n    hea|').filter(
       ({ label }) => label === 'healthcheck',
     );
@@ -244,7 +244,7 @@ describe('keys of the format', () => {
     expect(names('networks:\n  front:\n    |')).toContain('attachable');
   });
 
-  it('describe images for the simulation, and each is one that it reads', () => {
+  it('completion and hover cover the keys of x-swarmscope, and the simulation accepts each offered key', () => {
     const below = 'services:\n  web:\n    image: acme/shop\n    ';
     const offered = (source: string) => imageKeys(source, source.length).map(({ label }) => label);
     expect(offered(below)).toEqual(['x-swarmscope']);
@@ -265,13 +265,13 @@ describe('keys of the format', () => {
     expect(imageAt(symbols, file.indexOf('acme/shop'))).toBeUndefined();
   });
 
-  it('that are there already, are ignored by a swarm, or belong to a newer version are left out', () => {
+  it("completion omits keys that are present, ignored by a swarm, or too new for the file's version", () => {
     const service = names('version: "3.2"\nservices:\n  web:\n    |\n    image: nginx\n  db:\n    command: x');
     expect(service).toContain('command');
     for (const key of ['image', 'build', 'links', 'depends_on', 'configs']) expect(service).not.toContain(key);
   });
 
-  it('are not offered where a name or a value stands', () => {
+  it('completion offers no keys where a name or a value belongs', () => {
     expect(names('services:\n  |')).toEqual([]);
     expect(names('services:\n  web:\n    image: ng|')).toEqual([]);
     expect(names('services:\n  web:\n    environment:\n      D|')).toEqual([]);
@@ -283,15 +283,15 @@ const said = (offset: number, of = symbols, live = cluster) => {
   return found && { title: found.title, text: found.lines.map(english).join('\n') };
 };
 
-describe('hover', () => {
-  it('tells of a service who finds it, and where its tasks would go', () => {
+describe('hovers in a stack file', () => {
+  it('the hover of a service shows which services can resolve it, and where its tasks would run', () => {
     const web = said(at('web:'), symbolsOf(text, 'shop'))!;
     expect(web.title).toBe('shop_web');
     expect(web.text).toContain('On back: web, tasks.web resolve from db, api');
     expect(web.text).toContain('Tasks would go to one, three');
   });
 
-  it('tells of a deployed service where it runs and which address it has', () => {
+  it('the hover of a deployed service shows its nodes and its virtual IP', () => {
     const networks = [
       { ...cluster.networks![0]!, Id: 'n1', Name: 'shop_back', IPAM: { Config: [{ Subnet: '10.0.7.0/24' }] } },
     ];
@@ -313,18 +313,18 @@ describe('hover', () => {
     expect(said(at('back:\n    ipam'), shop, live)!.text).toContain('Subnet 10.0.7.0/24');
   });
 
-  it('tells the rule behind a setting, and nothing about what speaks for itself', () => {
+  it('the hover explains an update\'s order, and shows nothing for an obvious key such as "image"', () => {
     expect(said(at('order: start'))?.text).toMatch(/"start-first" keeps the old task until the new one runs/);
     expect(said(at('image: nginx'))).toBeUndefined();
   });
 
-  it('tells the addresses that a network needs (ALLOC-30, ALLOC-40, ALLOC-42)', () => {
+  it('the hover of a network shows how many addresses it needs (ALLOC-30, ALLOC-40, ALLOC-42)', () => {
     // Needed: 5 tasks, 3 virtual IPs and 3 nodes. The network, broadcast and gateway addresses take 3 of the 16.
     expect(said(at('back:\n    ipam'))?.text).toContain('These services need 11 of 13 addresses');
   });
 });
 
-it('inlay hints stand behind what they are about', () => {
+it('inlay hints show the fitting nodes after "replicas", and the used addresses after each network', () => {
   const found = hints(symbols, cluster).map(({ offset, text: hint }) => [
     text.slice(text.lastIndexOf('\n', offset - 1) + 1, offset).trim(),
     english(hint),
@@ -336,7 +336,7 @@ it('inlay hints stand behind what they are about', () => {
   ]);
 });
 
-it('the outline has sections and what they declare', () => {
+it("the outline lists a stack file's sections and the names that each declares", () => {
   const entries = outline(symbols.view).map(({ name, children }) => [name, ...children.map((child) => child.name)]);
   expect(entries).toEqual([
     ['services', 'web', 'db', 'api'],
@@ -347,7 +347,7 @@ it('the outline has sections and what they declare', () => {
   ]);
 });
 
-it('a stack has the name with which its files call its own services and networks', () => {
+it("statedStackName infers the stack's name from prefixed names such as shop_web", () => {
   const text =
     'services: {web: {image: x}, shop_db: {image: x}}\nnetworks: {front: {}, edge: {external: true}, a_default: {external: true}}\n';
   const { config } = loadStack({ files: [{ name: 's.yml', text }], folder: '/here', env: {} });
@@ -360,7 +360,7 @@ it('a stack has the name with which its files call its own services and networks
   expect(named('http://a_web', 'http://b_web')).toBeUndefined();
 });
 
-it('a stack is called like its file, or like the folder of a file with a general name', () => {
+it("guessStackName uses the file's name, or the folder's if the file has a generic name", () => {
   const names = [
     '/a/shop-stack.yml',
     '/a/shop/docker-compose.yml',

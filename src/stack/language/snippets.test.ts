@@ -49,7 +49,7 @@ const places: [string, string[]][] = [
   [`${web}  swarm-^\n    user: me\n`, []],
 ];
 
-it.each(places)('%j gets the snippets of its place, and each passes check', (marked, expected) => {
+it.each(places)('the cursor in %j gets the snippets for that position, and each passes check', (marked, expected) => {
   expect(prefixes(marked)).toEqual(expected);
   for (const snippet of offered(marked)) {
     const text = inserted(marked, snippet);
@@ -64,12 +64,12 @@ it.each(places)('%j gets the snippets of its place, and each passes check', (mar
   }
 });
 
-it('the places above cover every snippet', () => {
+it('the cursor positions in these tests cover every snippet', () => {
   const all = snippetList(() => []).map(({ prefix }) => prefix.slice(6));
   expect(new Set(places.flatMap(([, names]) => names))).toEqual(new Set(all));
 });
 
-it('offers the file’s own networks and secrets as choices', () => {
+it("snippets offer the file's own networks and secrets as choices", () => {
   const [network, secret] = offered(`${web}    ^\n${declared}`);
   expect(network?.body).toContain('|front,back|');
   expect(secret?.body).toContain('|key,token|');
@@ -83,13 +83,13 @@ it.each([
     `${web}    ^\n\n# the cache\n  cache:\n    image: redis\n\n# all networks\nnetworks: {}\n`,
     '\n# all networks\nnetworks: {}\n',
   ],
-])('a new section of secrets goes below the services of %j', (marked, after) => {
+])('the secret snippet adds a "secrets" section below the services of %j', (marked, after) => {
   const text = inserted(marked, offered(marked).find(({ prefix }) => prefix === 'swarm-use-secret')!);
   expect(text).toMatch(/^services:.*\n {4}secrets:\n {6}- source: db_password\n/s);
   expect(text.split(/\S\n\nsecrets:\n {2}db_password:\n {4}external: true\n/)[1]).toBe(after);
 });
 
-it('stays out of other YAML, and comes to a Compose file only by its prefix', () => {
+it('snippets aren\'t offered in other YAML files, and in a Compose file only after "swarm-" is typed', () => {
   expect(prefixes('apiVersion: v1\nkind: Service\nswarm-^', false)).toEqual([]);
   expect(prefixes('apiVersion: v1\nkind: Service\n---\nswarm-^', false)).toEqual([]);
   expect(prefixes('^', false)).toEqual(['stack']);

@@ -15,12 +15,12 @@ it.each([
   [[0xed, 0xa0, 0x80], 'invalid Unicode character'],
   [[0x01], 'control characters are not allowed'],
   [[0x00], 'control characters are not allowed'],
-])('the octets %j are refused as Docker does it', (wrong, message) => {
+])("the YAML parser refuses the bytes %j with Docker's message", (wrong, message) => {
   const { problems } = new SourceDocument(textOf(octets(...wrong)));
   expect(problems).toMatchObject([{ message: `yaml: ${message}`, start: 4 }]);
 });
 
-it('each kind of line end gives the same document', () => {
+it('the YAML parser returns the same document for LF, CRLF and CR line endings', () => {
   const text = 'a:\n  b: "é 😀"\n  c: |\n    one\n    two\n';
   const { value } = new SourceDocument(text);
   for (const end of ['\r\n', '\r']) {
@@ -30,12 +30,12 @@ it('each kind of line end gives the same document', () => {
   }
 });
 
-it('a tag that nobody knows leaves the text as it is', () => {
+it('the YAML parser reads a value with an unknown tag as a string', () => {
   const { value } = new SourceDocument('[!reset null, !x 2, !!int 2, !!str 3]');
   expect(value).toEqual(['null', '2', 2, '3']);
 });
 
-it('bytes that are no text are printed as Go prints them', () => {
+it('printYaml prints invalid UTF-8 as !!binary, as Go does', () => {
   expect(printYaml(`Gr\udcfc\udcdfe`)).toBe('!!binary R3L832U=\n');
   expect(printYaml(new Map([['a', '\udcfc'.repeat(54)]]))).toBe(`a: !!binary |\n  ${'/Pz8'.repeat(17)}/P\n  z8\n`);
 });

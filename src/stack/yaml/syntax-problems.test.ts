@@ -34,13 +34,13 @@ it.each([
   ['a dash before a key', `${web}    - ports: [80]\n    user: a\n`, '4:5 line 2: did not find expected key'],
   ['a key without a colon', `${web}    ports [80]\n    user: a\n`, "4:5 line 4: could not find expected ':'"],
   [
-    'a second key behind an anchor',
+    'a second key after an anchor',
     `${web}    networks: &a volumes: [b]\n`,
     '4:15 line 4: mapping values are not allowed in this context',
   ],
-  ['a text behind brackets', `${web}    ports: [80]a\n`, '4:16 line 2: did not find expected key'],
-  ['a quote that stays open', `${web}    user: "a\n    tty: true\n`, '4:11 line 4: found unexpected end of stream'],
-])('%s gives one message, at its place', (_, text, message) => {
+  ['text after a closing bracket', `${web}    ports: [80]a\n`, '4:16 line 2: did not find expected key'],
+  ['an unclosed quote', `${web}    user: "a\n    tty: true\n`, '4:11 line 4: found unexpected end of stream'],
+])('the YAML parser reports %s once, at its position', (_, text, message) => {
   const document = new SourceDocument(text);
   const told = document.problems.map((problem) => {
     const { line, column } = document.position(problem.start);
@@ -50,9 +50,9 @@ it.each([
 });
 
 it.each([
-  ['a comment right behind a bracket or quote', `x-a: [b]# c\nx-d: "e"# f\n`, { 'x-a': ['b'], 'x-d': 'e' }],
-  ['a byte-order mark behind a comment, which is a letter', '# a\n\ufeffservices: {}\n', { '\ufeffservices': {} }],
-])('%s is read as docker does', (_, text, value) => {
+  ['a comment directly after a bracket or quote', `x-a: [b]# c\nx-d: "e"# f\n`, { 'x-a': ['b'], 'x-d': 'e' }],
+  ['a byte-order mark after a comment', '# a\n\ufeffservices: {}\n', { '\ufeffservices': {} }],
+])('the YAML parser reads %s as Docker does', (_, text, value) => {
   for (const document of [new SourceDocument(text), thoroughly(text)]) {
     expect({ ...(document.value as object) }).toEqual(value);
     expect(document.problems).toEqual([]);
@@ -74,14 +74,14 @@ it.each([
   ["a:\n  b: '{\n  }'\n  c: d", { b: '{ }', c: 'd' }],
   ['a:\n  b: "x\n\ty"', { b: 'x y' }],
   ['a:\n  # one\n\t# two\n  b: c', { b: 'c' }],
-])('lines within quotes, brackets and comments may have any indentation: %j', (text, a) => {
+])('the YAML parser accepts any indentation inside quotes, brackets and comments: %j', (text, a) => {
   for (const document of [new SourceDocument(text), thoroughly(text)]) {
     expect(document.problems).toEqual([]);
     expect(JSON.parse(JSON.stringify(document.value))).toEqual({ a });
   }
 });
 
-it('a tab before a first comment is a mistake, also behind blanks', () => {
+it('the YAML parser refuses a tab before the first line of a comment, even after spaces', () => {
   const [problem] = new SourceDocument('a:\n  b: "c"\n  \t# one\n').problems;
   expect(problem?.message).toBe('yaml: line 3: found character that cannot start any token');
 });

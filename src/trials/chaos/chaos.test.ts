@@ -20,8 +20,8 @@ const run = (options: Partial<ChaosOptions> = {}, replicas = 3) => {
   );
 };
 
-describe('chaos', () => {
-  it('tells the same from the same seed, and something else from another', async () => {
+describe('chaos runs, which inject random faults', () => {
+  it('a chaos run reports the same for the same seed, and injects other faults for another seed', async () => {
     const [one, again, other] = [await run(), await run(), await run({ seed: 2 })];
     expect(chaosText(again)).toBe(chaosText(one));
     expect(other.faults).not.toEqual(one.faults);
@@ -36,17 +36,20 @@ describe('chaos', () => {
     );
   });
 
-  it.each([120_000, 7_000, 1_000.0004, 0])('ends after %d ms, wherever the clock stood at the start', async (lasts) => {
-    const loaded = loadStack({
-      files: [{ name: 'a.yml', text: 'services: {a: {image: nginx}}' }],
-      folder: '/a',
-      env: {},
-    });
-    const report = await tryChaos({ stack: { name: 'a', loaded, read }, host: nodeTimers }, { seed: 1, lasts });
-    expect(report.lasted).toBeCloseTo(lasts);
-  });
+  it.each([120_000, 7_000, 1_000.0004, 0])(
+    'a chaos run lasts the requested %d ms, whatever the clock showed at its start',
+    async (lasts) => {
+      const loaded = loadStack({
+        files: [{ name: 'a.yml', text: 'services: {a: {image: nginx}}' }],
+        folder: '/a',
+        env: {},
+      });
+      const report = await tryChaos({ stack: { name: 'a', loaded, read }, host: nodeTimers }, { seed: 1, lasts });
+      expect(report.lasted).toBeCloseTo(lasts);
+    },
+  );
 
-  it('what does not run by itself is told as such, and not as a victim', async () => {
+  it("a chaos run reports a service that crashes by itself as ill, and doesn't blame the faults", async () => {
     const [web, api] = [
       'web: {image: nginx}',
       'api: {image: busybox, command: [sh, -c, "sleep 2; exit 3"], deploy: {mode: global}}',
@@ -67,7 +70,7 @@ describe('chaos', () => {
     expect(report.services.map(({ service }) => service)).toEqual(['a_web']);
   });
 
-  it("a task on a node without power doesn't run", async () => {
+  it('a chaos run counts a service as down while its only node is powered off', async () => {
     const on = (node: number) =>
       `on${node}: {image: nginx, deploy: {placement: {constraints: [node.hostname==swarm-${node}]}}}`;
     const loaded = loadStack({
@@ -84,7 +87,7 @@ describe('chaos', () => {
     expect(down).toBeGreaterThanOrEqual(until - at - 1);
   });
 
-  it('a service of one task is down at times, which is violated unless it is allowed', async () => {
+  it('a chaos run reports the downtime of a single replica as a violation, unless the limits allow it', async () => {
     const strict = await run({ seed: 3 }, 1);
     expect(strict.violations).toContainEqual(expect.objectContaining({ kind: 'down', service: 'shop_web' }));
     const hour = 3_600_000;

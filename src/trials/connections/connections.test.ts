@@ -42,19 +42,22 @@ const aliased = (...aliases: string[]) => whoami({ networks: { default: { aliase
 const board = { 'traefik.enable': 'true', 'traefik.http.routers.board.service': 'api@internal' };
 const databaseUrl = { DB_URL: 'postgres://shop:hunter2@db/shop' };
 
-/** Each case has a sound stack, the services that break it, and the line about its one broken connection. */
+/**
+ * Each case has a working stack, the changed services that break it, and the expected message about the broken
+ * connection.
+ */
 const faults: Readonly<Record<string, readonly [Services, Services, RegExp]>> = {
-  'a router without a port label': [
+  'a Traefik router without a port label': [
     { proxy: traefik({}, { ...board, 'traefik.http.services.board.loadbalancer.server.port': '9999' }) },
     { proxy: traefik({}, board) },
     /^Route board → s_proxy: s_proxy drops the route: .*port is missing/,
   ],
-  'a published port where the configuration does not listen': [
+  'a published port on which nginx does not listen': [
     { site: nginx('listen 80;', { ports: ['8089:80'] }) },
     { site: nginx('listen 80;', { ports: ['8089:8080'] }) },
     /^Published port 8089 → s_site:8080: s_site refuses connections on port 8080. It listens on 80\.$/,
   ],
-  'an outside name on an internal network': [
+  'an internet host used from an internal network': [
     { app: client({ HOOK_URL: 'https://hooks.example.com/done' }, { networks: ['closed', 'back'] }) },
     { app: client({ HOOK_URL: 'https://hooks.example.com/done' }, { networks: ['closed'] }) },
     /^s_app → hooks.example.com:443 \(HOOK_URL\): .* no way out/,
@@ -99,7 +102,7 @@ const faults: Readonly<Record<string, readonly [Services, Services, RegExp]>> = 
     { proxy: nginx(`set $to app; ${pass('$to:80')}`) },
     /no resolver defined to resolve app/,
   ],
-  'a server of HAProxy that changes its port': [
+  'an HAProxy backend that changes its port': [
     { proxy: haproxy('app:80'), app: whoami() },
     { app: moved },
     /haproxy.cfg:7\): .* It listens on 8080/,
@@ -114,7 +117,7 @@ const faults: Readonly<Record<string, readonly [Services, Services, RegExp]>> = 
     { app: moved },
     /Caddyfile\): .* It listens on 8080/,
   ],
-  "a script's server that changes its port": [
+  'a BusyBox httpd that changes its port': [
     { proxy: caddy('app:80'), app: { image: 'busybox', command: 'httpd -f -p 80' } },
     { app: { image: 'busybox', command: 'httpd -f -p 8080' } },
     /It listens on 8080/,
@@ -124,7 +127,7 @@ const faults: Readonly<Record<string, readonly [Services, Services, RegExp]>> = 
     { app: { image: 'python:3.12-alpine', command: 'python -m http.server 9000' } },
     /It listens on 9000/,
   ],
-  'a route to the wrong port, behind a password': [
+  'a password-protected route to the wrong port': [
     { proxy: traefik(), app: whoami(routed(80)) },
     {
       app: whoami(
@@ -141,22 +144,22 @@ const faults: Readonly<Record<string, readonly [Services, Services, RegExp]>> = 
     { app: { image: 'acme/app', networks: ['back'], ...routed(80) } },
     /s_app on the network s_back, but isn’t on that network/,
   ],
-  'a route with a missing middleware': [
+  'a Traefik route with a missing middleware': [
     { proxy: traefik(), app: whoami(routed(80)) },
     { app: whoami(routed(80, { 'traefik.http.routers.app.middlewares': 'auth' })) },
     /middleware "auth@swarm" does not exist/,
   ],
-  "a route that isn't enabled": [
+  "a Traefik route that isn't enabled": [
     { proxy: traefik(), app: whoami(routed(80)) },
     { app: whoami(routed(80, { 'traefik.enable': undefined })) },
     /isn't enabled/,
   ],
-  'a Traefik on a worker': [
+  'a Traefik that moves to a worker node': [
     { proxy: traefik(), app: whoami(routed(80)) },
     { proxy: traefik({ deploy: { placement: { constraints: ['node.role==worker'] } } }) },
     /doesn't read the labels/,
   ],
-  'both kinds of network labels': [
+  'conflicting Traefik network labels for Docker and Swarm': [
     { proxy: traefik(), app: whoami(routed(80, { 'traefik.swarm.network': 's_default' })) },
     { app: whoami(routed(80, { 'traefik.swarm.network': 's_default', 'traefik.docker.network': 's_default' })) },
     /both Docker and Swarm labels are defined/,
@@ -169,7 +172,7 @@ const faults: Readonly<Record<string, readonly [Services, Services, RegExp]>> = 
 };
 
 it.each(Object.entries(faults))(
-  'plan and doctor find %s, and nothing in the sound stack',
+  'plan and doctor report %s, and nothing before that change',
   async (_, [sound, change, line]) => {
     const { trial, deploy } = await openSwarm();
     await deploy(sound);
@@ -188,19 +191,22 @@ it.each(Object.entries(faults))(
   },
 );
 
-describe('a plan for an empty swarm', () => {
+describe('connections in a plan for an empty swarm', () => {
   const plan = (services: Services, more = {}) =>
     planStack({ ...stackOf(services), stack: 's', host: nodeTimers, ...more });
 
   it.each([
     ['shop_default', 'not checked'],
     ['s_back', 'fails'],
-  ])("takes Traefik's network %s as %s, because the stack's name may be a guess", async (network, result) => {
-    const app = whoami({ networks: ['default', 'back'], ...routed(80, { 'traefik.swarm.network': network }) });
-    expect(resultsOf((await plan({ proxy: traefik(), app })).connections!)).toEqual([result]);
-  });
+  ])(
+    'plan reports a route on the Traefik network %s as "%s", since the stack\'s name may be a guess',
+    async (network, result) => {
+      const app = whoami({ networks: ['default', 'back'], ...routed(80, { 'traefik.swarm.network': network }) });
+      expect(resultsOf((await plan({ proxy: traefik(), app })).connections!)).toEqual([result]);
+    },
+  );
 
-  it('reads a configuration that is mounted from a local file', async () => {
+  it('plan finds a wrong port in an nginx configuration that is bind-mounted from a local file', async () => {
     const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'site-'));
     onTestFinished(() => fs.rmSync(folder, { recursive: true }));
     const source = path.join(folder, 'site.conf');
@@ -212,7 +218,7 @@ describe('a plan for an empty swarm', () => {
   });
 });
 
-/** Stacks in which the simulation refuses a connection, although the real one may work. */
+/** Stacks with a connection that fails in the simulation, but may work in a real swarm. */
 const doubts: Readonly<Record<string, readonly [Services, readonly string[]]>> = {
   'the ports of an unknown image': [
     { app: client({ API_URL: 'http://api:9999' }), api: { image: 'acme/api', ports: ['80:3000'] } },
@@ -227,13 +233,13 @@ const doubts: Readonly<Record<string, readonly [Services, readonly string[]]>> =
     { app: { image: 'alpine', command: ['sh', '-c', 'echo see https://example.com; sleep 1d'], networks: ['closed'] } },
     ['not checked'],
   ],
-  'a way out through a web proxy': [
+  'an internet host reached through a web proxy': [
     {
       app: client({ HOOK_URL: 'https://a.example.com', HTTPS_PROXY: 'http://10.9.9.9:3128' }, { networks: ['closed'] }),
     },
     ['not checked'],
   ],
-  'the settings of nginx in a volume': [
+  'an nginx whose configuration is in a volume': [
     {
       site: {
         image: 'nginx:1.27',
@@ -243,7 +249,7 @@ const doubts: Readonly<Record<string, readonly [Services, readonly string[]]>> =
     },
     ['partly'],
   ],
-  'a variable that a database gets from a shared file': [
+  'a host variable that a database only inherits from a shared file': [
     {
       db: postgres({ environment: { POSTGRES_PASSWORD: 'x', REDIS_HOST: 'cache' } }),
       cache: { image: 'redis:7', networks: ['back'] },
@@ -256,8 +262,8 @@ const doubts: Readonly<Record<string, readonly [Services, readonly string[]]>> =
     ['not checked'],
   ],
   'a UDP port': [{ site: { image: 'nginx:1.27', ports: ['53:53/udp'] } }, ['not checked']],
-  'a route without a Traefik': [{ app: whoami(routed(undefined)) }, ['not checked']],
-  'a middleware from a folder of the node': [
+  'a route in a swarm without Traefik': [{ app: whoami(routed(undefined)) }, ['not checked']],
+  'a Traefik middleware defined in a bind-mounted folder': [
     {
       proxy: traefik(
         {
@@ -284,21 +290,21 @@ const doubts: Readonly<Record<string, readonly [Services, readonly string[]]>> =
   ],
 };
 
-describe('a copy of a running swarm', () => {
-  it.each(Object.entries(doubts))('reports no failure for %s', async (_, [services, results]) => {
+describe('testing connections on a copy of a running swarm', () => {
+  it.each(Object.entries(doubts))('the connection test reports no failure for %s', async (_, [services, results]) => {
     const { trial, deploy } = await openSwarm();
     await deploy(services);
     expect(resultsOf(await tryOnCopy({ cluster: await readCluster(trial.client), host: nodeTimers }))).toEqual(results);
   });
 
-  it('reports no failure for a snapshot that hides a configuration and a variable', async () => {
+  it('the connection test reports no failure if a snapshot hides a config and a variable', async () => {
     const { trial, deploy } = await openSwarm();
     await deploy({ site: nginx('listen 8080;', { ports: ['80:8080'] }), app: client(databaseUrl), db: postgres() });
     const results = resultsOf(await tryOnCopy({ cluster: await readSnapshot(trial.client), host: nodeTimers }));
     expect(results).toEqual(['partly']);
   });
 
-  it('asks from a client that crashes', async () => {
+  it('the connection test also covers a client service that keeps crashing', async () => {
     const { trial, deploy } = await openSwarm();
     const app = { image: 'alpine', command: 'false', environment: databaseUrl };
     await deploy({ app, db: postgres({ networks: ['back'] }) });
@@ -312,7 +318,7 @@ describe('a copy of a running swarm', () => {
     ]);
   });
 
-  it('copies the services of other stacks that define parts of a route', async () => {
+  it('the connection test copies services of other stacks that define parts of a Traefik route', async () => {
     const { trial, deploy } = await openSwarm();
     const shared = { 'traefik.http.middlewares.zip.compress': 'true', 'traefik.http.routers.app.rule': undefined };
     await deploy({ proxy: traefik(), parts: whoami(routed(80, shared)) });
@@ -327,7 +333,7 @@ describe('a copy of a running swarm', () => {
     expect(resultsOf(tried)).toEqual(['works']);
   });
 
-  it("doesn't report a moved alias once the client's node has left the network", async () => {
+  it("the connection test doesn't report a moved alias once the client's node has left the network", async () => {
     const { trial, deploy } = await openSwarm();
     const [sound, change] = faults['an alias that moves to another service']!;
     await deploy(sound);
@@ -337,7 +343,7 @@ describe('a copy of a running swarm', () => {
     expect(resultsOf(await tryOnCopy({ cluster: { ...cluster, tasks }, host: nodeTimers }))).toEqual(['not checked']);
   });
 
-  it('names the services that share an alias, and counts the connection as working', async () => {
+  it('the connection test names the services that share an alias, and counts the connection as working', async () => {
     const { trial, deploy } = await openSwarm();
     await deploy({ app: client({ API_URL: 'http://api' }), blue: aliased('api'), green: aliased('api') });
     const tried = await tryOnCopy({ cluster: await readCluster(trial.client), host: nodeTimers });
@@ -345,7 +351,7 @@ describe('a copy of a running swarm', () => {
     expect(english(countsOf(tried)!)).toBe('1 connection works.');
   });
 
-  it('leaves connections past its size unchecked, and still finds the broken one', async () => {
+  it('the connection test skips services beyond its size limit, and still finds the broken connection', async () => {
     const { trial, deploy } = await openSwarm();
     const many = Array.from({ length: maxCopiedServices + 5 }, (_, at) => [`a${at}`, client(databaseUrl)]);
     await deploy({ ...Object.fromEntries(many), db: postgres(), z: client(databaseUrl, { networks: ['back'] }) });
@@ -355,7 +361,7 @@ describe('a copy of a running swarm', () => {
   });
 });
 
-describe('a change', () => {
+describe('testing connections before and after a deployment', () => {
   async function afterChange(before: Services, after: Services, profile?: '29') {
     const { trial, deploy } = await openSwarm(profile);
     await deploy(before);
@@ -364,7 +370,7 @@ describe('a change', () => {
     return tryAfter();
   }
 
-  it('separates a connection that was broken before from one that it breaks', async () => {
+  it('the connection test separates connections that a deployment breaks from those broken before', async () => {
     const app = client({ ...databaseUrl, CACHE_HOST: 'cache' });
     const db = postgres({ networks: ['back'] });
     const tried = await afterChange({ app, db, cache: { image: 'redis:7' } }, { app, db });
@@ -374,7 +380,7 @@ describe('a change', () => {
     ]);
   });
 
-  it('breaks an upstream whose tasks nginx has looked up once', async () => {
+  it('replacing tasks breaks the connection from an nginx that has cached their addresses', async () => {
     const proxy = nginx(pass('tasks.app'));
     const app = (NAME: string) => whoami({ environment: { NAME } });
     expect(brokenOf(await afterChange({ proxy, app: app('a') }, { proxy, app: app('b') }))).toMatchObject([
@@ -382,7 +388,7 @@ describe('a change', () => {
     ]);
   });
 
-  it('moves an alias without harm on engine 29', async () => {
+  it('moving an alias to another service breaks no connection on engine 29', async () => {
     const [sound, change] = faults['an alias that moves to another service']!;
     expect(resultsOf(await afterChange(sound, { ...sound, ...change }, '29'))).toEqual(['works']);
   });

@@ -7,7 +7,7 @@ import { readCluster as readSwarm } from '../../stack/snapshot/read-swarm';
 import { copySwarm } from './copy-swarm';
 import { TrialCluster } from './trial-cluster';
 
-it('a copy has the IDs and addresses of nodes and tasks, and the virtual IPs of services', async () => {
+it("a swarm's copy keeps the IDs and addresses of nodes and tasks, and the virtual IPs of services", async () => {
   const original = await TrialCluster.open({
     host: nodeTimers,
     nodes: [{ address: '10.9.0.1' }, { address: '10.9.0.2' }],
@@ -52,7 +52,7 @@ it('a copy has the IDs and addresses of nodes and tasks, and the virtual IPs of 
   await Promise.all([original.close(), copy.close()]);
 });
 
-it('a copy of a swarm takes the place of a simulation, and goes on as one', async () => {
+it("a swarm's copy can be loaded into a simulation, which then runs its nodes and services", async () => {
   const described =
     'nodes: [{name: m1, role: manager}, {name: w1, labels: {disk: ssd}}]\nservices: [{name: edge, ports: ["80:80"]}]\n';
   const { lines, doubts } = await copySwarm({ cluster: readCluster(described), host: nodeTimers });
@@ -76,8 +76,9 @@ it('a copy of a swarm takes the place of a simulation, and goes on as one', asyn
   }
 });
 
-it('a stored copy keeps a paused update, fails what fails in the original, and runs what runs there', async () => {
-  // Only the original gets this catalogue. The copy believes that the first image exits at once and the second works.
+it('a saved copy of a swarm keeps a paused update, and the same tasks run and fail as in the original', async () => {
+  // Only the original swarm gets this image catalogue. By its default catalogue, the copy would expect the first image
+  // to exit at once and the second to work.
   const images = `images:
   - {name: postgres, command: [serve]}
   - {name: acme/db, command: [serve], behaviour: {runsFor: 1s, exitCode: 3}}`;

@@ -31,8 +31,8 @@ const attempt = async (replicas: number, config: UpdateConfig, newTasksFail = fa
     host: nodeTimers,
   });
 
-describe('an update that is tried', () => {
-  it('ORCH-85: stop-first goes below the number of tasks, start-first does not', async () => {
+describe('trying a service update on a copy of the swarm', () => {
+  it("ORCH-85: a stop-first update drops below the replica count, and a start-first update doesn't", async () => {
     const stopFirst = await attempt(3, { Parallelism: 1, Order: 'stop-first' });
     const startFirst = await attempt(3, { Parallelism: 1, Order: 'start-first' });
     expect(stopFirst.ended && startFirst.ended).toBe(true);
@@ -41,7 +41,7 @@ describe('an update that is tried', () => {
     expect(stopFirst.rollout!.updates.map(({ state }) => state)).toEqual(['updating', 'completed']);
   });
 
-  it('ORCH-90: an image that fails pauses the update, or rolls it back', async () => {
+  it('ORCH-90: a failing image pauses the update or rolls it back, depending on the failure action', async () => {
     const paused = await attempt(3, { Parallelism: 1, FailureAction: 'pause' }, true);
     expect(paused.rollout!.updates.at(-1)!.state).toBe('paused');
     const back = await attempt(3, { Parallelism: 1, FailureAction: 'rollback' }, true);
@@ -53,7 +53,7 @@ describe('an update that is tried', () => {
     expect(back.rollout!.capacity.at(-1)!.running).toBe(3);
   });
 
-  it('goes on from the state of a simulated cluster, with its own IDs, and takes services away that are left out', async () => {
+  it("tryUpdate continues from a simulation's state, keeps its IDs, and drops unlisted services", async () => {
     const trial = await TrialCluster.open({ host: nodeTimers });
     const { client } = trial;
     const key = await client.secrets.create({ Name: 'key', Data: btoa('x') });
@@ -73,12 +73,12 @@ describe('an update that is tried', () => {
     expect(tried.rollout!.tasks).toHaveLength(6);
   });
 
-  it('replaces 200 tasks, ten at a time', async () => {
+  it('tryUpdate replaces 200 tasks, ten at a time', async () => {
     const { rollout } = await attempt(200, { Parallelism: 10, Delay: 10e9 });
     expect(rollout!.tasks).toHaveLength(400);
   });
 
-  it('gives the engine’s words when it refuses', async () => {
+  it("tryUpdate returns the engine's error message when the update is refused", async () => {
     const cluster = await running(1);
     const { refusal } = await tryUpdate({
       cluster,

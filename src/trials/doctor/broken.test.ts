@@ -25,8 +25,8 @@ const reportOn = async ({ client }: TestSwarm, more = {}) =>
   fullReport({ swarm: await readForReport(client), host, ...more });
 const db = { network: 'back' };
 
-describe('a broken connection', () => {
-  it('is one warning from a copy, with its question and without the note of check', async () => {
+describe("broken connections in the doctor's report", () => {
+  it("doctor reports a broken connection as one warning with its DNS query, and omits check's note", async () => {
     const { findings } = await reportOn(await swarmWith({ db, api: client('front') }));
     expect(findings).toMatchObject([{ question: { from: 'api', name: 'db', port: 80 } }]);
     expect(troubles(findings)).toEqual([
@@ -36,7 +36,7 @@ describe('a broken connection', () => {
     ]);
   });
 
-  it('is evidence of a client that crashes, and appears there once', async () => {
+  it('doctor lists a broken connection once, as evidence for the crash of its client', async () => {
     const { findings } = await reportOn(await swarmWith({ db, api: client('front', 'exit 1') }));
     expect(findings).toMatchObject([{ code: 'crash-loop', question: { from: 'api', name: 'db' } }]);
     expect(
@@ -44,7 +44,7 @@ describe('a broken connection', () => {
     ).toEqual([expect.stringContaining('fails on a simulated copy: api → db:80')]);
   });
 
-  it('of a stack leads to its file, and stays out of the report on another stack', async () => {
+  it("doctor suggests plan for a stack's broken connection, and omits it from another stack's report", async () => {
     const blog = { Labels: { 'com.docker.stack.namespace': 'blog' } };
     const swarm = await swarmWith({ db, shop_api: { ...client('front'), Labels }, blog_web: blog });
     expect((await reportOn(swarm, { stack: 'shop' })).findings).toMatchObject([
@@ -53,21 +53,24 @@ describe('a broken connection', () => {
     expect((await reportOn(swarm, { stack: 'blog' })).findings).toEqual([]);
   });
 
-  it.each([false, true])('to a server that is down is only evidence (exact copy: %s)', async (isExact) => {
-    const swarm = await swarmWith({
-      db: { ...db, on: 'nowhere' },
-      api: client('back'),
-      cron: client('back', 'exit 1'),
-    });
-    const { findings } = await reportOn(swarm, isExact ? { state: await swarm.client.lab.state() } : {});
-    expect(troubles(findings)).toEqual([
-      expect.stringMatching(/^error crash-loop cron.*A server that it needs is down: cron → db/),
-      expect.stringMatching(/^error no-suitable-node db/),
-    ]);
-  });
+  it.each([false, true])(
+    'doctor lists a connection to a server that is down only as evidence (exact copy: %s)',
+    async (isExact) => {
+      const swarm = await swarmWith({
+        db: { ...db, on: 'nowhere' },
+        api: client('back'),
+        cron: client('back', 'exit 1'),
+      });
+      const { findings } = await reportOn(swarm, isExact ? { state: await swarm.client.lab.state() } : {});
+      expect(troubles(findings)).toEqual([
+        expect.stringMatching(/^error crash-loop cron.*A server that it needs is down: cron → db/),
+        expect.stringMatching(/^error no-suitable-node db/),
+      ]);
+    },
+  );
 });
 
-it('a working connection gives no finding, and a doubtful one is not checked', async () => {
+it('doctor reports nothing for a working connection, and lists an uncertain one as unchecked', async () => {
   const report = await reportOn(
     await swarmWith({ db, api: client('back'), job: client('back', 'sleep 1d', 'http://nas') }),
   );
@@ -77,14 +80,14 @@ it('a working connection gives no finding, and a doubtful one is not checked', a
   ]);
 });
 
-it('a copy that fails leaves the other findings, and says so', async () => {
+it("if the swarm can't be copied, doctor keeps its other findings and lists connections as unchecked", async () => {
   const swarm = await swarmWith({ db, api: client('back', 'exit 1') });
   const { findings, unchecked } = await reportOn(swarm, { state: ['broken'] });
   expect(findings.map(({ code }) => code)).toEqual(['crash-loop']);
   expect(unchecked.map(english).join()).toContain("Connections, because the swarm couldn't be copied");
 });
 
-it('volumes are read only for a service that has one, and may be refused', async () => {
+it('doctor requests the volume list only if a service mounts a volume, and tolerates a refusal', async () => {
   const swarm = await swarmWith({ db });
   const refused: string[] = [];
   const guarded = intercepted(swarm.client, ({ path }) => {

@@ -17,8 +17,8 @@ const volume = {
 } as const;
 const codes = ({ findings }: { findings: readonly { code: string }[] }) => findings.map(({ code }) => code);
 
-describe('the report', () => {
-  it('folds risks, keeps to a stack, and finds the same in a snapshot', async () => {
+describe("the doctor's report", () => {
+  it("the doctor's report merges equal notes, can be limited to a stack, and is the same for a snapshot", async () => {
     const swarm = await testSwarm();
     for (const name of ['shop_a', 'shop_b']) await swarm.create(name, { ...of('shop'), ...volume });
     await swarm.create('blog_app', { ...of('blog'), script: "printf 'error \\033[2J <b>|`x ##[group]\\n'; exit 1" });
@@ -38,7 +38,7 @@ describe('the report', () => {
     expect(reportText(reportOf({ ...seen, tasks: undefined }))).toMatch(/^The diagnosis is incomplete/);
   });
 
-  it("hides the service's password in its health check", async () => {
+  it("the doctor's report hides a service's password in its health check command", async () => {
     const swarm = await testSwarm();
     const Healthcheck = { Test: ['CMD', 'false', 'tr0ub4dor-horse'], Interval: 1e9, Retries: 1 };
     await swarm.create('db', { container: { Env: ['DB_PASSWORD=tr0ub4dor-horse'], Healthcheck } });
@@ -48,7 +48,7 @@ describe('the report', () => {
     expect(text).not.toContain('tr0ub4dor');
   });
 
-  it('has one finding for a fault that the lists and the probe both show', async () => {
+  it("the doctor's report has one finding for a fault that both the diagnosis and the probe detect", async () => {
     const { client, pass } = await testSwarm();
     await client.lab.addFault({ kind: 'cut', node: 'swarm-2', plane: 'gossip' });
     await pass(60);
@@ -62,8 +62,8 @@ describe('the report', () => {
   });
 });
 
-describe('what if', () => {
-  it.each([1, 3])('shows the loss of each node, with %i managers', async (managers) => {
+describe('the what-if analysis of node failures', () => {
+  it.each([1, 3])('the what-if analysis shows the effects of losing each node, with %i managers', async (managers) => {
     const swarm = await testSwarm({ managers });
     await swarm.create('web', { replicas: 3 });
     await swarm.create('agent', { Mode: { Global: {} } });
@@ -106,8 +106,8 @@ describe('what if', () => {
   });
 });
 
-describe('expected answers', () => {
-  it("have the swarm's own addresses", async () => {
+describe('DNS answers predicted on a copy of the swarm', () => {
+  it("expectedAnswers predicts the swarm's real task addresses, and nothing for an ended task", async () => {
     const swarm = await testSwarm();
     await swarm.network('front');
     await swarm.create('web', { network: 'front', replicas: 2 });

@@ -22,31 +22,35 @@ const withTasks = (swarm: ExaminedSwarm, change: (task: Task) => Partial<Task>):
   tasks: swarm.tasks!.map((task) => ({ ...task, ...change(task) })),
 });
 
-describe('an image that no node can pull', () => {
+describe("the doctor's advice for an image that no node can pull", () => {
   const Platforms = [{ OS: 'linux', Architecture: 'amd64' }];
   const pinned = { Image: `shop:9@sha256:${'a'.repeat(64)}` };
 
   it.each<[string, ServiceOptions, RegExp]>([
-    ['a tag alone may be wrong', { container: { Image: 'shop:9' } }, /Check the name and the tag.*--image IMAGE/],
     [
-      'a typo gets the known name',
+      'advises checking the name and the tag',
+      { container: { Image: 'shop:9' } },
+      /Check the name and the tag.*--image IMAGE/,
+    ],
+    [
+      'suggests the known image for a misspelt name',
       { container: { Image: 'ngnix' } },
       /^(?!.*log in).*typo for nginx.*--image nginx app$/,
     ],
-    ['a typed digest may be wrong', { container: pinned }, /that it has this digest.*\$ docker pull/],
+    ['advises checking a digest that the user typed', { container: pinned }, /that it has this digest.*\$ docker pull/],
     [
-      'a digest that the registry has resolved is right',
+      'trusts a digest that the registry has resolved',
       { container: pinned, task: { Placement: { Platforms } } },
       /The name is right.*registry answers.*\$ docker pull/,
     ],
-  ])('%s', async (_, options, pattern) => {
+  ])('after a failed pull, doctor %s', async (_, options, pattern) => {
     const swarm = await testSwarm();
     await swarm.client.lab.addFault({ kind: 'registry down' });
     await swarm.create('app', options);
     finds(await readAfter(30, swarm), pattern);
   });
 
-  it('names the node on which it has run', async () => {
+  it('after a failed pull, doctor names the node on which the image has run before', async () => {
     const swarm = await testSwarm();
     await swarm.create('app');
     const { tasks } = await readAfter(30, swarm);
@@ -56,10 +60,10 @@ describe('an image that no node can pull', () => {
   });
 });
 
-describe('a task that finds no node', () => {
+describe("the doctor's advice for a task without a suitable node", () => {
   it.each<[string, ServiceOptions['task'], RegExp]>([
     [
-      'names the platforms, without attestations',
+      "names the image's platforms, without attestations",
       {
         Placement: {
           Platforms: [
@@ -71,18 +75,18 @@ describe('a task that finds no node', () => {
       /its image is only for linux\/arm64\..* Build it for amd64, or add a node/,
     ],
     [
-      'names the resource',
+      'names the missing generic resource',
       { Resources: { Reservations: { GenericResources: [{ DiscreteResourceSpec: { Kind: 'GPU', Value: 1 } }] } } },
       /no node offers GPU\..*node-generic-resources/,
     ],
-  ])('%s', async (_, task, pattern) => {
+  ])('for a task without a suitable node, doctor %s', async (_, task, pattern) => {
     const swarm = await testSwarm();
     await swarm.create('app', { task });
     finds(await readAfter(10, swarm), pattern);
   });
 });
 
-it("a program that the kernel can't run gets the node's platform", async () => {
+it('after an "exec format error", doctor advises building the image for the node\'s platform', async () => {
   const swarm = await testSwarm();
   await swarm.create('app', { script: 'echo exec /app: exec format error; exit 255' });
   finds(await readAfter(30, swarm), /another platform than linux\/amd64\. Build it for amd64/);
@@ -92,7 +96,7 @@ it.each([
   ['start-first', /^error update-paused.*the old task on swarm-2 still uses data/],
   ['stop-first', /^error update-paused(?!.*still uses)/],
 ] as const)(
-  'a crash in an update with %s names the old task only if it still has the volume',
+  'after a crash in a %s update, doctor names the old task only if it still uses the volume',
   async (Order, pattern) => {
     const swarm = await testSwarm();
     const Mounts = [{ Type: 'volume', Source: 'data', Target: '/data' }] as const;
@@ -105,7 +109,7 @@ it.each([
   },
 );
 
-it('a leftover VXLAN interface gets its name from the network in the error', async () => {
+it("doctor derives the name of a leftover VXLAN interface from the subnet in the task's error", async () => {
   const swarm = await testSwarm();
   await swarm.network('other', '10.20.0.0/24');
   const { Id } = await swarm.network('back', '10.30.0.0/24');
@@ -118,7 +122,7 @@ it('a leftover VXLAN interface gets its name from the network in the error', asy
   finds(seen, new RegExp(`on swarm-2.*\\$ sudo ip link del vx-001002-${Id.slice(0, 5)}$`));
 });
 
-describe('attempts that are used up', () => {
+describe("the doctor's advice when a service has used up its restart attempts", () => {
   const client = (MaxAttempts: number): ServiceOptions => ({
     network: 'back',
     script: 'echo FATAL: no database; exit 1',
@@ -126,7 +130,7 @@ describe('attempts that are used up', () => {
     task: { RestartPolicy: { Delay: 1e9, MaxAttempts } },
   });
 
-  it('need --force, and blame only a server that has started since', async () => {
+  it('doctor advises --force after the last restart attempt, and blames only a server that started later', async () => {
     const swarm = await testSwarm();
     await swarm.network('back');
     await swarm.create('early', client(2));
@@ -143,7 +147,7 @@ describe('attempts that are used up', () => {
     );
   });
 
-  it('need --force after a failed pull too', async () => {
+  it('doctor advises --force when failed pulls have used up the restart attempts', async () => {
     const swarm = await testSwarm();
     await swarm.client.lab.addFault({ kind: 'registry down' });
     await swarm.create('app', { task: client(2).task });
@@ -151,7 +155,7 @@ describe('attempts that are used up', () => {
   });
 });
 
-describe('a task that moves to another node', () => {
+describe("the doctor's warning about a task that moves away from its volume", () => {
   const data: Mount = { Type: 'volume', Source: 'data', Target: '/data' };
   const nfs = { DriverConfig: { Name: 'local', Options: { type: 'nfs', o: 'addr=nas', device: ':/data' } } };
 
@@ -164,7 +168,7 @@ describe('a task that moves to another node', () => {
     return { swarm, home, seen: await readAfter(30, swarm) };
   }
 
-  it('is a warning with the node that has the data, and gets its command once that node is active', async () => {
+  it("doctor names the node with a moved task's data, and suggests a command once that node is active", async () => {
     const { swarm, home, seen } = await moved(data);
     finds(seen, new RegExp(`^warning data-left-behind db: db has moved from ${home}.*First let ${home}.*undefined$`));
     await swarm.changeNode(home, { Availability: 'active' });
@@ -172,12 +176,12 @@ describe('a task that moves to another node', () => {
     finds(await readAfter(8 * 86_400, swarm));
   });
 
-  it('is a warning for a replica that leaves its node unused', async () => {
+  it("doctor warns of data left on a node that no longer runs any of the service's replicas", async () => {
     const { seen, home } = await moved(data, 3);
     finds(seen, new RegExp(`^warning data-left-behind.*Copy the data from ${home}`));
   });
 
-  it("isn't repeated as a note, and respects the driver of an external volume", async () => {
+  it("doctor doesn't repeat left-behind data as a note, and ignores volumes with a plugin driver", async () => {
     const { seen } = await moved({ ...data, VolumeOptions: { DriverConfig: { Name: 'local' } } });
     expect(codes(seen)).toEqual(['data-left-behind', 'single-manager']);
     finds({ ...(await moved(data)).seen, volumes: [{ Name: 'data', Driver: 'rexray' } as never] });
@@ -188,18 +192,18 @@ describe('a task that moves to another node', () => {
     ['a volume that it only reads', { ...data, ReadOnly: true }],
     ['a cache', { ...data, Target: '/var/cache/app' }],
     ['a volume for each node', { ...data, Source: 'data-{{.Node.Hostname}}' }],
-  ])('loses nothing with %s', async (_, mount) => {
+  ])("doctor doesn't warn of lost data when a task moves with %s", async (_, mount) => {
     finds((await moved(mount)).seen);
   });
 });
 
-describe('a finding of check', () => {
+describe("findings of check in the doctor's report", () => {
   const client = (script: string) => ({ network: 'front', script, container: { Env: ['DB_HOST=db'] } });
 
   it.each([
-    ['is evidence of a crash', 'exit 1', ['crash-loop', 'single-manager']],
+    ['becomes evidence for a crash', 'exit 1', ['crash-loop', 'single-manager']],
     ['stays a note while the service runs', 'sleep 1d', ['single-manager', 'no-shared-network']],
-  ])('%s', async (_, script, expected) => {
+  ])("in the doctor's report, a finding of check %s", async (_, script, expected) => {
     const swarm = await testSwarm();
     for (const name of ['front', 'back']) await swarm.network(name);
     await swarm.create('db', { network: 'back' });
@@ -210,7 +214,7 @@ describe('a finding of check', () => {
   });
 });
 
-describe('two services', () => {
+describe("the doctor's findings for two services that wait for each other", () => {
   const check = (test: string, StartPeriod = 0) => ({
     Healthcheck: { Test: ['CMD-SHELL', test], Interval: 2e9, Retries: 2, StartPeriod },
   });
@@ -219,22 +223,27 @@ describe('two services', () => {
   const one = [/^error mutual-wait api.*api, web\..*api waits for web.*web waits for api/];
 
   it.each<[string, ServiceOptions, ServiceOptions, RegExp[]]>([
-    ['whose health checks ask each other are one finding', asks('web'), asks('api'), one],
-    ['that do so within their start period are one finding', asks('web', 3600e9), asks('api', 3600e9), one],
+    ['one finding for services whose health checks call each other', asks('web'), asks('api'), one],
     [
-      "that crash without each other's names are one finding",
+      'one finding for services that check each other during their start period',
+      asks('web', 3600e9),
+      asks('api', 3600e9),
+      one,
+    ],
+    [
+      "one finding for services that crash because they can't resolve each other",
       crashes("bad address 'web'"),
       crashes('host not found: api'),
       one,
     ],
-    ['that wait in different ways are one finding', crashes('ENOTFOUND web'), asks('api'), one],
+    ['one finding for a crash and a health check that wait for each other', crashes('ENOTFOUND web'), asks('api'), one],
     [
-      'stay two findings if only one waits',
+      'two findings if only one of two failing services waits for the other',
       crashes("FATAL: role web doesn't exist"),
       asks('api'),
       [/^error crash-loop api/, /^error unhealthy web/],
     ],
-  ])('%s', async (_, api, web, patterns) => {
+  ])('doctor reports %s', async (_, api, web, patterns) => {
     const swarm = await testSwarm();
     await swarm.network('back');
     await swarm.create('api', { network: 'back', ...api });

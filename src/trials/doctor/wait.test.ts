@@ -11,7 +11,7 @@ const Labels = { 'com.docker.stack.namespace': 'shop' };
 const crash = { script: 'echo FATAL: no table; exit 1' };
 const none = { RestartPolicy: { Condition: 'none' } } as const;
 
-/** The wait's clock is the swarm's. `each` runs before each second. */
+/** Waits for the stack `shop` on the swarm's simulated clock. Calls `each` before every second. */
 async function wait(swarm: TestSwarm, client: EngineClient = swarm.client, each?: (second: number) => unknown) {
   let seconds = 0;
   const hints: string[] = [];
@@ -33,7 +33,7 @@ async function wait(swarm: TestSwarm, client: EngineClient = swarm.client, each?
   };
 }
 
-describe('waiting for a stack', () => {
+describe("waiting for a stack's deployment", () => {
   it.each<[string, ServiceOptions, boolean, RegExp, number]>([
     ['a server', { replicas: 2 }, false, /is well after 3\ds.*rests on 30s without a crash/s, 40],
     ['a job', { script: 'sleep 30', Mode: { ReplicatedJob: {} } }, false, /is well after 3\ds/, 40],
@@ -60,7 +60,7 @@ describe('waiting for a stack', () => {
       /time is up.*app isn't ready yet/s,
       120,
     ],
-  ])('%s', async (_, wishes, fails, pattern, most) => {
+  ])('waitForStack reports the outcome of %s in time', async (_, wishes, fails, pattern, most) => {
     const swarm = await testSwarm();
     await swarm.create('foreign', crash);
     await swarm.create('app', { Labels, ...wishes });
@@ -74,15 +74,18 @@ describe('waiting for a stack', () => {
   it.each([
     ['rollback', /error: The swarm is rolling back.*Log: FATAL: no table/s],
     ['pause', /error: The update of app is paused.*Log: FATAL: no table/s],
-  ] as const)('a failed update with the action %s', async (FailureAction, pattern) => {
-    const swarm = await testSwarm();
-    await swarm.create('app', { Labels, replicas: 2 });
-    await swarm.pass(30);
-    await swarm.update('app', { Labels, replicas: 2, ...crash, UpdateConfig: { Parallelism: 1, FailureAction } });
-    expect(await wait(swarm)).toMatchObject({ fails: true, text: expect.stringMatching(pattern) });
-  });
+  ] as const)(
+    'waitForStack fails and shows the log when an update fails with the failure action %s',
+    async (FailureAction, pattern) => {
+      const swarm = await testSwarm();
+      await swarm.create('app', { Labels, replicas: 2 });
+      await swarm.pass(30);
+      await swarm.update('app', { Labels, replicas: 2, ...crash, UpdateConfig: { Parallelism: 1, FailureAction } });
+      expect(await wait(swarm)).toMatchObject({ fails: true, text: expect.stringMatching(pattern) });
+    },
+  );
 
-  it('names the health check that caused a rollback, and not the last line of the log', async () => {
+  it("waitForStack names the health check that caused a rollback, and not the log's last line", async () => {
     const swarm = await testSwarm();
     const checking = (test: string) => ({
       Labels,
@@ -99,7 +102,7 @@ describe('waiting for a stack', () => {
     expect(text).not.toContain('Log:');
   });
 
-  it('advises to resume an update that one crash has paused', async () => {
+  it('waitForStack advises resuming an update that a single crash has paused', async () => {
     const swarm = await testSwarm();
     const app = { Labels, replicas: 2, network: 'back', UpdateConfig: { Parallelism: 1, Delay: 20e9 } };
     await swarm.network('back');
@@ -116,7 +119,7 @@ describe('waiting for a stack', () => {
     expect(text).not.toMatch(/roll ?back/i);
   });
 
-  it('the second deployment of a one-shot service succeeds, although the swarm pauses its update', async () => {
+  it('waitForStack passes a redeployed one-shot service, although the swarm pauses its update', async () => {
     const swarm = await testSwarm();
     await swarm.create('app', { Labels, script: 'echo 1', task: none });
     await swarm.pass(30);
@@ -125,7 +128,7 @@ describe('waiting for a stack', () => {
     expect((await swarm.client.services.inspect('app')).UpdateStatus?.State).toBe('paused');
   });
 
-  it('a service may crash until another one is ready', async () => {
+  it('waitForStack tolerates a service that crashes until its database is ready', async () => {
     const swarm = await testSwarm();
     await swarm.network('back');
     const Healthcheck = { Test: ['CMD', 'true'], Interval: 60e9 };
@@ -137,7 +140,7 @@ describe('waiting for a stack', () => {
     });
   });
 
-  it('survives a lost connection, and sends as many requests for many services as for one', async () => {
+  it('waitForStack survives a lost connection, and sends no more requests for more services', async () => {
     const swarm = await testSwarm();
     for (const name of 'abcdefgh') await swarm.create(name, { Labels });
     let [isLost, requests] = [false, 0];
@@ -153,14 +156,14 @@ describe('waiting for a stack', () => {
     expect(requests).toBeLessThanOrEqual(4 * 42);
   });
 
-  it("doesn't take a slow pull for periodic work", async () => {
+  it("waitForStack doesn't mistake a slow image pull for a periodic task's work", async () => {
     const swarm = await testSwarm({ nodes: 1 });
     await swarm.client.lab.addFault({ kind: 'slow pulls', factor: 3 });
     await swarm.create('app', { Labels, container: { Image: 'nextcloud', Command: ['true'] } });
     expect(await wait(swarm)).toMatchObject({ fails: true, text: expect.stringContaining('exit-loop') });
   });
 
-  it('survives a change of leader', async () => {
+  it("waitForStack survives a change of the swarm's leader", async () => {
     const swarm = await testSwarm({ managers: 3 });
     const leaderOf = async (client: EngineClient) =>
       (await client.nodes.list()).find(({ ManagerStatus }) => ManagerStatus?.Leader)!.Description!.Hostname!;
@@ -175,7 +178,7 @@ describe('waiting for a stack', () => {
       await new Promise((resolve) => setTimeout(resolve, 20));
       if (polls++ > 0) return;
       await client.lab.power(old, 'off');
-      // A request waits for the election, so the clock has to run.
+      // Requests block until a new leader is elected, so the simulated clock has to run.
       await client.lab.setClock({ paused: false, speed: 50 });
     };
     const report = await waitForStack(client, 'shop', { timeout: 600_000, clock: { now: () => polls * 1_000, sleep } });
@@ -185,7 +188,7 @@ describe('waiting for a stack', () => {
     expect(await leaderOf(client)).not.toBe(old);
   });
 
-  it("throws for a stack that doesn't exist", async () => {
+  it("waitForStack throws for a stack that doesn't exist", async () => {
     await expect(wait(await testSwarm())).rejects.toThrow('no stack shop');
   });
 });

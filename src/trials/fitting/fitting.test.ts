@@ -44,8 +44,8 @@ async function plan(
 
 const service = (text: string) => `services:\n  web: {image: acme/shop, ${text}}\n`;
 
-describe('a cluster that fits the file', () => {
-  it('has what the file expects, and tells it as commands', async () => {
+describe('the cluster that plan assumes for a stack file', () => {
+  it('plan assumes the networks, secrets, labels and folders that a file needs, and lists them as commands', async () => {
     const text = `
 services:
   web:
@@ -79,7 +79,7 @@ volumes:
     );
   });
 
-  it('has the services of other stacks that are asked for on external networks, and none of a name that is misspelt', async () => {
+  it('plan assumes a service for an unknown host on an external network, but not for a misspelt name', async () => {
     const site = (host: string) => ({
       '/s/a.conf': `server { listen 80; location / { proxy_pass http://${host}:3000; } }`,
     });
@@ -98,7 +98,7 @@ configs: {site: {file: a.conf}}
     );
   });
 
-  it('has the mounted files that are beside the stack, and folders with files', async () => {
+  it('plan copies bind-mounted local files and folders to the assumed nodes', async () => {
     const disk = new FileSystem();
     disk.write('/s/run.sh', '#!/bin/sh\nexec nginx -g "daemon off;"\n');
     disk.change('/s/run.sh', { mode: 0o755 });
@@ -115,14 +115,14 @@ configs: {site: {file: a.conf}}
     expect(bad.pending[0]?.message).toContain('unexpected "}" in /etc/nginx/conf.d/shop.conf:1');
   });
 
-  it('assumes nothing on a cluster that was given', async () => {
+  it('plan assumes nothing when the user describes the cluster', async () => {
     const text = `${service('networks: [edge]')}networks: {edge: {external: true}}\n`;
     const { refusal, assumed } = await plan(text, { cluster: 'nodes: [{name: a, role: manager}]' });
     expect(refusal).toContain('network "edge" is declared as external, but could not be found');
     expect(assumed).toEqual([]);
   });
 
-  it('tells all that is missing together, and goes on with examples on request', async () => {
+  it('plan lists all missing variables and files at once, or continues with example values on request', async () => {
     // biome-ignore lint/suspicious/noTemplateCurlyInString: these are variables of the file
     const text = `${service('environment: {A: "${A:?}", B: "${B:?no b}"}, configs: [one, two]')}configs: {one: {file: 1.conf}, two: {file: 2.conf}}\n`;
     expect((await plan(text)).missing).toEqual({ variables: ['A', 'B'], files: ['/s/1.conf', '/s/2.conf'] });
@@ -132,7 +132,7 @@ configs: {site: {file: a.conf}}
   });
 });
 
-it('examples of variables fit their places', async () => {
+it('plan picks example values for unset variables that are valid where they are used', async () => {
   // biome-ignore-start lint/suspicious/noTemplateCurlyInString: these are variables of the file
   const text = `
 services:
@@ -170,7 +170,7 @@ secrets: {key: {file: "\${KEYS}/key"}}
 
 const check = (test: string) => `healthcheck: {test: ${test}, interval: 2s}`;
 
-it('a port without a value is the one that the health check asks', async () => {
+it('plan fills an unset port variable with the port that the health check requests', async () => {
   const text = service(
     // biome-ignore lint/suspicious/noTemplateCurlyInString: these are variables of the file
     'ports: ["${PORT}:${PORT}"], environment: {PORT: "${PORT}"}, healthcheck: {test: "curl -f localhost:6380"}',
@@ -178,7 +178,7 @@ it('a port without a value is the one that the health check asks', async () => {
   expect(await plan(text)).toMatchObject({ assumed: ['export PORT=6380'], pending: [] });
 });
 
-it('files of variables that are not there have what the images need', async () => {
+it('plan fills a missing env_file with the variables that the image needs', async () => {
   const text = 'services:\n  db: {image: postgres, env_file: db.env}\n  web: {image: nginx, env_file: [web.env]}\n';
   const { assumed, settledAt } = await plan(text);
   expect(settledAt).toBeGreaterThan(0);
@@ -196,19 +196,19 @@ it.each([
   `image: "postgres:16", environment: [POSTGRES_PASSWORD=x], entrypoint: sh -c "/usr/local/bin/docker-entrypoint.sh postgres; echo ended", ${check('pg_isready')}`,
   'image: grafana/grafana, entrypoint: /setup.sh, configs: [{source: setup, target: /setup.sh}]',
   'image: alpine, command: sh -c "/setup.sh && sleep infinity", configs: [{source: setup, target: /setup.sh, mode: 0755}]',
-])('works as on a real machine: %s', async (text) => {
+])('a service starts in a plan as it would on a real machine: %s', async (text) => {
   const { settledAt, pending } = await plan(`services: {web: {${text}}}\nconfigs: {setup: {external: true}}\n`);
   expect({ pending, settled: settledAt !== undefined }).toEqual({ pending: [], settled: true });
 });
 
-it('asks whether a popular image was meant', async () => {
+it('plan suggests a popular image for a misspelt image name', async () => {
   const { meantImages } = await plan(
     'services: {a: {image: "ngnix:1.27"}, b: {image: shop}, c: {image: acme/ngnix}}\n',
   );
   expect(meantImages).toEqual({ 'ngnix:1.27': 'nginx' });
 });
 
-describe('an image that is not described', () => {
+describe("planning with an image that the catalogue doesn't know", () => {
   it.each([
     check('["CMD", "curl", "-f", "http://localhost:3000/health"]'),
     check('["CMD-SHELL", "pg_isready | grep accepting"]'),
@@ -223,7 +223,7 @@ describe('an image that is not described', () => {
     'command: sh -c "bash ./wait-for.sh db:5432 && envsubst < /etc/in > /srv/out/config && chown app /srv/out && shop"',
     'command: sh -c "cat /srv/banner && tail -f /srv/log/shop.log"',
     'user: app, entrypoint: /entrypoint.sh, command: [test]',
-  ])('works with %s', async (text) => {
+  ])('a service with an unknown image starts with %s', async (text) => {
     expect((await plan(service(text))).settledAt).toBeGreaterThan(0);
   });
 
@@ -237,14 +237,14 @@ describe('an image that is not described', () => {
       'deploy: {placement: {constraints: [node.role == manager, node.role != manager]}}',
       'no node can meet both node.role == manager and node.role != manager',
     ],
-  ])('does not run with %s', async (text, why) => {
+  ])('a service with an unknown image fails to start with %s', async (text, why) => {
     const { settledAt, pending } = await plan(service(text));
     expect(settledAt).toBeUndefined();
     expect(pending[0]?.message).toContain(why);
   });
 });
 
-it('folders that services mount are created on request, as Run It Here does', async () => {
+it('deployStack creates bind-mounted folders on request, as the command "Run It Here" needs', async () => {
   const trial = await TrialCluster.open({ host: nodeTimers });
   const { config } = loadStack({
     files: [{ name: 's.yml', text: service('volumes: ["/data/web:/data"]') }],
@@ -257,7 +257,7 @@ it('folders that services mount are created on request, as Run It Here does', as
   await trial.close();
 });
 
-describe('a swarm that is there already', () => {
+describe("adding a stack's prerequisites to an existing swarm", () => {
   const text = `
 services:
   web: {image: nginx, networks: [edge], secrets: [key]}
@@ -274,7 +274,7 @@ secrets: {key: {external: true}}
 `;
   const { config } = loadStack({ files: [{ name: 's.yml', text }], folder: '/s', env: {} });
 
-  it('gets only what it lacks, and then the stack runs there', async () => {
+  it('missingPrerequisites adds only what a swarm lacks to run the stack, and can undo it', async () => {
     const trial = await TrialCluster.open({ host: nodeTimers });
     const additions = await missingPrerequisites(trial.client, config, 'shop');
     expect(additions.map(({ commands }) => commands)).toEqual([
@@ -306,10 +306,10 @@ secrets: {key: {external: true}}
   });
 });
 
-describe('a described image', () => {
+describe('planning with an image from the catalogue', () => {
   const password = 'environment: {POSTGRES_PASSWORD: x, MYSQL_ROOT_PASSWORD: x}';
 
-  it('has scripts that nobody listed where it is an application, and none in an image of a language', async () => {
+  it('plan assumes that an unknown script exists in an application image, but not in a language image', async () => {
     const settled = async (text: string) => (await plan(`services: {web: {${text}}}\n`)).settledAt !== undefined;
     expect(await settled('image: nextcloud, entrypoint: /cron.sh')).toBe(true);
     const misspelt = await plan('services: {web: {image: nextcloud, entrypoint: /entrypiont.sh}}\n');
@@ -319,7 +319,7 @@ describe('a described image', () => {
     expect(await settled(`image: alpine, command: sh -c "${fetched}"`)).toBe(true);
   });
 
-  it('lacks what the real one lacks, and says so', async () => {
+  it('plan reports a program, file or password that the real image would lack too', async () => {
     const told = async (text: string) => (await plan(`services: {web: {${text}}}\n`)).pending[0]?.message;
     expect(await told(`image: "nginx:1.27-alpine-slim", ${check('"mysqladmin ping"')}`)).toContain(
       'mysqladmin: not found',
@@ -338,7 +338,7 @@ describe('a described image', () => {
     `image: dpage/pgadmin4, environment: {PGADMIN_DEFAULT_EMAIL: a@example.com, PGADMIN_DEFAULT_PASSWORD: x, PGADMIN_LISTEN_PORT: 5050}, healthcheck: {test: "wget -q --spider localhost:5050"}`,
     `image: n8nio/n8n, environment: {N8N_PORT: 80}, entrypoint: /docker-entrypoint.sh, healthcheck: {test: "wget -q --spider localhost"}`,
     `image: ghcr.io/open-webui/open-webui, healthcheck: {test: "curl -sf localhost:8080/api/config | grep WebUI", start_period: 1m}`,
-  ])('passes a check that its description does not tell of: %s', async (text) => {
+  ])("a known image passes a health check that its catalogue entry doesn't cover: %s", async (text) => {
     expect((await plan(`services: {web: {${text}}}\n`)).settledAt).toBeGreaterThan(0);
   });
 
@@ -361,7 +361,7 @@ describe('a described image', () => {
       'image: rabbitmq, environment: {RABBITMQ_DEFAULT_PASS_FILE: /x}',
       'RABBITMQ_DEFAULT_PASS_FILE is set but deprecated',
     ],
-  ])('ends as its version does with settings that it does not know: %s', async (text, why?: string) => {
+  ])("a known image exits only for settings that its version doesn't accept: %s", async (text, why?: string) => {
     const [task] = (await plan(`services: {web: {${text}}}\n`)).pending;
     if (why === undefined) expect(task).toBeUndefined();
     else expect(task?.message).toContain(why);
@@ -371,26 +371,26 @@ describe('a described image', () => {
     ['port 6390\nrequirepass secret\n', 'redis-cli -p 6390 -a secret ping | grep PONG', true],
     ['port 6390\n', 'redis-cli ping', false],
     ['#assumed\n', 'redis-cli -p 6391 ping', true],
-  ])('redis does what its file says: %j, %s', async (conf, test, runs) => {
+  ])('simulated Redis follows its configuration file %j when checked with %s', async (conf, test, runs) => {
     const text = `services: {db: {image: redis, command: redis-server /r.conf, configs: [{source: conf, target: /r.conf}], ${check(`"${test}"`)}}}\nconfigs: {conf: {file: r.conf}}\n`;
     expect((await plan(text, { files: { '/s/r.conf': conf } })).settledAt !== undefined).toBe(runs);
   });
 
   it.each(['image: minio/minio, command: server /data', 'image: hashicorp/vault, command: agent -config=/a.hcl'])(
-    'takes its own subcommands: %s',
+    'a known image accepts its own subcommands: %s',
     async (text) => {
       expect((await plan(`services: {web: {${text}}}\n`)).settledAt).toBeGreaterThan(0);
     },
   );
 
-  it('an image that is called like a language is an application, unless it is that of the language', async () => {
+  it('an image named php counts as an application, unless it is the official PHP image', async () => {
     const text = (image: string) => `services: {web: {image: ${image}}}\n`;
     expect(await plan(text('registry.example.com/php'))).toMatchObject({ pending: [] });
     expect((await plan(text('registry.example.com/library/php'))).pending).toHaveLength(1);
     expect((await plan(text('php'))).pending).toHaveLength(1);
   });
 
-  it('a script that runs its arguments ends without any', async () => {
+  it('an entrypoint script that only runs its arguments exits with 0 if it gets none', async () => {
     const ended = async (text: string) => (await plan(`services: {web: {${text}}}\n`)).pending[0]?.message;
     expect(await ended('image: redis, entrypoint: docker-entrypoint.sh')).toContain(
       'exits with 0 and writes nothing. With "entrypoint", a service loses the command of its image: redis-server',
@@ -400,7 +400,7 @@ describe('a described image', () => {
     expect(await ended('image: influxdb, entrypoint: /entrypoint.sh')).toBeUndefined();
   });
 
-  it('works once what it needs is there, however often it ended before', async () => {
+  it('plan passes a service that crashes several times until its upstream is ready', async () => {
     const site = { '/s/a.conf': 'server { listen 80; location / { proxy_pass http://api:3000; } }' };
     const text = `
 services:
@@ -413,7 +413,7 @@ configs: {site: {file: a.conf}}
     expect(planText(found)).toMatch(/nginx:latest on swarm-\d from [\d.]+s, after \d tasks that ended\n/);
   });
 
-  it('x-swarmscope describes it further: a service that needs another one fails with it', async () => {
+  it('a service starts only if the services in its x-swarmscope "needs" exist', async () => {
     const shop = (needs: string) =>
       `x-swarmscope: {ports: [3000], needs: [${needs}]}, ${check('"curl -f localhost:3000"')}`;
     expect((await plan(`${service(shop('db'))}  db: {image: redis}\n`)).settledAt).toBeGreaterThan(0);
@@ -422,7 +422,7 @@ configs: {site: {file: a.conf}}
   });
 });
 
-it('a database needs its password where its own script runs, and not for data that another script fetched', async () => {
+it('Postgres needs a password with its own entrypoint, but not after pg_basebackup fetched the data', async () => {
   const replica = 'sh -c "pg_basebackup -h db -D /var/lib/postgresql/data; exec postgres -c hot_standby=on"';
   const text = (entrypoint: string) => `services:\n  replica: {image: "postgres:16"${entrypoint}}\n`;
   expect(await plan(text(`, entrypoint: '${replica}'`))).toMatchObject({ pending: [] });

@@ -39,7 +39,7 @@ node: {swarm-2: drain}
 -->
 `;
 
-it('a lesson is Markdown whose comments say how to check, help with and do each step', () => {
+it("readLesson parses a Markdown lesson whose comments hold each step's hint, solution and expectation", () => {
   const { lesson, problems } = readLesson(text.replaceAll('\n', '\r\n'));
   expect(problems).toEqual([]);
   expect(lesson).toMatchObject({
@@ -58,7 +58,7 @@ it('a lesson is Markdown whose comments say how to check, help with and do each 
   });
 });
 
-it('what is wrong in a lesson is told with its place', () => {
+it('readLesson reports each mistake in a lesson with its line and column', () => {
   const bad = `<!-- hint
 early
 -->
@@ -87,7 +87,7 @@ docker ps
   ]);
 });
 
-it('steps are ticked one after the other, when their expectations hold', async () => {
+it("a lesson's steps are marked as done in order, when their expectations are met", async () => {
   const { lesson } = readLesson(text);
   const simulation = await openSimulation({ config: lesson.cluster, host: nodeTimers, speed: 1 });
   const client = new EngineClient(simulation.transportFor('swarm-1'));

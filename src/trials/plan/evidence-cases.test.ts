@@ -26,7 +26,7 @@ it.each<[string, TaskSpec, TaskSpec, boolean]>([
   ['the same log server', logTo('a'), logTo('a'), true],
   ['the same volume on another device', volumeAt('b'), volumeAt('a'), false],
   ['another log server', logTo('b'), logTo('a'), false],
-])('judges whether a task with %s proves a setting', (_, running, wanted, isProven) => {
+])('plan decides whether a running task with %s proves that a setting works', (_, running, wanted, isProven) => {
   expect(provenOn(wanted, taskOf(running))).toEqual(isProven ? ['a'] : []);
 });
 
@@ -35,11 +35,11 @@ it.each([
   ['complete', 'shutdown'],
   ['starting', 'running'],
   ['running', 'shutdown'],
-])('takes no evidence from a task that is %s and should be %s', (state, desired) => {
+])("a task in the state %s with the desired state %s doesn't prove that a setting works", (state, desired) => {
   expect(provenOn(specOf(user), taskOf(specOf(user), 'a', state, desired))).toEqual([]);
 });
 
-it('lists every node on which a setting runs', () => {
+it('evidenceOf lists every node on which a task runs with a setting', () => {
   const spec = specOf(admin);
   expect(provenOn(spec, taskOf(spec, 'a'), taskOf(spec, 'b'), taskOf(specOf({}), 'c'))).toEqual(['a', 'b']);
 });
@@ -49,7 +49,7 @@ it.each([
   [[['A=1', 'B=1'], ['B=2']], ['B']],
   [[['A=1'], []], []],
   [[], ['OLD']],
-])('counts a variable as removed only if each of the tasks %j has it', (environments, removed) => {
+])('plan counts a variable as removed only if all running tasks have it: %j', (environments, removed) => {
   const running = environments.map((Env) => taskOf(specOf({ Env })));
   const before = { Spec: { TaskTemplate: specOf({ Env: ['OLD=1'] }) } } as Service;
   const wanted = { TaskTemplate: specOf({}) } as ServiceSpec;
@@ -57,7 +57,7 @@ it.each([
   expect(openRisks({ before: undefined, running: [], wanted })).toEqual([]);
 });
 
-it('offers new tasks only the nodes that are ready, active and meet the constraints', () => {
+it('nodesFor returns only the nodes that are ready, active and meet the constraints', () => {
   const nodes = [
     ['a', 'worker', 'active', 'ready'],
     ['b', 'manager', 'active', 'ready'],
@@ -68,7 +68,7 @@ it('offers new tasks only the nodes that are ready, active and meet the constrai
   expect(nodesFor(spec, { nodes }).map(({ ID }) => ID)).toEqual(['a']);
 });
 
-it('gives a service only its own running tasks', () => {
+it('trialServices assigns each service only its own running tasks', () => {
   const service = { ID: 'a', Spec: { Name: 'shop_api' } } as Service;
   const tasks = [
     { ...taskOf({}), ServiceID: 'a' },

@@ -33,7 +33,10 @@ async function plan(stack: object, cluster: ClusterView, more: Partial<PlanOptio
   return withFlaws(tried, loaded, checkStacks([{ stack: loaded, name: 'shop' }], { cluster }));
 }
 
-/** Returns a two-node swarm that runs a stack. Only this original, not its copies, knows that acme/bad crashes. */
+/**
+ * Returns a two-node swarm that runs a stack. The image acme/bad crashes in this swarm, but copies of it lack that
+ * image's description.
+ */
 async function swarmWith(stack: object): Promise<ClusterView> {
   const images = 'images: [{name: acme/bad, command: [serve], behaviour: {runsFor: 1s, exitCode: 3}}]';
   const trial = await TrialCluster.open({ host: nodeTimers, nodes: 2, images });
@@ -46,21 +49,21 @@ async function swarmWith(stack: object): Promise<ClusterView> {
 const withSetting = (cluster: ClusterView, from: string, to: string): ClusterView =>
   JSON.parse(JSON.stringify(cluster).replaceAll(from, to));
 
-describe('the fields of a spec', () => {
+describe('how plan judges the settings of a service', () => {
   it.each([
     [{ ulimits: { nofile: { soft: 65_536, hard: 4_096 } } }, 'rlimit type 7: invalid argument'],
     [{ sysctls: { 'net.core.rmem_max': 1 } }, 'permission denied'],
     [{ hostname: '{{.Node.Hostname}}-{{.Task.Name}}-{{.Task.ID}}' }, 'sethostname: invalid argument'],
     [{ dns: ['dns.internal'] }, 'bad nameserver address dns.internal'],
     [{ logging: { driver: 'local', options: { 'max-size': 'ten' } } }, 'invalid value for max-size'],
-  ])('fails %j, and says so once', async (service, error) => {
+  ])("plan fails a service with %j, and prints the engine's error once", async (service, error) => {
     const found = await plan(web(service), await swarmWith(web()));
     expect([isSound(found), found.failures!.length]).toEqual([false, 1]);
     expect(planText(found).split(error)).toHaveLength(2);
     expect(planText(found)).not.toMatch(/Wrong in the files|Correct the cause/);
   });
 
-  it('doubts a new value on the nodes where no task runs with it', async () => {
+  it('plan lists a new sysctl as unchecked for the nodes on which no task runs with it yet', async () => {
     const sysctls = { 'net.core.somaxconn': 1_024 };
     const stack = (api: object) => ({
       services: { ...web({ sysctls, ...on('swarm-1') }).services, api: { image: 'acme/api:1', ...api } },
@@ -72,7 +75,7 @@ describe('the fields of a spec', () => {
     expect(isCertain(await plan(stack({ sysctls, ...on('swarm-1'), ...changed }), cluster))).toBe(true);
   });
 
-  it('has no specific doubt about values that stay, and one line for each standing doubt', async () => {
+  it('plan lists only its general caveats for unchanged settings, and a specific one for a new user', async () => {
     const service = { user: 'app', command: 'serve', ulimits: { nofile: 4_096 } };
     const stack = (more: object) => ({
       services: Object.fromEntries(
@@ -89,7 +92,7 @@ describe('the fields of a spec', () => {
     expect([other.doubts[0], isCertain(other)]).toEqual(['whether shop_a (acme/a:1) works with user: 1000', false]);
   });
 
-  it('lets a running task overrule a guess, and still finds a sure failure behind it', async () => {
+  it('plan trusts a log driver that a running task uses, and still reports another certain failure', async () => {
     const logging = (driver: string) => ({ logging: { driver } });
     const stack = (first: object, api: object) => ({
       services: { ...web({ ...first, deploy: { mode: 'global' } }).services, api: { image: 'acme/api:1', ...api } },
@@ -109,7 +112,7 @@ describe('the fields of a spec', () => {
   });
 });
 
-describe('the verdict has one voice', () => {
+describe("plan's verdict agrees with its details", () => {
   const checked = (image: string, test: string, more = {}) =>
     web({ image, healthcheck: { test, interval: '2s' }, ...more });
 
@@ -122,13 +125,13 @@ describe('the verdict has one voice', () => {
     [checked('redis:7', 'curl localhost'), false],
     [checked('nginx', 'false'), false],
     [web({ image: 'alpine', command: "sh -c 'cat /x && sleep 1d'" }), false],
-  ])('takes the failure of %j for a gap: %s', async (stack, isGap) => {
+  ])('plan decides whether the failure of %j is only a limit of the simulation: %s', async (stack, isGap) => {
     const found = await plan(stack, await swarmWith(web()));
     expect(isSound(found)).toBe(isGap);
     if (isGap) expect(specificOf(found)[0]).toMatch(/shop_web.*(simulation|api\.corp\.example)/);
   });
 
-  it('guesses that a standalone container has a name, but only on an attachable network', async () => {
+  it('plan guesses that an unknown host is a standalone container, but only on an attachable network', async () => {
     const proxy = { image: 'nginx', configs: [{ source: 'site', target: '/etc/nginx/conf.d/default.conf' }] };
     for (const attachable of [true, false]) {
       const networks = { default: { attachable } };
@@ -143,7 +146,7 @@ describe('the verdict has one voice', () => {
     }
   });
 
-  it('fails an error of the files that stops a task, and says of the others what they are', async () => {
+  it('plan fails on a file error that stops a task, and words its verdict differently for other errors', async () => {
     const cluster = await swarmWith(web());
     const stopped = await plan(
       web({ healthcheck: { test: ['CMD', 'cat /data/ready'] }, volumes: ['/srv/x:/data'] }),
@@ -169,7 +172,7 @@ describe('the verdict has one voice', () => {
     );
   });
 
-  it('has room for a job whose tasks take turns', async () => {
+  it('plan passes a job with more replicas than fit at once, since its tasks run in turn', async () => {
     const deploy = { mode: 'replicated-job', replicas: 5, placement: { max_replicas_per_node: 1 } };
     const found = await plan(
       { services: { job: { image: 'alpine', command: 'true', deploy } } },
@@ -178,7 +181,7 @@ describe('the verdict has one voice', () => {
     expect([isSound(found), found.flaws]).toEqual([true, []]);
   });
 
-  it('names the swarm as the cause of a known crash, and not the log of a stand-in', async () => {
+  it("plan cites the real swarm's tasks for a known crash, and not the log of the simulated image", async () => {
     const bad = web({ image: 'acme/bad' });
     const found = await plan(bad, await swarmWith(bad));
     expect(found.failures).toMatchObject([{ evidence: ['exits with 3, as its tasks do in the swarm'] }]);
@@ -187,12 +190,12 @@ describe('the verdict has one voice', () => {
   });
 });
 
-describe('data', () => {
+describe("plan's warnings about data that is left behind", () => {
   const stack = (service: object, data = {}) =>
     web({ volumes: ['data:/data'], ...service }, { volumes: { data, other: {} } });
   const nfs = { driver_opts: { type: 'nfs', o: 'addr=10.1.1.1', device: ':/x' } };
 
-  it('stays behind on a node that a task leaves, or under another name', async () => {
+  it('plan warns of data left behind when a task changes its node or its volume', async () => {
     const cluster = await swarmWith(stack(on('swarm-1')));
     const moved = await plan(stack(on('swarm-2')), cluster);
     expect(planText(moved)).toMatch(
@@ -210,7 +213,7 @@ describe('data', () => {
     expect(await left(stack({ ...on('swarm-1'), ...changed }))).toEqual([]);
   });
 
-  it('goes with a task if the nodes share the volume, or if each has its own task', async () => {
+  it("plan doesn't warn of left-behind data for a shared volume or a global service", async () => {
     const shared = await plan(stack(on('swarm-2'), nfs), await swarmWith(stack(on('swarm-1'), nfs)));
     const deploy = { mode: 'global' };
     const global = await plan(stack({ deploy, ...changed }), await swarmWith(stack({ deploy })));
@@ -218,12 +221,12 @@ describe('data', () => {
   });
 });
 
-describe('refusals', () => {
+describe('deployments that plan expects the engine to refuse', () => {
   const ports = (a: string[], b: string[]) => ({
     services: { a: { image: 'nginx', ports: a }, b: { image: 'nginx', ports: b } },
   });
 
-  it('needs an ingress network for a port, and says that a part may be deployed', async () => {
+  it('plan refuses a published port without an ingress network, and warns of a partial deployment', async () => {
     const cluster = await swarmWith(web());
     const networks = cluster.networks!.filter(({ Ingress }) => !Ingress);
     const saved = readSnapshot(JSON.stringify({ snapshot: 1, ...cluster, networks }));
@@ -233,7 +236,7 @@ describe('refusals', () => {
     expect(isSound(await plan(web(changed), saved))).toBe(true);
   });
 
-  it('come by chance for a port that moves, and always for two that swap', async () => {
+  it('plan warns that moving a port between services may be refused, and that swapping two ports is', async () => {
     const cluster = await swarmWith(ports(['80:80'], ['81:80']));
     const moved = await plan(ports([], ['80:80']), cluster);
     expect(planText(moved)).toMatch(
@@ -244,8 +247,8 @@ describe('refusals', () => {
   });
 });
 
-describe('a registry', () => {
-  /** Plans with a registry that gives `answer` to a login, and refuses other requests. */
+describe("plan's queries to an image registry", () => {
+  /** Plans a stack against a fake registry that returns `answer` to authenticated requests, and 401 to others. */
   async function planned(cluster: ClusterView, stack: object, answer: object, withRegistryAuth: boolean) {
     const request = async ({ headers }: { headers?: object }) =>
       headers ? answer : { status: 401, body: { message: 'unauthorized' } };
@@ -257,7 +260,7 @@ describe('a registry', () => {
     return plan(stack, cluster, { registry, withRegistryAuth });
   }
 
-  it('gives no digest for a private image without --with-registry-auth', async () => {
+  it('plan predicts that a private image loses its digest without --with-registry-auth', async () => {
     const cluster = await swarmWith(web());
     const digest = cluster.services![0]!.Spec.TaskTemplate.ContainerSpec!.Image!.split('@')[1];
     const answer = { status: 200, body: { Descriptor: { digest } } };
@@ -269,7 +272,7 @@ describe('a registry', () => {
     expect((await planned(cluster, web(), answer, true)).services![0]!.change).toBe('none');
   });
 
-  it('may say "not found" with status 500, which other errors have too', async () => {
+  it('plan distinguishes a registry\'s "not found" with status 500 from other errors with that status', async () => {
     const cluster = await swarmWith(web());
     const answered = (message: string) =>
       planned(cluster, web({ image: 'acme/web:2' }), { status: 500, body: { message } }, true);

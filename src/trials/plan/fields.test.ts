@@ -23,7 +23,9 @@ const nodes = ['a', 'b'].map(
   (ID) => ({ ID, Description: { Hostname: ID }, Spec: { Availability: 'active' }, Status: { State: 'ready' } }) as Node,
 );
 
-/** Returns the doubts about an update from `old` to `now`. The old tasks run on the nodes `on`. */
+/**
+ * Returns plan's unchecked risks of an update from the settings `old` to `now`. The old tasks run on the nodes `on`.
+ */
 function doubts(old: string, now: string, { on = ['a'], isReplaced = true } = {}): string {
   const before = { ID: 's', Spec: specOf(old) } as Service;
   const task = { Spec: before.Spec.TaskTemplate, DesiredState: 'running', Status: { State: 'running' } };
@@ -45,8 +47,8 @@ const nofile = (soft: number, hard: number) => `ulimits: {nofile: {soft: ${soft}
 const secret = (more: string) => `secrets: [{source: pw, ${more}}]`;
 const anywhere = 'can start on a, b with';
 
-describe('a change of a field gets a doubt only in a direction that can break', () => {
-  // Each row has two settings, the doubt about a change from the first to the second, and the doubt about the way back.
+describe('plan lists a changed setting as a risk only if the change can break the service', () => {
+  // Each row has two settings, the expected risk of changing from the first to the second, and that of changing back.
   it.each([
     ['', 'environment: {A: x}', '', 'without environment: A'],
     ['environment: {A: ""}', 'environment: {A: x}', '', 'without environment: A'],
@@ -144,23 +146,23 @@ describe('a change of a field gets a doubt only in a direction that can break', 
       '',
       'without environment: PORT',
     ],
-  ])('from {%s} to {%s}', (first, second, forth, back) => {
+  ])('plan lists the expected risks of changing {%s} to {%s} and back', (first, second, forth, back) => {
     expect([doubts(first, second), doubts(second, first)]).toEqual([forth, back]);
   });
 
-  it('also judges the fields that no stack file can set', () => {
+  it('plan also lists the risks of spec fields that no stack file can set', () => {
     const textsOf = (ContainerSpec: ContainerSpec) => settingsOf({ ContainerSpec }).map(({ text }) => text);
     expect(textsOf({ OomScoreAdj: -1, Groups: ['7', 'audio'] })).toEqual(['group_add: audio', 'oom_score_adj: -1']);
     expect(textsOf({ OomScoreAdj: 1 })).toEqual([]);
     expect(risksOf({ ContainerSpec: { Groups: ['7'] } }, {})).toEqual([{ without: 'group_add: 7' }]);
   });
 
-  it('keeps no doubt about the settings that run, when the image changes', () => {
+  it('plan lists no risk for settings that already run when only the image changes', () => {
     const settings = `user: app, command: serve, cap_add: [KILL], ${nofile(1, 2)}, ${check('')}, ${limits('memory: 1G')}`;
     expect(doubts(`image: "api:1", ${settings}`, `image: "api:2", ${settings}`)).toBe('');
   });
 
-  it('trusts the unchanged settings of a job, but not those of a server without tasks', () => {
+  it('plan trusts the unchanged settings of a job, but not those of a server without tasks', () => {
     const settings = 'command: migrate, cap_add: [KILL]';
     const job = `${settings}, deploy: {mode: replicated-job}`;
     expect(doubts(job, job, { on: [] })).toBe('');
@@ -168,14 +170,14 @@ describe('a change of a field gets a doubt only in a direction that can break', 
     expect(doubts(settings, settings, { on: [] })).toMatch(/migrate.*KILL/);
   });
 
-  it('doubts a health check that reads a volume, unless it passes on every node', () => {
+  it('plan lists a health check that reads a volume as a risk, unless it already passes on every node', () => {
     const reads = (file: string) => `volumes: ["data:/data"], healthcheck: {test: "test -f /data/${file}"}`;
     expect(doubts(reads('a'), reads('a'), { on: ['a', 'b'] })).toBe('');
     expect(doubts(reads('a'), reads('a'))).toMatch(/reads \/data in s_data/);
     expect(doubts(reads('a'), reads('b'), { on: ['a', 'b'] })).toMatch(/reads \/data in s_data/);
   });
 
-  it('doubts an unchanged folder on the nodes where no task has it', () => {
+  it('plan lists an unchanged bind mount as a risk on the nodes where no task uses it yet', () => {
     const bind = 'volumes: ["/srv/a:/a"]';
     expect([doubts(bind, bind), doubts(bind, bind, { on: ['a', 'b'] })]).toEqual([
       'can start on b with the path /srv/a',
@@ -184,7 +186,7 @@ describe('a change of a field gets a doubt only in a direction that can break', 
   });
 });
 
-describe('two tasks that write to the same files', () => {
+describe("plan's risk of two tasks that write to the same files", () => {
   const first = (more = '') => `deploy: {update_config: {order: start-first}, ${more}}`;
 
   it.each([
@@ -192,7 +194,7 @@ describe('two tasks that write to the same files', () => {
     ['slot:/data', first(), /start-first/],
     ['/srv/db:/data', first(), /can use \/srv\/db/],
     ['data:/data', 'deploy: {replicas: 3}', /two tasks of api can use s_data/],
-  ])('get a doubt with %s and %s', (mount, deploy, expected) => {
+  ])('plan warns that two tasks may write to the mount %s with %s', (mount, deploy, expected) => {
     const volumes = `volumes: ["${mount}"]`;
     expect(doubts(volumes, `${volumes}, ${deploy}`, { on: ['a', 'b'] })).toMatch(expected);
   });
@@ -211,7 +213,7 @@ describe('two tasks that write to the same files', () => {
     ['data:/data', first(), { on: ['a', 'a', 'b'] }],
     ['data:/data', 'deploy: {replicas: 2}', {}],
     ['slot:/data', 'deploy: {replicas: 3}', {}],
-  ])('get no doubt with %s and {%s} %j', (mount, deploy, swarm) => {
+  ])("plan doesn't warn of two writers for the mount %s with {%s} %j", (mount, deploy, swarm) => {
     const volumes = `volumes: ["${mount}"]`;
     expect(doubts(volumes, `${volumes}, ${deploy}`, { on: ['a', 'b'], ...swarm })).toBe('');
   });

@@ -14,7 +14,10 @@ const cluster = {
 
 type End = Partial<NonNullable<Failure['end']>>;
 
-/** Returns the guess as text, or `sure` if the failure stands. With `isRunning`, a real task has the spec `Spec`. */
+/**
+ * Returns plan's guess about a simulated failure as text, or `sure` if the failure is certain. With `isRunning`, a task
+ * with the spec `Spec` runs in the real swarm.
+ */
 function guess(
   end: End,
   TaskTemplate: TaskSpec,
@@ -38,7 +41,7 @@ const of = (container: ContainerSpec): TaskSpec => ({ ContainerSpec: { Image: 'n
 const Mounts = [{ Type: 'volume', Source: 'data', Target: '/data' }] as const;
 const Configs = [{ ConfigID: 'a', ConfigName: 'a' }];
 
-describe('an error of the engine', () => {
+describe('deciding whether a simulated engine error is certain', () => {
   const fluentd = { LogDriver: { Name: 'fluentd' } };
   const refused = 'logging driver: dial tcp 127.0.0.1:24224: connect: connection refused';
   const ulimit = of({ Ulimits: [{ Name: 'nofile', Soft: 1, Hard: 1 }] });
@@ -53,11 +56,14 @@ describe('an error of the engine', () => {
     ['unable to find user app', of({ User: 'app' }), true, 'runs'],
     ['unable to find user app', of({ User: 'app' }), false, 'sure'],
     ['mount: no route to host', ulimit, true, 'sure'],
-  ])('"%s" with %j, which runs in the swarm: %s', (output, spec, isRunning, expected) => {
-    expect(guess({ reason: 'engine-error', output }, spec, { isRunning })).toBe(expected);
-  });
+  ])(
+    'guessFor judges the engine error "%s" for %j (runs in the real swarm: %s)',
+    (output, spec, isRunning, expected) => {
+      expect(guess({ reason: 'engine-error', output }, spec, { isRunning })).toBe(expected);
+    },
+  );
 
-  it('stands if a running task proves only some of the settings that may cause it', () => {
+  it('an engine error stays certain if a running task proves only some of the suspect settings', () => {
     const Ulimits = [...ulimit.ContainerSpec!.Ulimits!, { Name: 'nproc', Soft: 1, Hard: 1 }];
     expect(
       guess({ reason: 'engine-error', output: 'rlimit' }, of({ Ulimits }), { isRunning: true, Spec: ulimit }),
@@ -65,7 +71,7 @@ describe('an error of the engine', () => {
   });
 });
 
-describe('a program that ends', () => {
+describe("deciding whether a simulated program's exit is certain", () => {
   const missing = 'cannot load certificate "/certs/a.pem": BIO_new_file() failed (No such file or directory)';
   const script = { ...Configs[0]!, File: { Name: '/docker-entrypoint.d/a.sh', UID: '0', GID: '0', Mode: 0o555 } };
 
@@ -84,16 +90,16 @@ describe('a program that ends', () => {
     [missing, { Configs, Args: ['make-certificate'] }, /finds \/certs\/a\.pem:/],
     [missing, { Configs, Command: ['make-certificate'] }, /finds \/certs\/a\.pem:/],
     [missing, { Configs: [script] }, /finds \/certs\/a\.pem:/],
-  ])('with "%s" and %j', (output, container, expected) => {
+  ])('guessFor decides whether an exit with the output "%s" is certain for %j', (output, container, expected) => {
     expect(guess({ output }, of(container))).toMatch(expected);
   });
 
-  it('surely fails if real tasks ended the same way, or if it lacks memory', () => {
+  it('a simulated exit is certain if real tasks ended the same way, or if memory ran out', () => {
     const ends: End[] = [{ isProven: true }, { reason: 'out-of-memory' }];
     for (const end of ends) expect(guess({ output: 'timed out', ...end }, of({}))).toBe('sure');
   });
 
-  it('surely lacks a stored file when there is no swarm to have it', () => {
+  it('a missing file in a volume is a certain failure when there is no real swarm that could have it', () => {
     expect(guess({ output: 'cat: /data/x: No such file' }, of({ Mounts }), { hasSwarm: false })).toBe('sure');
   });
 
@@ -104,12 +110,15 @@ describe('a program that ends', () => {
     ['legacy', 'closed', 'sure'],
     ['legacy', 'open', 'runs name: whether api can resolve legacy and a warning'],
     ['api.example.com', 'closed', 'runs name: whether api can resolve api.example.com'],
-  ])('without the name %s, on the network %s', (host, Target, expected) => {
-    expect(guess({ output: `wget: bad address '${host}'` }, { Networks: [{ Target }] })).toBe(expected);
-  });
+  ])(
+    'guessFor decides whether the unresolved name %s on the network %s is a certain failure',
+    (host, Target, expected) => {
+      expect(guess({ output: `wget: bad address '${host}'` }, { Networks: [{ Target }] })).toBe(expected);
+    },
+  );
 });
 
-describe('a health check that fails', () => {
+describe("deciding whether a simulated health check's failure is certain", () => {
   const refused = { output: 'Connection refused' };
 
   it.each<[string, End, ContainerSpec, boolean]>([
@@ -131,13 +140,13 @@ describe('a health check that fails', () => {
     ['curl localhost:81', refused, { Args: ['serve'] }, true],
     ['curl localhost:81', refused, { Command: ['serve'] }, true],
     ['curl localhost:81', refused, { Mounts }, true],
-  ])('"%s" with %j and %j is a gap of the simulation: %s', (test, end, container, isGap) => {
+  ])('the failed health check "%s" with %j and %j is blamed on the simulation: %s', (test, end, container, isGap) => {
     const spec = of({ ...container, ...(test && { Healthcheck: { Test: ['CMD-SHELL', test] } }) });
     expect(guess({ reason: 'unhealthy', ...end }, spec)).toMatch(isGap ? /^healthy health-check: / : /^sure/);
   });
 });
 
-it('distinguishes guesses by their service, their kind and the setting that they waive', () => {
+it('isSameGuess compares the service, the kind and the waived setting', () => {
   const first = { service: 'a', kind: 'starts', waives: 'Ulimits' } as const;
   const others = [{}, { service: 'b' }, { kind: 'runs' }, { waives: 'Sysctls' }] as const;
   expect(others.map((other) => isSameGuess(first, { ...first, ...other }))).toEqual([true, false, false, false]);

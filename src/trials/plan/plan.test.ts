@@ -42,14 +42,14 @@ async function running(text: string): Promise<ClusterView> {
   return view;
 }
 
-describe('a plan', () => {
-  it('takes secrets of any size that a swarm takes', async () => {
+describe("planning a stack's deployment", () => {
+  it('plan accepts a secret of 400 kB, as a swarm does', async () => {
     const text = 'services: {web: {image: nginx, secrets: [key]}}\nsecrets: {key: {file: key.pem}}\n';
     const options = { stack: 'shop', loaded: load(text), host: nodeTimers, read: async () => new Uint8Array(400_000) };
     expect(await planStack(options)).toMatchObject({ pending: [], settledAt: expect.any(Number) });
   });
 
-  it('tells what is made on an empty cluster', async () => {
+  it('plan lists the network, service and tasks that it would create on an empty cluster', async () => {
     const { objects, rollouts, pending, settledAt, refusal } = await plan(shop('nginx:1.27'));
     expect(refusal).toBeUndefined();
     expect(objects.map(({ change, kind, name }) => `${change} ${kind} ${name}`)).toEqual([
@@ -62,7 +62,7 @@ describe('a plan', () => {
     expect(settledAt).toBeGreaterThan(0);
   });
 
-  it('ORCH-86: shows an update slot by slot, with the fewest tasks that run meanwhile', async () => {
+  it('ORCH-86: plan shows an update slot by slot, with the lowest number of running tasks', async () => {
     const { objects, rollouts } = await plan(shop('nginx:1.28'), await running(shop('nginx:1.27')));
     expect(objects).toHaveLength(1);
     expect(objects[0]).toMatchObject({ change: 'update', name: 'shop_web' });
@@ -73,7 +73,7 @@ describe('a plan', () => {
     expect(web!.updates.map(({ state }) => state)).toEqual(['updating', 'completed']);
   });
 
-  it('names the nodes of tasks that ran before, also on an exact copy', async () => {
+  it("plan names the nodes of existing tasks, also when it starts from a simulation's exact state", async () => {
     const trial = await TrialCluster.open({ host: nodeTimers });
     const loaded = load(shop('nginx:1.26'));
     await deployStack(trial.client, loaded.config, { stack: 'shop' }, { read, out: () => {}, err: () => {} });
@@ -87,7 +87,7 @@ describe('a plan', () => {
     for (const { node } of rollouts[0]!.tasks) expect(names).toContain(node);
   });
 
-  it('changes nothing when the same file is deployed again, however the cluster was described', async () => {
+  it('plan finds no change when the same file is deployed again, even with digests and default values', async () => {
     const text = shop(
       'nginx:1.27',
       '  db: {image: redis, deploy: {restart_policy: {condition: any}}, networks: [front]}',
@@ -112,7 +112,7 @@ describe('a plan', () => {
     }
   });
 
-  it('says of each service what becomes of it, in the words of the file', async () => {
+  it("plan lists each service's change, and names the changed fields as the stack file does", async () => {
     const old = '  old: {image: redis, networks: [front]}\n  db: {image: redis, networks: [front]}';
     const before = await running(shop('nginx:1.27', old));
     const text = shop(
@@ -128,7 +128,7 @@ describe('a plan', () => {
     ]);
   });
 
-  it('says which tasks would find no node, and what would help', async () => {
+  it('plan lists the tasks that would find no node, and suggests remedies', async () => {
     const text = shop('nginx').replace(
       'replicas: 3',
       'replicas: 3, placement: {constraints: [node.labels.disk == ssd]}',
@@ -140,14 +140,14 @@ describe('a plan', () => {
     expect(pending[0]!.remedies.length).toBeGreaterThan(0);
   });
 
-  it('API-110: a service whose tasks fail again and again does not come to rest', async () => {
+  it("API-110: a plan never converges if a service's tasks keep exiting", async () => {
     for (const service of ['command: "false"', 'command: "true", deploy: {mode: global}']) {
       const { settledAt } = await plan(`services: {web: {image: alpine, ${service}}}`);
       expect(settledAt).toBeUndefined();
     }
   });
 
-  it('a health check that fails is trouble, also where the server then ends with 0 and nobody starts it again', async () => {
+  it("plan reports a failing health check, even if the server then exits with 0 and isn't restarted", async () => {
     for (const mode of ['replicated', 'global']) {
       const check = '{test: "wget -q --spider localhost:81", interval: 2s}';
       const deploy = `{mode: ${mode}, restart_policy: {condition: on-failure}}`;
@@ -157,7 +157,7 @@ describe('a plan', () => {
     }
   });
 
-  it('lists the services that were made before a refusal, and no others', async () => {
+  it('after the engine refuses a service, plan lists only the services created before it', async () => {
     const { refusal, services } = await plan(
       'services: {a: {image: nginx, ports: ["80:80"]}, b: {image: nginx, ports: ["80:80"]}, c: {image: nginx}}',
     );
@@ -165,14 +165,14 @@ describe('a plan', () => {
     expect(services!.map(({ service }) => service)).toEqual(['shop_a']);
   });
 
-  it('gives up soon on tasks that every node refuses, as where a network has too few addresses', async () => {
+  it('plan stops early if every node rejects the tasks, as with an exhausted subnet', async () => {
     const subnet = 'networks: {default: {ipam: {config: [{subnet: 10.9.0.0/28}]}}}';
     const { pending, rollouts } = await plan(`services: {web: {image: nginx, deploy: {replicas: 20}}}\n${subnet}\n`);
     expect(pending[0]!.message).toContain('ip addresses may be exhausted');
     expect(rollouts[0]!.tasks.length).toBeLessThan(20 * 12);
   });
 
-  it('says which names stop resolving', async () => {
+  it('plan lists the names that would stop resolving', async () => {
     const db = '  db: {image: mongo, networks: [front]}';
     const apart = '  db: {image: mongo, networks: [back]}\n';
     const before = await running(shop('nginx', db));
@@ -180,7 +180,7 @@ describe('a plan', () => {
     expect(after.lostNames).toContainEqual({ from: 'shop_web', name: 'db' });
   });
 
-  it('tells a refusal by the engine as it would come', async () => {
+  it("plan reports the engine's refusal with the engine's own message", async () => {
     const { refusal } = await plan(
       shop('nginx', '    ports: ["80:80"]').replace('replicas: 3', 'replicas: 3, endpoint_mode: dnsrr'),
     );

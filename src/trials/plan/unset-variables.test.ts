@@ -26,7 +26,7 @@ it.each([
   ['command: [serve, real]', 'command: [serve, "${X:-dev}"]'],
   ['deploy: {replicas: 3}', 'deploy: {replicas: "${X:-1}"}'],
   ['deploy: {resources: {limits: {memory: 2G}}}', 'deploy: {resources: {limits: {memory: "${X:-1024m}"}}}'],
-])('names the variable whose default replaces %s in %s', (running, next) => {
+])('plan names the unset variable whose default would change %s to %s', (running, next) => {
   expect(defaulted(running, next).map(({ variable }) => variable)).toEqual(['X']);
 });
 
@@ -38,11 +38,11 @@ it.each([
   ['image: "ghcr.io/api:1"', 'image: "${X:-ghcr.io}/api:${TAG:-latest}"', { TAG: '2' }],
   ['ports: ["80:80", "443:443"]', 'ports: ["${X:-80}:80"]', {}],
   ['command: [serve, dev]', 'command: [serve, "${X:-dev}", -v]', {}],
-])('names no variable when %s becomes %s with %j', (running, next, env) => {
+])('plan blames no unset variable when %s becomes %s with %j', (running, next, env) => {
   expect(defaulted(running, next, env)).toEqual([]);
 });
 
-it('counts an empty variable as unset where Docker does, and shows neither value', () => {
+it('plan treats an empty variable as unset where Docker does, and shows neither value', () => {
   const [found] = defaulted('environment: {PW: real}', 'environment: {PW: "${X:-changeme}"}', { X: '' });
   expect(english(found!.message)).toContain('shop_api environment.PW');
   expect(english(found!.message)).not.toMatch(/real|changeme/);

@@ -26,7 +26,8 @@ const plan = (stack: object, cluster: ClusterView, more: Partial<PlanOptions> = 
 const changed = { environment: { A: '2' } };
 
 /**
- * Returns a one-node swarm after these deployments. Only this original, not its copies, knows that acme/bad crashes.
+ * Returns a one-node swarm after these deployments. The image acme/bad crashes in this swarm, but copies of it lack
+ * that image's description.
  */
 async function swarmAfter(...stacks: object[]) {
   const images = 'images: [{name: acme/bad, command: [serve], behaviour: {runsFor: 1s, exitCode: 3}}]';
@@ -49,19 +50,19 @@ describe('the verdict of a plan', () => {
 
   it.each([
     ['a host port', { ...hostPort, deploy: { update_config } }, {}],
-    ['one replica for each node', { deploy: { update_config, placement: { max_replicas_per_node: 1 } } }, {}],
+    ['a limit of one replica per node', { deploy: { update_config, placement: { max_replicas_per_node: 1 } } }, {}],
     ['no memory left', { deploy: { update_config, resources: { reservations: { memory: '5G' } } } }, {}],
     [
       'a full subnet',
       { deploy: { update_config, replicas: 3 } },
       { networks: { default: { ipam: { config: [{ subnet: '10.9.0.0/29' }] } } } },
     ],
-  ])('fails start-first with %s', async (_, service, more) => {
+  ])('plan reports that a start-first update gets stuck with %s', async (_, service, more) => {
     const found = await plan(web({ ...service, ...changed }, more), await swarmAfter(web(service, more)));
     expect([isSound(found), found.failures![0]!.code]).toEqual([false, 'update-stuck']);
   });
 
-  it('fails a rollback, and passes an update that takes hours', async () => {
+  it('plan fails an update that is rolled back, and passes an update that takes hours', async () => {
     const cluster = await swarmAfter(web({ deploy: { replicas: 3 } }));
     const back = await plan(
       web({ command: 'false', deploy: { replicas: 3, update_config: { failure_action: 'rollback' } } }),
@@ -73,7 +74,7 @@ describe('the verdict of a plan', () => {
     ).toBe(true);
   });
 
-  it('fails a spec that fails in the swarm until it changes, also by a snapshot without ended tasks', async () => {
+  it('plan fails a spec that already crashes in the swarm, even from a snapshot without ended tasks', async () => {
     const deploy = { replicas: 2, update_config: { delay: '10s' } };
     const [good, bad] = [web({ deploy }), web({ deploy, image: 'acme/bad' })];
     const cluster = await swarmAfter(good, bad);
@@ -85,7 +86,7 @@ describe('the verdict of a plan', () => {
     }
   });
 
-  it('DISC-110: says that open connections outlast the start of an outage, where the old task uses its grace period', async () => {
+  it('DISC-110: plan notes that open connections outlast the start of an outage if the old task stops slowly', async () => {
     const slow = { image: 'alpine', command: ['sleep', '9d'], stop_grace_period: '30s' };
     const textOf = async (before: object) =>
       planText(await plan(web({ ...before, environment: { A: '1' } }), await swarmAfter(web(before))));
@@ -93,7 +94,7 @@ describe('the verdict of a plan', () => {
     expect(await textOf({ image: 'nginx' })).toMatch(/is down for about [\d.]+s\n/);
   });
 
-  it('comes first, before the outage of a single replica and the assumptions', async () => {
+  it('plan prints the verdict first, then outages, unchecked items and changes, within a size limit', async () => {
     const deploy = { resources: { limits: { memory: '512M' } } };
     const stack = web({ deploy, stop_grace_period: '1m', networks: ['back'] }, { networks: { back: {} } });
     const found = await plan(stack, await swarmAfter(web()));
@@ -108,7 +109,7 @@ describe('the verdict of a plan', () => {
     expect(long).toContain(found.doubts.at(-1));
   });
 
-  it('knows that a job runs again, and that a limit set by hand is another spec', async () => {
+  it('plan predicts that a job runs again, and that manually set limits cause a task replacement', async () => {
     const job = web({ command: 'true', deploy: { mode: 'replicated-job' } });
     const again = await plan(job, await swarmAfter(job));
     const failed = web({ command: 'false', deploy: { mode: 'replicated-job' } });
@@ -121,7 +122,7 @@ describe('the verdict of a plan', () => {
     expect((await plan(limited, byHand)).services![0]!.change).toBe('replace');
   });
 
-  it('keeps a task through constraints that its node meets, and remembers a spec that was rolled back', async () => {
+  it('plan keeps a task whose node meets the new constraints, and fails a spec that was rolled back', async () => {
     const on = (constraint: string) => web({ deploy: { placement: { constraints: [constraint] } } });
     const moved = await plan(on('node.role==manager'), await swarmAfter(web(), on('node.platform.os==linux')));
     expect(moved).toMatchObject({ services: [{ change: 'update' }], rollouts: [] });
@@ -130,7 +131,7 @@ describe('the verdict of a plan', () => {
     expect([isSound(await plan(bad, cluster)), isSound(await plan(web(), cluster))]).toEqual([false, true]);
   });
 
-  it('follows a running update to its end when the same file is deployed again', async () => {
+  it('plan follows a running update to its end when the same file is deployed again', async () => {
     const deploy = { replicas: 3, update_config: { delay: '2m' } };
     const found = await plan(
       web({ deploy, ...changed }),
@@ -140,13 +141,13 @@ describe('the verdict of a plan', () => {
     expect(found.settledAt).toBeGreaterThan(120_000);
   });
 
-  it('keeps the old task of an update that a constraint holds up', async () => {
+  it('plan keeps the old task running while an unmet constraint blocks the current update', async () => {
     const stuck = web({ deploy: { update_config, placement: { constraints: ['node.labels.ssd==true'] } } });
     const found = await plan(web({ ...changed, deploy: { update_config } }), await swarmAfter(web(), stuck));
     expect(found.rollouts[0]).toMatchObject({ before: 1, lowest: 1 });
   });
 
-  it('follows the registry, which is asked with the login', async () => {
+  it('plan queries the registry with the login, and handles a moved tag, a missing tag and an error', async () => {
     const cluster = await swarmAfter(web());
     const answered = async (status: number, body: object, stack = web()) => {
       const request = async ({ headers }: { headers?: object }) => (headers ? { status, body } : { status: 401 });
@@ -166,14 +167,14 @@ describe('the verdict of a plan', () => {
     expect([hasChanges(silent), silent.doubts]).toEqual([false, [expect.stringMatching(/acme\/web:1.*no route/)]]);
   });
 
-  it('fails a host port that a container of the manager holds, and doubts one elsewhere', async () => {
+  it('plan fails a host port that a container on the manager uses, and lists it as unchecked if unknown', async () => {
     const cluster = await swarmAfter(web());
     const manager = { ...cluster.manager!, ports: [{ container: 'held', port: 80, protocol: 'tcp' }] };
     expect(isSound(await plan(web(hostPort), { ...cluster, manager }))).toBe(false);
     expect((await plan(web(hostPort), { ...cluster, manager: undefined })).doubts.join()).toContain('host port 80');
   });
 
-  it('names secrets, health checks that read volumes, and edits that Docker ignores', async () => {
+  it('plan lists secrets and volume-reading health checks as unchecked, and warns of edits Docker ignores', async () => {
     const service = { image: 'alpine', command: 'sleep 1d', volumes: ['data:/data'], secrets: ['key'] };
     const secrets = { key: { file: 'key.txt' } };
     const edits = {
@@ -188,7 +189,7 @@ describe('the verdict of a plan', () => {
     expect(found.warnings!.map(({ code }) => code)).toEqual(['ignored-network-edit', 'ignored-volume-edit']);
   });
 
-  it('warns of a login that the nodes don’t get, and of a proxy that lists tasks late', async () => {
+  it("plan warns of a registry login that the nodes won't get, and of a proxy with a stale task list", async () => {
     const stack = (more: object, labels = {}) => ({
       services: {
         proxy: { image: 'traefik:v3.3' },
@@ -204,7 +205,7 @@ describe('the verdict of a plan', () => {
     expect((await plan(mended, cluster, { logins, withRegistryAuth: true })).warnings).toEqual([]);
   });
 
-  it('reports a changed credential without showing it, also where a program prints it', async () => {
+  it('plan reports a changed credential without showing it, even if a program prints it', async () => {
     const stack = (word: string, more = {}) =>
       web({ environment: { LICENCE: `${word}a` }, command: `serve --password ${word}b`, ...more });
     const cluster = await swarmAfter(stack('Zq7-old'));

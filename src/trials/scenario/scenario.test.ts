@@ -58,24 +58,24 @@ async function run(steps: string, always = ''): Promise<string | undefined> {
   return failure && `${document.position(failure.place.start).line}: ${failure.message}`;
 }
 
-describe('a scenario', () => {
-  it('deploys, waits until all is at rest, and checks', async () => {
+describe('running a scenario file', () => {
+  it('a scenario deploys a stack, waits until it converges, and checks the expectations', async () => {
     expect(await run('- deploy: shop.yml\n- expect: {running: {web: 2, shop_db: 1}, pending: 0}')).toBeUndefined();
   });
 
-  it('runs on a cluster that its stacks expect, when the file describes none', async () => {
+  it('a scenario without a cluster description gets the external networks that its stacks need', async () => {
     expect(await run('- deploy: edge.yml\n- expect: {running: {edge_web: 1}}')).toBeUndefined();
   });
 
-  it('has the files that are beside its stacks', async () => {
+  it("a scenario's tasks can bind-mount the local files beside the stack file", async () => {
     expect(await run('- deploy: site.yml')).toContain('unexpected "}" in /etc/nginx/conf.d/default.conf:1');
   });
 
-  it('has the services of other stacks that its own ask for on external networks', async () => {
+  it('a scenario assumes the outside services that its stacks contact on external networks', async () => {
     expect(await run('- deploy: asking.yml\n- expect: {running: {asking_web: 1, api: 1}}')).toBeUndefined();
   });
 
-  it('finds out once for all tests of a run what stacks ask of others', async () => {
+  it("a scenario determines its stacks' outside services once for all its tests", async () => {
     let reads = 0;
     const text = edgeFile.replace('networks: [edge]', 'networks: [edge], configs: [a]');
     const own = {
@@ -98,35 +98,35 @@ describe('a scenario', () => {
     expect(counts[1]).toBeLessThan(counts[0]!);
   });
 
-  it('tells the line that was not kept, and what was instead', async () => {
+  it('a scenario reports the line of a failed expectation, and the actual value', async () => {
     const told = await run('- deploy: shop.yml\n- expect:\n    running:\n      db: 1\n      web: 3');
     expect(told).toBe('8: 2 tasks of web run, expected 3');
   });
 
-  it('notices a moment in which a guard does not hold', async () => {
+  it('a scenario fails if an "always" condition is false even for a moment', async () => {
     const told = await run('- deploy: shop.yml\n- update: {service: web, image: "nginx:1.28"}', '{running: {web: 2}}');
     expect(told).toBe('3: 1 task of web runs, expected 2');
     const calm = '- deploy: shop.yml\n- update: {service: web, image: "nginx:1.28", order: start-first}';
     expect(await run(calm, '{running: {web: ">= 2"}}')).toBeUndefined();
   });
 
-  it("a task of a crash loop doesn't count as running", async () => {
+  it("a scenario doesn't count a crash-looping task as running", async () => {
     const deploy = '- deploy: {stack: loop, file: loop.yml, detach: true}\n';
     const expectation = '- expect: {running: {job: 1}}';
     expect(await run(`${deploy}${expectation}\n  within: 2m`)).toContain('exits with 1');
     expect(await run(`${deploy}- wait: 65s\n${expectation}`)).toContain('0 tasks of job run for more than a moment');
   });
 
-  it('a guard that was never true is told as well', async () => {
+  it('a scenario fails if an "always" condition never became true', async () => {
     expect(await run('- deploy: shop.yml', '{running: {web: 7}}')).toContain('this was never true: 2 tasks of web run');
   });
 
-  it('a deployment that does not come to rest fails with the reason', async () => {
+  it("a scenario fails with the reason if a deployment doesn't converge", async () => {
     const told = await run('- drain: [swarm-1, swarm-2, swarm-3]\n- deploy: shop.yml\n  within: 1m');
     expect(told).toContain('5: not at rest after 1m0s: shop_db.1 is pending, no suitable node');
   });
 
-  it('an expectation may come true later, and may have to last', async () => {
+  it('a scenario\'s expectation may become true "within" a time, and must hold "for" a time', async () => {
     const kill = '- deploy: shop.yml\n- kill: [swarm-2, swarm-3]\n';
     expect(await run(`${kill}- expect: {running: {web: 2}}`)).toMatch(/^6: [01] tasks? of web run/);
     expect(await run(`${kill}- expect: {running: {web: 2}}\n  within: 1m\n  for: 10s`)).toBeUndefined();
@@ -134,32 +134,32 @@ describe('a scenario', () => {
     expect(await run(crash)).toBeUndefined();
   });
 
-  it('names and requests are asked from inside', async () => {
+  it('a scenario can expect that a name resolves from a service, and that an HTTP request succeeds', async () => {
     const told = await run('- deploy: shop.yml\n- expect: {resolves: {from: web, name: db}}');
     expect(told).toBe('5: from web, db resolves to NXDOMAIN');
     expect(await run('- deploy: shop.yml\n- expect: {request: "http://swarm-1:8080/"}')).toBeUndefined();
     expect(await run('- deploy: shop.yml\n- expect: {request: "http://swarm-1:9090/"}')).toContain('refused');
   });
 
-  it('a request reaches a database, which has no status', async () => {
+  it("a scenario's request to Redis succeeds, unless it expects an HTTP status", async () => {
     const asking = (more: string) =>
       run(`- deploy: cache.yml\n- expect: {request: {url: "http://swarm-1:6379/"${more}}}`);
     expect(await asking('')).toBeUndefined();
     expect(await asking(', status: 200')).toContain('something other than HTTP');
   });
 
-  it('what tasks use, what nodes are and a quorum can be expected', async () => {
+  it("a scenario can expect a service's image and networks, a node's state and a quorum", async () => {
     const holds = '{uses: {db: [mongo, back]}, node: {swarm-1: [leader, ready]}, quorum: true}';
     const told = await run(`- deploy: shop.yml\n- expect: ${holds}\n- expect: {uses: {web: "nginx:1.28"}}`);
     expect(told).toBe("6: 2 of 2 tasks of web don't use nginx:1.28, but nginx:1.27, ingress, shop_default");
   });
 
-  it("the engine's and the docker command's refusals are told at their step", async () => {
+  it('a scenario reports errors of the engine and the docker command at the step that caused them', async () => {
     expect(await run('- deploy: nosuch.yml')).toBe('4: open nosuch.yml: no such file or directory');
     expect(await run('- deploy: shop.yml\n- rollback: web')).toContain('does not have a previous spec');
   });
 
-  it('what cannot be understood is told with its place, all of it at once', () => {
+  it('readScenario reports all mistakes at once, each with its line', () => {
     const text =
       'tests:\n  a:\n    steps:\n      - deplot: x\n      - wait: long\n      - expect: {running: {web: many}}\n';
     const { problems, document } = readScenario(text);
@@ -170,7 +170,7 @@ describe('a scenario', () => {
     ]);
   });
 
-  it('takes values that are not quoted as they are written', () => {
+  it('readScenario keeps unquoted values such as 1.10 and yes as they are written', () => {
     const step = 'update: {service: web, image: 1.10, env: {A: 1.0, B: yes, C: 0x10, D: 5}}';
     const { tests, problems } = readScenario(`tests:\n  one:\n    steps:\n      - ${step}`);
     expect(problems).toEqual([]);
@@ -179,7 +179,7 @@ describe('a scenario', () => {
     });
   });
 
-  it('reports are read by people and by build servers', () => {
+  it('scenario results are formatted as plain text and as JUnit XML', () => {
     const failure = { line: 7, column: 3, at: 1500, message: '1 task < 2' };
     const tests = [
       { name: 'calm', line: 2, column: 1, took: 1000 },

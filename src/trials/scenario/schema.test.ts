@@ -1,4 +1,4 @@
-// The schema that editors use must know exactly the keys that the reader takes.
+// The JSON schema for editors must have exactly the keys that the scenario parser accepts.
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -23,7 +23,7 @@ function known(text: string): string[] {
 const keys = (of: Schema | undefined) => Object.keys(of?.properties ?? {}).sort();
 const test = (step: string) => `tests: {a: {steps: [${step}]}}`;
 
-it('the schema of scenario files has the keys that are read', () => {
+it('the JSON schema of scenario files has exactly the keys that the parser accepts', () => {
   const { properties = {}, definitions } = schema;
   const step = definitions.step.properties!;
   expect(known('nonsense: 1')).toEqual(keys(schema));

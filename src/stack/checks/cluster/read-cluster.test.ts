@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { readCluster } from './read-cluster';
 
-describe('a description of a cluster', () => {
-  it('has nodes in a short form or as docker prints them', () => {
+describe('parsing a cluster description', () => {
+  it('readCluster parses nodes in the short form and as `docker node inspect` prints them', () => {
     const { nodes } = readCluster(
       'nodes:\n  - {name: w, count: 2, labels: [zone=a, ssd], platform: linux/arm64}\n  - plain\n',
     );
@@ -30,7 +30,7 @@ describe('a description of a cluster', () => {
     ['networks: [{name: n, subnet: 10.0.5.0}]', '"subnet" must be a subnet such as 10.0.5.0/24'],
     ['[{"Description": 5}]', '"ID" must be a string'],
     ['5', 'a cluster is described by sections'],
-  ])('%j is refused with its place', (text, message) => {
+  ])('readCluster refuses %j with a message that locates the mistake', (text, message) => {
     expect(() => readCluster(text)).toThrow(message);
   });
 });

@@ -6,7 +6,7 @@ import { checkStacks } from '../check';
 import { english } from '../diagnostic';
 import { composeRecipe } from './file';
 
-/** A file in the form that Compose 5.5 prints, with each part that docker stack deploy refuses. */
+/** A file as Compose 5.5 prints it, with every construct that `docker stack deploy` refuses. */
 const printed = `name: shop
 services:
   web:
@@ -34,7 +34,7 @@ services:
 `;
 const load = (text: string) => loadStack({ files: [{ name: 'compose.yml', text }], folder: '/', env: {} });
 
-it('the message about Compose has the command of the manual', () => {
+it('check suggests the same Compose conversion command as the manual', () => {
   const manual = fs.readFileSync(new URL('../../../../docs/stack-files.md', import.meta.url), 'utf8');
   expect(manual.replace(/\s*\\?\r?\n {6}(?=-e|docker)/g, ' ')).toContain(composeRecipe.replaceAll('NAME', 'shop'));
   const found = checkStacks([{ stack: load('include: [a.yml]\nservices: {}') }]);
@@ -42,7 +42,7 @@ it('the message about Compose has the command of the manual', () => {
 });
 
 it.skipIf(process.platform === 'win32')(
-  'the command corrects what Docker refuses, and changes no variable (needs sed)',
+  'the Compose conversion command fixes what Docker refuses, and keeps the environment (needs sed)',
   () => {
     const sed = composeRecipe.slice(composeRecipe.indexOf('sed'), composeRecipe.lastIndexOf('|'));
     const { refusal, config } = load(execFileSync('sh', ['-c', sed], { input: printed, encoding: 'utf8' }));
