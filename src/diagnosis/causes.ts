@@ -26,7 +26,10 @@ const pages = {
   doctor: 'doctor.md#findings',
 };
 
-/** The causes that a trace can show, keyed by the code that `lab` and scenarios use. The doctor shares their fixes. */
+/**
+ * The causes of failure that a network trace can show, keyed by their code in `lab` and in scenarios. `doctor` uses the
+ * same fixes.
+ */
 export const traced = {
   'node-unreachable': {
     page: pages.nodes,
@@ -273,7 +276,7 @@ const startNode = (node: string) =>
     node,
   );
 
-/** The other causes, by the code that `doctor` prints. */
+/** The causes that only `doctor` reports, keyed by their code. */
 const observed = {
   'crash-loop': entry(
     (service: string, status: number, count: number) =>
@@ -467,7 +470,10 @@ const observed = {
 
 type Observed = typeof observed;
 
-/** Returns a finding's code, explanation and usual fix. A rule overrides a text only where its evidence calls for another. */
+/**
+ * Returns a finding's code, explanation and default fix. A rule overrides these texts only if its evidence is more
+ * specific.
+ */
 export function causeOf<Code extends keyof Observed>(code: Code, ...facts: Parameters<Observed[Code]['explain']>) {
   const { explain, fix } = observed[code] as unknown as ReturnType<typeof entry<typeof facts>>;
   return { code, message: explain(...facts), fix: typeof fix === 'function' ? fix(...facts) : fix };
@@ -477,7 +483,7 @@ export type FindingCode = keyof typeof observed | Extract<(typeof traced)[Kind],
 
 export type Tool = 'lab' | 'doctor' | 'check';
 
-/** Every cause with its codes in each tool, and its page. */
+/** Every known cause of failure, with its codes in each tool and its page in the manual. */
 export const causes: readonly (Readonly<Record<Tool, readonly string[]>> & Pick<Codes, 'page'>)[] = [
   ...Object.entries<Codes>(traced).map(([code, { doctor = [], check = [], page }]) => ({
     lab: [code],
@@ -488,7 +494,10 @@ export const causes: readonly (Readonly<Record<Tool, readonly string[]>> & Pick<
   ...Object.entries<Codes>(observed).map(([code, { check = [], page }]) => ({ lab: [], doctor: [code], check, page })),
 ];
 
-/** Translates any spelling of a cause into a tool's codes. The tool's own codes and unknown ones stay as they are. */
+/**
+ * Translates a cause's code from any tool into the codes of `tool`. That tool's own codes and unknown codes are
+ * returned unchanged.
+ */
 export function codesIn(tool: Tool, spelling: string): readonly string[] {
   const codes = causes
     .filter(({ lab, doctor, check }) => [...lab, ...doctor, ...check].includes(spelling))
@@ -499,7 +508,7 @@ export function codesIn(tool: Tool, spelling: string): readonly string[] {
 /** Returns the manual's page for a code of `doctor`. */
 export const pageOf = (code: string): string | undefined => causes.find(({ doctor }) => doctor.includes(code))?.page;
 
-/** Returns the explanation and the fix of a trouble in a trace. */
+/** Returns the explanation and the fix for a problem that a network trace found. */
 export function describeTrouble(trouble: Trouble): { readonly cause: Message; readonly fix: Message } {
   const { explain, fix } = traced[trouble.kind] as Texts<Trouble>;
   return { cause: explain(trouble), fix: fix(trouble) };

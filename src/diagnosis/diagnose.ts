@@ -22,7 +22,7 @@ import { subnetOverlap } from './rules/subnet-overlap';
 import { diagnoseService } from './state';
 import { uncheckedOf } from './unchecked';
 
-/** The swarm's rules. Rules for causes come before rules for their effects. */
+/** The diagnosis rules for the swarm as a whole. Rules for causes come before rules for their effects. */
 const rules: readonly ((swarm: Observation) => Finding[])[] = [
   quorum,
   noManager,
@@ -39,7 +39,10 @@ const rules: readonly ((swarm: Observation) => Finding[])[] = [
   leftovers,
 ];
 
-/** Diagnoses a swarm. With the filter `counts`, it omits findings that affect only other services. */
+/**
+ * Diagnoses a swarm. If the filter `counts` is passed, omits findings that affect only services that the filter
+ * rejects.
+ */
 export function diagnose(swarm: Observation, counts?: (service: Service) => boolean): Diagnosis {
   const services = (swarm.services ?? [])
     .filter((service) => !service.Spec.Labels?.[probeLabel] && (counts?.(service) ?? true))

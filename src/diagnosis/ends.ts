@@ -81,14 +81,14 @@ export function repeatsOnPurpose(service: Service, task: Task, current: Task): b
   if (outlivedHealthCheck(task, delay))
     return !publishesPorts(service) && (current.Status.State === 'running' || ran > healthCheckTimes(task)!.latest);
   if (publishesPorts(service)) return delay >= minute / 2 || ran > 5 * minute;
-  // A service's first task may have spent its life on the pull.
+  // A service's first task may have spent most of its lifetime pulling the image.
   const isFirst = Date.parse(task.CreatedAt) - Date.parse(service.CreatedAt) < 500;
   return delay > defaultRestartDelay || ran >= (isFirst && !/\bsleep\b/.test(command) ? minute : 10_000);
 }
 
 /**
- * True if a task looks like periodic work only by its duration, which may have been the pull of its image. Such a task
- * proves nothing: it is the first on its node since a recent deployment. `tasks` are those of its slot.
+ * True if a task looks like periodic work only because of its duration, which may have been spent pulling the image.
+ * That applies to the first task on a node since a recent deployment. `tasks` are the tasks of its slot.
  */
 export function mayHavePulled(service: Service, task: Task, tasks: readonly Task[]): boolean {
   const command = commandOf(task);
@@ -105,12 +105,15 @@ export function mayHavePulled(service: Service, task: Task, tasks: readonly Task
 export const isLost = ({ Status: { State, Err = '' } }: Task): boolean =>
   State === 'failed' && /exit \(255\)|No such container/.test(Err);
 
-/** True if a task ended as in an engine restart: with 0, or by a stop signal. */
+/** True if a task ended as tasks do when their engine restarts: with exit code 0, or by a stop signal. */
 const wasStopped = (task: Task): boolean =>
   lifeOf(task) >= 10_000 + restartDelayOf(task) &&
   (task.Status.State === 'complete' || /exit \((255|137|143)\)/.test(task.Status.Err ?? ''));
 
-/** Returns the IDs of the tasks that ended within half a second of another service's task. All are on one node. */
+/**
+ * Returns the IDs of the tasks that ended within half a second of another service's task. All of `tasks` must be on one
+ * node.
+ */
 function endedTogether(tasks: readonly Task[]): Set<string> {
   const ends = tasks.map((task) => ({ task, at: Date.parse(task.Status.Timestamp) })).sort((a, b) => a.at - b.at);
   const ids = new Set<string>();
@@ -125,7 +128,7 @@ function endedTogether(tasks: readonly Task[]): Set<string> {
   return ids;
 }
 
-/** Indexes the stopped tasks among a node's tasks. */
+/** Groups a node's stopped tasks by service, and finds those that ended at the same time. */
 const indexStops = once((tasks: readonly Task[]) => {
   const stopped = tasks.filter(wasStopped);
   return {
@@ -138,8 +141,8 @@ const indexStops = once((tasks: readonly Task[]) => {
 const stopsBeside = (task: Task, swarm: Observation) => indexStops(tasksByNode(swarm).get(task.NodeID) ?? []);
 
 /**
- * True if a task is the only stopped task of its service on its node. A program that exits by itself does so
- * repeatedly.
+ * True if a task is the only stopped task of its service on its node. A program that exits by itself would have left
+ * several.
  */
 export const isSingleStop = (task: Task, swarm: Observation): boolean =>
   wasStopped(task) && (stopsBeside(task, swarm).byService.get(task.ServiceID) ?? []).every(({ ID }) => ID === task.ID);

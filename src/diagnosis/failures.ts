@@ -12,7 +12,7 @@ import type { ServiceView } from './slots';
 
 export type End = 'rejected' | 'unhealthy' | 'crashed' | 'completed' | 'pruned';
 
-/** The error that a wait gives to a task which left the task list before its end was seen. */
+/** The error that a deployment wait assigns to a task that was pruned from the task list before the wait saw it end. */
 export const prunedError = 'ended, and the swarm no longer lists it';
 
 export interface Failures {
@@ -22,12 +22,15 @@ export interface Failures {
   /** True if older failures may have been pruned from the slot's history. */
   readonly mayBeMore: boolean;
   readonly nodes: string;
-  /** A single failure is a warning while the swarm tries again. */
+  /** The severity. A single failure is only a warning as long as the swarm retries. */
   readonly severity: Severity;
   readonly evidence: readonly Message[];
 }
 
-/** Classifies a task's end. `waited` is the part of its life, in milliseconds, before its container started. */
+/**
+ * Classifies the way a task ended. `waited` is the time in milliseconds between the task's creation and its container's
+ * start.
+ */
 export function endOf(task: Task, waited = restartDelayOf(task)): End {
   const { State, Err = '' } = task.Status;
   if (State === 'complete') return outlivedHealthCheck(task, waited) ? 'unhealthy' : 'completed';
@@ -92,7 +95,7 @@ export const showsError = (log: readonly string[]): boolean =>
   log.some((line) => signs.some((sign) => sign.test(line)));
 
 export function errorLine(log: readonly string[]): string | undefined {
-  // Frames of a stack trace often have "Error" in a name.
+  // Skip the frames of a stack trace, whose names often contain "Error".
   const lines = log
     .filter((line) => !/^\s+(at|File) /.test(line))
     .map((line) => line.trim())

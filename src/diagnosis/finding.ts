@@ -13,7 +13,7 @@ export interface Subject {
 }
 
 export interface Finding<Code extends string = string> {
-  /** A stable identifier, whose meaning never changes. */
+  /** The finding's stable identifier. A code never changes its meaning. */
   readonly code: Code;
   readonly severity: Severity;
   readonly subject: Subject;
@@ -22,9 +22,9 @@ export interface Finding<Code extends string = string> {
   readonly evidence: readonly Message[];
   /** The step that the user should take next. */
   readonly fix: Message;
-  /** A command for the fix. The user replaces the words in capitals. */
+  /** A command that applies the fix. Words in capitals are placeholders for the user to fill in. */
   readonly command?: string | undefined;
-  /** A rollback may help, but only the user knows whether the previous version ran. */
+  /** True if a rollback may help, but only the user knows whether the previous version worked. */
   readonly mayRollBack?: boolean;
   /** The IDs of the affected services. Absent when the whole swarm is affected. */
   readonly services?: readonly string[] | undefined;
@@ -37,7 +37,7 @@ export interface Finding<Code extends string = string> {
 }
 
 export interface ServiceFinding extends Finding<FindingCode> {
-  /** The cause in a few words, for a row: "no such image". */
+  /** The cause in a few words, for a table row, such as "no such image". */
   readonly reason: Message;
   /** True if the task could run once other tasks make room. */
   readonly needsRoom?: boolean;
@@ -46,7 +46,7 @@ export interface ServiceFinding extends Finding<FindingCode> {
 export interface Diagnosis {
   /** The findings, with errors first and notes last. */
   readonly findings: readonly Finding[];
-  /** The things that weren't checked, each with a way to check it. */
+  /** The checks that couldn't be made, each with a way for the user to make it. */
   readonly unchecked: readonly Message[];
 }
 
@@ -65,7 +65,7 @@ export const aboutNetwork = ({ Id, Name }: { readonly Id: string; readonly Name:
   name: Name,
 });
 
-/** Wraps a text of Docker, which isn't translated. */
+/** Wraps a text from Docker as a message that isn't translated. */
 export const verbatim = (text: string): Message => say('{0}', text);
 
 /** Joins the first few distinct names, and appends the number of the others. */

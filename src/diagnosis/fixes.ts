@@ -1,4 +1,4 @@
-// Words the fixes that change or restart a service, so that none does harm unannounced.
+// Builds the advice for fixes that change or restart a service, and names any harmful side effect.
 import type { Service } from '../api';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
@@ -20,7 +20,7 @@ export interface SpecChange {
   readonly value?: string | number;
   /** A side effect besides the replacement of tasks. */
   readonly effect?: Message | undefined;
-  /** True if the change ties the service to the node with its data. */
+  /** True if the change pins the service to the node that has its data. */
   readonly pins?: boolean;
 }
 
@@ -30,7 +30,9 @@ export const sentences = (first: Message, ...others: readonly (Message | false |
 
 export const planCommand = (stack: string): string => `swarmscope plan --stack ${quoted(stack)} FILE`;
 
-/** Sends the user to the stack's file with a fix. Without a stack, the fix stays as it is. */
+/**
+ * Extends a fix with the advice to edit the stack file and run `plan`. Returns the fix unchanged if there is no stack.
+ */
 export const editFix = (fix: Message, stack: string | undefined): Advice =>
   stack === undefined
     ? { fix }
@@ -52,8 +54,8 @@ function moveWarning({ service, swarm: { nodes = [] } }: ServiceView): Message |
 }
 
 /**
- * Adds a change of the spec to a fix. A stack's service gets an edit of its file, because the next deployment would undo
- * a command. Any other service gets the command, with its side effects.
+ * Extends a fix with a change of the service's spec. For a service of a stack, advises editing the stack file, because
+ * the next deployment would undo a command. For any other service, returns the command and names its side effects.
  */
 export function changeFix(view: ServiceView, fix: Message, { flags, key, value, effect, pins }: SpecChange): Advice {
   const { service, name } = view;
@@ -71,7 +73,7 @@ export function changeFix(view: ServiceView, fix: Message, { flags, key, value, 
   return { fix: sentences(fix, edit, effect), command: planCommand(stack) };
 }
 
-/** Returns the change to `stop-first`. `flags` are further flags of the command. */
+/** Returns the spec change that sets the update order to `stop-first`. `flags` are extra options for the command. */
 export const stopFirst = (flags: string): SpecChange => ({
   flags: `--update-order stop-first ${flags}`,
   key: 'deploy.update_config.order',
@@ -79,7 +81,7 @@ export const stopFirst = (flags: string): SpecChange => ({
   effect: say('From then on, each replica is down while its task is replaced.'),
 });
 
-/** Adds a restart of all tasks to a fix. It never lets two tasks use the same data at once. */
+/** Extends a fix with a restart of all tasks, in a way that never lets two tasks use the same data at once. */
 export function restartFix(view: ServiceView, fix: Message): Advice {
   const { service, name, slots, swarm } = view;
   const command = `docker service update --force ${name}`;
@@ -93,7 +95,10 @@ export function restartFix(view: ServiceView, fix: Message): Advice {
     : { ...change, fix: sentences(change.fix, say('After the deployment, run: {0}', command)) };
 }
 
-/** Adds the removal of a constraint to a fix. A service with data gets no command, because it would lose its node. */
+/**
+ * Extends a fix with the removal of a constraint. Suggests no command for a service with data, because its task could
+ * then leave the node with that data.
+ */
 export function unpinFix(view: ServiceView, fix: Message, constraint: string): Advice {
   const sources = writtenSources(view.service);
   if (sources.length > 0 && !isGlobal(view.service))

@@ -7,8 +7,8 @@ import { mayBeAlpine } from '../simulation/engine/machines/image-system';
 export const wgetOfLocalhost = /\bwget\s(?:[^|&;]*(?:[\s"'@]|\/\/))?localhost(?![\w.-])/;
 
 /**
- * Returns advice for a failing health check that may connect to `::1`. A task reveals neither its image's system nor
- * its server's addresses.
+ * Returns advice for a failing health check that may connect to `::1`. This is a guess: the API shows neither the
+ * image's distribution nor the addresses that the server listens on.
  */
 export function localhostAdvice({ Spec }: Task): Message | undefined {
   const { Image = '', Healthcheck } = Spec.ContainerSpec ?? {};

@@ -19,7 +19,7 @@ export const restartedNodes = once((swarm: Observation): Node[] =>
       since(swarm, swarm.started) < Math.min(rejoinTime, since(swarm, node.CreatedAt) - 5_000)
     )
       return true;
-    // The node may have had just one task.
+    // A single stopped task is also a sign of a restart, because the node may have had only that task.
     const isSign = (task: Task) =>
       isInterrupted(task, swarm) ||
       ((isLost(task) || (task.Status.State === 'complete' && restarts(task))) && isSingleStop(task, swarm));

@@ -4,7 +4,7 @@ import type { Message } from '../formats/message';
 import { once } from '../simulation/runtime/once';
 import { hostnameOf } from './finding';
 
-/** A swarm as one manager shows it. A list is absent when it couldn't be read. */
+/** A swarm's state as read from one manager. A list is absent if it couldn't be read. */
 export interface Observation {
   /** The engine's time, in milliseconds since 1970. */
   readonly now: number;
@@ -22,7 +22,7 @@ export interface Observation {
   readonly logs?: ReadonlyMap<string, readonly string[]> | undefined;
   /** The time at which the queried engine started. */
   readonly started?: string | undefined;
-  /** IDs of the nodes without power. Only a simulation knows them before the managers do. */
+  /** The IDs of the powered-off nodes. Only a simulation knows of a power loss before the managers do. */
   readonly poweredOff?: ReadonlySet<string> | undefined;
   readonly unread?: readonly Unread[] | undefined;
 }
@@ -60,13 +60,13 @@ export function runsNow({ Status, NodeID = '' }: Task, { nodes, poweredOff }: Ob
 /** Returns the milliseconds from a timestamp to the engine's current time. */
 export const since = ({ now }: Observation, time: string | undefined): number => now - Date.parse(time ?? '');
 
-/** The milliseconds by which a node's clock may be behind, although its timestamps look possible. */
+/** The largest plausible lag of a node's clock behind the managers' clock, in milliseconds. */
 const plausibleSkew = 5 * 60_000;
 
 /**
  * Returns the time at which a task reached its state, on the managers' clock. `Status.Timestamp` comes from the node's
- * clock, so the managers' last write counts. They also rewrite old tasks when a node reconnects, so a much earlier
- * timestamp counts instead, unless it precedes the task's creation.
+ * clock, so this normally returns `UpdatedAt`. The managers also rewrite old tasks when a node reconnects, so a much
+ * earlier `Status.Timestamp` is used instead, unless it precedes the task's creation.
  */
 export function stateSince({ CreatedAt, UpdatedAt, Status: { Timestamp } }: Task): string {
   const reported = Date.parse(Timestamp);

@@ -10,7 +10,9 @@ export const imagePlatforms = ({ Spec }: Task): string[] =>
 
 export const nodePlatform = ({ Description }: Node): string => textOf(Description?.Platform ?? {});
 
-/** Names the platforms that an image must be built for. Linux goes without saying, unless the image is for another system. */
+/**
+ * Names the platforms that an image must be built for. Omits "linux", unless the image is for another operating system.
+ */
 export function buildTargets(task: Task, nodes: readonly Node[]): string {
   const isLinux = imagePlatforms(task).every((platform) => !platform.startsWith('windows'));
   return shortList(

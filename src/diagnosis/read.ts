@@ -17,14 +17,15 @@ const listTimeout = 15_000;
 export interface ReadOptions {
   /** Selects the services whose logs are read. */
   readonly counts?: ((service: Service) => boolean) | undefined;
-  /** False saves one request for each network; the rules about gossip then find nothing. */
+  /** If false, skips one request per network. The rules about gossip then find nothing. */
   readonly gossip?: boolean;
   readonly signal?: AbortSignal | undefined;
 }
 
 /**
- * Reads a swarm with GET requests: seven, one for each overlay network, and one for each service that crashes. A request
- * that fails or hangs goes into `unread`. Throws when the engine answers none, or a list isn't a Docker engine's.
+ * Reads a swarm with seven GET requests, plus one per overlay network and one per crashing service. A request that
+ * fails or hangs is listed in `unread`. Throws if the engine answers no request, or if a list doesn't come from a
+ * Docker engine.
  */
 export async function read(
   client: EngineClient,
@@ -89,7 +90,7 @@ export async function read(
   const time = Date.parse(String(info?.SystemTime)) || Date.parse(date ?? '');
   if (self && !self.ControlAvailable) return { now: time, self };
 
-  // Records are read before tasks: a task that starts in between must not look like one that has gone.
+  // Read the DNS records before the tasks, so that a task that starts in between doesn't look like a stale record.
   const networks = listed
     ?.filter(({ Scope }) => Scope === 'swarm')
     .map(({ Peers: _, ...network }): NetworkResource => network);
@@ -120,8 +121,8 @@ export async function read(
     detail(`docker service logs ${task.ID}`, (signal) => logOf(client, task, 50, signal, knownOf(task, swarm)));
   hung = 0;
   await forEachConcurrently(crashed, async (task) => {
-    // A node that has just gone silent still counts as ready, so fall back to the log of a task that failed alike
-    // elsewhere.
+    // A node that has just stopped responding still counts as ready, so fall back to the log of a task that failed the
+    // same way on another node.
     const other = tasksByService(swarm)
       .get(task.ServiceID)
       ?.find(

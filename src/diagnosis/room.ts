@@ -12,7 +12,7 @@ import type { Observation } from './observation';
 import { byID, isDown } from './observation';
 import { isLive } from './slots';
 
-/** A node as the scheduler sees it for one task. */
+/** A node, with the results of the scheduler's filters for one task. */
 export interface Candidate {
   readonly node: Node;
   readonly info: NodeInfo;
@@ -56,7 +56,7 @@ interface PlacedService {
   readonly swarm: Observation;
 }
 
-/** Runs the scheduler's own filters for a pending task. The nodes that fail the fewest come first. */
+/** Runs the scheduler's own filters for a pending task. The nodes that fail the fewest filters come first. */
 export function candidatesFor(
   task: Task,
   { service, slots, swarm }: PlacedService,
@@ -88,14 +88,15 @@ export function suitsWhenEmpty(needs: Requirements, { index, node, volumes }: No
   return filters.every((filter) => !filter.enabled(needs) || filter.check(needs, empty, 0));
 }
 
-/** The amounts that a node lacks for a task. */
+/** The resources that a node lacks for a task. */
 export interface Shortfall extends Omit<Footprint, 'hostPorts'> {
   readonly node: Node;
 }
 
 /**
- * Returns the shortfall of a pending task's best node. Of the nodes that lack nothing but resources, that is the one
- * that lacks the smallest part of the reservation. Returns undefined if a node suits the task, or none comes so near.
+ * Returns the resources that a pending task's best node lacks. The best node fails only on resources, and lacks the
+ * smallest share of the reservation. Returns undefined if a node suits the task, or if every node also fails for
+ * another reason.
  */
 export function shortfallOf(task: Task, view: PlacedService): Shortfall | undefined {
   const { needs, candidates } = candidatesFor(task, view);

@@ -18,7 +18,7 @@ export interface Slot {
   readonly failures: readonly Task[];
 }
 
-/** One service, as its rules see it. */
+/** The data about one service that the diagnosis rules examine. */
 export interface ServiceView {
   readonly service: Service;
   readonly name: string;
@@ -43,14 +43,17 @@ export function meets(constraints: readonly string[] | undefined, node: Node): b
   }
 }
 
-/** Undoes a later rewrite of a task that has ended by itself: the managers created its successor when it ended. */
+/**
+ * Corrects the end time of an exited task that the managers rewrote later. They created its successor when it ended, so
+ * that time is used.
+ */
 function withEndBefore(successor: Task | undefined, task: Task): Task {
   if (!successor || (task.Status.State !== 'failed' && task.Status.State !== 'complete')) return task;
   const { CreatedAt } = successor;
   return Date.parse(task.UpdatedAt) > Date.parse(CreatedAt) + 1_000 ? { ...task, UpdatedAt: CreatedAt } : task;
 }
 
-/** The slots that a service still wants. */
+/** Returns the slots that a service still wants. */
 export function slotsOf(service: Service, tasks: readonly Task[], swarm: Observation): Slot[] {
   const iteration = service.JobStatus?.JobIteration?.Index ?? 0;
   const own = tasks.filter((task) => task.DesiredState !== 'remove' && (task.JobIteration?.Index ?? 0) === iteration);
@@ -103,8 +106,8 @@ export const hasSpec = ({ Spec }: Task, spec: TaskSpec): boolean =>
   );
 
 /**
- * Returns the longest task life at which two crashes count as a loop. Kills and reboots may also hit twice, so their
- * limit is shorter.
+ * Returns the longest task lifetime at which two crashes count as a loop. The limit is shorter for kills and reboots,
+ * which may happen twice by chance.
  */
 function longestLife([last, before]: readonly Task[]): number {
   const error = last?.Status.Err ?? '';
@@ -118,7 +121,7 @@ function failuresOf(service: Service, current: Task, tasks: readonly Task[], swa
   const ends: Task[] = [];
   for (const task of tasks.slice(tasks.indexOf(current) + (isLive(current) ? 1 : 0))) {
     const { State, Err } = task.Status;
-    // An evicted task hasn't failed. An early eviction doesn't show that the failures have stopped either.
+    // An evicted task hasn't failed, but an eviction soon after its start doesn't prove that the failures have stopped.
     const isEvicted = !['failed', 'rejected', 'complete'].includes(State) || Err?.includes('no longer meets');
     if (
       isEvicted &&

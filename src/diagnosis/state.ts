@@ -1,4 +1,4 @@
-// Judges a service by the evidence of its tasks. Every tool uses this judgement; the rules only explain it.
+// Derives a service's state from its tasks. Every tool uses this state; the diagnosis rules only explain it.
 import type { Service, Task } from '../api';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
@@ -23,7 +23,7 @@ import { hasSpec, isLive, viewOf } from './slots';
 
 export interface ServiceState {
   /**
-   * `well`: each wanted task runs and has lasted, or has completed its work. `changing`: a start or an update makes
+   * `well`: each wanted task has run long enough, or has completed its work. `changing`: a start or an update is in
    * progress. `sick`: the first finding says why. `unknown`: the tasks or the nodes couldn't be read.
    */
   readonly kind: 'well' | 'changing' | 'sick' | 'unknown';
@@ -42,20 +42,22 @@ export interface ServiceState {
   readonly reason?: Message;
   /** True if all tasks run, but haven't run long enough yet. */
   readonly isVerifying?: boolean;
-  /** True if the tasks lack only the `minUptime` that the caller asked for. */
+  /** True if the tasks are fine, but haven't reached the caller's `minUptime` yet. */
   readonly isYoung?: boolean;
-  /** The time of the latest failure, if every slot has a task that is starting or running. That task may still last. */
+  /** The time of the latest failure. Set only if every slot has a starting or running task, which may still succeed. */
   readonly retriesSince?: number | undefined;
   /** True if the swarm has stopped trying: an update is paused, or the restart policy allows no further task. */
   readonly isFinal?: boolean;
 }
 
-/** The milliseconds that a task has to run before it counts. The docker command waits equally long (API-110). */
+/**
+ * The milliseconds that a task has to run before it counts as stable. The docker command waits equally long (API-110).
+ */
 export const lastingTime = 5_000;
 
 /**
- * Judges a service. `tasks` includes its ended tasks, and is undefined if they couldn't be read. A task without a health
- * check has to run for `minUptime` milliseconds.
+ * Returns a service's state. `tasks` includes its ended tasks, and is undefined if they couldn't be read. A task
+ * without a health check has to run for `minUptime` milliseconds.
  */
 export function stateOf(
   service: Service,
@@ -107,7 +109,7 @@ export function stateOf(
     if (minUptime > 0 && open.some((slot) => isYoung(slot, view, minUptime))) return { ...verifying, isYoung: true };
     return { ...counts, kind: 'well', findings };
   }
-  // The rule `slowStart` limits tasks that a node is working on. A job may run for days.
+  // Tasks that have a node don't stall here: the rule `slowStart` limits their start, and a job may run for days.
   const isBusy = waiting.some(({ current }) => isLive(current) && !['new', 'pending'].includes(current.Status.State));
   if (!isBusy && idle > 10 * minute + pause) {
     // The failure of a job becomes a note after a day, but the job hasn't completed.
@@ -126,7 +128,7 @@ export function stateOf(
   return { ...counts, kind: 'changing', findings, reason: warning?.reason ?? step };
 }
 
-/** True if a slot's work is done, finally or until its next run. */
+/** True if a slot's task has completed its work, for good or until its next periodic run. */
 export function isDone({ current, tasks }: Slot, service: Service): boolean {
   if (current.Status.State === 'complete' && (isJob(service) || !restarts(current)))
     return !isStoppedServer(service, current);
@@ -149,7 +151,7 @@ function repeatsWork(slot: Slot, service: Service): boolean {
 function hasLasted(slot: Slot, { service, swarm }: ServiceView, minUptime: number): boolean {
   const before = previousOf(slot);
   const age = timeInState(slot.current, swarm);
-  // No update monitors a service's first start, so its monitor period applies here.
+  // The swarm doesn't monitor a service's first start, so apply the update's monitor period here.
   if (!before && !service.PreviousSpec)
     return age >= Math.min(minute, (service.Spec.UpdateConfig?.Monitor || 0) / 1e6 || lastingTime);
   if (!before || age > 2 * minute || !hasSpec(before, slot.current.Spec)) return age >= lastingTime;
@@ -159,7 +161,7 @@ function hasLasted(slot: Slot, { service, swarm }: ServiceView, minUptime: numbe
   return age >= Math.max(lastingTime, hasCrashed ? 1.5 * Math.min(minute, lifeOf(before)) : 0);
 }
 
-/** True if only time can vouch for a slot's task, and the task is younger than `minUptime`. */
+/** True if a slot's task is younger than `minUptime`, and its uptime is the only evidence that it works. */
 const isYoung = (slot: Slot, { service, swarm }: ServiceView, minUptime: number): boolean =>
   timeInState(slot.current, swarm) < minUptime && !hasHealthCheck(slot.current.Spec) && !repeatsWork(slot, service);
 

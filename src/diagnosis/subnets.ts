@@ -84,7 +84,7 @@ function isOn(network: NetworkResource, service: Service): boolean {
   return attachmentsOf(service).some(({ Target }) => Target === network.Id);
 }
 
-/** The network of a service that has the fewest addresses left, if that is full or nearly so. */
+/** Returns the service's network with the fewest free addresses, if that network is full or nearly full. */
 export function fullNetworkOf(service: Service, swarm: Observation): NetworkResource | undefined {
   const full = [...subnetUses(swarm).values()].filter((use) => isNearlyFull(use) && isOn(use.network, service));
   return full.sort((a, b) => a.size - a.used - (b.size - b.used))[0]?.network;

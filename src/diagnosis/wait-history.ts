@@ -31,7 +31,7 @@ export function withPrunedTasks(previous: readonly Task[], swarm: Observation): 
   });
 }
 
-/** Gives a pruned task its end. Returns undefined if an update, a drain or a lost node may have ended it. */
+/** Returns a pruned task, marked as ended. Returns undefined if an update, a drain or a lost node may have ended it. */
 function asEnded(task: Task, successor: Task, { nodes }: Observation): Task | undefined {
   if (isTerminal(task.Status.State)) return task;
   const node = byID(nodes, task.NodeID);

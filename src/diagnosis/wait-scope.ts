@@ -1,4 +1,4 @@
-// Decides what belongs to an awaited deployment: which updates, which dependencies, and which one-shot services.
+// Decides which updates, dependencies and one-shot services belong to the deployment that is being awaited.
 import type { Service, Task } from '../api';
 import { healthCheckTimes, isLabelledOneShot, minute, publishesPorts, restarts } from './ends';
 import { isJob, isUpdating, stackOf } from './observation';
@@ -12,7 +12,7 @@ const limits = { pause: minute / 2, age: 60 * minute };
 const requestTimeOf = ({ UpdateStatus, UpdatedAt }: Service): number =>
   Date.parse(UpdateStatus?.StartedAt ?? UpdatedAt);
 
-/** Returns the services whose last update ended before `now`, and isn't part of the latest deployment. */
+/** Returns the services whose last update ended before `now` and doesn't belong to the latest deployment. */
 export function updatedEarlier(services: readonly Service[], now: number): Service[] {
   const requests = services.map(requestTimeOf).sort((a, b) => b - a);
   const start = requests.find((time, index) => time - (requests[index + 1] ?? 0) > limits.pause) ?? 0;
@@ -29,7 +29,7 @@ export const joinsForeignNetwork = (service: Service, { NetworksAttachments = []
 
 export interface Lifetime {
   readonly runsOnce: boolean;
-  /** True if no label decides, and the spec allows both answers. */
+  /** True if `runsOnce` is a guess: no label decides it, and the spec allows both answers. */
   readonly isGuess: boolean;
 }
 
@@ -37,8 +37,8 @@ const oneShotName = /(^|[_-])(migrat\w*|seed|init|setup)$/;
 const permanentName = /(^|[_-])(worker|consumer|listener|scheduler|agent|daemon|server)s?$/;
 
 /**
- * Decides whether a service with the live task `task` runs once. Servers often use the restart condition `on-failure`
- * too, so that condition needs a further sign.
+ * Decides whether a service runs once or permanently, given its live task. The restart condition `on-failure` isn't
+ * enough to decide, because servers often use it too.
  */
 export function lifetimeOf(service: Service, task: Task, tasks: readonly Task[]): Lifetime {
   if (isJob(service)) return { runsOnce: false, isGuess: false };

@@ -1,4 +1,5 @@
-// Follows services after a change until the outcome is sure, for `doctor --wait` and the editor's progress.
+// Watches services after a change until they have succeeded or failed, for `doctor --wait` and the editor's progress
+// display.
 import type { Service, Task } from '../api';
 import { groupBy } from '../formats/collections';
 import { say } from '../formats/message';
@@ -17,22 +18,27 @@ export interface WatchedService {
   readonly state: ServiceState;
   /** True if the service has a live task of this deployment. Set only with `awaitsOneShots` or `followsPause`. */
   readonly hasNewTask?: boolean;
-  /** Whether the new tasks run once. Set only with `awaitsOneShots`. */
+  /** The expected lifetime of the new tasks: one-shot or permanent. Set only with `awaitsOneShots`. */
   readonly lifetime?: Lifetime | undefined;
   /** The finding of an update that this deployment has paused. With `followsPause`, `state` then judges only the tasks. */
   readonly pause?: ServiceFinding | undefined;
 }
 
 export interface WaitOptions {
-  /** The engine milliseconds for which a service may be sick. By default, the limit depends on the cause. */
+  /**
+   * The milliseconds, on the engine's clock, for which a service may be sick. By default, the limit depends on the
+   * cause.
+   */
   readonly sickTimeout?: number;
-  /** The engine milliseconds for which a service may crash, once no other service is starting. */
+  /**
+   * The milliseconds, on the engine's clock, for which a service may keep crashing once no other service is starting.
+   */
   readonly gracePeriod?: number | undefined;
-  /** The engine milliseconds for which a task without a health check has to run. */
+  /** The milliseconds, on the engine's clock, for which a task without a health check has to run. */
   readonly minUptime?: number;
-  /** If true, a rollback isn't an outcome until it has completed. */
+  /** If true, the wait continues until a rollback has completed. */
   readonly followsRollback?: boolean;
-  /** If true, a paused update fails only when its tasks show whether it can continue. */
+  /** If true, a paused update doesn't fail at once, but only after its tasks have shown whether it could be resumed. */
   readonly followsPause?: boolean;
   /** If true, a one-shot service counts only when it has completed. */
   readonly awaitsOneShots?: boolean;
@@ -41,13 +47,13 @@ export interface WaitOptions {
 
 export interface Failure extends WatchedService {
   readonly finding: ServiceFinding;
-  /** The milliseconds that the service had to recover, if it may have waited for a dependency. */
+  /** The grace period that the service was given, in milliseconds. Set if it may have been waiting for a dependency. */
   readonly grace?: number | undefined;
 }
 
 export interface Verdict {
   readonly services: readonly WatchedService[];
-  /** Undefined while the outcome is open. */
+  /** The deployment's outcome, or undefined while it is still open. */
   readonly outcome?: 'well' | 'failed';
   /** The services that have failed for sure, each with the cause. */
   readonly failures: readonly Failure[];
@@ -69,7 +75,7 @@ export class DeploymentWatch {
   readonly #sickSince = new Map<string, number>();
   #lastProgress = 0;
   #began: number | undefined;
-  /** The keys of the rollbacks and pauses that aren't failures of this deployment. */
+  /** The keys of the rollbacks and paused updates that don't count as failures of this deployment. */
   #excused = new Set<string>();
 
   constructor(private readonly options: WaitOptions = {}) {}
@@ -86,7 +92,7 @@ export class DeploymentWatch {
     const followed = services.map((service) => this.#follow(service, byService.get(service.ID) ?? [], swarm));
     for (const { service, state } of followed) {
       if (state.kind === 'well' || state.isYoung) {
-        // A service that has recovered may be the dependency of another.
+        // Restart the grace periods, because other services may depend on the one that has just recovered.
         if (this.#sickSince.delete(service.ID)) this.#lastProgress = now;
       } else if (this.#sickSince.has(service.ID)) continue;
       else if (state.kind === 'sick') this.#sickSince.set(service.ID, now);
@@ -94,7 +100,7 @@ export class DeploymentWatch {
     }
     const restarted = followed.filter(({ hasNewTask }) => hasNewTask).length;
     const failures = followed.flatMap((entry) => {
-      // The status is 1 after a pause anyway, so only a dependency that has restarted is worth the wait.
+      // A paused update fails the wait in any case, so wait longer only if a possible dependency has restarted.
       const hasOthers = entry.pause ? restarted > Number(entry.hasNewTask) : services.length > 1;
       const own = entry.state.kind === 'sick' ? (byService.get(entry.service.ID) ?? []) : [];
       return (
@@ -108,7 +114,7 @@ export class DeploymentWatch {
 
   #begin(services: readonly Service[], now: number): void {
     this.#began = now;
-    // A rollback that the user has requested is the deployment.
+    // A rollback that the user requested is the awaited deployment, not a failure.
     const requested = services.filter((service) => service.PreviousSpec && isRolledBack(service) && !isPaused(service));
     this.#excused = new Set([...updatedEarlier(services, now), ...requested].map(keyOf));
   }
@@ -149,12 +155,15 @@ export class DeploymentWatch {
     const sickSince = this.#sickSince.get(service.ID)!;
     const deadline =
       shared === undefined ? sickSince + gracePeriods.other : Math.max(sickSince, this.#lastProgress) + shared;
-    // A task that is starting or running may still last, unless another one has failed since the deadline.
+    // A starting or running task may still succeed, unless another task has failed since the deadline.
     if ((state.retriesSince ?? now) < deadline) return undefined;
     return { ...entry, finding, grace: isCrash(cause) ? (shared ?? gracePeriods.other) : undefined };
   }
 
-  /** Returns the time that a sick service gets once the others have started, or undefined if they can't help it. */
+  /**
+   * Returns the grace period that a sick service gets after the other services have started, or undefined if waiting
+   * for them can't help.
+   */
   #sharedGrace(cause: ServiceFinding, mayDepend: boolean): number | undefined {
     const { sickTimeout, gracePeriod } = this.options;
     if (sickTimeout !== undefined) return sickTimeout;
@@ -163,7 +172,9 @@ export class DeploymentWatch {
   }
 }
 
-/** Decides an open verdict when the time is up. A pause has failed, and tasks that lack only `minUptime` suffice. */
+/**
+ * Decides an open verdict at the timeout: a paused update fails, and tasks that only haven't reached `minUptime` pass.
+ */
 export function atTimeout(verdict: Verdict): Verdict {
   const { services } = verdict;
   const failures = services.flatMap((entry) => (entry.pause ? { ...entry, finding: entry.pause } : []));

@@ -30,7 +30,7 @@ export async function askForReal(
   if (!/^[a-z]+$/i.test(type)) throw new Error(`${JSON.stringify(type)} isn't a valid record type`);
   const { NodeID, Spec, NetworksAttachments } = await client.tasks.inspect(task);
   if (!NodeID) throw new Error('the task has no node yet');
-  // The job takes no aliases: it must not answer to the service's names.
+  // The job gets no network aliases, so that the service's names don't resolve to the job.
   const Networks = (NetworksAttachments ?? []).flatMap(({ Network }) =>
     Network.Spec.Ingress ? [] : [{ Target: Network.ID }],
   );

@@ -10,16 +10,19 @@ import { gossipFix } from '../rules/gossip';
 import type { Matrix, ProbePlan } from './probe';
 import type { BalancerOutcome, Step } from './script';
 
-/** The first step that failed between two nodes. */
+/** The probe's result for one pair of nodes: the first step that failed, `ok` or `unknown`. */
 export type Cell = Step | 'ok' | 'unknown';
 
-/** A failed step, or the reason why only encrypted packets get lost: a firewall, or the versions of the engines. */
+/**
+ * The reasons why a path between two nodes fails: a failed probe step, or, if only encrypted packets are lost, a
+ * firewall (`esp`) or incompatible engine versions.
+ */
 const failures = ['name', 'small', 'esp', 'engines', 'large'] as const;
 type Failure = (typeof failures)[number];
 
 /**
- * Explains the failed cells with as few nodes as possible. `worksPlain` says whether a cell of an encrypted network works
- * without the encryption.
+ * Returns findings for the failed node pairs, blaming as few nodes as possible. `worksPlain` says whether a pair that
+ * fails on an encrypted network works without encryption.
  */
 export function pathFindings(
   plan: ProbePlan,
@@ -28,7 +31,7 @@ export function pathFindings(
 ): Finding[] {
   const ways = plan.nodes.flatMap((from, row) =>
     plan.nodes.flatMap((to, column) => {
-      // A node without a record of a task can't reply to that task either.
+      // A node that has no DNS record of a task can't reply to that task either.
       const cell = cells[column]![row] === 'name' ? 'name' : cells[row]![column]!;
       if (from === to || cell === 'unknown') return [];
       const ofEncryption = agreeOnEncryption(from, to) ? 'esp' : 'engines';
@@ -116,7 +119,7 @@ function adviceFor(step: Failure, { port, network }: ProbePlan, node: Node, wher
   }
 }
 
-/** Explains the balancers that fail, except where a broken path between the nodes already does. */
+/** Returns findings for failing load balancers, unless a broken path between the nodes already explains the failure. */
 export function balancerFindings({ nodes }: ProbePlan, { cells, virtualIP, mesh }: Matrix): Finding[] {
   const hasBrokenPath = (at: number) =>
     cells.some((row, other) => [row[at], cells[at]![other]].some((cell) => cell === 'name' || cell === 'small'));

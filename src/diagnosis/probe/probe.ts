@@ -49,7 +49,7 @@ export interface ProbeResult extends Diagnosis {
   readonly matrix: Matrix;
 }
 
-/** The number of nodes for which a /24 has two addresses each. */
+/** The most nodes that a probe supports: each needs two addresses of a /24 subnet. */
 const maxNodes = 125;
 
 export interface ProbeChoice {
@@ -115,7 +115,7 @@ export const announcementOf = ({ name, image, nodes, network, published }: Probe
   ),
 ];
 
-/** One node's part in a probe. */
+/** The state of one node during a probe. */
 interface Member {
   readonly node: Node;
   readonly task: Task | undefined;
@@ -123,7 +123,7 @@ interface Member {
   /** The task's address on the probe's own, unencrypted network. */
   readonly plainAddress: string;
   round?: Round | undefined;
-  /** The reason why the node gives no result. */
+  /** The reason why the probe has no result for this node. */
   trouble?: Message;
 }
 
@@ -138,7 +138,7 @@ export async function probe(client: EngineClient, plan: ProbePlan, options: Prob
     const members = await awaitTasks(client, run, plan, service);
     options.progress?.(say('Testing the paths between the nodes'));
     await collectRounds(client, run, plan, members, options.signal);
-    // A task that has ended meanwhile would look like a blocked port.
+    // Ignore tasks that have ended in the meantime, because they would look like a blocked port.
     const running = new Set((await client.tasks.list({ service: [service] })).filter(isRunning).map(({ ID }) => ID));
     for (const member of members)
       if (!running.has(member.task?.ID ?? '')) member.trouble ??= say('its task ended early');
@@ -205,7 +205,10 @@ async function awaitTasks(
   return members;
 }
 
-/** Reads the logs until each task has reached all others and its balancers work, or has tried for ten seconds and two whole rounds. */
+/**
+ * Reads the probe tasks' logs until each task has reached all others and both load balancers, or has tried for ten
+ * seconds and two whole rounds.
+ */
 async function collectRounds(
   client: EngineClient,
   run: TemporaryRun,

@@ -85,7 +85,7 @@ left=$((end - $(date +%s)))
 export const steps = ['name', 'small', 'large'] as const;
 export type Step = (typeof steps)[number];
 
-/** A node's balancer for a virtual IP, and the one for the routing mesh. */
+/** One of a node's two load balancers: for virtual IPs, or for the routing mesh. */
 export type Balancer = 'vip' | 'mesh';
 
 /** The outcome of the requests through a balancer. `partly`: only some got an answer. */

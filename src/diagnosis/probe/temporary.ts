@@ -8,13 +8,13 @@ export const probeImage = 'busybox:latest';
 export interface RunOptions {
   /** An image with BusyBox. */
   readonly image?: string | undefined;
-  /** Ends the run early. Its objects are still removed. */
+  /** Aborts the run. The run's temporary objects are still removed. */
   readonly signal?: AbortSignal | undefined;
-  /** Advances the swarm's time. By default, it sleeps. */
+  /** Waits for this many milliseconds of the swarm's time. The default sleeps in real time. */
   readonly pause?: ((milliseconds: number) => Promise<unknown>) | undefined;
 }
 
-/** Objects of a run couldn't be removed. The message has the commands that remove them. */
+/** Thrown if a probe's temporary objects couldn't be removed. The message has the commands that remove them. */
 export class LeftBehind extends Error {}
 
 const sleep = (milliseconds: number) => new Promise((resolve) => setTimeout(resolve, milliseconds));
@@ -68,7 +68,7 @@ export class TemporaryRun {
           StopGracePeriod: 1e9,
         },
         RestartPolicy: { Condition: 'none' },
-        // The results come through the log, and a node's default driver may keep none.
+        // The results are read from the task's log, and a node's default log driver may not keep logs.
         LogDriver: { Name: 'json-file' },
       },
     };

@@ -21,7 +21,10 @@ interface EngineFault {
   readonly fix: Message;
 }
 
-/** These engines derive other IPsec parameters than the rest, and agree with each other. Fixed by moby/moby#51951 and #51963. */
+/**
+ * These engine releases derive different IPsec parameters from all others, but agree with each other. Fixed by
+ * moby/moby#51951 and #51963.
+ */
 const otherEncryption: EngineFault = {
   report: 'moby/moby#51798',
   releases: [
@@ -34,7 +37,7 @@ const otherEncryption: EngineFault = {
   fix: say('Run the same engine version on all nodes, preferably 29.2.1 or later.'),
 };
 
-/** These engines lose peers after updates. Fixed by reverts in 28.3.0, and by moby/moby#50230. */
+/** These engine releases lose overlay peers after updates. Fixed by reverts in 28.3.0, and by moby/moby#50230. */
 const lostPeers: EngineFault = {
   report: 'moby/moby#50129',
   releases: [
@@ -46,7 +49,7 @@ const lostPeers: EngineFault = {
   fix: say('Upgrade these engines to 28.3.0 or later, or from 25.0.11 to 25.0.15.'),
 };
 
-/** This engine resolves no names on local networks. Fixed by moby/moby#51515. */
+/** This engine release resolves no names on local networks. Fixed by moby/moby#51515. */
 const noLocalNames: EngineFault = {
   report: 'moby/moby#51491',
   releases: [['29.0.0', '29.0.0']],
@@ -63,7 +66,7 @@ function has(node: Node, { releases }: EngineFault): boolean {
   return releases.some(([first, last]) => compareNatural(first, version) <= 0 && compareNatural(version, last) <= 0);
 }
 
-/** False when the versions of two engines can't read each other's encrypted packets. */
+/** False if the engines of two nodes have versions that can't read each other's encrypted packets. */
 export const agreeOnEncryption = (a: Node, b: Node): boolean =>
   !versionOf(a) || !versionOf(b) || has(a, otherEncryption) === has(b, otherEncryption);
 
@@ -72,7 +75,10 @@ const findingOf = (fault: EngineFault, networks = '') => ({
   cause: fault.report,
 });
 
-/** The base of the probe's finding, which shares its cause with the rule's finding so that they merge. */
+/**
+ * Builds the probe's finding about incompatible encryption. It has the same `cause` as the rule's finding, so that the
+ * two merge.
+ */
 export const encryptionFault = findingOf(otherEncryption);
 
 /** Finds networks whose use is known to break on the engine versions of their nodes. */

@@ -10,7 +10,8 @@ import { addressesOf, byID, since, tasksByNode } from '../observation';
 import { heardNetworks, isAnnounced, recordsOf } from '../records';
 
 /**
- * Finds ready nodes whose task names the gossip doesn't deliver. The peer list flaps then, so records are checked too.
+ * Finds ready nodes whose DNS records don't arrive by gossip. The peer list is unstable in that case, so the records
+ * are checked too.
  */
 export function gossip(swarm: Observation): Finding[] {
   const self = byID(swarm.nodes, swarm.self?.NodeID);
@@ -22,7 +23,7 @@ export function gossip(swarm: Observation): Finding[] {
       !restarted.includes(node) &&
       node.Status.State === 'ready' &&
       node.ManagerStatus?.Reachability !== 'unreachable' &&
-      // A node that has just come up may not have joined yet.
+      // A node that has just come up may not have joined the gossip yet.
       (since(swarm, node.UpdatedAt) > 35_000 ||
         tasksByNode(swarm)
           .get(node.ID)
@@ -91,7 +92,7 @@ function absentPeers(nodes: readonly Node[], swarm: Observation): Set<Node> {
       ?.Peers?.map(({ IP }) => IP),
   );
   const addresses = new Set((swarm.nodes ?? []).flatMap(addressesOf));
-  // A worker can advertise another address than the managers see, so an unknown peer may be any node.
+  // A worker can advertise a different address from the one that the managers see, so an unknown peer may be any node.
   if (peers.size === 0 || [...peers].some((peer) => !addresses.has(peer))) return new Set();
   return new Set(nodes.filter((node) => !addressesOf(node).some((address) => peers.has(address))));
 }

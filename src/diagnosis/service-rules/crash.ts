@@ -67,7 +67,9 @@ function adviceFor({ last, count }: Failures, status: number, view: ServiceView)
   return { command };
 }
 
-/** Names the old task that still has the files of a new one, which a lock then stops. */
+/**
+ * Returns evidence that an old task still uses the same files as the crashed new task, which may have failed on a lock.
+ */
 function overlapOf(last: Task, { service, slots, swarm }: ServiceView): Message[] {
   const old = slots
     .find(({ tasks }) => tasks.includes(last))

@@ -5,7 +5,7 @@ import { exitsWith, failuresBy } from '../failures';
 import type { ServiceRule, ServiceView, Symptom } from '../slots';
 
 /**
- * Finds tasks that keep exiting with 0. It prints no command, because another restart condition would end periodic
+ * Finds tasks that keep exiting with 0. Suggests no command, because another restart condition would stop periodic
  * work.
  */
 export const earlyExit: ServiceRule = (view) => {
@@ -22,7 +22,10 @@ export const earlyExit: ServiceRule = (view) => {
   };
 };
 
-/** Finds tasks that keep ending while a short task history hides how. Only a wait sees them. */
+/**
+ * Finds tasks that keep ending while a low task history limit hides their exit status. Only a deployment wait sees such
+ * tasks.
+ */
 export const prunedEnds: ServiceRule = (view) => {
   const found = failuresBy('pruned', view);
   return (
@@ -38,7 +41,9 @@ export const prunedEnds: ServiceRule = (view) => {
   );
 };
 
-/** Notes quick repeats. They are probably intended, but a server that daemonizes looks the same. */
+/**
+ * Reports tasks that repeat quickly, as a note. That is probably intended, but a server that daemonizes looks the same.
+ */
 function repeats({ service, name, slots }: ServiceView): Symptom | undefined {
   const quick = slots.some(({ current, tasks: [, last] }) => {
     return (

@@ -6,7 +6,10 @@ import { isJob, runsNow, stateSince, tasksByService } from '../observation';
 import { peersNamedIn } from '../peers';
 import type { ServiceView, Symptom } from '../slots';
 
-/** Adds the restart to the symptom of a task that the swarm has given up. Removing the cause alone starts nothing. */
+/**
+ * Adds the advice to force a restart if the swarm has stopped restarting a task. Removing the cause alone would start
+ * no new task.
+ */
 export function withRestart(view: ServiceView, symptom: Symptom): Symptom {
   const last = view.slots.find(
     ({ current, failures }) => current.DesiredState === 'shutdown' && failures[0] === current,
@@ -30,7 +33,10 @@ export function withRestart(view: ServiceView, symptom: Symptom): Symptom {
     : { ...symptom, fix, command };
 }
 
-/** Returns the services that a crashed task's settings or log name, and whose tasks all started after its attempt. */
+/**
+ * Returns the services that a crashed task's settings or log mention, and whose tasks all started after the crashed
+ * task.
+ */
 function returnedPeers(last: Task, { service, swarm }: ServiceView): Service[] {
   if (!last.Status.ContainerStatus?.ContainerID || last.Status.ContainerStatus.ExitCode === 137) return [];
   const { Env, Command, Args } = last.Spec.ContainerSpec ?? {};

@@ -78,7 +78,7 @@ export const runsNowhere: ServiceRule = (view) => {
   const unmet = constraints.find((constraint) => !nodes.some((node) => meets([constraint], node))) ?? constraints[0]!;
   return {
     ...cause,
-    // Stacks often bring one agent for each platform.
+    // A platform constraint is only a note, because stacks often include one agent for each platform.
     severity:
       isJob(service) || constraints.some((constraint) => constraint.includes('node.platform.')) ? 'note' : 'warning',
     reason: say('no node meets {0}', constraints.join(', ')),

@@ -85,7 +85,10 @@ const startedByImage = once(({ tasks = [] }: Observation) =>
   groupBy(tasks.filter(hadContainer), ({ Spec }) => Spec.ContainerSpec?.Image),
 );
 
-/** Explains a failed pull. The engine reports "No such image" for any, so only other evidence can clear the name. */
+/**
+ * Explains a failed pull. The engine reports "No such image" for every pull error, so only other evidence can show that
+ * the name is right.
+ */
 function missingImage(task: Task, nodes: string, view: ServiceView): Omit<Symptom, 'severity' | 'evidence'> {
   const { name, swarm } = view;
   const image = task.Spec.ContainerSpec?.Image ?? '';
@@ -144,7 +147,10 @@ function nameFix(image: string, fix: Message, view: ServiceView): Advice {
     : changeFix(view, fix, { flags: '--with-registry-auth --image IMAGE', key: 'image' });
 }
 
-/** Names the interface that a crashed engine has left. It is called after the VXLAN ID and the network that had it. */
+/**
+ * Advises deleting the VXLAN interface that a crashed engine left behind. The interface's name consists of the VXLAN ID
+ * and the network's ID.
+ */
 function vxlanFix({ Status, NetworksAttachments }: Task, nodes: string, { networks = [] }: Observation): Advice {
   const subnet = /join failed for "([^"]+)"/.exec(Status.Err ?? '')?.[1] ?? '';
   const attached = new Set(NetworksAttachments?.map(({ Network }) => Network.ID));

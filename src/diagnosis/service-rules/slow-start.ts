@@ -11,7 +11,10 @@ import { checkOf, healthCommandOf } from './unhealthy';
 
 const hour = 60 * minute;
 
-/** Returns the milliseconds that a task may stay in its state. The start period counts, but the limit is one day. */
+/**
+ * Returns the milliseconds that a starting task may stay in its state. Includes the health check's start period, up to
+ * one day.
+ */
 function allowanceOf(task: Task): { readonly warning: number; readonly error: number } {
   const delay = task.Status.State === 'ready' ? restartDelayOf(task) : 0;
   const check = task.Status.State === 'starting' ? (healthCheckTimes(task)?.latest ?? 0) : 0;

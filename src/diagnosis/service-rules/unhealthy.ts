@@ -32,7 +32,10 @@ export const unhealthy: ServiceRule = (view) => {
   };
 };
 
-/** With the restart condition `on-failure`, a server that exits with 0 when it is stopped never comes back. */
+/**
+ * Finds a server that exited with 0 when it was stopped as unhealthy. With the restart condition `on-failure`, the
+ * swarm never restarts it.
+ */
 function stoppedForGood({ service, slots, wanted, swarm }: ServiceView) {
   if (isJob(service) || isLabelledOneShot(service)) return undefined;
   const last = slots.find(

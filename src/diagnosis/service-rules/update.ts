@@ -47,7 +47,7 @@ const hasCompleted = ({ service, slots }: ServiceView): boolean =>
 
 const hasFailed = ({ Status }: Task): boolean => Status.State === 'failed' || Status.State === 'rejected';
 
-/** Explains the end of an update's task. Such a task doesn't wait for a restart delay. */
+/** Explains why a task of an update ended. Such a task starts without a restart delay. */
 function whyEnded(task: Task, swarm: Observation): Message[] {
   const isClean = task.Status.State === 'complete';
   const evidence = evidenceOf(task, swarm);

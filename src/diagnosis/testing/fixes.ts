@@ -1,4 +1,5 @@
-// A swarm with a shell, and a site with a volume, digests and a proxy that a fix could harm.
+// Test helpers for suggested fixes: a swarm with a shell, and a site whose volume, digests and proxy a bad fix could
+// harm.
 import { expect, onTestFinished } from 'vitest';
 import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
@@ -42,7 +43,7 @@ export async function swarmWithShell(managers = 1, start?: number) {
 }
 export type Swarm = Awaited<ReturnType<typeof swarmWithShell>>;
 
-/** A script, a number of seconds to pass, or a callback. */
+/** A test step: a shell script, a number of seconds to wait, or a callback. */
 export type Step = string | number | ((swarm: Swarm) => Promise<unknown>);
 
 export interface Case {

@@ -35,7 +35,7 @@ const specOf = (
   ...rest,
 });
 
-/** A simulated swarm of three nodes for one test. Its time passes only when the test says so. */
+/** Opens a simulated swarm of three nodes for one test. Its clock advances only when the test asks. */
 export async function testSwarm(config: Partial<ClusterConfig> = {}) {
   const simulation = await openSimulation({ host: nodeTimers, config, paused: true });
   onTestFinished(() => simulation.close());

@@ -89,7 +89,10 @@ export function taskOf(
   };
 }
 
-/** One task of a slot: the seconds for which it starts and runs, and its end. Without `runs`, it never ends. */
+/**
+ * One task in a test timeline: the seconds that it takes to start and that it runs, and how it ends. Without `runs`, it
+ * never ends.
+ */
 export interface Attempt {
   readonly starts?: number;
   readonly runs?: number;

@@ -92,7 +92,7 @@ export function* checkStacksInSteps(
     const report = new Report();
     const hasStrayCharacters = checkStrayCharacters(view, report);
     if (!hasStrayCharacters) checkRefusals(view, report);
-    // An ignore comment can't silence the findings so far, because Docker refuses such a file.
+    // An ignore comment can't silence the findings reported up to here, because Docker refuses such a file.
     const refusals = report.found.length;
     // The rules skip a file with syntax errors, because a partly parsed file would mislead them.
     const isReadable = !hasStrayCharacters && view.loaded.problems.every(({ kind }) => kind !== 'syntax');

@@ -32,7 +32,7 @@ function valueEdit(text: string, start: number, end: number, value: string): Tex
     : { start, end, text: `  ${value}` };
 }
 
-/** Returns edits that delete an entry of a mapping or list, including the lines that it has to itself. */
+/** Returns edits that delete an entry of a mapping or list, including any lines that hold nothing else. */
 export function removal(document: SourceDocument, path: Path): TextEdit[] {
   const { text } = document;
   const { key, value } = document.locate(path);

@@ -25,7 +25,8 @@ export function groupDiagnostics(found: readonly Diagnostic[]): MergedDiagnostic
 }
 
 /**
- * Codes whose message values are part of the cause: two unknown keys stay separate, whereas two missing files merge.
+ * The codes for which findings with different message values stay separate: two unknown keys don't merge, whereas two
+ * missing files do.
  */
 const quotingReason: ReadonlySet<string> = new Set<PageCode>([
   'yaml-syntax',

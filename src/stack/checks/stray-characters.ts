@@ -8,7 +8,7 @@ import type { Range } from '../yaml/values';
 export interface StrayCharacters {
   readonly message: Message;
   readonly places: readonly [Range, ...Range[]];
-  /** The quick fix's title, and the replacement for each place. */
+  /** The quick fix's title, and the text that replaces each stray character. */
   readonly mend?: readonly [title: Message, text: string];
 }
 
@@ -21,8 +21,8 @@ const outerSpaces = /[\u00a0\u2007\u202f](?:(?<![^\s:,[{-].)|(?![^\s,\]}#]))/g;
 const quotesAndComments = /"[^"\\\n]*(?:\\.[^"\\\n]*)*"|'[^'\n]*'|(?<![^ \t\n])#.*/g;
 
 /**
- * Finds Markdown fences, no-break spaces or tabs in a file that is refused. `syntax` is its syntax error. A file with
- * no-break spaces may have none: it parses, but with other keys than it appears to have.
+ * Finds Markdown fences, no-break spaces or tabs in a refused file. `syntax` is the file's syntax error, if any: a file
+ * with no-break spaces may parse, but with different keys than it appears to have.
  */
 export function strayCharacters(
   text: string,

@@ -62,7 +62,7 @@ export const commonCasts: Casts = new Map([
   ]),
 ]);
 
-/** Returns the cast for a path. The second segment is an object's name, as is the fourth under `ulimits`. */
+/** Returns the cast for a path. The second segment is a user-chosen name, and so is the fourth under `ulimits`. */
 export function castAt(casts: Casts, path: Path): Cast | undefined {
   const isName = (index: number) => index === 1 || (index === 3 && path[2] === 'ulimits');
   return casts.get(placeText(path.map((part, index) => (typeof part === 'string' && isName(index) ? '*' : part))));

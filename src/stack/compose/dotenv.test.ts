@@ -1,4 +1,4 @@
-// biome-ignore-all lint/suspicious/noTemplateCurlyInString: files of variables write them so
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: .env files use this syntax for variables
 import { expect, it, vi } from 'vitest';
 import { parseEnvFile } from '../../formats/env-file';
 import { parseDotEnv, readDotEnv } from './dotenv';

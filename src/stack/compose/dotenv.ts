@@ -54,7 +54,7 @@ const quoteAdvice = 'if its dollar sign is meant literally, put the value in sin
 function expanded(value: string, lookup: Lookup, line: number, subject: string, unset: OnUnset): string {
   let bare: Set<string> | undefined;
   const bareNames = () => (bare ??= new Set(value.match(/(?<=\$)\w+/g)));
-  // Only `${UPPER_CASE}` is surely meant as a variable.
+  // Only the form `${UPPER_CASE}` is certainly a variable, and not part of a password.
   const isReference = (name: string) => isSureName(name) && name === name.toUpperCase() && !bareNames().has(name);
   const usesUnset = `${subject} uses a variable that isn't set; ${quoteAdvice}`;
   try {
@@ -93,7 +93,10 @@ function read(text: string, lookup: Lookup, result: Record<string, string>, unse
     if (found) skipTo(pattern.lastIndex);
     return found;
   };
-  /** The line on which the last quoted value ended. If it lacks its own quote, the rest of that line is a value. */
+  /**
+   * The line on which the last quoted value ended. If that value lacked its closing quote, the rest of this line
+   * belongs to another value.
+   */
   let quotedUntil = 0;
   while (at < source.length) {
     if (take(blankOrComment)) continue;

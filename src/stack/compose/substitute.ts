@@ -15,7 +15,7 @@ export class MissingVariable extends Error {
 }
 
 const expression = /^([_a-z][_a-z0-9]*)(?:(:?[-+?])([\s\S]*))?$/i;
-/** Each level of nesting reads its text again, so the limit keeps the cost linear. */
+/** The deepest allowed nesting. Each level reads its text again, so the limit keeps the cost linear. */
 const maxDepth = 100;
 const plainName = /[_a-z][_a-z0-9]*/iy;
 

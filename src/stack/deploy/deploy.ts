@@ -32,8 +32,8 @@ export interface DeployOptions {
   /** Removes the stack's services that are missing from the file. */
   readonly prune?: boolean;
   /**
-   * If true, nodes create missing bind mount folders; Docker has no such option. If `false`, services deployed with the
-   * option keep it, so that their tasks aren't replaced.
+   * If true, nodes create missing bind mount folders; Docker has no such option. If `false`, services that were
+   * deployed with the option keep it, so that their tasks aren't replaced.
    */
   readonly createsFolders?: boolean;
   /** The policy for querying the registry for an image's digest. */

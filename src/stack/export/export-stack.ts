@@ -90,7 +90,9 @@ function describeStack({ services = [], networks = [], configs = [] }: ClusterVi
   return { config, own, ids };
 }
 
-/** Returns the file of `exportStack`, without the costly search for its differences from the specs. */
+/**
+ * Returns the same configuration as `exportStack`, but skips the costly search for fields that the file can't express.
+ */
 export const exportConfig = (cluster: ClusterView, stack: string): ComposeConfig =>
   omitDefaults(describeStack(cluster, stack).config);
 
@@ -125,7 +127,8 @@ function lostFields(
 ): string[] {
   const name = shortName(stack, spec.Name);
   const back = wantedSpec(name, config, stack);
-  // A stack adds each service's name as an alias, which is harmless if the original lacked it.
+  // A deployment adds each service's name as a network alias. That difference is harmless if the original spec lacked
+  // the alias.
   const own = spec.TaskTemplate.Networks?.some(({ Aliases }) => Aliases?.includes(name));
   const Networks = back.TaskTemplate.Networks!.map((attachment) =>
     own ? attachment : { ...attachment, Aliases: attachment.Aliases?.filter((alias) => alias !== name) },

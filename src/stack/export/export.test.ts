@@ -26,7 +26,7 @@ const files = [
 const silent = () => {};
 
 const word = fc.oneof(
-  // biome-ignore lint/suspicious/noTemplateCurlyInString: it must not be read as a variable
+  // biome-ignore lint/suspicious/noTemplateCurlyInString: the export must escape this text
   fc.constantFrom('$HOME', '${A:-b}', '1.10', 'yes', '0x1F', 'a: b', '- #', '', ' x', '12:30'),
   fc.string(),
 );

@@ -56,7 +56,7 @@ function neighbours(text: string, offset: number): Set<string> {
       if (/^\s*(#|$)/.test(line)) continue;
       if (indentOf(line) < indent) break;
       const isFirstOfItem = /^ *- /.test(line);
-      if (isFirstOfItem && step > 0 && indentOf(line) === indent) break; // the next list item starts
+      if (isFirstOfItem && step > 0 && indentOf(line) === indent) break; // Stop at the start of the next list item.
       const key = indentOf(line) === indent && /^[ -]*([\w-]+):/.exec(line)?.[1];
       if (key) found.add(key);
       if (isFirstOfItem && indentOf(line) === indent) break;

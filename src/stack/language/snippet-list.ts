@@ -1,4 +1,4 @@
-// biome-ignore-all lint/suspicious/noTemplateCurlyInString: snippets write their fields so
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: snippets use this syntax for placeholders
 import type { Message } from '../checks/diagnostic';
 import { say } from '../checks/diagnostic';
 

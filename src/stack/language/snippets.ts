@@ -18,7 +18,7 @@ export interface PlacedSnippet {
 
 type Mapping = Readonly<Record<string, unknown>>;
 
-/** A placeholder key that replaces the typed word, so that the file parses. */
+/** A placeholder key that replaces the half-typed text, so that the file parses. */
 const cursorKey = 'x-cursor';
 const composeKey = /^(version|name|include|services|networks|volumes|secrets|configs|x-.*)$/;
 
@@ -50,7 +50,8 @@ export function stackSnippets(text: string, offset: number, isStack: boolean): P
     if (!uses || names(uses.section).length > 0) return [placed];
     const declaration = declare(text, offset, uses, uses.section in file);
     if (declaration?.offset !== offset) return declaration ? [{ ...placed, declaration }] : [];
-    // The declaration joins the body if the file ends at the cursor, since a second edit there would move the cursor.
+    // If the file ends at the cursor, append the declaration to the snippet's body, since a second edit there would
+    // move the cursor.
     const before = text.slice(text.lastIndexOf('\n', cursor.start - 1) + 1, cursor.start);
     const level = /^( +)[^\s#]/m.exec(text)?.[1] ?? '  ';
     const body = lines.join(`\n${before}`).replaceAll('\t', level);
@@ -68,7 +69,7 @@ function read(text: string): Mapping | undefined {
 }
 
 /**
- * Returns a snippet's lines for a position. One level above the snippet's own level, they include the missing parent
+ * Returns a snippet's lines for a position in the file. If the position is one level too high, adds the missing parent
  * key.
  */
 function linesAt(place: readonly string[], { under, lines }: StackSnippet): readonly string[] | undefined {

@@ -163,7 +163,7 @@ class OccurrenceCollector {
     const target = found.find(({ network }) => own.includes(network)) ?? found[0];
     if (!target) return;
     const name = target.kind === 'service' ? target.service : target.called;
-    // The name itself is in the middle of `tasks.db.back`, and at the end of `shop_db`.
+    // Locate the service's name, which is in the middle of `tasks.db.back`, and at the end of `shop_db`.
     const before = (/^tasks\./i.exec(host)?.[0].length ?? 0) + target.called.length - name.length;
     const offset = text.offset + start + before;
     const kind = target.kind === 'service' ? 'service' : 'alias';

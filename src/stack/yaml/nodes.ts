@@ -4,7 +4,7 @@ import type { Range } from './values';
 export type Node = Scalar | List | Mapping | Alias;
 
 interface NodeBase {
-  /** The node's range, or undefined if only the thorough parser can determine it. */
+  /** The node's range, or undefined if only the slow, error-tolerant parser can determine it. */
   readonly range: Range | undefined;
   readonly anchor?: string | undefined;
 }

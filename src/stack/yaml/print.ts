@@ -58,7 +58,7 @@ function goScalar(value: number | bigint | boolean | null): string {
 const oldBooleans = /^(y|Y|yes|Yes|YES|on|On|ON|n|N|no|No|NO|off|Off|OFF)$/;
 const baseSixty = /^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$/;
 const indicator = /^(?:[#,[\]{}&*!|>'"%@`]|[?:-](?:\s|$)|---|\.\.\.)|:(?:\s|$)|\s#/;
-// biome-ignore lint/suspicious/noControlCharactersInRegex: these are what cannot stand in plain text
+// biome-ignore lint/suspicious/noControlCharactersInRegex: a plain YAML scalar cannot contain these characters
 const unprintable = /[\x00-\x08\x0b-\x1f\x7f-\x84\x86-\x9f\ufeff\ud800-\udfff\ufffe\uffff]/u;
 
 function scalar(value: string, indent: string): string {

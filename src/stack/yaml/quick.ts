@@ -8,7 +8,7 @@ const { ALIAS, DOCUMENT, MAPPING, POP, SCALAR, SEQUENCE } = EVENT_ID;
 const { DOUBLE_QUOTED, PLAIN, SINGLE_QUOTED } = SCALAR_STYLE;
 
 /**
- * Parses valid YAML several times faster than the thorough parser. Returns undefined if the text needs the thorough
+ * Parses valid YAML several times faster than `parseThoroughly`. Returns undefined if the text needs that slower
  * parser.
  */
 export function readQuickly(text: string): { readonly root: Node | null } | undefined {

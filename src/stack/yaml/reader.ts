@@ -69,7 +69,7 @@ export class ValueReader {
     return this.value.map((item, index) => new ValueReader(this.document, [...this.path, index], item));
   }
 
-  /** The scalar as a string without outer blanks, or an empty string for a mapping or list. */
+  /** The scalar as a trimmed string, or an empty string for a mapping or list. */
   get #plain(): string {
     return typeof this.value === 'object' ? '' : String(this.value ?? '').trim();
   }
@@ -116,7 +116,7 @@ export class ValueReader {
     return new ValueReader(this.document, this.path, { name, ...(this.value as YamlMap | null) });
   }
 
-  /** Returns the word that the value is, in any case: `docker node ls` prints `Ready` and `Drain`. */
+  /** Returns the keyword that the value matches, ignoring case, because `docker node ls` prints `Ready` and `Drain`. */
   oneOf<T extends string>(...words: T[]): T {
     const text = (typeof this.value === 'number' ? this.#written() : this.#plain).toLowerCase();
     const found = words.find((word) => word.toLowerCase() === text);

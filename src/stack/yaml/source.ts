@@ -44,7 +44,9 @@ export class SourceDocument {
   readonly #evaluator: YamlEvaluator;
   #thorough: SourceDocument | undefined;
 
-  /** Without `parsed`, tries the quick parser first, and uses the thorough parser only if the text has errors. */
+  /**
+   * Without `parsed`, tries the fast parser first, and uses the slow, error-tolerant one only if the text has errors.
+   */
   constructor(
     readonly text: string,
     parsed?: Parsed,
@@ -53,7 +55,7 @@ export class SourceDocument {
     const quick = parsed || character ? undefined : readQuickly(text);
     if (quick) {
       const evaluator = new YamlEvaluator(quick.root);
-      // Excessive aliasing is reported at once, since the thorough parser would take many seconds to confirm it.
+      // Excessive aliasing is reported at once, since the slow parser would take many seconds to confirm it.
       const { faults, duplicates } = evaluator;
       const isTooLarge = faults[0]?.message === tooLarge && faults.every(({ node }) => node?.range);
       if (duplicates.length === 0 && (faults.length === 0 || isTooLarge)) {
@@ -112,7 +114,7 @@ export class SourceDocument {
     return { value: rangeOf(node), ...(key && { key: rangeOf(key) }), verbatim: this.#verbatim(node) };
   }
 
-  /** Returns this document parsed by the thorough parser, which knows every position. */
+  /** Returns this document parsed again by `parseThoroughly`, which records every position. */
   #thoroughly(): SourceDocument {
     this.#thorough ??= new SourceDocument(this.text, finish(parseThoroughly(this.text)));
     return this.#thorough;

@@ -90,7 +90,7 @@ function plainScalarBefore(text: string, offset: number): number | undefined {
   return value === '' || /^["'[{&*!|>#]|\s#|:$/.test(value) ? undefined : start + key.length;
 }
 
-/** Returns true if a word starts in the key column of an enclosing mapping, and so must be a key. */
+/** Returns true if a token starts in the key column of an enclosing mapping, and so must be a key. */
 function isKeyOfBlock(text: string, offset: number): boolean {
   const start = text.lastIndexOf('\n', offset - 1) + 1;
   const blocks = openBlocks(text.slice(0, start).split('\n').slice(0, -1));
@@ -126,7 +126,7 @@ function blockError(text: string, offset: number): { words: string; at: number }
   const at = offset + text.slice(offset).search(/\S|$/);
   const start = text.lastIndexOf('\n', at - 1) + 1;
   const lines = text.slice(0, start).split('\n').slice(0, -1);
-  // The line's first word decides which blocks are still open.
+  // The indentation of the line's first token decides which blocks are still open.
   const column = text.slice(start, at).search(/\S/);
   const blocks = openBlocks(lines).filter((open) => open.column <= (column < 0 ? at - start : column));
   if (column >= 0) addBlocks(text.slice(start, at), lines.length, blocks);

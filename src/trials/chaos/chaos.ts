@@ -14,7 +14,10 @@ import { findProbes, runProbes } from './probes';
 
 /** The limits beyond which a chaos run fails. */
 export interface ChaosLimits {
-  /** The longest time that a service may be below its replicas, and without any task, in milliseconds. */
+  /**
+   * The longest time, in milliseconds, that a service may run fewer tasks than it wants (`below`), or none at all
+   * (`down`).
+   */
   readonly below: number;
   readonly down: number;
   /** The share of lookups and requests that may fail, from 0 to 1. */
@@ -46,7 +49,7 @@ interface ServiceAvailability {
   readonly service: string;
   readonly wanted: number;
   readonly lowest: number;
-  /** The total time below the replicas, its longest stretch, and the longest stretch without any task. */
+  /** The total time with fewer tasks than wanted, the longest such period, and the longest period without any task. */
   readonly below: number;
   readonly longest: number;
   readonly down: number;
@@ -58,7 +61,7 @@ export type Violation =
   | { readonly kind: 'name' | 'request'; readonly probe: Probe; readonly allowed: number }
   | { readonly kind: 'update'; readonly service: string; readonly state: string }
   | { readonly kind: 'lost'; readonly service: string; readonly why: string }
-  /** The service was sick before any fault, so nothing else is reported for it. */
+  /** The service was already failing before any fault was injected, so nothing else is reported for it. */
   | { readonly kind: 'ill'; readonly service: string; readonly why: string };
 
 export interface ChaosReport {
@@ -79,8 +82,8 @@ const updatePause = [180_000, 600_000] as const;
 const recovery = 10 * 60_000;
 
 /**
- * Injects random faults and forced updates into a settled trial, heals everything, and reports the effects. `recorder`
- * must have observed the trial from its start. The same seed and cluster give the same report.
+ * Injects random faults and forced updates into a settled trial cluster, removes all faults, and reports the effects.
+ * `recorder` must have observed the trial from its start. The same seed and cluster give the same report.
  */
 export async function runChaos(
   trial: TrialCluster,

@@ -2,10 +2,10 @@ import type { LabContainer, LabFaultRequest, LabNode, LabPlane } from '../../api
 import type { Random } from '../../simulation/runtime';
 
 export interface FaultTargets {
-  /** All machines except the first, whose manager the run queries. */
+  /** The machines that may get a fault: all except the first, whose manager the chaos run queries. */
   readonly nodes: readonly LabNode[];
   readonly containers: readonly LabContainer[];
-  /** The nodes that already have a fault. A run with too many broken nodes would show nothing. */
+  /** The nodes that already have a fault. A run with too many broken nodes would prove nothing. */
   readonly broken: ReadonlySet<string>;
 }
 

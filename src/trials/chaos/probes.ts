@@ -93,7 +93,8 @@ export async function runProbes(client: EngineClient, probes: readonly Probe[], 
   const asker = await probeSourcesOf(client);
   for (const probe of probes) {
     const good = await isAnswered(client, probe, asker, round);
-    // A probe without a running sender doesn't count: the service is reported as below its replicas instead.
+    // Skip a probe whose sending service has no running task. That service is reported for its missing replicas
+    // instead.
     if (good === undefined) continue;
     probe.asked++;
     if (!good) probe.failed++;

@@ -47,7 +47,10 @@ export interface ChaosResult extends ChaosReport {
   readonly assumedImages?: readonly string[];
 }
 
-/** Runs chaos on a copy of a cluster, or on a stack alone. Rejects with the engine's error if the stack is refused. */
+/**
+ * Runs a chaos test on a copy of a cluster, or on a stack alone. Rejects with the engine's error if the stack is
+ * refused.
+ */
 export async function tryChaos(subject: ChaosTarget, options: ChaosOptions): Promise<ChaosResult> {
   const { stack, host, profile, images, missing } = subject;
   if (missing && isMissing(missing)) throw new Error(missingText(missing));

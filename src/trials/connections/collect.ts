@@ -10,7 +10,7 @@ import { keyOf } from './connection';
 import type { SwarmNames } from './names';
 
 export interface Declared extends Connection {
-  /** True if the service may not connect to this name at all, so that a failure would be a guess. */
+  /** True if the service may never connect to this name, so that reporting a failure would be a guess. */
   readonly isDoubtful?: boolean;
   readonly isUdp?: boolean;
   readonly backend?: Backend;
@@ -18,7 +18,7 @@ export interface Declared extends Connection {
 
 const isOwnHost = (host: string): boolean => /^(?:localhost$|127\.|0\.0\.0\.0$)|\.localhost$/i.test(host);
 
-/** Returns a service's connections, each once. `earlier` holds the names from before a change. */
+/** Returns a service's connections without duplicates. `earlier` holds the swarm's names from before a change. */
 export function connectionsOf(
   service: Service,
   names: SwarmNames,
@@ -61,7 +61,7 @@ const routerLabel = /^traefik\.(?:(?:http|tcp|udp)\.routers\.([^.]+)\.|(?:([\w-]
 function routesOf({ Spec: { Name, Labels = {} } }: Service): Declared[] {
   const labels = Object.keys(Labels).filter((label) => /^traefik\./i.test(label));
   if (labels.some((label) => /^traefik\.enable$/i.test(label) && !/^(?:1|t|true)$/i.test(Labels[label]!))) return [];
-  // The rule stands for its router, so it comes first.
+  // Sort a router's `rule` label first, so that it is the label that messages cite for the router.
   labels.sort((a, b) => Number(/\.rule$/i.test(b)) - Number(/\.rule$/i.test(a)));
   return labels.flatMap((label): Declared[] => {
     const match = routerLabel.exec(label);
@@ -75,7 +75,7 @@ const schemePorts: Readonly<Record<string, number>> = {
   ...{ postgres: 5432, postgresql: 5432 },
 };
 
-/** Matches variables that a build puts into pages, or that name a server's own address. */
+/** Matches variables that a frontend build embeds in web pages, or that hold a server's own address. */
 const passiveKey = /^(?:REACT_APP|VUE_APP|VITE|GATSBY)_|listen|bind/i;
 const databases = /^(?:docker\.io\/)?(?:library\/)?(?:mariadb|memcached|mongo|mysql|postgres|redis)(?:[:@]|$)/;
 /** Matches the start of a shell command that only prints or edits its arguments. */
@@ -90,7 +90,7 @@ function referencesOf(service: Service, names: SwarmNames, earlier: SwarmNames |
     texts.push(textOf('command', '', word, before));
     before += `${word} `;
   }
-  // A file of variables often goes to all services, but a database reads none that name other servers.
+  // An env file is often shared by all services, but a database ignores the variables that name other servers.
   const isDatabase =
     databases.test(Image) && !Command?.length && /^(?:-|$|postgres$|\w+d$|redis-server$)/.test(Args?.[0] ?? '');
   const known = {
@@ -122,7 +122,10 @@ const textOf = (place: ServiceText['place'], key: string, text: string, before =
   ...{ path: [], offset: 0 },
 });
 
-/** Returns the port beside a name, else in the matching variable (`DB_PORT` for `DB_HOST`), else of the scheme. */
+/**
+ * Returns the port written after a host name, or else that of the matching variable (`DB_PORT` for `DB_HOST`), or else
+ * the URL scheme's default.
+ */
 function portOf(
   { in: { key }, port, scheme = '' }: Reference,
   variables: ReadonlyMap<string, string | undefined>,
@@ -130,7 +133,7 @@ function portOf(
   const sibling = key.replace(/(?:host(?:name)?|addr(?:ess)?|server|ur[il])$/i, (word) =>
     word === word.toLowerCase() ? 'port' : 'PORT',
   );
-  // A bare PORT is the service's own.
+  // A variable named just PORT holds the service's own port.
   const given = sibling !== key && sibling.length > 'port'.length ? variables.get(sibling) : undefined;
   const number = port ?? Number(given ?? (Object.hasOwn(schemePorts, scheme) && schemePorts[scheme]));
   return Number.isInteger(number) && number > 0 && number < 65_536 ? number : undefined;

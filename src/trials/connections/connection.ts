@@ -6,9 +6,9 @@ export interface Connection {
   readonly kind: 'port' | 'route' | 'upstream' | 'reference';
   /** The full name of the service that declares the connection. */
   readonly service: string;
-  /** The variable, label or file that declares it, or `command` or `ports`. */
+  /** The variable, label or file that declares the connection, or `command` or `ports`. */
   readonly declaredAt: string;
-  /** The name that the client asks for. A port and a route have their service's name. */
+  /** The host name that the client connects to. For a published port or a route, this is the service's own name. */
   readonly host: string;
   /** The port that the client connects to, if it is declared. For a published port, this is the port on the nodes. */
   readonly port?: number | undefined;
@@ -20,7 +20,7 @@ export interface Connection {
 
 export type Result = 'works' | 'fails' | 'not checked';
 
-/** A question for the DNS panel. `from` is a service's full name. */
+/** A query that shows a connection in the DNS panel. `from` is a service's full name. */
 export interface ConnectionQuestion {
   readonly from: string;
   readonly name: string;
@@ -31,14 +31,14 @@ export interface Outcome {
   readonly result: Result;
   /** The kind of cause: one of `lab trace`, a code of `check`, `no-task`, `no-way-out`, `stale-alias` or `proxy-error`. */
   readonly code?: string | undefined;
-  /** The cause of a failure, the reason for "not checked", or a remark on a connection that works. */
+  /** The cause of a failure, the reason for "not checked", or a note about a working connection. */
   readonly cause?: Message;
   readonly fix?: Message | undefined;
   /** True if only the name and the network were tried, because the server's ports are unknown. */
   readonly isPartial?: boolean | undefined;
-  /** The services that the connection leads to, or is meant to. */
+  /** The services that the connection reaches, or is meant to reach. */
   readonly leadsTo?: readonly string[] | undefined;
-  /** Absent if a request from a container can't show the outcome. */
+  /** The query for the DNS panel. Absent if a request from a container can't show the outcome. */
   readonly question?: ConnectionQuestion | undefined;
 }
 
@@ -47,6 +47,9 @@ export interface TriedConnection extends Connection, Outcome {
   readonly before?: Result | undefined;
 }
 
-/** Identifies a connection before and after a change. Lines of a file move, so the place doesn't count. */
+/**
+ * Returns a key that identifies a connection before and after a change. It omits the place of declaration, because line
+ * numbers shift.
+ */
 export const keyOf = ({ kind, service, host, port, targetPort, router }: Connection): string =>
   [kind, service, host.toLowerCase(), port, targetPort, router].join(' ');

@@ -31,11 +31,11 @@ export class CopyView {
   readonly #owners = new Map<string, string>();
   readonly running: readonly RunningTask[];
 
-  /** The outcomes of the names that have worked, by their way. */
+  /** A cache of successful connections, keyed by the client's node and networks and by the target. */
   readonly successes = new Map<string, Outcome>();
   #routers: readonly Router[] | undefined;
 
-  /** `earlier` is the view from before a change. */
+  /** Indexes a trial cluster. `earlier` is the index from before a change. */
   constructor(
     readonly trial: TrialCluster,
     readonly earlier?: CopyView,
@@ -61,7 +61,7 @@ export class CopyView {
         if (store.get('network', networkID)) this.#owners.set(hostOf(address), service);
   }
 
-  /** Returns a service that the copy has. */
+  /** Returns a service by name. The service must exist in the copy. */
   service(name: string): Service {
     return this.services.get(name)!;
   }
@@ -70,7 +70,7 @@ export class CopyView {
     return attachmentsOf(service).flatMap(({ Target = '' }) => this.trial.swarm.store.get('network', Target) ?? []);
   }
 
-  /** Returns a proxy's imitation, which otherwise starts with its first request. */
+  /** Returns the imitated proxy server in a service's first task, and starts it if it hasn't had a request yet. */
   proxyOf(service: string): Server | undefined {
     const [task] = this.tasksOf(service);
     if (!/^(?:nginx|haproxy|caddy|traefik)/.test(task?.container.definition.behaviour.site ?? '')) return undefined;
@@ -79,7 +79,7 @@ export class CopyView {
     return task!.container.site;
   }
 
-  /** The proxies that route by labels, and whose settings are known. */
+  /** The proxies that take their routes from labels, and whose configuration is known. */
   get routers(): readonly Router[] {
     this.#routers ??= [...this.#running].flatMap(([service, [task]]) => {
       const lookUp = this.proxyOf(service)?.labelRoutes?.();

@@ -2,7 +2,7 @@ import type { Service } from '../../api';
 import { attachmentsOf, stackOf } from '../../diagnosis/observation';
 import { bareName } from '../../stack/checks/discovery/names';
 
-/** An index of the names that the services' specs give them: full names, aliases and host names. */
+/** An index of the DNS names in the services' specs: full names, aliases and host names. */
 export class SwarmNames {
   /** Services by `SCOPE NAME`. The scope is a network's ID, a stack's name after a slash, or empty for a full name. */
   readonly #owners = new Map<string, Service[]>();
@@ -45,13 +45,16 @@ export class SwarmNames {
     return this.#routed.has(`\`${host.toLowerCase()}\``);
   }
 
-  /** Returns the services that a client means: those on its networks, else of its stack, else with that full name. */
+  /**
+   * Returns the services that a client probably means by a host name: those on its networks, or else in its stack, or
+   * else with that full name.
+   */
   meant(client: Service, host: string): readonly Service[] {
     const near = this.near(client, host);
     if (near.length > 0) return near;
     const name = bareName(host);
     const far = this.#owners.get(`/${stackOf(client)} ${name}`) ?? this.#owners.get(` ${name}`);
-    // Public names have no underscore, so `db.shop_back` ends in a network's name.
+    // Public DNS names have no underscore, so the last part of `db.shop_back` must be a network's name.
     const short = /^(.+)\.[^.]*_[^.]*$/.exec(name)?.[1];
     return far ?? (short ? this.meant(client, short) : []);
   }

@@ -1,4 +1,4 @@
-// Chooses the services of a running swarm that a small copy needs, and holds the copy's results against the swarm.
+// Chooses the services of a running swarm that a small copy needs, and verifies the copy's results against that swarm.
 import type { Config, Service, ServiceSpec, Task } from '../../api';
 import { attachmentsOf, isRunning } from '../../diagnosis/observation';
 import { replicasOf } from '../../diagnosis/slots';
@@ -12,7 +12,7 @@ import type { TriedConnection } from './connection';
 import { SwarmNames } from './names';
 import { idle, notChecked } from './outcomes';
 
-/** The size of the copy. Connections that need further services are "not checked". */
+/** The most services in a copy. Connections that need further services are reported as "not checked". */
 export const maxCopiedServices = 100;
 
 /** The swarm that is copied. */
@@ -41,7 +41,10 @@ export class Original {
     return this.#configs.get(name);
   }
 
-  /** Chooses the services whose connections are tried, and all that those need. Sick services and suspects go first. */
+  /**
+   * Chooses the services whose connections are tried, plus the services that they need. Services with missing tasks or
+   * unknown host names come first.
+   */
   select(declared: ReadonlyMap<Service, readonly Declared[]>) {
     const isSuspect = ([service, connections]: readonly [Service, readonly Declared[]]) =>
       this.tasksOf(service).length < replicasOf(service) ||
@@ -82,7 +85,10 @@ export class Original {
     return [...hosts].flatMap((host) => [...this.names.meant(service, host), ...this.#formerOwners(service, host)]);
   }
 
-  /** Returns a service and those whose labels define the routers, services and middlewares that it names for Traefik. */
+  /**
+   * Returns a service together with the services whose labels define the Traefik routers, services and middlewares that
+   * it refers to.
+   */
   #sharersOf(service: Service): Set<Service> {
     const labelsOf = ({ Spec }: Service) =>
       Object.entries(Spec.Labels ?? {}).flatMap(([label, value]) => {
@@ -98,7 +104,8 @@ export class Original {
     const found = new Set([service]);
     for (const user of found) {
       const names = [...labelsOf(user).flatMap(({ name, uses }) => [name, ...uses]), ...this.#wordsOf(user)];
-      // Many services may repeat one definition. A few show whether it exists, and whether they agree.
+      // Many services may repeat the same Traefik definition. Three are enough to show that it exists, and whether they
+      // agree.
       for (const name of names) for (const { owner } of this.#definers.get(name)?.slice(0, 3) ?? []) found.add(owner);
     }
     return found;
@@ -113,8 +120,8 @@ export class Original {
   }
 
   /**
-   * Returns true if a client's node has known a service without a break since before its aliases changed, as a node
-   * that keeps the old aliases must (DISC-54).
+   * Returns true if a client's node may still hold a service's old aliases, because it has been on the network
+   * continuously since before they changed (DISC-54).
    */
   #keepsAliases(client: Service | undefined, service: Service | undefined): boolean {
     if (!service || !hasOtherAliases(service)) return false;
@@ -130,7 +137,10 @@ export class Original {
     );
   }
 
-  /** Withdraws a result that the original doesn't bear out: its server runs only in the copy, or an alias may be gone. */
+  /**
+   * Withdraws a result from the copy that the real swarm doesn't support: the server runs only in the copy, or an old
+   * alias may be gone.
+   */
   confirm(connection: TriedConnection): TriedConnection {
     const { service, result, code, leadsTo = [] } = connection;
     const servers = leadsTo.map((name) => this.#byName.get(name));

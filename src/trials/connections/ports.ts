@@ -1,4 +1,4 @@
-// Decides whether the simulation's answer on a container's port is evidence, or only an assumption.
+// Decides whether the simulation reliably knows if a container listens on a port, or only assumes it.
 import { assumedText } from '../../api';
 import { hiddenValue } from '../../formats/credentials';
 import { standIn } from '../../simulation/daemon/agent/stand-in';
@@ -7,10 +7,10 @@ import { configuredPorts } from '../../simulation/daemon/containers/network/answ
 import { isAssumed } from '../../simulation/daemon/containers/processes/main-process';
 import { httpRequest } from '../../simulation/unix';
 
-/** Matches the places of configuration files and start scripts. */
+/** Matches the paths of configuration files and start scripts. */
 const settingsPlace =
   /^\/etc\/|\/(?:etc|conf(?:ig)?s?|[\w-]+\.d)(?:\/|$)|\.(?:conf|cnf|ini|ya?ml|toml|properties|json|cfg|hcl|xml|sh)$/;
-/** Matches the places that hold no ports or routes, although they may lie beside the settings. */
+/** Matches paths that configure no ports or routes, although they may be next to configuration files. */
 const inertPlace =
   /(?:cert|ssl|tls|acme|letsencrypt|passwd|localtime|timezone)[^.]*$|(?:\.pem|\.crt|\.key|\.sock|acme\.json)$/;
 /** Traefik reads its ports and providers from one file. Its other files hold only routes. */
@@ -43,7 +43,7 @@ function unknownPaths({ mounts, task }: Container): string[] {
 export function hasUnknownSetup(container: Container): boolean {
   const { argv, definition } = container;
   if (definition.unknown || argv.includes(standIn)) return true;
-  // Without files, a program that isn't simulated stays unknown.
+  // A program that isn't simulated counts as unknown if the container has no files or mounts.
   if (isAssumed(container) && !container.task?.files && container.mounts.length === 0) return true;
   const paths = unknownPaths(container);
   const isTraefik = definition.behaviour.site === 'traefik';
@@ -57,7 +57,7 @@ export function hasUnknownSetup(container: Container): boolean {
   return paths.some((path) => (isTraefik ? traefikPlace : settingsPlace).test(path) || named.includes(path));
 }
 
-/** Returns true if a container's answer on a port doesn't rest on an assumption. Its setup must be known. */
+/** Returns true if a container certainly listens on a port. Call it only if `hasUnknownSetup` is false. */
 export function surelyListens(container: Container, port: number): boolean {
   if (container.listeners?.has(port)) return true;
   const verdicts = sitesOf(container).map((site) => site.listens?.(port));
@@ -75,8 +75,8 @@ const sitesOf = ({ site, shellServers = [] }: Container) =>
   [site, ...shellServers.map((server) => server.site)].filter((own) => own !== undefined);
 
 /**
- * Returns the ports on which a container listens instead of one that it has refused. Returns none unless the real
- * container would surely refuse that port too. Its setup must be known.
+ * Returns the ports on which a container listens instead of a refused port. Returns none unless the real container
+ * would certainly refuse that port too. Call it only if `hasUnknownSetup` is false.
  */
 export function portsInsteadOf(container: Container, port: number): number[] {
   const { argv, definition, given, listeners, mounts } = container;
@@ -85,7 +85,8 @@ export function portsInsteadOf(container: Container, port: number): number[] {
   const number = `(?<!\\d)${port}(?!\\d)`;
   if (new RegExp(number).test(settings)) return [];
   if (!isImitatedExactly(container)) {
-    // The imitation may miss a setting that names the port, a range or a variable, or that lies in another file.
+    // The imitated server may overlook a setting that has the port, a port range or a variable, or that is in an
+    // imported file.
     const setting = new RegExp(
       `(?:listen|bind|port|addr|admin|socket)[^\\n;]*(?:${number}|\\$|\\d-\\d)|^\\s*import\\s+\\S*[/*.]`,
       'im',

@@ -14,7 +14,10 @@ export function machinesFor(services: readonly Service[]) {
   return [{ folders }, { folders }];
 }
 
-/** Keeps the parts of a spec that decide its connections, with one task on a node of the original's role. */
+/**
+ * Reduces a spec to the parts that affect its connections, with one task on a node of the same role as in the real
+ * swarm.
+ */
 function reduced(swarm: Original, service: Service, Networks = attachmentsOf(service)): ServiceSpec {
   const { Name, Labels, EndpointSpec, UpdateConfig, TaskTemplate } = service.Spec;
   const tasks = swarm.tasksOf(service);
@@ -57,7 +60,7 @@ export async function copyServices(trial: TrialCluster, swarm: Original, service
     }),
   });
   await trial.pass(startTime);
-  // Repeat the last change of aliases, because engines before 29 don't forget the old ones (DISC-54).
+  // Replay the last change of aliases, because engines before 29 keep the old aliases (DISC-54).
   const names = new Map(networks?.map(({ Id, Name }) => [Id, Name]));
   for (const service of renamed) {
     const { ID, Version, Spec } = await trial.client.services.inspect(service.Spec.Name);

@@ -13,10 +13,10 @@ import { CopyView } from './copy-view';
 import { notChecked, unknownSetup } from './outcomes';
 import { tryConnection } from './try';
 
-/** Further connections are "not checked", to bound the time of a trial. */
+/** The most connections that are tried, to bound the time. Further connections are reported as "not checked". */
 export const maxConnections = 2_000;
 
-/** Selects services. A connection counts if it starts or ends at one of them. */
+/** A filter for services. A connection is tried if it starts or ends at a selected service. */
 export type ServiceScope = (service: Service) => boolean;
 
 export const inStack =
@@ -37,7 +37,7 @@ export async function tryAll(
 ): Promise<TriedConnection[]> {
   const { names } = copy;
   const earlier = copy.earlier?.names;
-  // A change of a Traefik concerns all routes.
+  // If a Traefik proxy is in scope, all routes are tried.
   const hasRouter = copy.routers.some(({ task }) => scope(copy.service(task.service)));
   const tooMany = notChecked(say('Only the first {0} connections are tried.', maxConnections));
   const tried: TriedConnection[] = [];
@@ -62,7 +62,7 @@ function attempt(copy: CopyView, connection: Declared): Outcome {
   try {
     return tryConnection(copy, connection);
   } catch {
-    // An imitation that can't handle a user's settings must not end the whole trial.
+    // An error in an imitated server, caused by the user's settings, must not abort the other connection tests.
     return unknownSetup(connection.service);
   }
 }
@@ -80,9 +80,10 @@ export async function whenListening(trial: TrialCluster, earlier?: CopyView): Pr
 }
 
 /**
- * Tries a copy's connections before a change, without moving its clock. The returned function tries them again, and
- * returns those that exist then, each with its result from `before`. It may advance the clock, so call it last.
- * `isAssumed` selects connections whose earlier state is only assumed, such as those in a snapshot's hidden variables.
+ * Tries a copy's connections before a change, without advancing its clock. The returned function tries the connections
+ * that exist after the change, and adds each earlier result as `before`. That function may advance the clock, so call
+ * it last. `isAssumed` selects connections whose earlier state is only assumed, such as those in a snapshot's hidden
+ * variables.
  */
 export async function tryBeforeChange(
   trial: TrialCluster,
@@ -97,7 +98,7 @@ export async function tryBeforeChange(
     const isUntouched = (name: string) =>
       old.services.get(name)?.Spec === now.services.get(name)?.Spec &&
       old.tasksOf(name)[0]?.container === now.tasksOf(name)[0]?.container;
-    // A name that worked still does if the change touched neither its client nor any service that has the name.
+    // A connection that worked still works if the change affected neither its client nor any service with that name.
     const known = (connection: Declared): Outcome | undefined => {
       const { kind, service, host } = connection;
       const earlier = kind === 'reference' ? results.get(keyOf(connection)) : undefined;
@@ -108,7 +109,8 @@ export async function tryBeforeChange(
     return (await tryAll(now, scope, known)).map((tried) => {
       const { service, code, leadsTo = [] } = tried;
       let before = isAssumed(tried) ? 'not checked' : results.get(keyOf(tried))?.result;
-      // A server that was still starting couldn't show that it refuses the port.
+      // The earlier attempt may be unchecked only because the server was still starting. If nothing changed, it would
+      // have failed too.
       const wasSame = before === 'not checked' && code === 'port-not-served' && !isAssumed(tried);
       if (wasSame && [service, ...leadsTo].every(isUnchanged)) before = 'fails';
       return before ? { ...tried, before } : tried;

@@ -1,4 +1,4 @@
-// Follows a name from a task of a copy to the services behind it, with the code behind `lab trace`.
+// Traces a host name from a task in a swarm's copy to the services that it reaches, with the same code as `lab trace`.
 import type { LabHttpResponse, Service, ServiceSpec } from '../../api';
 import { shortList } from '../../diagnosis/finding';
 import { stackOf } from '../../diagnosis/observation';
@@ -20,11 +20,11 @@ import { hasUnknownSetup, portsInsteadOf, surelyListens } from './ports';
 /** An address from a range for documentation. In the simulation it stands for a host outside the swarm. */
 const outsideAddress = '203.0.113.1';
 
-/** The troubles of a working connection, which explain no failure. */
+/** Problems that a trace can report for a working connection, and that therefore explain no failure. */
 const harmless = new Set(['hidden-client', 'kept-connection', 'idle-timeout', 'ambiguous-name']);
 
 export function tryName(copy: CopyView, task: RunningTask, host: string, port: number | undefined): Outcome {
-  // Clients with the same node and networks take the same way, so one success stands for all of them.
+  // Clients on the same node and networks take the same path, so one success is cached for all of them.
   const { DnsSearch, ExtraHosts } = task.container.hostConfig;
   const networks = task.container.task?.endpoints.map(({ networkID }) => networkID);
   const way = JSON.stringify([host, port, task.engine.name, networks]);
@@ -51,7 +51,7 @@ function followName(copy: CopyView, task: RunningTask, host: string, port: numbe
   return { ...shared, ...worstOf(outcomes), leadsTo };
 }
 
-/** Judges the trace of a connection to a task's port. Port 0 tests only the path. */
+/** Converts the trace of a connection to a task's port into an outcome. Port 0 tests only the network path. */
 export function judge(copy: CopyView, response: LabHttpResponse, target: RunningTask, port: number): Outcome {
   const { outcome, isOfBalancer, troubles = [] } = response;
   const { service, container } = target;
@@ -80,7 +80,10 @@ const hasAlias = (spec: ServiceSpec | undefined, host: string): boolean =>
 const staleAlias = (service: string, cause: Message): Outcome =>
   fails('stale-alias', cause, say('Remove {0} and create it again, or use another name.', service));
 
-/** Judges a name that leads to several services, or to one that has given it up (DISC-54). */
+/**
+ * Returns the outcome for a name that resolves to several services, or to a service that no longer has that alias
+ * (DISC-54).
+ */
 function sharedName(copy: CopyView, client: Service, host: string, leadsTo: readonly string[]): Outcome | undefined {
   const services = leadsTo.map((name) => copy.service(name));
   const former = services.find(({ Spec, PreviousSpec }) => hasAlias(PreviousSpec, host) && !hasAlias(Spec, host));
@@ -92,20 +95,24 @@ function sharedName(copy: CopyView, client: Service, host: string, leadsTo: read
       leadsTo.join(', '),
       Name,
     );
-    // Until another service takes the name, its clients still arrive where they did.
+    // A stale alias is harmless until another service takes the name, because clients still reach the same service.
     return copy.names.near(client, host).length > 0 ? staleAlias(Name, cause) : { ...works, cause };
   }
   if (leadsTo.length < 2) return undefined;
   const theirs = copy.networksOf(services[0]!);
   const network = copy.networksOf(client).find((own) => theirs.includes(own))?.Spec.Name ?? '';
   const shared = failsBy({ kind: 'ambiguous-name', name: bareName(host), network, services: leadsTo });
-  // Stacks share a short name by accident. An alias that several services got on purpose spreads the requests.
+  // Two stacks usually share a short name by accident. An alias that several services were given on purpose balances
+  // the requests.
   const isAccident =
     new Set(services.map(stackOf)).size > 1 && leadsTo.some((name) => name.endsWith(`_${bareName(host)}`));
   return isAccident ? shared : { ...works, cause: shared.cause };
 }
 
-/** Judges a name that leads to no service. It fails only if nothing else can have that name. */
+/**
+ * Returns the outcome for a name that belongs to no service. The connection fails only if nothing outside the swarm can
+ * have that name.
+ */
 function withoutOwner(copy: CopyView, task: RunningTask, host: string): Outcome {
   const client = copy.service(task.service);
   const networks = copy.networksOf(client);
@@ -167,7 +174,10 @@ function unresolved(copy: CopyView, task: RunningTask, host: string, owners: rea
   );
 }
 
-/** A service without tasks breaks its clients for sure only if it wants none. Otherwise its own failure is reported. */
+/**
+ * Returns the outcome for a server without tasks. The connection fails only if the server has zero replicas; otherwise
+ * the server's own failure is reported.
+ */
 function stopped(service: Service): Outcome {
   const outcome = idle(service.Spec.Name);
   return replicasOf(service) === 0
@@ -177,7 +187,7 @@ function stopped(service: Service): Outcome {
 
 function wayOut(copy: CopyView, { service, engine, container }: RunningTask, host: string): Outcome {
   if (traceConnection(engine, container, outsideAddress, 0).cause !== 'unrouted') return worksInPart;
-  // A web proxy may be the way out, and a name that a route serves is meant for browsers.
+  // The client may reach the internet through a web proxy, and a host name that Traefik routes is meant for browsers.
   const hasProxy = container.given.Env?.some((pair) => /^(?:https?|all)_proxy=./i.test(pair));
   if (hasProxy || isAddress(host) || copy.names.isRouted(host)) return maybeUnused(service, host);
   return fails(

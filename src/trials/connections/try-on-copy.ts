@@ -42,7 +42,8 @@ export async function tryOnCopy(options: CopyTrialOptions): Promise<TriedConnect
       if (!state) await copyServices(trial, swarm, copied);
       const failing = copied.filter((service) => isFailing(trial, service));
       const upstreams = await Promise.all(failing.filter(isProxy).map((proxy) => lostUpstreamOf(trial, proxy)));
-      // A plain server replaces each program that doesn't stay up, so that a crashing client can be asked too.
+      // Replace each program that doesn't stay up with a plain server, so that the connections of a crashing client can
+      // be tried too.
       for (const { Spec } of failing) trial.changePrecedents(Spec.Name, () => [{ Kind: 'runs', When: {} }]);
       if (failing.length > 0) await trial.pass(startTime);
       signal?.throwIfAborted();

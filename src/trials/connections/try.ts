@@ -33,12 +33,12 @@ function tryPort(copy: CopyView, task: RunningTask, { service, port, targetPort,
   return { ...judge(copy, response, task, targetPort), leadsTo: [service], question };
 }
 
-/** Asks each Traefik for a route. One that serves it is enough. */
+/** Tries a route on each Traefik proxy. The route works if any proxy serves it. */
 function tryRoute(copy: CopyView, { service, declaredAt }: Declared): Outcome {
   const own = copy.service(service);
   const networks = copy.networksOf(own);
   const isNear = (other: Service) => copy.networksOf(other).some((network) => networks.includes(network));
-  // A container, or an image of the user's own, may be a Traefik that the copy can't ask.
+  // A standalone container or a custom image may be another Traefik, which the copy can't query.
   const mayHaveOther = () =>
     networks.some(({ Spec }) => Spec.Attachable) ||
     copy.names.services.some(
@@ -79,7 +79,7 @@ function judgeRoute(copy: CopyView, proxy: RunningTask, service: string, route: 
         )
       : fails('proxy-error', cause, say('Correct the labels of {0}, or the settings of {1}.', service, proxy.service));
   }
-  // All tasks of a service have the same settings, so a few stand for the others.
+  // All tasks of a service have the same settings, so trying three is enough.
   const backends = route.backends.filter(({ host }) => copy.ownerOf(host) !== proxy.service).slice(0, 3);
   const outcome = worstOf(backends.map((backend) => tryBackend(copy, proxy, backend)));
   if (outcome.code === 'wrong-network' && namesOtherStack(copy, proxy, service)) return unknownSetup(service);
@@ -88,8 +88,8 @@ function judgeRoute(copy: CopyView, proxy: RunningTask, service: string, route: 
 }
 
 /**
- * Returns true if Traefik's network for a service would fit under another name of the stack, as `shop_edge` does. A
- * plan for an empty swarm may only have guessed that name.
+ * Returns true if the network that Traefik is told to use, such as `shop_edge`, would match under another stack name. A
+ * plan for an empty swarm may only have guessed the stack's name.
  */
 function namesOtherStack(copy: CopyView, proxy: RunningTask, service: string): boolean {
   const own = copy.service(service);
@@ -120,7 +120,8 @@ function tryBackend(copy: CopyView, proxy: RunningTask, { host, port, kept, trou
   const present = hostAddresses(container.serverProcess()!, host);
   const address = kept.addresses.find((old) => !present.includes(old));
   if (address === undefined || present.length === 0) return outcome;
-  // A proxy that started together with its servers has the addresses that the order of the starts gave it.
+  // If the proxy started together with its servers in the copy, its cached addresses depend on the start order and
+  // prove nothing.
   const isOlder = copy.trial.isExact || copy.earlier?.tasksOf(service).some((task) => task.container === container);
   const stale = { kind: 'cached-address', proxy: service, name: host, address, setting: kept.setting } as const;
   return { ...(isOlder ? failsBy(stale) : unknownSetup(service)), leadsTo: outcome.leadsTo };

@@ -1,14 +1,16 @@
-// Sorts and words the results of connections, for plans, the doctor and the editor's confirmations.
+// Sorts and formats the results of connection tests, for plans, the doctor and the editor's confirmation dialogs.
 import { codesIn } from '../../diagnosis/causes';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
 import type { Connection, TriedConnection } from './connection';
 
-/** Returns true if a change breaks a connection, or brings it in broken. */
+/** Returns true if a change breaks a connection, or adds a connection that is broken. */
 export const isNewlyBroken = ({ result, before }: TriedConnection): boolean => result === 'fails' && before !== 'fails';
 
-/** Returns the broken connections, each trouble of a service once. Those that a change breaks come first. */
+/**
+ * Returns the broken connections, with each problem listed once per service. Those that the change breaks come first.
+ */
 export function brokenOf(connections: readonly TriedConnection[]): TriedConnection[] {
   const broken = connections
     .filter(({ result }) => result === 'fails')
@@ -22,7 +24,7 @@ export function brokenOf(connections: readonly TriedConnection[]): TriedConnecti
 export const sharedOf = (connections: readonly TriedConnection[]): TriedConnection[] =>
   connections.filter(({ result, cause }) => result === 'works' && cause);
 
-/** Names a connection and its place: "shop_web → db:5432 (DB_URL)". */
+/** Formats a connection and the place that declares it: "shop_web → db:5432 (DB_URL)". */
 export function titleOf({ kind, service, host, port, targetPort = 0, router = '', declaredAt }: Connection): Message {
   if (kind === 'route') return say('Route {0} → {1}', router, service);
   if (kind === 'port') return say('Published port {0} → {1}:{2}', port ?? '*', service, targetPort);
@@ -54,7 +56,7 @@ const checkCodes: Readonly<Record<string, readonly string[]>> = {
   'proxy-error': ['unknown-entry-point'],
 };
 
-/** Returns the codes with which `check` and `doctor` report the trouble of a broken connection. */
+/** Returns the codes that `check` and `doctor` use for a broken connection's problem. */
 export const codesOf = ({ code = '' }: TriedConnection): readonly string[] => [
   ...new Set([...(checkCodes[code] ?? []), ...codesIn('check', code), ...codesIn('doctor', code)]),
 ];

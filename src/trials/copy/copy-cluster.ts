@@ -35,8 +35,8 @@ export async function copyCluster(
   );
   await make('network ingress', () => copyIngress(trial, view));
   for (const network of networks) {
-    // A network that got no subnet reports neither its driver nor its requested range. Requesting a taken range
-    // reproduces that state.
+    // A network for which no subnet could be allocated reports neither its driver nor its requested range. Requesting a
+    // range that is in use reproduces that state.
     const taken = network.Driver === '' && (await client.networks.list()).find(({ Ingress }) => Ingress);
     const request = networkRequest(taken ? { ...network, Driver: 'overlay', IPAM: taken.IPAM } : network);
     await make(`network ${network.Name}`, () => client.networks.create({ ...request, Scope: 'swarm' }));
@@ -91,7 +91,7 @@ async function copyBridges(trial: TrialCluster, { manager, networks = [] }: Clus
   for (const network of networks) {
     if (network.Scope !== 'local' || network.Driver !== 'bridge' || /^(bridge|docker_gwbridge)$/.test(network.Name))
       continue;
-    // If the range is refused, another bridge of the copy already has it, with the same effect.
+    // If the engine refuses the range, another bridge of the copy already has that range, which has the same effect.
     await trial
       .clientOf(machine)
       .networks.create(networkRequest(network))

@@ -73,8 +73,8 @@ export async function copyTasks(trial: TrialCluster, view: ClusterView, translat
   let starting = drafts.filter(({ Status, DesiredState }) => Status.State === 'assigned' && DesiredState === 'running');
   for (const image of new Set(starting.flatMap(({ Spec }) => Spec.ContainerSpec?.Image ?? [])))
     trial.provideImage(image);
-  // Retry, because a task may depend on another that wasn't up yet. A second failure is a gap in the simulation, which
-  // a precedent overrules.
+  // Retry, because a task may depend on another that wasn't up yet. A second failure is a limit of the simulation, so a
+  // precedent (a known outcome) forces the task to run.
   for (const Kind of [undefined, 'healthy', 'runs'] as const) {
     starting = await notRunning(trial, starting);
     if (Kind === 'runs') starting = starting.filter(({ ID }) => !unproven.has(ID));
@@ -124,7 +124,8 @@ function withState(
   });
   return {
     ...made,
-    // The API hides a service's registry login. If the login is missing, the failed tasks reveal that.
+    // The API hides a service's registry login, so assume that it has one. If it has none, the copied failed tasks show
+    // that.
     Spec: { ...made.Spec, TaskTemplate: withPullOptions(made.Spec.TaskTemplate, false) },
     Endpoint: { Spec: {}, ...Endpoint, ...(VirtualIPs && { VirtualIPs }) },
     ...(PreviousSpec && { PreviousSpec: translation.spec(PreviousSpec), PreviousSpecVersion: { Index: 1 } }),

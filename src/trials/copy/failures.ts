@@ -13,7 +13,7 @@ export type ObservedTask = Task & { readonly Endpoint: Endpoint };
 /** The parts of a spec that may cause a program to exit. */
 const exitTraits: readonly Trait[] = ['ContainerSpec', 'Limits', 'Networks', 'LogDriver'];
 
-/** Errors that identify their cause, each with the only parts of a spec whose change can fix it. */
+/** Errors with a known cause, each with the only parts of a spec that can fix the error. */
 const causes: readonly (readonly [RegExp, readonly Trait[]])[] = [
   [/No such image|pull access denied|failed to resolve reference|manifest/, ['Image']],
   [/invalid mount config|mount(ing| local) volume/, ['Mounts']],
@@ -40,8 +40,8 @@ export const mayComplete = (service: Service): boolean =>
   isJob(service) || (service.Spec.TaskTemplate.RestartPolicy?.Condition ?? 'any') !== 'any';
 
 /**
- * Returns the failures that would repeat, as precedents. `tasks` is sorted newest first, and `now` is the engine's time
- * in milliseconds.
+ * Returns the failures that would happen again, as precedents (known outcomes) for the copy. `tasks` is sorted newest
+ * first, and `now` is the engine's time in milliseconds.
  */
 export function failuresOf(service: Service, tasks: readonly ObservedTask[], now: number): Precedent[] {
   const hasFailed = ({ Status: { State } }: Task) =>
@@ -92,7 +92,7 @@ function outcomeOf({ Spec, Status: { State, Err = '', ContainerStatus } }: Task)
 }
 
 /**
- * Like `failuresOf`, for snapshots of earlier releases, which lack ended tasks. An empty slot is taken to be between
+ * Infers failures from snapshots of earlier releases, which lack ended tasks. An empty slot is assumed to be between
  * two attempts. `idle` lists the nodes on which a global service has no task.
  */
 export function impliedFailures(

@@ -5,7 +5,7 @@ import type { ComposeConfig } from '../../stack/compose/types';
 import { foldersOf, nonSystemFolders } from '../fitting/fitting-cluster';
 import type { TrialCluster } from './trial-cluster';
 
-/** A mount above these limits is taken to be data, which no server needs to start. */
+/** A mount above these limits is assumed to hold data, which no server needs in order to start. */
 const most = { files: 500, bytes: 4 * 1024 ** 2 };
 
 /** File contents by mounted path. */
@@ -14,7 +14,7 @@ export type MountedFiles = ReadonlyMap<string, LabFiles>;
 /** Reads the local files that a stack's services mount. Skips folders that are empty or hold only hidden files. */
 export function mountedFiles(config: ComposeConfig, disk?: Files): MountedFiles {
   const found = new Map<string, LabFiles>();
-  // Every node has a /tmp, but not the files of a project that lies below it.
+  // Every node has /tmp, but not the files of a project that is stored under /tmp.
   const paths = [...nonSystemFolders(config), ...foldersOf(config).filter((path) => /^\/tmp\/[^/]+\/./.test(path))];
   for (const path of disk ? paths : []) {
     const contents = path.startsWith('/') && contentsOf(disk!, path);

@@ -30,7 +30,8 @@ export async function settle(
   pass: TrialCluster['pass'] = (...args) => trial.pass(...args),
 ): Promise<number | undefined> {
   const end = trial.now + limit;
-  // Every change of the swarm triggers a poll, so skip the diagnosis while the last obstacle remains.
+  // Every change of the swarm triggers a poll, so skip the full diagnosis while the last unsettled service or task
+  // still blocks.
   let obstacle: { readonly service: string; readonly task?: string } | undefined;
   const stands = () => {
     const { store } = trial.swarm;

@@ -70,7 +70,7 @@ export async function tryUpdate(options: UpdateTrialOptions): Promise<UpdateTria
     });
     await trial.pass(timeAfterUpdate);
     const found = rollout();
-    if (found && found.updates.length === 0) ended = true; // no task needed replacing
+    if (found && found.updates.length === 0) ended = true; // The update is over if no task needed replacing.
     return { ...(found && { rollout: found }), end: lastChangeTime(found), ended, doubts };
   } finally {
     await trial.close();

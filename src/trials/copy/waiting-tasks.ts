@@ -33,7 +33,7 @@ export async function waitingTasks(
   const { client } = trial;
   const swarm = await observe(trial);
   const { nodes = [] } = swarm;
-  // Skip the services whose tasks all run, which is most of them.
+  // Skip the services whose tasks all run. That applies to most services.
   const troubled = new Set(
     trial.all('task').flatMap((task) => (task.Status.State === 'running' ? [] : task.ServiceID)),
   );
@@ -123,7 +123,10 @@ export const stripRuntimePrefix = (text: string): string =>
 
 /** The way in which a task ended. */
 export interface TaskEnd {
-  /** The engine stops an `unhealthy` container, whose own exit code may be 0. `engine-error` covers all other errors. */
+  /**
+   * The reason. `unhealthy`: the engine stopped the container, whose own exit code may be 0. `engine-error` covers all
+   * other errors.
+   */
   readonly reason: 'exit' | 'unhealthy' | 'out-of-memory' | 'engine-error';
   /** The exit code of the program or of its health check. */
   readonly exitCode?: number;
@@ -177,7 +180,7 @@ async function lastLine(log: AsyncIterable<Uint8Array>): Promise<string | undefi
   for await (const part of log) text += new TextDecoder().decode(part);
   const lines = text
     // Without a terminal, eight bytes before each write name its stream and length.
-    // biome-ignore lint/suspicious/noControlCharactersInRegex: they are of the format
+    // biome-ignore lint/suspicious/noControlCharactersInRegex: the stream header consists of control characters
     .replace(/[\x00-\x02]\0{3}[\s\S]{4}/g, '')
     .split('\n')
     .map((line) => line.trim())

@@ -1,4 +1,4 @@
-// Turns the results of connections on a copy into findings.
+// Turns the results of connection tests into the doctor's findings.
 import type { Finding, Observation } from '../../diagnosis';
 import { causeOf } from '../../diagnosis/causes';
 import { aboutService } from '../../diagnosis/finding';
@@ -24,7 +24,7 @@ export function withBroken(
   const reported = new Set(findings.flatMap(({ code, services = [] }) => services.map((id) => `${code} ${id}`)));
   const isReported = (connection: TriedConnection) => {
     const servers = (connection.leadsTo ?? []).flatMap((name) => byName.get(name) ?? []);
-    // The judge speaks for a server that should run and doesn't.
+    // A server that should run and doesn't already has its own finding.
     if (connection.code === 'no-task') return servers.some((server) => replicasOf(server) > 0);
     return codesOf(connection).some((code) => servers.some(({ ID }) => reported.has(`${code} ${ID}`)));
   };
@@ -65,7 +65,7 @@ export function withBroken(
   return [...explained, ...warnings];
 }
 
-/** Drops the risks that a broken connection has shown. */
+/** Drops the findings of `check` that a broken connection already reports. */
 export function withoutShown(risks: readonly Risk[], connections: readonly TriedConnection[]): Risk[] {
   const broken = groupBy(
     connections.filter(({ result }) => result === 'fails'),

@@ -1,4 +1,4 @@
-// Completes the doctor's report with the connections, which it tries on a copy.
+// Completes the doctor's report by trying the services' connections on a copy of the swarm.
 import { profileFor } from '../../api';
 import { shownText } from '../../formats/credentials';
 import { say } from '../../formats/message';
@@ -9,7 +9,7 @@ import { reportOf } from './report';
 
 export { readForReport } from './read-for-report';
 
-/** Tries a swarm's connections on a copy. A copy that fails doesn't end the diagnosis. */
+/** Tries a swarm's connections on a copy. If copying fails, returns the reason instead of throwing. */
 export async function connectionsIn(options: CopyTrialOptions): Promise<Connections> {
   const { nodes, tasks, networks } = options.cluster;
   if (!nodes || !tasks || !networks) return { tried: [] };
@@ -25,7 +25,7 @@ export async function connectionsIn(options: CopyTrialOptions): Promise<Connecti
   }
 }
 
-/** Builds the doctor's report with the connections. Throws if the swarm has no such stack. */
+/** Builds the doctor's report, including the connection tests. Throws if the requested stack doesn't exist. */
 export async function fullReport({
   swarm,
   ...options

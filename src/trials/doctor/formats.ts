@@ -22,7 +22,7 @@ const blocks = (all: readonly (readonly string[])[]): string =>
   );
 const titled = (title: string, lines: readonly string[]): string[] => (lines.length > 0 ? [title, ...lines] : []);
 
-/** One line for each kind of note. */
+/** Returns one line for each kind of note. */
 function notesOf({ findings }: Report): string[] {
   return [
     ...groupBy(

@@ -19,7 +19,7 @@ import type { ExaminedSwarm } from './report';
 const acceptedAfter = 7 * 24 * 60 * minute;
 
 interface Move {
-  /** The slot's first task that wrote to the volumes, and its first task on the present node. */
+  /** The slot's first task that wrote to the volumes. `to` is its first task on the current node. */
   readonly from: Task;
   readonly to: Task;
   readonly volumes: readonly string[];
@@ -62,7 +62,7 @@ export function movedFromData(swarm: ExaminedSwarm, services: readonly Service[]
 /** Returns the names of the local volumes that a service writes to, and whose data a new task needs. */
 function dataVolumes({ Spec }: Service, swarm: ExaminedSwarm): string[] {
   const holdsData = (mount: Mount) => mount.Type === 'volume' && !mount.ReadOnly && isLocalVolume(mount, swarm);
-  // A name with the task's or the node's identity is meant to change with a move.
+  // A volume whose name contains a task or node template is meant to change when the task moves.
   return dataMountsOf(Spec.TaskTemplate)
     .filter(holdsData)
     .flatMap(({ Source }) => (Source && !/\.(Task\.(ID|Name)|Node\.)/.test(Source) ? Source : []));
@@ -82,13 +82,16 @@ function moveOf({ current, tasks }: Slot, volumes: readonly string[], { slots, s
   );
   const here = nodeOf(started[0] ?? current);
   if (!from || !isLive(current) || nodeOf(from) === here) return undefined;
-  // Replicas on one node share a volume, unless its name has their slot.
+  // Replicas on one node share a volume, unless the volume's name contains their slot.
   const isInUse = slots.some((other) => isLive(other.current) && nodeOf(other.current) === nodeOf(from));
   const left = mounted(from).filter((name) => !isInUse || name.includes('.Task.Slot'));
   return left.length > 0 ? { from, to: started.findLast((task) => nodeOf(task) === here)!, volumes: left } : undefined;
 }
 
-/** Offers the constraint only if the task could then start. Otherwise the change would take the service down. */
+/**
+ * Advises pinning the service to the node with its data, but only if the task could start there. Otherwise the change
+ * would take the service down.
+ */
 function returnFix(view: ServiceView, fix: Message, home: string): Advice {
   const { service, wanted, swarm } = view;
   if (wanted > 1)

@@ -19,7 +19,7 @@ import { failuresByService } from './risks';
 const unreachable =
   /bad address|resolv|host not found|(no such|unknown) ?host|not known|ENOTFOUND|EAI_AGAIN|NXDOMAIN|lookup|connect|reach|wait/i;
 
-/** Replaces the findings of services that wait for each other with one finding for each circle. */
+/** Replaces the findings of services that wait for each other with one finding for each cycle. */
 export function withMutualWaits(
   findings: readonly Finding[],
   swarm: Observation,
@@ -81,7 +81,10 @@ function waitsIn(
   });
 }
 
-/** True if no task keeps a service's name alive: each one crashes, or its health check has had time to pass and hasn't. */
+/**
+ * True if no task keeps a service's name in the DNS: each task crashes, or its health check has had time to pass and
+ * hasn't.
+ */
 function isUnready({ ID }: Service, failure: Finding | undefined, swarm: Observation): boolean {
   const tasks = tasksByService(swarm).get(ID) ?? [];
   const running = tasks.filter((task) => runsNow(task, swarm));

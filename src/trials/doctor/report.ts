@@ -96,7 +96,7 @@ export function reportOfSnapshot(
     stack,
     connections,
   );
-  // Without their history, a one-shot service and one that crashes look alike.
+  // Without the task history, a one-shot service and a crashing service look alike.
   const unknown = report.findings.filter(({ code }) => lacksHistory && code === 'tasks-missing');
   const open = [
     ...(unknown.length > 0

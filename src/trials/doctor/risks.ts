@@ -63,7 +63,7 @@ const failing: ReadonlySet<string> = new Set<FindingCode>([
   'mutual-wait',
 ]);
 
-/** The risk that a finding has made real. */
+/** Maps a finding's code to the code of `check` that predicts the same problem, and would only repeat the finding. */
 const repeats: Readonly<Record<string, PageCode | undefined>> = {
   'mutual-wait': 'health-check-cycle',
   'data-left-behind': 'local-data',
@@ -72,7 +72,7 @@ const repeats: Readonly<Record<string, PageCode | undefined>> = {
 /** Returns the findings about failing tasks, by the ID of their service. */
 export function failuresByService(findings: readonly Finding[]): Map<string, Finding> {
   const failures = findings.filter(({ code, severity }) => failing.has(code) && severity !== 'note');
-  // The worst finding of a service comes first, and has to win.
+  // A service's worst finding comes first in the list, and must be the one that the map keeps.
   return new Map(
     failures.toReversed().flatMap((finding) => (finding.services ?? []).map((id) => [id, finding] as const)),
   );
@@ -88,7 +88,7 @@ export interface Risk {
   readonly name: string;
 }
 
-/** A running stack as a file. The services outside of any stack form one without a name. */
+/** A running stack, exported as a stack file. The services outside any stack form a stack without a name. */
 export interface RunningStack {
   readonly stack: string;
   readonly loaded: LoadedStack;
@@ -127,7 +127,7 @@ export function risksOf(swarm: Observation, stacks: readonly RunningStack[]): Ri
   return risks.sort((a, b) => compareNatural(a.name, b.name));
 }
 
-/** Adds each risk that can explain a failure to that failure's evidence, and the other risks as notes. */
+/** Adds each finding of `check` that can explain a failure to that failure's evidence. The others become notes. */
 export function withRisks(findings: readonly Finding[], risks: readonly Risk[]): Finding[] {
   const failures = failuresByService(findings);
   const own = groupBy(findings, ({ subject }) => subject.id);

@@ -1,4 +1,4 @@
-// Words the outcome of a wait.
+// Builds the report on the outcome of a deployment wait.
 import type { Finding, Observation, ServiceFinding } from '../../diagnosis';
 import { causeOf } from '../../diagnosis/causes';
 import { mergeByCause } from '../../diagnosis/diagnose';
@@ -14,13 +14,13 @@ import type { Report } from './report';
 export interface WaitResult {
   readonly stack: string;
   readonly verdict: Verdict;
-  /** The last poll that succeeded. */
+  /** The swarm as of the last successful poll. */
   readonly swarm: Observation;
   /** The wait's duration, in milliseconds. */
   readonly took: number;
   /** The error of the last poll, if it failed. */
   readonly problem: string | undefined;
-  /** Findings with more evidence than a poll has, by service ID. */
+  /** The findings by service ID, with more evidence than a poll collects. */
   readonly explained: ReadonlyMap<string, readonly ServiceFinding[]>;
 }
 
@@ -81,7 +81,10 @@ function failed(finding: ServiceFinding, { grace }: Failure): Finding {
   return { ...finding, severity: 'error', evidence: [...finding.evidence, ...limit] };
 }
 
-/** Names the label for the services of which the wait guesses whether they run once. */
+/**
+ * Returns hints for the services whose lifetime (one-shot or permanent) the wait had to guess. Each hint names the
+ * label that decides it.
+ */
 export function guessesOf(services: readonly WatchedService[]): Message[] {
   const [once, permanent] = [true, false].map((runsOnce) =>
     namesOf(services.filter(({ lifetime }) => lifetime?.isGuess && lifetime.runsOnce === runsOnce)),
@@ -108,7 +111,7 @@ export function guessesOf(services: readonly WatchedService[]): Message[] {
   ];
 }
 
-/** Names the evidence on which the status 0 rests. */
+/** Describes the evidence behind a successful wait, such as passed health checks or uptime. */
 function basisOf(services: readonly WatchedService[], swarm: Observation): Message {
   const running = services.filter(({ state }) => state.running > 0);
   const checked = running.filter(({ service }) => hasHealthCheck(service.Spec.TaskTemplate));

@@ -22,15 +22,21 @@ export { progressOf } from './wait-report';
 export interface WaitLimits {
   /** The timeout, in milliseconds of `clock`. */
   readonly timeout: number;
-  /** The engine milliseconds for which a task without a health check has to run. The default is 30 seconds. */
+  /**
+   * The milliseconds, on the engine's clock, for which a task without a health check has to run. The default is 30
+   * seconds.
+   */
   readonly minUptime?: number | undefined;
-  /** The engine milliseconds for which a service may crash. By default, the limit depends on its possible dependencies. */
+  /**
+   * The milliseconds, on the engine's clock, for which a service may keep crashing. By default, the limit depends on
+   * its possible dependencies.
+   */
   readonly gracePeriod?: number | undefined;
 }
 
 export interface StackWaitOptions extends WaitLimits {
   readonly clock: { now(): number; sleep(milliseconds: number): Promise<unknown> };
-  /** Receives the services after each poll, or the reason why the poll failed. */
+  /** Receives the services' states after each poll, or the reason why the poll failed. */
   readonly progress?: (look: readonly WatchedService[] | Message) => void;
   /** Receives a message when the wait first has to guess whether a service runs once. */
   readonly hint?: (text: Message) => void;

@@ -67,7 +67,7 @@ export async function whatIf({ state, stack, progress, ...options }: WhatIfOptio
       const isCopied = (name: string) =>
         lost.get(name)!.every(({ ID }) => trial.swarm.store.get('task', ID)?.Status.State === 'running');
       uncopied.push(...names.filter((name) => !isCopied(name)));
-      // Count in the original swarm, where a ready manager may be unreachable.
+      // Count the managers in the original swarm, where a ready manager may be unreachable.
       const quorumHolds = quorumOf(cluster.nodes ?? [], (other) => other === node).spare >= 0;
       const dataLeft = names
         .map((service) => ({ service, sources: dataOf(lost.get(service)![0]!, cluster) }))
@@ -158,7 +158,7 @@ async function powerOff(
     const hasEnded = () =>
       store.get('node', node.ID)?.Status.State === 'down' &&
       (isOver() || short().every(({ id }) => tasksOf(id).every(isStuck)));
-    // The final state has to last: a new task may still fail, and a pending task may still be scheduled.
+    // The final state has to be stable: a new task may still fail, and a pending task may still be scheduled.
     const left = () => Math.max(0, began + 15 * minute - trial.clock);
     while (await trial.pass(left(), hasEnded)) if (!(await trial.pass(lastingTime, () => !hasEnded()))) break;
   }

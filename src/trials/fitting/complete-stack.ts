@@ -43,11 +43,14 @@ export interface CompleteStack {
 }
 
 export interface CompletionOptions {
-  /** Uses examples for unset optional variables and for missing env files, which are rarely kept with a stack. */
+  /**
+   * If true, uses example values for unset optional variables and for missing env files, which are rarely kept with a
+   * stack.
+   */
   readonly fillsGaps: boolean;
-  /** Also uses examples for required variables and all other missing files. */
+  /** If true, also uses example values for required variables and all other missing files. */
   readonly fillsAll?: boolean;
-  /** Reads the `.env` file beside the first stack file before falling back to examples. */
+  /** If true, reads the `.env` file beside the first stack file before falling back to example values. */
   readonly readsDotEnv?: boolean;
 }
 

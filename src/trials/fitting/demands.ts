@@ -25,7 +25,7 @@ export interface Reserved {
   readonly generic: ReadonlyMap<string, number>;
 }
 
-/** A trial with more machines is slow and shows nothing new. */
+/** The most machines in a trial. More would be slow and show nothing new. */
 const maxMachines = 50;
 const ownLogDrivers = new Set(
   'awslogs fluentd gcplogs gelf journald json-file local none splunk syslog logentries'.split(' '),

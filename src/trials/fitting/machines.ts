@@ -15,7 +15,7 @@ export interface Machine {
   engineLabels: Record<string, string>;
   /** The architecture by its kernel name, such as `x86_64`. */
   architecture: string;
-  /** The node ID, if a constraint requires a particular one; likewise `address`. */
+  /** The node ID, if a constraint requires a particular one. The same applies to `address`. */
   id?: string;
   address?: string;
   /** True if a constraint named the machine, which fixes its hostname and architecture. */

@@ -34,7 +34,7 @@ export function missedNeighbours(
   return [...new Map(found).values()];
 }
 
-/** Ports on which an assumed neighbour listens, besides those that the stack names. */
+/** The ports on which an assumed service of another stack listens, besides those that the stack names. */
 const usualPorts = '80 443 1883 3000 3306 5432 5672 6379 8000 8080 9000 9092 9200 27017';
 
 const nameOf = ({ host }: Neighbour): string => host.replaceAll('.', '-');

@@ -131,7 +131,7 @@ function machinesToChange(config: ComposeConfig, nodes: readonly Node[], tasks: 
   return hosts.filter(({ isChanged }) => isChanged);
 }
 
-/** Adding more machines than this shows nothing new. */
+/** The most machines that are added to a swarm. More would show nothing new. */
 const maxNewMachines = 50;
 
 function hostOf({ ID, Spec, Description, Status }: Node, tasks: readonly Task[]): Host {

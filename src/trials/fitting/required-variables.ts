@@ -11,7 +11,7 @@ export function requiredLines({ image = '', environment }: ComposeService, image
   try {
     required = registry.known(parseReference(image))?.definition.required ?? [];
   } catch {
-    // The deployment reports the invalid image name.
+    // Ignore the error here: the deployment reports the invalid image name.
   }
   return required.flatMap(({ any }) => {
     const isSet = any.some((variable) => given.has(variable.split('=')[0]!) || given.has(`${variable}_FILE`));

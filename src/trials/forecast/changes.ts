@@ -1,4 +1,5 @@
-// Describes what requests ask for. This needs no copy, so a change that isn't checked has these lines too.
+// Describes the changes that API requests ask for. This needs no copy of the swarm, so it also works for changes that
+// aren't forecast.
 import type { NodeSpec, ServiceSpec } from '../../api';
 import { hostnameOf } from '../../diagnosis/finding';
 import { byID } from '../../diagnosis/observation';

@@ -1,4 +1,4 @@
-// Chooses the services and machines of the copy that gets a change.
+// Chooses the services and machines for the swarm copy on which a change is tried.
 import type { Service, ServiceSpec } from '../../api';
 import { attachmentsOf, byID, isDown, isGlobal, isJob, isRunning } from '../../diagnosis/observation';
 import { isFailure } from '../../simulation/swarm/precedent';
@@ -10,7 +10,7 @@ import type { WriteRequest } from './requests';
 import { subjectOf } from './requests';
 
 export interface Scope {
-  /** The swarm, without the services of a large one that the requests can't affect. */
+  /** The swarm to copy. A large swarm is reduced to the services that the requests can affect. */
   readonly cluster: ClusterView;
   readonly machines: ReturnType<typeof machinesOf>;
   /** The services that the requests name or create, or that use a named node, secret or config. */
@@ -40,12 +40,12 @@ export function scopeOf(whole: ClusterView, requests: readonly WriteRequest[]): 
   // The API doesn't list a machine's folders, so the copy assumes them, and the forecast says so.
   const mounts = specs.flatMap(({ TaskTemplate }) => TaskTemplate.ContainerSpec?.Mounts ?? []);
   const folders = mounts.flatMap(({ Type = 'bind', Source }) => (Type === 'bind' && Source) || []);
-  // The trial reads the copy through its first manager, which therefore has to stay one.
+  // The trial reads the copy through its first manager, so put the nodes that the requests change last.
   const sorted = nodes.toSorted((a, b) => Number(subjects.has(a.ID)) - Number(subjects.has(b.ID)));
   return { cluster, names, machines: machinesOf({ ...cluster, nodes: sorted }, { folders }) };
 }
 
-/** Names the reached services whose running tasks don't run in the copy, although they aren't known to fail. */
+/** Names the affected services whose running tasks don't run in the copy, although they aren't known to fail. */
 export function uncopiedServices({ swarm: { store } }: TrialCluster, { cluster, names }: Scope): string[] {
   const stranded = new Set(
     cluster.tasks

@@ -3,15 +3,18 @@ import { isLive } from '../../diagnosis/slots';
 import { slotOf } from '../copy/failures';
 import type { TrialCluster } from '../copy/trial-cluster';
 
-/** The virtual milliseconds between two looks, and those without a change after which a pending task stays so. */
+/**
+ * In virtual milliseconds: the polling interval, and the time without a change after which a pending task counts as
+ * stuck.
+ */
 const time = { interval: 5_000, quiet: 30_000 };
 
 /** The scheduler avoids a node after five failures, so a slot gets more tries than that. */
 const maxTries = 7;
 
 /**
- * Returns a signal that aborts once a service is stuck, and more time would change nothing for the others either. A
- * plan waits much longer for a stuck service, but a dialog has only seconds.
+ * Returns a signal that aborts once a service is stuck and the other services have stopped changing. A plan waits much
+ * longer for a stuck service, but a confirmation dialog has only seconds.
  */
 export function whenDecided(trial: TrialCluster, services: ReadonlySet<string>, signal?: AbortSignal) {
   const { store } = trial.swarm;
@@ -24,7 +27,10 @@ export function whenDecided(trial: TrialCluster, services: ReadonlySet<string>, 
       tries.set(key, (tries.get(key) ?? 0) + 1);
     }
   });
-  /** A task is `stuck` if it finds no node, if its slot keeps failing, or if it is a job's, which may run for days. */
+  /**
+   * A task is `stuck` if it finds no node, if its slot keeps failing, or if it belongs to a job, which may run for
+   * days.
+   */
   const statesOf = (name: string): ('moving' | 'still' | 'stuck')[] => {
     const service = store.named('service', name);
     if (!service) return [];

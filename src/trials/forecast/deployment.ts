@@ -8,7 +8,7 @@ import type { Forecast } from './forecast';
 import { countsOf } from './forecast';
 import { dataLeftBy } from './local-data';
 
-/** Forecasts `docker stack deploy`. The plan sends its requests to the copy, so the dialog and the plan's tab agree. */
+/** Forecasts `docker stack deploy` by running a plan, so that the confirmation dialog and the plan's tab agree. */
 export async function forecastDeployment(options: PlanOptions & { readonly cluster: ClusterView }): Promise<Forecast> {
   const { cluster, signal } = options;
   const plan = await planStack(options);

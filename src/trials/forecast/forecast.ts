@@ -24,7 +24,7 @@ import type { WriteRequest } from './requests';
 import { isRollback } from './requests';
 import { sendToCopy } from './send';
 
-/** The events in a copy of the swarm after a change. */
+/** The effects of a change, as observed on a copy of the swarm. */
 export interface Forecast {
   /** The errors with which the copy refused requests. */
   readonly refusals: readonly string[];
@@ -40,7 +40,7 @@ export interface Forecast {
   readonly losesManager?: boolean;
   readonly brokenConnections: readonly Message[];
   readonly notChecked: readonly Message[];
-  /** True if the copy can't show the fate of an affected service, so that `outages` may lack one. */
+  /** True if the copy can't show what happens to an affected service, so that `outages` may be incomplete. */
   readonly isPartial: boolean;
 }
 
@@ -111,7 +111,7 @@ export async function forecast({
     // A rollback that the user asked for isn't a failure.
     const judged = requests.some(isRollback) ? all.map((rollout) => ({ ...rollout, updates: [] })) : all;
     const { failures } = await outcomeOf(trial, isAffected, judged, pending);
-    // A program that ends only in the copy may be a gap of its imitation.
+    // A program that exits only in the copy may just be imitated incompletely.
     const unsure = failures.filter(({ end }) => end && !end.isProven);
     const isSure = ({ service }: { service: string }) => !unsure.some((failure) => failure.service === service);
     const jobs = new Set(cluster.services?.filter(isJob).map(({ Spec }) => Spec.Name));
@@ -139,7 +139,7 @@ export async function forecast({
         ...uncopied.map(verbatim),
       ],
       isPartial: unsure.length + lost.length > 0,
-      // This comes last, because it advances the clock.
+      // The connections are tried last, because trying them advances the clock.
       brokenConnections: brokenOf(await connectionsAfter())
         .filter(isNewlyBroken)
         .map(lineOf),

@@ -18,7 +18,7 @@ import { dataLeftBy } from './local-data';
 /** The copy's tasks before the change, by ID. */
 export type OldTasks = ReadonlyMap<string, StoredTask>;
 
-/** Names the services of which the managers stopped a task or filled an empty slot. Crashes don't count. */
+/** Names the services in which the managers stopped a task or filled an empty slot. Crashes don't count. */
 export function movedServices(trial: TrialCluster, old: OldTasks): string[] {
   const keyOf = (task: Task) => `${task.ServiceID} ${slotOf(task)}`;
   const filled = new Set(
@@ -33,8 +33,8 @@ export function movedServices(trial: TrialCluster, old: OldTasks): string[] {
 }
 
 /**
- * Returns the data that the stopped tasks leave behind, and the doubts about the new tasks. `after` is the original
- * swarm with the copy's nodes.
+ * Returns the data that the stopped tasks leave behind, and the unchecked assumptions about the new tasks. `after` is
+ * the original swarm with the copy's nodes.
  */
 export function compareTasks(
   { swarm: { store } }: TrialCluster,
@@ -69,7 +69,7 @@ export function compareTasks(
     const wanted = service.Spec;
     const nodes = nodesFor(wanted, after).map(({ ID }) => ID);
     const [stopped, kept] = [running.filter((task) => !isKept(task)), running.filter(isKept)];
-    // A service that was down has its data where its last task ran.
+    // If a service was down, its data is on the node where its last task ran.
     if (running.length === 0 && started.length > 0)
       stopped.push(...history.toSorted((a, b) => Date.parse(a.CreatedAt) - Date.parse(b.CreatedAt)).slice(-1));
     dataLeft.push(...dataLeftBy({ name, stopped, kept, started, choices: isGlobal(service) ? [] : nodes }, cluster));

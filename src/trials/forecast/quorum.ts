@@ -8,7 +8,7 @@ export interface Quorum {
 
 export const isUnreachable = ({ ManagerStatus }: Node): boolean => ManagerStatus?.Reachability === 'unreachable';
 
-/** Counts the managers. `isLost` selects further nodes that have no vote. */
+/** Counts the managers and their votes. `isLost` selects additional nodes to count as lost. */
 export function quorumOf(nodes: readonly Node[], isLost: (node: Node) => boolean = () => false): Quorum {
   const managers = nodes.filter(({ ManagerStatus }) => ManagerStatus);
   const voters = managers.filter((node) => !isUnreachable(node) && !isLost(node));

@@ -1,11 +1,11 @@
-// Collects the requests of a change without sending them, so that a copy of the swarm can get them first.
+// Collects a change's API requests without sending them, so that they can be tried on a copy of the swarm first.
 import { EngineClient } from '../../client/engine-client';
 import type { TransportRequest } from '../../client/transport';
 
 /** A request that changes a swarm. It has no headers, and so no registry login. */
 export type WriteRequest = Pick<TransportRequest, 'method' | 'path' | 'body'>;
 
-/** Returns the ID that stands for the object that the request at `index` creates. */
+/** Returns the placeholder ID for the object that the request at `index` creates. */
 export const createdID = (index: number): string => `created${String(index).padStart(18, '0')}`;
 
 /** Returns the writes that `write` would send through `client`. Only its reads reach the swarm. */

@@ -29,7 +29,7 @@ export async function sendToCopy(
     const body: unknown = given.body && JSON.parse(translate(JSON.stringify(given.body)));
     const request = { method, path: await prepare(trial, client, { method, path, body }), body };
     let answer = await client.transport.request(request);
-    // The commands repeat the removal of a network, too, until its last task has left.
+    // Retry a network's removal after its last task has left, as the real commands do.
     if (answer.status >= 400 && /in use by task|active endpoints/.test(JSON.stringify(answer.body))) {
       await trial.pass(leavingTime);
       answer = await client.transport.request(request);
@@ -62,7 +62,10 @@ async function copyIDs(trial: TrialCluster, client: EngineClient, cluster: Clust
   return ids;
 }
 
-/** Gives the copy what a request expects to exist, and returns the request's path with the copy's version. */
+/**
+ * Creates the objects that a request expects in the copy, and returns the request's path with the copy's object
+ * version.
+ */
 async function prepare(trial: TrialCluster, client: EngineClient, request: WriteRequest): Promise<string> {
   const { store } = trial.swarm;
   const { kind, id = '' } = subjectOf(request);
@@ -70,7 +73,7 @@ async function prepare(trial: TrialCluster, client: EngineClient, request: Write
   if (kind === 'volumes' && id) await client.volumes.create(id);
   for (const spec of kind === 'services' ? [request.body as ServiceSpec | undefined, service?.PreviousSpec] : [])
     trial.provideImage(spec?.TaskTemplate.ContainerSpec?.Image ?? '');
-  // If the simulation misjudged the current containers, its verdict on the new ones isn't trusted either.
+  // If the simulation was wrong about the service's current containers, don't trust it for the new ones either.
   if (service?.Precedents)
     trial.changePrecedents(service.Spec.Name, (known) => [
       ...known,

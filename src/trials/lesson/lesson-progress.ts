@@ -15,7 +15,7 @@ export interface LessonProgressOptions {
 
 /** The milliseconds after which an unfinished step offers its hint. */
 const hintAfter = 45_000;
-/** Names, requests and lost managers change without an event, so they are polled at growing intervals. */
+/** DNS answers, HTTP responses and the loss of a manager cause no event, so they are polled at growing intervals. */
 const firstPause = 100;
 const longestPause = 4_000;
 
@@ -115,7 +115,10 @@ export class LessonProgress {
   }
 }
 
-/** Returns the first unmet expectation's message, or undefined. Requests leave traces, so they are checked last. */
+/**
+ * Returns the first unmet expectation's message, or undefined. Expectations that send requests have side effects, so
+ * they are checked last.
+ */
 export async function firstMissing(
   client: EngineClient,
   expectations: readonly Expectation[],

@@ -2,8 +2,8 @@ import type { ProfileName } from '../../api';
 import type { Expectation } from '../scenario/scenario';
 
 /**
- * A lesson that checks itself. `readLesson` parses it, and `LessonProgress` follows its steps on a cluster. *Do It for
- * Me* types a step's `commands` into a shell.
+ * An interactive lesson whose steps are checked automatically. `readLesson` parses it, and `LessonProgress` follows its
+ * steps on a cluster. *Do It for Me* types a step's `commands` into a shell.
  */
 export interface Lesson {
   readonly title: string;

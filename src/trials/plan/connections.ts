@@ -1,4 +1,4 @@
-// Tries a stack's connections before and after its deployment, and words the results for the plan.
+// Tries a stack's connections before and after its deployment, and formats the results for the plan.
 import { hiddenValue } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import type { Connection, TriedConnection } from '../connections/connection';
@@ -8,21 +8,21 @@ import type { TrialCluster } from '../copy/trial-cluster';
 import type { PlanOptions } from './plan';
 
 export interface BrokenConnection extends Pick<TriedConnection, 'kind' | 'service' | 'host' | 'leadsTo' | 'question'> {
-  /** True if the deployment breaks the connection, or brings it in broken. */
+  /** True if the deployment breaks the connection, or adds it in a broken state. */
   readonly isNew: boolean;
-  /** The connection and the cause. */
+  /** The message that names the connection and the cause of its failure. */
   readonly message: string;
   readonly fix: string;
-  /** The codes with which `check` reports the same trouble. */
+  /** The codes that `check` uses for the same problem. */
   readonly codes: readonly string[];
-  /** The place of that report, as `file:line`. */
+  /** The position of the matching finding of `check`, as `file:line`. */
   readonly place?: string;
 }
 
 export interface PlannedConnections {
   /** All connections that start or end in the stack, with their results after the deployment and `before` it. */
   readonly connections?: readonly ReturnType<typeof connectionData>[];
-  /** The failing connections, each trouble once. The new ones come first. */
+  /** The failing connections, with each problem listed once. Newly broken connections come first. */
   readonly brokenConnections?: readonly BrokenConnection[];
   /** The names that lead to several services, and a line that counts the connections which don't fail. */
   readonly connectionNotes?: readonly string[];
@@ -35,7 +35,8 @@ export async function watchConnections(
   words: (message: Message) => string,
 ): Promise<() => Promise<PlannedConnections>> {
   const variables = new Map(cluster?.services?.map(({ Spec }) => [Spec.Name, Spec.TaskTemplate.ContainerSpec?.Env]));
-  // The copy fills a hidden variable from the files, so it says nothing about the name that runs now.
+  // The copy takes a variable that the snapshot hides from the stack files, so the host that the service uses now is
+  // unknown.
   const isHidden = ({ service, declaredAt, host }: Connection) =>
     variables
       .get(service)

@@ -14,7 +14,7 @@ function specOf(key: string, { loaded, stack }: Files): ServiceSpec | undefined 
   try {
     return wantedSpec(key, loaded.config, stack);
   } catch {
-    // The deployment reports the invalid service.
+    // Ignore the error here: the deployment reports the invalid service.
     return undefined;
   }
 }

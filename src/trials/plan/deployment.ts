@@ -86,7 +86,8 @@ export async function deploy(
     return spec;
   };
   const silent = () => {};
-  // Docker deploys services in random order, so try the worst order, in which a moved port is still in use.
+  // Docker deploys services in random order, so try the worst order, in which a port that moves to another service is
+  // still in use.
   const { services } = loaded.config;
   const taker = movedPorts(options)[0]?.to;
   const refusal = await deployStack(
@@ -212,7 +213,7 @@ function addPrecedents(
     const Err = `Bind for 0.0.0.0:${held.port} failed: port is already allocated by the container ${held.container}`;
     all.push(precedentOf(task, ['Ports', 'NodeID'], { Kind: 'failed', Err }));
   }
-  // If the simulation misjudged the current containers, its verdict on the new ones isn't trusted either.
+  // If the simulation was wrong about the service's current containers, don't trust it for the new ones either.
   const standIns = known.filter((precedent) => !isFailure(precedent));
   const own = guesses.filter((guess) => guess.service === name);
   const kinds = [

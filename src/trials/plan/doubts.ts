@@ -55,7 +55,7 @@ const imagesOf = (services: readonly TrialService[]) =>
   );
 const hostnamesOf = (nodes: readonly Node[]) => shortList(nodes.map(hostnameOf).sort());
 
-/** Yields the doubts about the tried services. `unknown` lists the images without a description. */
+/** Yields the plan's unchecked assumptions about the services. `unknown` lists the images without a description. */
 export function* doubtsOf(
   options: PlanOptions,
   services: readonly TrialService[],
@@ -109,7 +109,10 @@ export function* doubtsOf(
   }
 }
 
-/** Yields doubts about settings that depend on a node or a program, unless a running task proves that they work. */
+/**
+ * Yields an unchecked assumption for each setting that depends on a node or a program, unless a running task proves
+ * that it works.
+ */
 export function* settingDoubts(
   { name, image, before, running, wanted }: ChangedService,
   { cluster, showValues }: Pick<PlanOptions, 'cluster' | 'showValues'>,
@@ -120,7 +123,8 @@ export function* settingDoubts(
   yield* healthMountDoubts({ name, running, wanted }, nodes);
   const settings = settingsOf(wanted.TaskTemplate);
   const shown = showValues || settings.length === 0 ? settings : settingsOf(withoutCredentials(wanted).TaskTemplate);
-  // A job has no running task to prove its settings. If its last run failed, the copy knows that.
+  // A job has no running task to prove its settings, so trust them. If its last run failed, the copy reproduces that
+  // failure.
   const hasEnded = before !== undefined && running.length === 0 && mayComplete(before);
   const current = (hasEnded ? [before.Spec.TaskTemplate] : distinctSpecs(running)).flatMap(settingsOf);
   const present = new Set(current.map(({ text }) => text));
@@ -142,7 +146,7 @@ export function* settingDoubts(
     const isUnchanged =
       on === 'node' && (hasEnded || running.some(({ NodeID }) => proven?.has(NodeID))) && present.has(text);
     const open = nodes.filter((node) => !proven?.has(node.ID) && !(isUnchanged && oldNodes.includes(node)));
-    // Without a swarm, the assumed commands already cover folders and volumes.
+    // Without a real swarm, the plan's list of assumed commands already covers folders and volumes.
     if (cluster?.nodes ? open.length === 0 : on === 'place' && !cluster) continue;
     ofNodes.push(short);
     for (const node of open) unproven.add(node);
@@ -170,7 +174,10 @@ export function* settingDoubts(
   );
 }
 
-/** Yields a doubt about a health check that reads a mount, unless it passes with that mount on each of the `nodes`. */
+/**
+ * Yields an unchecked assumption about a health check that reads a mount, unless the check passes with that mount on
+ * each of the `nodes`.
+ */
 function* healthMountDoubts(
   { name, running, wanted }: Pick<ChangedService, 'name' | 'running' | 'wanted'>,
   nodes: readonly Node[],
@@ -191,7 +198,7 @@ function* healthMountDoubts(
   );
 }
 
-/** Yields doubts about host ports, because a manager reports only its own containers' ports. */
+/** Yields unchecked assumptions about host ports, because a manager reports only its own containers' ports. */
 export function* portDoubts(
   { name, before, wanted, running }: ChangedService,
   { cluster }: Pick<PlanOptions, 'cluster'>,
@@ -210,7 +217,10 @@ export function* portDoubts(
   }
 }
 
-/** Yields a doubt for each published port that now leads to a port which the program was never told about. */
+/**
+ * Yields an unchecked assumption for each published port whose new target port isn't mentioned in the program's
+ * settings.
+ */
 export function* targetPortDoubts({ name, before, wanted }: ChangedService): Generator<Doubt> {
   const old = before?.Spec.EndpointSpec?.Ports ?? [];
   for (const { PublishedPort, TargetPort } of wanted.EndpointSpec?.Ports ?? []) {
@@ -221,7 +231,10 @@ export function* targetPortDoubts({ name, before, wanted }: ChangedService): Gen
   }
 }
 
-/** Yields a doubt if two tasks may write to the same files of a node for the first time, as a database doesn't allow. */
+/**
+ * Yields an unchecked assumption if the change lets two tasks write to the same files on a node, which a database
+ * doesn't allow.
+ */
 export function* writerDoubts(
   { name, before, running, wanted }: ChangedService,
   { cluster }: Pick<PlanOptions, 'cluster'>,
@@ -311,7 +324,7 @@ function* contentDoubts({ stack, loaded, cluster }: PlanOptions): Generator<Doub
     );
 }
 
-/** Returns a doubt about the values that a snapshot hides. `hidden` names them by service. */
+/** Returns an unchecked assumption about the values that a snapshot hides. `hidden` names those values by service. */
 export function hiddenValueDoubts(hidden: ReadonlyMap<string, string>): Doubt[] {
   const values = [...hidden].slice(0, maxNames).map(([service, names]) => verbatim(`${names} (${service})`));
   const services = [...hidden.keys()].map((name) => ({ name }));
@@ -323,7 +336,10 @@ export function hiddenValueDoubts(hidden: ReadonlyMap<string, string>): Doubt[] 
 export const uncopiedDoubts = (errors: readonly string[]): Doubt[] =>
   errors.map((error) => ({ kind: 'specific', code: 'uncopied', services: [], message: verbatim(error) }));
 
-/** Returns doubts about misspelled images. `meant` maps each such name to the suggested image. */
+/**
+ * Returns unchecked assumptions about images whose names look misspelled. `meant` maps each such name to the suggested
+ * image.
+ */
 export const spellingDoubts = (services: readonly TrialService[], meant: Readonly<Record<string, string>>): Doubt[] =>
   services
     .filter(({ image }) => Object.hasOwn(meant, image))

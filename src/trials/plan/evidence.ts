@@ -19,7 +19,7 @@ export interface ChangedService {
   readonly before: Service | undefined;
   /** The tasks that were running before the trial. */
   readonly running: readonly Task[];
-  /** The deployed spec. The service has another one after a rollback. */
+  /** The spec that the deployment sent. After a rollback, the service has a different spec. */
   readonly wanted: ServiceSpec;
 }
 

@@ -25,33 +25,34 @@ export interface Setting extends Omit<Dependency<never>, 'parts' | 'changes'> {
 
 interface Part {
   readonly text: string;
-  /** Further values that set equal texts apart. They may contain credentials. */
+  /** Extra values that distinguish settings with the same text. They may contain credentials. */
   readonly details?: unknown;
-  /** The name and the values of a limit. Raising them can't break a task. */
+  /** The name and values of a resource limit or ulimit. Raising a limit can't break a task. */
   readonly limit?: readonly [name: string, ...values: number[]];
 }
 
 interface Risk<T> {
-  /** Lists the ways in which a change takes something from a program that runs with the old value. */
+  /** Lists the ways in which a change can break a program that relies on the old value. */
   readonly changes: Change<T>;
 }
 
 interface Dependency<T> extends Partial<Risk<T>> {
   /**
-   * The setting's dependency. `node`: the kernel or engine. `place`: a folder or volume that every node needs, even if
-   * the field is unchanged. `program`: the image or its program.
+   * The thing that the setting depends on. `node`: the kernel or engine. `place`: a folder or volume that every node
+   * needs, even if the field is unchanged. `program`: the image or its program.
    */
   readonly on: 'node' | 'place' | 'program';
   readonly parts: (value: T) => readonly (string | Part)[];
-  /** Matches the simulation's error for this setting. A real running task overrules that error. */
+  /** Matches the simulation's error for this setting. The error is ignored if a real task runs with the setting. */
   readonly error?: RegExp;
-  /** The container setting that the copy ignores once the error is overruled. */
+  /** The container setting that the copy skips if a real task has disproved `error`. */
   readonly waives?: NodeSetting;
 }
 
 /**
  * Classifies every field of a type. `decided`: the simulation decides the outcome. `inert`: can't stop a task from
- * starting. `nested`: has its own table. A `Dependency` doubts new values, and a `Risk` doubts the loss of old ones.
+ * starting. `nested`: has its own table. A `Dependency` marks new values as unchecked, and a `Risk` the loss of old
+ * values.
  */
 type Table<T> = {
   readonly [Field in keyof T]-?:
@@ -62,7 +63,7 @@ type Table<T> = {
     | Dependency<NonNullable<T[Field]>>;
 };
 
-/** A setting of the program, which falls back to the image's value when it is removed. */
+/** Describes a setting of the program that falls back to the image's value when it is removed. */
 const ofProgram = <T>(name: string, text: (value: T) => string = String): Dependency<T> => ({
   on: 'program',
   parts: (value) => (text(value) ? [`${name}: ${text(value)}`] : []),
@@ -84,7 +85,8 @@ const versionedDatabase =
   /(?:^|\/)(postgres(?:ql)?|postgis|mysql|mongo(?:db)?|elasticsearch|opensearch|rabbitmq):(\d+)/;
 
 const containerFields: Table<ContainerSpec> = {
-  // Most releases change the image, so one standing doubt covers the other changes.
+  // Only a database's new major version is listed as a risk. Most deployments change the image, so one general caveat
+  // covers the rest.
   Image: {
     changes(old, now = '', { Mounts = [] }) {
       const [was, is] = [old, now].map((image) => versionedDatabase.exec(image)?.slice(1).join(' '));
@@ -112,7 +114,7 @@ const containerFields: Table<ContainerSpec> = {
   User: { ...ofProgram('user'), error: /unable to find (user|group)/i },
   Groups: {
     on: 'program',
-    // The image has to know a group's name, but not its number.
+    // A group's name must exist in the image, but a numeric group always works.
     parts: (groups) => groups.flatMap((group) => (/^\d+$/.test(group) ? [] : `group_add: ${group}`)),
     changes: droppedEntries('group_add', (groups) => groups),
   },
@@ -237,7 +239,7 @@ export function isRaised({ limit: old, text }: Setting, now: Setting): boolean {
 export function risksOf({ ContainerSpec: old = {} }: TaskSpec, { ContainerSpec: now = {} }: TaskSpec): RiskyChange[] {
   return (Object.keys(containerFields) as (keyof ContainerSpec)[]).flatMap((field) => {
     const entry = containerFields[field] as string | Partial<Risk<unknown>>;
-    // Without these two fields, a task has the defaults, which a new value replaces.
+    // If `DNSConfig` or `Healthcheck` is absent, the task uses defaults, and a new value replaces those defaults.
     const value = old[field] ?? (field === 'DNSConfig' || field === 'Healthcheck' ? {} : undefined);
     return (typeof entry !== 'string' && value && entry.changes?.(value, now[field] ?? undefined, now, old)) || [];
   });

@@ -12,7 +12,10 @@ import { withFileValues } from './credentials';
 import type { Plan, PlanFailure, PlanFlaw, PlanOptions } from './plan';
 import { hasChanges, isSound } from './verdict';
 
-/** Errors that stop a real task even if its stand-in runs in the trial, each with the keys whose change triggers it. */
+/**
+ * The errors of `check` that stop a real task even if the simulated task runs, each with the keys whose change triggers
+ * the error.
+ */
 const taskStoppingErrors: Readonly<Record<string, readonly string[] | undefined>> = {
   'bad-health-check': ['healthcheck'],
   'health-check-cycle': [],
@@ -20,8 +23,8 @@ const taskStoppingErrors: Readonly<Record<string, readonly string[] | undefined>
 } satisfies Partial<Record<PageCode, readonly string[]>>;
 
 /**
- * Errors about starting tasks. A successful trial downgrades them, because running tasks or the order of events avoid
- * them for now.
+ * The errors of `check` about starting tasks. They become warnings if the trial succeeds, because running tasks or the
+ * order of events avoid them for now.
  */
 const startErrors: ReadonlySet<string> = new Set([
   ...Object.keys(taskStoppingErrors),
@@ -40,7 +43,10 @@ const startErrors: ReadonlySet<string> = new Set([
 
 const placeOf = ({ file, range, code }: Diagnostic) => `${file} ${range.start} ${code}`;
 
-/** Returns the errors of `check` that a deployment brings in: the running stack has fewer of their kind in that place. */
+/**
+ * Returns the errors of `check` that a deployment introduces: the running stack has fewer errors with the same code and
+ * subject.
+ */
 export function newErrors(
   found: readonly Diagnostic[],
   files: Pick<PlanOptions, 'loaded' | 'stack'>,
@@ -49,7 +55,7 @@ export function newErrors(
   const errors = (all: readonly Diagnostic[]) =>
     groupBy(
       all.filter(({ severity }) => severity === 'error'),
-      // A running service has lost its `container_name`, so a use of that name looks unknown.
+      // The spec of a running service has no `container_name`, so `check` reports a use of that name as unknown.
       ({ code, subject }) => `${code === 'ignored-name' ? 'unknown-name' : code} ${subject}`,
     );
   const now = errors(found);
@@ -100,7 +106,7 @@ export function withFlaws(
   const brokenConnections = tried.brokenConnections?.map((broken) => {
     const same = [broken.service, ...(broken.leadsTo ?? [])]
       .flatMap((service) => byService.get(service) ?? [])
-      // A server's own finding counts only if it is about the name that the server has.
+      // A finding about the server, not the client, explains the connection only if it is about a shared name.
       .filter((flaw) => reports(flaw, broken) && (serviceOf(flaw) === broken.service || flaw.code === 'shared-name'));
     for (const flaw of same) causes.add(flaw);
     return same[0] ? { ...broken, place: `${same[0].file}:${lineOf(same[0])}` } : broken;
@@ -131,7 +137,7 @@ export function withFlaws(
   return { ...plan, ...(brokenConnections && { brokenConnections }), flaws: [...flawsOf(false), ...flawsOf(true)] };
 }
 
-/** True if a finding of `check` has the same trouble as a broken connection. */
+/** True if a finding of `check` reports the same problem as a broken connection. */
 const reports = ({ code, message }: Diagnostic, { codes, kind, host }: BrokenConnection): boolean =>
   codes.includes(code) &&
   (kind === 'port' || kind === 'route' || english(message).toLowerCase().includes(host.toLowerCase()));
@@ -143,7 +149,7 @@ function stopsTask({ code }: Diagnostic, name: string, { services = [], rollouts
   return change === 'create' || fields.some(({ path }) => keys.includes(String(path[0])));
 }
 
-/** Downgrades guesses, and errors that the trial overrules, to warnings with an explanation. */
+/** Downgrades uncertain errors of `check`, and errors that the trial disproves, to warnings with an explanation. */
 function adjustSeverity(
   { code, severity, message }: Diagnostic,
   works: boolean,

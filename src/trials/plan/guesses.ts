@@ -12,12 +12,12 @@ import type { Failure } from './outcome';
 import type { PlanOptions } from './plan';
 
 /**
- * An assumption that lets a service's new tasks get further. `doubt` is absent if a running task or another doubt
- * covers it.
+ * An assumption that lets a service's simulated tasks get past a failure. `doubt` is absent if a running task proves
+ * the assumption, or the plan already lists it.
  */
 export interface Guess {
   readonly service: string;
-  /** The kind of precedent to add. */
+  /** The outcome that the copy should force for the service's tasks. */
   readonly kind: 'starts' | 'healthy' | 'runs';
   readonly waives?: NodeSetting;
   readonly doubt?: Doubt;
@@ -97,7 +97,7 @@ function needsRealMachine(error: string, container: ContainerSpec, hasData: bool
   const file = missingFileIn(error);
   const stored = hasData ? Mounts.filter(({ Type, Source }) => Type !== 'tmpfs' && Source) : [];
   if (stored.some(({ Target }) => file?.startsWith(`${Target}/`))) return true;
-  // A stock image that starts in its usual way has no certificate besides the mounted ones.
+  // An official image with its default command has no certificates other than the mounted ones.
   const targets = [...Mounts.map(({ Target }) => Target), ...(Configs ?? []).map(({ File }) => File?.Name)];
   const isStock =
     !Image.includes('/') && !Command && !Args && !targets.some((path) => path?.startsWith('/docker-entrypoint'));
@@ -118,7 +118,7 @@ function isImitated(container: ContainerSpec, exitCode: number | undefined, erro
     .replace(/^\S*sh -c |'[^']*'|"[^"]*"|\d?>&\d/g, '')
     .split(/[;|&]+/)
     .flatMap((command) => /[^\s/]+(?=\s|$)/.exec(command) ?? []);
-  // An imitated server knows its port, but it has no TLS.
+  // An imitated server listens on the right port, but doesn't support TLS.
   if (!programs.every((program) => exactCommands.test(program)))
     return !/connection refused/i.test(error) || /tls|ssl/i.test(JSON.stringify(container));
   if (!programs.some((program) => /^(curl|wget|nc)$/.test(program))) return false;

@@ -8,7 +8,7 @@ const maxCharacters = 62_000;
 interface Detail {
   readonly whole: boolean;
   readonly values: boolean;
-  /** The maximum length of each list after "Not checked". `first` limits the lists up to that section. */
+  /** The maximum length of each list after the section "Not checked". `first` limits the lists up to that section. */
   readonly later: number;
   readonly first: number;
 }

@@ -8,7 +8,7 @@ import type { PlanOptions } from './plan';
 
 export interface MovedPort {
   readonly port: number;
-  /** The file's key of the service that loses the port; `to` gains it. */
+  /** The stack file's key for the service that gives up the port. `to` is the service that gets it. */
   readonly from: string;
   readonly to: string;
 }

@@ -70,7 +70,10 @@ export async function lostNames(trial: TrialCluster, before: KnownNames, stack: 
   return lost;
 }
 
-/** Returns a doubt about the lost names of services that stay, because a program may use a name that no spec shows. */
+/**
+ * Returns an unchecked assumption about names that remaining services lose, because a program may use a name that no
+ * spec shows.
+ */
 export function lostNameDoubts(trial: TrialCluster, before: KnownNames, lost: readonly LostName[]): Doubt[] {
   const removed = new Set(
     [...before.from].flatMap(([service, { own }]) => (trial.swarm.store.named('service', service) ? [] : [...own])),

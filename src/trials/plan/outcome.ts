@@ -114,7 +114,7 @@ export async function outcomeOf(
       ? state.findings.find(({ code }) => code === 'update-paused' || code === 'rolled-back')
       : undefined;
     const finding = stopped ?? (state.kind === 'sick' ? state.findings[0] : undefined);
-    // A job may run for days, so a running job is a doubt, not a failure.
+    // A job may run for days, so a job that still runs is listed as unchecked, not as failed.
     const isFine = state.kind === 'well' || (isJob(service) && state.running > 0);
     if (!finding && !waiting && isFine) {
       warnings.push(...state.findings.filter(({ severity }) => severity === 'warning'));

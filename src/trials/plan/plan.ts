@@ -98,9 +98,9 @@ export interface Plan extends PlannedConnections {
   /** The plan that results from using examples for the missing inputs. */
   readonly withExamples?: Plan;
   readonly flaws?: readonly PlanFlaw[];
-  /** The assumptions behind the verdict, and the parts of the cluster that couldn't be copied. */
+  /** The unchecked assumptions behind the verdict, and the parts of the cluster that couldn't be copied. */
   readonly doubts: readonly string[];
-  /** The doubts with their kinds and services. Specific doubts come first. */
+  /** The unchecked assumptions with their kinds and services. Those specific to this deployment come first. */
   readonly notChecked?: readonly Doubt<string>[];
 }
 
@@ -226,7 +226,10 @@ async function planWithNeighbours(
   }
 }
 
-/** Runs one trial. `more` lists the guesses with which another trial would get further. */
+/**
+ * Runs one trial deployment. In the result, `more` lists the assumptions with which another trial would get past its
+ * failures.
+ */
 async function tryOnce(
   options: PlanOptions,
   neighbours: readonly Neighbour[],
@@ -265,7 +268,7 @@ async function tryOnce(
     const names = Object.keys(loaded.config.services).filter((name) => !moved.has(name));
     staying = new Set(names.map((name) => scopedName(stack, name)));
   } catch {
-    // The deployment reports this error at the right step.
+    // Ignore the error here: the deployment reports it at the right step.
   }
   const removed = changes.flatMap(({ service, change }) => (change === 'remove' ? [service] : []));
   const own = new Set([...Object.keys(loaded.config.services), ...removed].map((name) => scopedName(stack, name)));
@@ -363,7 +366,7 @@ async function tryOnce(
     const secrets = [...contents].flatMap(([key, data]) =>
       key.startsWith('secrets ') ? new TextDecoder().decode(fromBase64(data)) : [],
     );
-    // An exact copy needs no guesses, because its original is the same simulation.
+    // An exact copy needs no assumptions, because its original runs in the same simulation.
     const more = (trial.isExact ? [] : tried).flatMap((service) => {
       const end = failures.find((failure) => failure.service === service.name)?.end;
       return (end && guessFor(service, end, known, evidence)) ?? [];

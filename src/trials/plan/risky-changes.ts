@@ -1,9 +1,9 @@
-// Finds the changes of a container's fields that take something from a running program. No result has a value that may
-// be a credential.
+// Finds changes to a container's fields that remove something a running program may need. No result contains a value
+// that may be a credential.
 import type { ConfigReference, ContainerSpec, HealthConfig, Mount, SecretReference } from '../../api';
 import { formatDuration } from '../../formats/duration';
 
-/** A thing that the new tasks have to work with, or without. */
+/** A setting that the new tasks have to work with, or to work without. */
 export interface RiskyChange {
   readonly with?: string;
   readonly without?: string;
@@ -35,7 +35,7 @@ export const resolverChanges: Change<NonNullable<ContainerSpec['DNSConfig']>> = 
   const [was = [], is = []] = [old.Nameservers, now.Nameservers];
   const list = (entries: readonly string[]) => entries;
   return [
-    // The first name servers replace those of the node.
+    // Setting name servers for the first time replaces those of the node.
     ...(was.length === 0 && is.length > 0 ? [{ with: `dns: ${is.join(' ')}` }] : []),
     ...droppedEntries('dns', list)(was, is),
     ...droppedEntries('dns_search', list)(old.Search ?? [], now.Search),
@@ -50,11 +50,11 @@ const timingOf = ({ Interval, Timeout, Retries, StartPeriod }: HealthConfig) => 
   timeout: Timeout || 30e9,
 });
 
-/** A check is stricter if one attempt has less time, or if a starting task has less time to pass it. */
+/** Finds changes that make a health check stricter: a shorter timeout, or less time for a starting task to pass. */
 export const healthChanges: Change<HealthConfig> = (old, now = {}) => {
   if (now.Test?.[0] === 'NONE') return [];
   if (old.Test?.[0] === 'NONE') return now.Test?.length ? [] : [{ with: 'the health check of its image' }];
-  // A first command is a new setting, which has its own doubt.
+  // A newly added health check is reported as a new setting instead.
   if (!old.Test?.length && now.Test?.length) return [];
   const [was, is] = [timingOf(old), timingOf(now)];
   const patience = ({ start_period, interval, retries }: typeof was) => start_period + interval * retries;
@@ -79,11 +79,14 @@ const targetsOf = ({ Secrets = [], Configs = [], Mounts = [] }: ContainerSpec): 
   ...Mounts.map(({ Target = '' }) => Target.replace(/(?<=.)\/$/, '')),
 ];
 
-/** True if a container's variables or command have `word` as a whole path or number. */
+/** True if a container's variables or command contain `word` as a whole path or number. */
 export const mentions = ({ Env = [], Command = [], Args = [] }: ContainerSpec, word: string): boolean =>
   [...Env, ...Command, ...Args].some((text) => text.split(/[^\w./-]+/).includes(word));
 
-/** True if nothing is at a path any more, unless the program was given that path and now gets another one. */
+/**
+ * True if the new spec mounts nothing at a path any more, unless the program's settings named that path and no longer
+ * do.
+ */
 function isLost(path: string, after: ContainerSpec, before: ContainerSpec): boolean {
   // A mount of a parent folder or of a file inside may supply the same files.
   const isServed = targetsOf(after).some(
@@ -94,7 +97,10 @@ function isLost(path: string, after: ContainerSpec, before: ContainerSpec): bool
   return !isServed && !(mentions(before, path) && !mentions(after, path));
 }
 
-/** Finds the secrets or configs that leave their path, or that fewer users can read. Relative targets are in `folder`. */
+/**
+ * Finds the secrets or configs that disappear from their path, or that fewer users can read. Relative targets are in
+ * `folder`.
+ */
 export const fileChanges =
   (folder: string): Change<readonly FileReference[]> =>
   (old, now = [], after, before) =>
@@ -109,12 +115,15 @@ export const fileChanges =
       return isNarrower || hasOtherOwner ? [{ with: `the new owner or mode of ${path}` }] : [];
     });
 
-/** Finds the mounts that leave their path or become read-only. A volume that is dropped counts as data left behind. */
+/**
+ * Finds the mounts that disappear from their path or become read-only. A dropped volume is reported as left-behind data
+ * instead.
+ */
 export const mountChanges: Change<readonly Mount[]> = (old, now = [], after, before) =>
   old.flatMap(({ Type, Source, Target = '', ReadOnly }): RiskyChange[] => {
     if (/^\/etc\/(localtime|timezone)$/.test(Target)) return [];
     const next = now.find((mount) => mount.Target === Target);
-    // A socket takes requests through a read-only mount too.
+    // A socket still accepts requests through a read-only mount.
     if (next) return next.ReadOnly && !ReadOnly && !Target.endsWith('.sock') ? [{ with: `${Target} read-only` }] : [];
     const isNeeded = Type === 'bind' || after.ReadOnly || (Source && now.some((mount) => mount.Source === Source));
     return isNeeded && isLost(Target.replace(/(?<=.)\/$/, ''), after, before) ? [{ without: Target }] : [];

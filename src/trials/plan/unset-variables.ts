@@ -29,7 +29,9 @@ interface UnsetUse {
   readonly text: string;
 }
 
-/** A use that expands to its default. `before` and `after` are the expanded parts of the string around it. */
+/**
+ * A use of a variable that expands to its default. `before` and `after` are the expanded parts of the string around it.
+ */
 interface DefaultUse extends UnsetUse {
   readonly fallback: string;
   readonly before: string;
@@ -81,7 +83,7 @@ function comesFrom(field: FieldChange, service: string, { path, text }: UnsetUse
   return !isPairs(rest) || substitute(text, lookupIn(env)).endsWith(String(field.new ?? ''));
 }
 
-/** Lists the changed fields whose values `isAffected` blames on a use, by the name of its variable. */
+/** Lists the changed fields that `isAffected` attributes to an unset variable, by the variable's name. */
 function placesOf<Use extends UnsetUse>(
   cluster: ClusterView,
   loaded: LoadedStack,
@@ -105,7 +107,7 @@ function placesOf<Use extends UnsetUse>(
       }
     }
   } catch {
-    // The deployment reports an invalid service or template.
+    // Ignore the error here: the deployment reports an invalid service or template.
   }
   return [...places].map(([variable, found]) => [variable, [...found].join(', ')]);
 }
@@ -120,7 +122,9 @@ export const emptiedValues = (cluster: ClusterView, loaded: LoadedStack, stack: 
     ),
   );
 
-/** True if a field's running value has something else where the new one has the default. A list has several changes. */
+/**
+ * True if a variable's default replaces something else in a field's running value. A list field has several `changes`.
+ */
 function replacesValue(changes: readonly FieldChange[], { path, fallback, before, after }: DefaultUse): boolean {
   const textOf = (value: unknown) =>
     [value]
@@ -134,13 +138,16 @@ function replacesValue(changes: readonly FieldChange[], { path, fallback, before
   );
   const isWhole = isScalar || now.includes(head + fallback + after);
   if (isWhole && old.some((text) => text !== '' && text.startsWith(head) && text.endsWith(after))) return true;
-  // Other parts of the value change too, so the default is news only if the running value has it less often.
+  // Other parts of the value change too, so report the default only if it occurs more often than in the running value.
   const words = (text: string) => ` ${text.replace(/[^\p{L}\p{N}]+/gu, '  ').trim()} `;
   const count = (texts: readonly string[]) => words(texts.join(' ')).split(words(fallback)).length;
   return count(now) > count(old);
 }
 
-/** Returns the unset variables whose defaults replace other values of running services. No message shows a value. */
+/**
+ * Returns the unset variables whose defaults would replace the current values of running services. No message shows a
+ * value.
+ */
 export const defaultedValues = (
   cluster: ClusterView,
   loaded: LoadedStack,

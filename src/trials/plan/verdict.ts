@@ -25,7 +25,7 @@ export const isCertain = (plan: Plan): boolean => objectionsTo(plan).length === 
 export const isRefusedByChance = ({ notChecked = [] }: Plan): boolean =>
   notChecked.some(({ code }) => code === 'service-order');
 
-/** Returns the flaws of one severity that the plan doesn't report elsewhere. */
+/** Returns the stack file problems of one severity that the plan doesn't report elsewhere. */
 export const flawsOf = ({ flaws = [] }: Plan, severity: PlanFlaw['severity']): PlanFlaw[] =>
   flaws.filter((flaw) => flaw.severity === severity && !flaw.isRepeated);
 
@@ -33,7 +33,10 @@ export const flawsOf = ({ flaws = [] }: Plan, severity: PlanFlaw['severity']): P
 export const unexplainedTasks = ({ pending, failures = [] }: Plan): Plan['pending'] =>
   pending.filter((task) => !failures.some(({ service }) => service === task.service));
 
-/** Returns the connections that the deployment breaks or brings in broken, or else those that fail already. */
+/**
+ * Returns the connections that the deployment breaks or adds broken if `areNew` is true, and otherwise those that
+ * already fail.
+ */
 export const brokenConnectionsOf = ({ brokenConnections = [] }: Plan, areNew: boolean): BrokenConnection[] =>
   brokenConnections.filter(({ isNew }) => isNew === areNew);
 

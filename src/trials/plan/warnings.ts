@@ -110,7 +110,8 @@ function* missingLogins(
   { logins, withRegistryAuth, registry: answers }: PlanOptions,
   services: readonly TrialService[],
 ): Generator<Warning> {
-  // Skip images that the registry found: its answer shows whether they are private, which a doubt then covers.
+  // Skip images that the registry found: its answer shows whether they are private, which the plan lists under "Not
+  // checked".
   const isOpen = ({ starts, image }: TrialService) => starts && answers?.get(taggedImage(image))?.kind !== 'found';
   const pulling = withRegistryAuth ? [] : services.filter(isOpen);
   for (const [registry, users] of groupBy(pulling, ({ image }) => logins?.get(taggedImage(image)))) {

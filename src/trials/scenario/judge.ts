@@ -159,7 +159,7 @@ async function addressesOf(trial: JudgeTarget, to: string): Promise<Set<string>>
 
 const kindsOf = (troubles: readonly Trouble[] = []): string[] => [...new Set(troubles.map(({ kind }) => kind))];
 
-/** Describes a trace's causes if they lack the expected cause. */
+/** Returns undefined if a trace shows the expected cause, or else a description of the causes that it shows. */
 function otherCause(cause: string, troubles: readonly Trouble[] | undefined): string | undefined {
   const kinds = troubles?.length ? kindsOf(troubles) : ['none'];
   return codesIn('lab', cause).some((code) => kinds.includes(code))
@@ -185,7 +185,7 @@ async function judgeRequest(trial: JudgeTarget, { from, url, status, fails, idle
       if (other) return `${where}${url} ${other}`;
       continue;
     }
-    // The routing mesh hides every client, which matters only where a server refuses it.
+    // The routing mesh always hides the client's address, which matters only if the server answers 403.
     const kinds = kindsOf(answer.troubles).filter((kind) => kind !== 'hidden-client' || got === 403);
     const why = kinds.length > 0 ? ` (cause: ${kinds.join(', ')})` : '';
     if (isAnswered) return `${where}${url} is answered with ${got ?? 'something other than HTTP'}${why}`;

@@ -24,7 +24,7 @@ export function readScenario(text: string): ParsedScenario {
     place: { start, end },
   }));
   const root = new ValueReader(document, [], document.value);
-  // Stray characters change the keys, so further messages would mislead.
+  // Stray characters change the keys, so any further error messages would be misleading.
   const part = <T>(read: () => T) => readOrReport(document, stray ? [] : problems, read);
   part(() => root.entries('cluster', 'stacks', 'tests'));
   const cluster = part(() => readScenarioCluster(root.at('cluster'))) ?? {
@@ -69,7 +69,7 @@ function readScenarioCluster(cluster: ValueReader): ScenarioCluster {
   };
 }
 
-/** Reads the number of managers. The roles in a list of nodes decide it, so it must agree with them. */
+/** Reads the number of managers, which must agree with the roles if the nodes are listed. */
 function readManagers(value: ValueReader, nodes: ScenarioCluster['nodes']): number {
   const managers = value.whole(1);
   if (typeof nodes === 'number') return managers;

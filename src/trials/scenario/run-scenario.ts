@@ -57,9 +57,9 @@ export interface RunOptions {
 
 /** The milliseconds in which services must settle when a step has no `within`. */
 const defaultStepTimeout = 10 * 60_000;
-/** The milliseconds between checks of names and requests, which change without an event. */
+/** The polling interval in milliseconds for DNS answers and HTTP responses, which change without an event. */
 const pollInterval = 250;
-/** The milliseconds for which the tasks of a test's last expectation are watched. This delays no later step. */
+/** The milliseconds for which tasks are watched after a test's last expectation, when no later step can be delayed. */
 const lastingAtEnd = 30_000;
 
 /** Runs one test on a new cluster, deterministically. A failing test doesn't throw. */

@@ -60,7 +60,7 @@ export type Action =
   | { readonly do: 'start'; readonly nodes: readonly string[] }
   | { readonly do: 'cut'; readonly nodes: readonly string[]; readonly plane?: LabPlane }
   | { readonly do: 'break'; readonly fault: LabFaultRequest }
-  /** Crashes tasks, while one node or all nodes keep their DNS records. */
+  /** Crashes tasks, while one node or all nodes keep the tasks' stale DNS records. */
   | { readonly do: 'stale'; readonly task: string; readonly node?: string }
   | { readonly do: 'heal' }
   | { readonly do: 'wait'; readonly milliseconds: number }
@@ -77,7 +77,7 @@ export interface ServiceChange {
   readonly delay?: number;
 }
 
-/** The `kind` of a trouble that the trace must have, or `none`. */
+/** The `kind` of a problem that the network trace must show, or `none`. */
 type Cause = string;
 
 export type Expectation = { readonly place: Place } & (
@@ -117,7 +117,7 @@ export type Expectation = { readonly place: Place } & (
   /** All running tasks of a service use an image, a secret, a config, a network or a volume of this name. */
   | { readonly check: 'uses'; readonly service: string; readonly name: string }
   | { readonly check: 'node'; readonly node: string; readonly state: (typeof nodeStates)[number] }
-  /** Whether enough managers are online to have a leader. */
+  /** Expects that enough managers are online to elect a leader, or that too few are. */
   | { readonly check: 'quorum'; readonly has: boolean }
 );
 

@@ -11,7 +11,7 @@ import type { ComposeService } from '../../compose/types';
 import type { Message } from '../diagnostic';
 import { say } from '../diagnostic';
 
-/** The most tasks of a service that a node can run, or the reason why it can run none. */
+/** The most tasks of a service that a node can run, or the reason why the node can run none. */
 export interface NodeCapacity {
   readonly hostname: string;
   readonly tasks: number;

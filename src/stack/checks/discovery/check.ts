@@ -88,7 +88,7 @@ class ServiceCheck {
     ) {
       this.#checkSearch(reference);
     } else if (this.neighbours.mayResolve(this.view, this.#networks, reference.host)) {
-      // A service of another stack has this name, or may have it.
+      // The name may belong to a service of another stack on a shared network.
       if (found.length === 0) this.#checkSpelling(reference, host, 'warning');
       else if (!this.neighbours.isKnown(this.view, this.#networks, reference.host))
         this.#reportUnreachable(reference, found, true);

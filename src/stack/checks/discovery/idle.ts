@@ -5,7 +5,10 @@ import type { StackView } from '../stack-view';
 import type { NetworkName } from './names';
 import type { Reference } from './references';
 
-/** Database images whose idle connections stay silent for hours. Redis and MongoDB send keep-alives within minutes. */
+/**
+ * Matches database images whose idle connections carry no traffic for hours. Redis and MongoDB send keep-alives within
+ * minutes.
+ */
 const silentImages =
   /(?:^|\/)(?:postgres(?:ql)?|postgis|timescaledb|pgvector|mysql(?:-server)?|mariadb|percona)(?:[:@]|$)/;
 

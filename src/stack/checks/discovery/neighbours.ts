@@ -17,7 +17,10 @@ export interface Neighbour {
   readonly replicas: number | undefined;
 }
 
-/** Finds the other services on a stack's shared networks, in the cluster and in the stacks checked with it. */
+/**
+ * Finds the services of other stacks that share a network with a stack, both in the cluster and in the stacks checked
+ * together.
+ */
 export class Neighbours {
   constructor(
     private readonly stacks: readonly StackView[],
@@ -61,7 +64,7 @@ function hasName({ service, names, hostname, replicas }: Neighbour, name: string
   return names.includes(name) || (hostname !== undefined && isHostname(hostname, { name: service, replicas }, name));
 }
 
-/** Returns the names of those of a service's networks that other stacks may join. */
+/** Returns the names of a service's networks that other stacks may join. */
 function sharedNetworks(view: StackView, networks: readonly string[]): string[] {
   const names = networks.filter((key) => view.config.networks[key]?.external).map((key) => view.networkName(key)!);
   return names.filter((name) => !['host', 'bridge', 'none'].includes(name));

@@ -10,7 +10,10 @@ export interface Reference {
   readonly port?: number;
   readonly scheme?: string;
   readonly start: number;
-  /** `sure`: the word is an address. `likely`: the word may be an address, if a service has that name. */
+  /**
+   * `sure`: the text is certainly a host name. `likely`: the text counts as a host name only if a service has that
+   * name.
+   */
   readonly certainty: 'sure' | 'likely';
 }
 
@@ -118,7 +121,7 @@ function urlsIn(text: ServiceText): Reference[] {
     const setting = settingBefore.exec(text.text.slice(Math.max(0, match.index - 60), match.index))?.[1];
     if (setting !== undefined && nonAddressKey.test(setting)) return [];
     const end = match.index + whole.length;
-    // A host that continues with a template is incomplete.
+    // A host name that is followed by a template expression is incomplete.
     const isCut = /[{$(<`[]/.test(text.text[end] ?? '');
     const user = authority!.lastIndexOf('@') + 1;
     let start = end - authority!.length + user;

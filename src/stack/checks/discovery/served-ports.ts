@@ -15,10 +15,10 @@ function findImage(repository: string, tag?: string): ImageDefinition | undefine
   return images.get(key);
 }
 
-/** Whether a service listens on a port, judging by its stack file. */
+/** The answer to whether a service listens on a port, judging by its stack file. */
 export type Served =
   | { readonly answers: true }
-  /** The port is the published one, and the container listens on `inside`. */
+  /** The requested port is the service's published port, but the container listens on `inside`. */
   | { readonly answers: false; readonly inside: number; readonly by: 'publishing' }
   /** The image, or the file's `expose`, lists other ports. */
   | { readonly answers: false; readonly inside: number; readonly by: 'image' | 'exposing' };

@@ -55,7 +55,7 @@ function accountOf(service: ComposeService): Account | undefined {
   const accounts = Object.entries(image?.accounts ?? {}).map(([key, numbers]) => [key, ...numbers.split(':')]);
   const [, uid = name, gid = uid] = accounts.find(([key, number]) => key === name || number === name) ?? [];
   const isListed = accounts.some((account) => account[1] === uid);
-  // A user ID that the image doesn't list gets root's group.
+  // A user ID that the image's /etc/passwd doesn't list gets root's group.
   return { name, uid: numberOf(uid), gid: numberOf(group === 'root' ? '0' : (group ?? (isListed ? gid : ''))) };
 }
 

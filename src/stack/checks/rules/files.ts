@@ -29,7 +29,7 @@ function filesOf({ config, folder }: Pick<LoadedStack, 'config' | 'folder'>): Re
   }
   for (const section of ['secrets', 'configs'] as const) {
     for (const [name, { file, external, driver }] of Object.entries(config[section])) {
-      // An object without a `file` has the stack's folder as its path.
+      // A secret or config without a `file` has the stack's folder as its path.
       if (file && file !== folder && !external && !driver)
         found.push({ file, name: undefined, path: [section, name, 'file'] });
     }

@@ -46,7 +46,7 @@ function checkWords(view: StackView, report: Report, path: Path, words: readonly
     program,
     words[at]!,
   );
-  // The words can be joined into one shell command only if none needs quoting.
+  // The arguments can be joined into one shell command only if none needs quoting.
   const isPlain = words.every((word) => operators.has(word) || /^[\w./:=@%+,-]+$/.test(word));
   const line = words.join(' ');
   const fixes = isPlain

@@ -50,7 +50,7 @@ const waitCommand = /\bwait-for(-it)?(\.sh)?\b|\bdockerize\b.*-wait|\buntil\b.*\
 export function dependenciesOf(view: StackView, name: string, names: StackNames): Dependency[] {
   const service = view.config.services[name]!;
   const test = service.healthcheck?.test?.join(' ') ?? '';
-  // A health check that can't fail doesn't hold back its service.
+  // A health check that can't fail doesn't delay its service's DNS record.
   const isGate = test !== '' && !service.healthcheck?.disable && !/(\|\||;)\s*(true|exit 0|:)\s*['"]?\s*$/.test(test);
   const isWaiting = waitCommand.test([...(service.entrypoint ?? []), ...(service.command ?? [])].join(' '));
   const texts = [

@@ -13,7 +13,10 @@ import type { Report } from '../report';
 import { fix } from '../report';
 import type { StackView } from '../stack-view';
 
-/** Ignored keys that change a container's rights or behaviour. They get a warning, and the other keys only a hint. */
+/**
+ * The ignored keys that would change a container's privileges or behaviour. They get a warning; other ignored keys get
+ * only a hint.
+ */
 const significantKeys = new Set([
   'cgroup_parent',
   'devices',

@@ -81,7 +81,7 @@ const isOnlyRead = ({ mount: { type, target = '', read_only } }: LocatedMount): 
 /** Returns true for a bind mount relative to the stack file, which exists only on the deploying machine. */
 const isRelativeBind = ({ mount, source }: LocatedMount): boolean => mount.type === 'bind' && !source.startsWith('/');
 
-/** Reports relative paths that lose no data, but make a node without the path reject the task. */
+/** Reports relative bind mounts that risk no data, but make every node that lacks the path reject the task. */
 function reportPaths(report: Report, name: string, mounts: readonly LocatedMount[], nodes: NodeSpread): void {
   for (const { view, path, source } of mounts) {
     const message = say(
@@ -125,12 +125,12 @@ type NodeSpread = 'one' | 'some' | 'perhaps';
 
 function nodeSpreadOf(service: ComposeService, nodes: readonly Node[] | undefined): NodeSpread {
   const demand = demandOf(service);
-  // Other rules report invalid placement settings.
+  // Skip invalid placement settings, which other rules report.
   if (!demand || demand.constraints.some(({ key, value }) => `${key}${value}`.includes(unsetText))) return 'one';
   if (nodes) return capacityFor(demand, nodes).filter(({ tasks }) => tasks > 0).length > 1 ? 'some' : 'one';
   const { constraints } = demand;
   const choosing = constraints.filter(({ operator, key }) => operator === '==' && !/^node\.platform\./i.test(key));
-  // Users usually put such a label only on the node that has the data.
+  // Assume one node: users usually put such a label only on the node that has the data.
   if (choosing.some(({ key }) => /^node\.(id|hostname|ip)$|^(node|engine)\.labels\./i.test(key))) return 'one';
   return choosing.length > 0 ? 'perhaps' : 'some';
 }

@@ -10,7 +10,9 @@ import { say } from '../diagnostic';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
-/** Reports an image that no registry can have, on a service that needs other nodes than the one that built it. */
+/**
+ * Reports an image that no registry can have, if its service must run on nodes other than the one that built the image.
+ */
 export function checkLocalImages(view: StackView, report: Report, cluster: ClusterView | undefined): void {
   let holders: ReadonlySet<string> | undefined;
   for (const [name, service] of view.services) {
@@ -50,7 +52,7 @@ function needsOtherNodes(
   const constraints = demand.constraints.map(constraintText);
   if (constraints.some((text) => text.includes(unsetText))) return false;
   const avoidsManagers = constraints.some((text) => /^node\.role *(== *worker|!= *manager)$/i.test(text));
-  // A role or a label may choose just the node that has the image.
+  // A constraint on a role or a label may select exactly the node that has the image.
   const mayChooseOne = constraints.some((text) => /^(?!node\.platform).*==|!= *worker$/i.test(text));
   if (!nodes) return avoidsManagers || (replicas !== 1 && !mayChooseOne);
   const rooms = capacityFor(demand, nodes);

@@ -16,7 +16,9 @@ import { settingsOf } from './watchers';
 /** Servers that listen on IPv6 too, unless their settings name an address. */
 const dualStack =
   /(?:^|\/)(?:adminer|caddy|grafana|httpd|influxdb|nats|nginx|nginx-unprivileged|registry|traefik)(?:[:@]|$)/;
-/** Matches a server's setting or a probe for an IPv4 address. Caddy's admin port 2019 is open on 127.0.0.1 only. */
+/**
+ * Matches a server setting or a health check that implies IPv4 only. Caddy's admin port 2019 is open on 127.0.0.1 only.
+ */
 const onlyIPv4 = /\b(?:bind|address|addr)[\s=:"']+(?:127\.|tcp4)|\bListen \d+\.|localhost:2019\b/i;
 
 /**
@@ -37,7 +39,7 @@ export function checkLocalhostProbes(view: StackView, report: Report, engine: Pr
     if (hasIPv6(service) && isStock(service) && !onlyIPv4.test(`${settings} ${test.join(' ')}`)) continue;
     const text = textsOf(view, name, 'healthcheck').find(({ text }) => /\blocalhost\b/.test(text));
     if (!text) continue;
-    // In a list of words, `wget` and the address are separate strings.
+    // In a command's list form, `wget` and the address are separate strings.
     const part = { offset: text.text.indexOf('localhost', text.text.indexOf('wget')), length: 'localhost'.length };
     const message = say(
       'Alpine’s wget connects to ::1 for "localhost", so the health check of "{0}" fails if its server listens on IPv4 only. Use 127.0.0.1.',
@@ -59,7 +61,10 @@ function hasIPv6({ image = '', configs = [], volumes = [] }: ComposeService): bo
   return dualStack.test(image) && ![...configs, ...volumes].some(({ target }) => target?.startsWith('/etc/nginx'));
 }
 
-/** Returns true if a known image starts as published. nginx adds IPv6 in a start script, which edits a file as root. */
+/**
+ * Returns true if a known image starts with its default setup. nginx enables IPv6 in a start script, which must edit a
+ * file as root.
+ */
 function isStock(service: ComposeService): boolean {
   const { image = '', entrypoint, command: [program = 'nginx'] = [], user, read_only } = service;
   if (!describedImage(service) || entrypoint) return false;

@@ -8,8 +8,8 @@ import { placeOfVariable } from './environment';
 type Version = readonly [major: number, minor: number, patch: number];
 
 /**
- * Programs that always request a fixed Engine API version. `mended` lists the first release of each major version that
- * doesn't.
+ * Programs that always request a fixed Engine API version. `mended` lists, for each major version, the first release
+ * without that bug.
  */
 const clients: readonly {
   readonly image: RegExp;
@@ -65,12 +65,12 @@ function fixedVersion({ image = '', volumes = [] }: ComposeService): string | un
   if (!client.mended) return client.api;
   const numbers = /^v?(\d+)(?:\.(\d+))?(?:\.(\d+))?/.exec(tag)?.slice(1);
   const major = Number(numbers?.[0]);
-  // A tag without numbers, or of a later major version, counts as fixed.
+  // A tag without numbers, or of a later major version, is assumed not to have the bug.
   const mended = client.mended.find((version) => version[0] >= major);
   return mended && isBefore(numbers!, mended) ? client.api : undefined;
 }
 
-/** Returns true if a tag is older than a version. The tag's missing parts count as the newest. */
+/** Returns true if a tag is older than a version. A part that the tag omits counts as the newest. */
 function isBefore(tag: readonly (string | undefined)[], version: Version): boolean {
   for (const [index, wanted] of version.entries()) {
     const part = tag[index] === undefined ? Number.POSITIVE_INFINITY : Number(tag[index]);

@@ -33,7 +33,7 @@ function checkReservations(view: StackView, report: Report, name: string, { depl
   }
 }
 
-/** A job's tasks run in turn if they don't all fit, so one free place is enough. */
+/** A job's tasks run in turn if they don't all fit, so room for one task is enough. */
 const isJob = ({ deploy }: ComposeService): boolean => deploy?.mode?.endsWith('-job') ?? false;
 
 function cpusOf(text: string): number {

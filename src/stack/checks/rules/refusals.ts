@@ -42,7 +42,7 @@ export function checkRefusals(view: StackView, report: Report): void {
       case 'variable':
         report.add(view, problem.path, 'error', 'bad-variable', say('{0}', withoutValue(problem)), {
           fixes: doubleDollarFixes(view, problem),
-          // The message's first word distinguishes a stray dollar sign from a value of the wrong type.
+          // The first word of Docker's message distinguishes a stray dollar sign from a value of the wrong type.
           group: { key: problem.message.split(' ')[0]! },
         });
         break;
@@ -65,7 +65,7 @@ function syntaxMessage({ message, range }: LoadProblem, text: string): Message {
   }
   if (range && /did not find expected key/.test(summary)) {
     const before = text.slice(text.lastIndexOf('\n', range.start - 1) + 1, range.start);
-    // The error's position may be an empty line above the faulty line.
+    // The error's position may be an empty line above the faulty line, so skip empty lines.
     const line = `${before}${text.slice(range.start)}`.replace(/^(?: *\n)+/, '');
     const isIndented = before.trim() === '' && line.startsWith(' ');
     if (isIndented) return say('The indentation of this line fits none of the lines above. ({0})', summary);
@@ -97,8 +97,8 @@ function reportForbidden(view: StackView, report: Report, { path }: LoadProblem)
 }
 
 /**
- * Reports `extends`, `include` or `profiles`. They decide which services a stack has, so removing them is only the
- * second choice.
+ * Reports `extends`, `include` or `profiles`. These keys decide which services a stack has, so the fix that removes
+ * them isn't the preferred one.
  */
 function reportComposed(view: StackView, report: Report, path: Path, code: PageCode): void {
   const key = String(path.at(-1));

@@ -100,7 +100,8 @@ export const discoveryCases = {
       fine: `${services('a: {image: x, networks: [n], environment: {DB: "Server=c.org;Database=b"}}', 'b: {image: x}')}networks: {n: {}}`,
     },
     {
-      // Another stack on the shared network may have the name, but is unlikely to be the intended target.
+      // Another stack on the shared network may have a service with this name, but that is unlikely to be the intended
+      // target.
       bad: `${services('a: {image: x, networks: [n], environment: {DB_HOST: b}}', 'b: {image: x}')}networks: {n: {external: true}}`,
       marks: 'b',
       fine: `${services('a: {image: x, networks: [n], environment: {DB_HOST: c}}', 'b: {image: x}')}networks: {n: {external: true}}`,
@@ -158,7 +159,7 @@ export const discoveryCases = {
   'unknown-name': [
     { bad: searching('debian').replace('corp.test', ''), marks: 'files', fine: searching('debian') },
     {
-      // A name may end in the network's name in the cluster, but not in its name in the file.
+      // A host name may end in the network's full name in the cluster, but not in the network's key in the file.
       bad: `${services('web: {image: x, environment: {DB_HOST: db.default}}', 'db: {image: x}')}`,
       marks: 'db.default',
       fine: `${services(

@@ -16,7 +16,7 @@ export function stackOf(services: Services) {
   const configs: Record<string, Fields> = {};
   const entries = Object.entries(services).map(([name, { files = {}, ...service }]) => {
     const own = Object.entries(files).map(([target, text]) => {
-      // A config can't change, so its name follows its text.
+      // A config is immutable, so derive its name from a hash of its text.
       const source = `c${[...text].reduce((hash, letter) => (hash * 31 + letter.charCodeAt(0)) % 1e9, 0)}`;
       configs[source] = { file: `${texts.push(text) - 1}` };
       return { source, target };
