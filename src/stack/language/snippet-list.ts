@@ -23,16 +23,25 @@ const deploy = [...service, 'deploy'];
 
 /** Returns the snippets for a file. They offer the file's names as choices, and declare only unused names. */
 export function snippetList(names: FileNames): StackSnippet[] {
-  const fresh = (section: Section, wanted: string): string => {
-    const taken = new Set(names(section));
-    let name = wanted;
-    for (let number = 2; taken.has(name); number++) name = `${wanted}${number}`;
-    return `\${1:${name}}`;
-  };
-  const choice = (field: number, section: Section, otherwise: string): string => {
-    const own = names(section).map((name) => name.replace(/[,|\\]/g, '\\$&'));
-    return own.length > 0 ? `\${${field}|${own.join(',')}|}` : otherwise;
-  };
+  return [...serviceSnippets(names), ...objectSnippets(names), ...serviceKeySnippets(names), ...deploySnippets()];
+}
+
+/** Returns a snippet's first placeholder. Its default is `wanted`, with a number appended if that name is taken. */
+function unusedNameField(names: FileNames, section: Section, wanted: string): string {
+  const taken = new Set(names(section));
+  let name = wanted;
+  for (let number = 2; taken.has(name); number++) name = `${wanted}${number}`;
+  return `\${1:${name}}`;
+}
+
+/** Returns a placeholder that offers the names in a section, or the text `otherwise` if the section is empty. */
+function choiceField(names: FileNames, field: number, section: Section, otherwise: string): string {
+  const own = names(section).map((name) => name.replace(/[,|\\]/g, '\\$&'));
+  return own.length > 0 ? `\${${field}|${own.join(',')}|}` : otherwise;
+}
+
+/** Returns the snippets for a whole stack file and for whole services. */
+function serviceSnippets(names: FileNames): StackSnippet[] {
   return [
     {
       prefix: 'swarm-stack',
@@ -59,9 +68,9 @@ export function snippetList(names: FileNames): StackSnippet[] {
       detail: say('A replicated service with its deploy section'),
       under: ['services'],
       lines: [
-        `${fresh('services', 'web')}:`,
+        `${unusedNameField(names, 'services', 'web')}:`,
         '\timage: ${2:nginx:alpine}',
-        `\tnetworks: [${choice(3, 'networks', 'default')}]`,
+        `\tnetworks: [${choiceField(names, 3, 'networks', 'default')}]`,
         '\tdeploy:',
         '\t\treplicas: ${4:3}',
         '\t\tendpoint_mode: ${5|vip,dnsrr|}',
@@ -81,20 +90,26 @@ export function snippetList(names: FileNames): StackSnippet[] {
       detail: say('One task on every node, as for agents and debugging'),
       under: ['services'],
       lines: [
-        `${fresh('services', 'util')}:`,
+        `${unusedNameField(names, 'services', 'util')}:`,
         '\timage: ${2:alpine:3}',
         '\tcommand: ${3:sleep infinity}',
-        `\tnetworks: [${choice(4, 'networks', 'default')}]`,
+        `\tnetworks: [${choiceField(names, 4, 'networks', 'default')}]`,
         '\tdeploy:',
         '\t\tmode: global',
       ],
     },
+  ];
+}
+
+/** Returns the snippets that declare networks, secrets and configs. */
+function objectSnippets(names: FileNames): StackSnippet[] {
+  return [
     {
       prefix: 'swarm-network',
       detail: say('An encrypted overlay network'),
       under: ['networks'],
       lines: [
-        `${fresh('networks', 'collabnet')}:`,
+        `${unusedNameField(names, 'networks', 'collabnet')}:`,
         '\tdriver: overlay',
         '\tattachable: ${2|false,true|}',
         '\tdriver_opts:',
@@ -111,32 +126,38 @@ export function snippetList(names: FileNames): StackSnippet[] {
       prefix: 'swarm-secrets',
       detail: say('A secret that the swarm has already, or one from a file'),
       under: ['secrets'],
-      lines: [`${fresh('secrets', 'db_password')}:`, '\t${2|external: true,file: ./db_password.txt|}'],
+      lines: [`${unusedNameField(names, 'secrets', 'db_password')}:`, '\t${2|external: true,file: ./db_password.txt|}'],
     },
     {
       prefix: 'swarm-configs',
       detail: say('A config that the swarm has already, or one from a file'),
       under: ['configs'],
-      lines: [`${fresh('configs', 'site')}:`, '\t${2|external: true,file: ./site.conf|}'],
+      lines: [`${unusedNameField(names, 'configs', 'site')}:`, '\t${2|external: true,file: ./site.conf|}'],
     },
+  ];
+}
+
+/** Returns the snippets for a service's keys outside `deploy`. */
+function serviceKeySnippets(names: FileNames): StackSnippet[] {
+  return [
     {
       prefix: 'swarm-use-network',
       detail: say('Puts the service on a network of this file'),
       under: service,
-      lines: ['networks:', `\t- ${choice(1, 'networks', 'default')}`],
+      lines: ['networks:', `\t- ${choiceField(names, 1, 'networks', 'default')}`],
     },
     {
       prefix: 'swarm-use-secret',
       detail: say('Gives the service a secret, as a file under /run/secrets'),
       under: [...service, 'secrets'],
-      lines: [`- source: ${choice(1, 'secrets', 'db_password')}`, '  mode: ${2:0400}'],
+      lines: [`- source: ${choiceField(names, 1, 'secrets', 'db_password')}`, '  mode: ${2:0400}'],
       uses: { section: 'secrets', name: 'db_password' },
     },
     {
       prefix: 'swarm-use-config',
       detail: say('Gives the service a config, as a file at the path that you choose'),
       under: [...service, 'configs'],
-      lines: [`- source: ${choice(1, 'configs', 'site')}`, '  target: ${2:/etc/nginx/conf.d/site.conf}'],
+      lines: [`- source: ${choiceField(names, 1, 'configs', 'site')}`, '  target: ${2:/etc/nginx/conf.d/site.conf}'],
       uses: { section: 'configs', name: 'site' },
     },
     {
@@ -152,6 +173,12 @@ export function snippetList(names: FileNames): StackSnippet[] {
         '\tstart_period: ${7:10s}',
       ],
     },
+  ];
+}
+
+/** Returns the snippets for a service's `deploy` section. */
+function deploySnippets(): StackSnippet[] {
+  return [
     {
       prefix: 'swarm-dnsrr',
       detail: say('The name resolves to the addresses of all tasks. Ingress ports don’t work with it.'),
