@@ -4,7 +4,7 @@ import { say } from '../formats/message';
 
 type Kind = Trouble['kind'];
 
-/** The codes that `doctor` and `check` print for a cause, and the page of the manual that describes it. */
+/** The codes that `doctor` and `check` print for a cause of failure, and the manual's page about that cause. */
 interface Codes {
   readonly doctor?: readonly string[];
   readonly check?: readonly string[];

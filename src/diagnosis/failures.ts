@@ -39,7 +39,7 @@ export function endOf(task: Task, waited = restartDelayOf(task)): End {
   return Err.includes('non-zero exit') ? 'crashed' : 'rejected';
 }
 
-/** Returns the failures of the slots whose last task ended in the given way. */
+/** Returns the failures of a service's slots whose last task ended in the way that `end` names. */
 export function failuresBy(end: End, { service, slots, swarm }: ServiceView): Failures | undefined {
   const failing = slots.filter(({ failures: [last] }) => last && endOf(last) === end);
   const age = (task: Task) => timeInState(task, swarm);

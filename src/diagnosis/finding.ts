@@ -32,7 +32,7 @@ export interface Finding<Code extends string = string> {
   readonly task?: string | undefined;
   /** The request that shows a broken connection in the DNS panel. `from` is a service's name. */
   readonly question?: { readonly from: string; readonly name: string; readonly port?: number | undefined } | undefined;
-  /** The key by which findings are merged, such as the ID of a node or network. */
+  /** The key by which findings with the same cause are merged, such as the ID of a node or network. */
   readonly cause?: string | undefined;
 }
 

@@ -421,7 +421,7 @@ describe('findings suggest no command that would do harm', () => {
       ],
       /^error bind-path-missing.*used that folder on swarm-2.*\$ undefined$/,
     ],
-  ])('%s', async (_, steps, pattern) => {
+  ])('doctor suggests no harmful command: %s', async (_, steps, pattern) => {
     const swarm = await swarmWithShell();
     await take(swarm, [...site, ...steps, 40]);
     expect(troubles(reportOf(await read(swarm.client)).findings)).toEqual([expect.stringMatching(pattern)]);

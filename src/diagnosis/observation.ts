@@ -18,7 +18,7 @@ export interface Observation {
   readonly tasks?: readonly Task[] | undefined;
   /** The swarm's networks. A network has `Peers` only if its `Services` were read too. */
   readonly networks?: readonly NetworkResource[] | undefined;
-  /** The last lines of some tasks' logs, by task ID. */
+  /** The last log lines of some of the tasks, by task ID. */
   readonly logs?: ReadonlyMap<string, readonly string[]> | undefined;
   /** The time at which the queried engine started. */
   readonly started?: string | undefined;

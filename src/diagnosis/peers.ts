@@ -4,7 +4,7 @@ import { once } from '../simulation/runtime/once';
 import type { Observation } from './observation';
 import { attachmentsOf } from './observation';
 
-/** Returns the services that have each name on each network, keyed by the network's ID and the name in lower case. */
+/** Indexes the services by their DNS names. The key consists of the network's ID and the name in lower case. */
 export const nameOwners = once(({ services = [] }: Observation) =>
   groupBy(
     services.flatMap((service) =>

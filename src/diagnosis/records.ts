@@ -9,7 +9,7 @@ export const gossipTime = 5_000;
 export const isAnnounced = (task: Task, swarm: Observation): boolean =>
   isRunning(task) && timeInState(task, swarm) > gossipTime;
 
-/** Returns the manager's service records on a network, each with its task's ID. */
+/** Returns the DNS records that the manager has for a network's services, each with its task's ID. */
 export const recordsOf = ({ Services }: NetworkResource) =>
   Object.entries(Services ?? {}).flatMap(([service, { Tasks }]) =>
     service === ''
@@ -21,7 +21,7 @@ export const recordsOf = ({ Services }: NetworkResource) =>
         })),
   );
 
-/** Returns the networks whose records the queried manager has: ingress, and the networks of its own tasks. */
+/** Returns the networks whose DNS records the queried manager has: ingress, and the networks of its own tasks. */
 export const heardNetworks = once((swarm: Observation): NetworkResource[] => {
   const local = (tasksByNode(swarm).get(swarm.self?.NodeID ?? '') ?? []).filter((task) => isAnnounced(task, swarm));
   const joined = new Set(local.flatMap((task) => (task.NetworksAttachments ?? []).map(({ Network }) => Network.ID)));

@@ -75,7 +75,7 @@ export function candidatesFor(
     const failed = asked.filter((filter) => !filter.check(needs, info, own));
     return { node, info, failed: new Map(failed.map((filter) => [filter.name, filter.value(needs, info, own)])) };
   });
-  // Constraints are intentional, so nodes that meet them rank first.
+  // Nodes that meet the constraints rank first, because the user chose the constraints on purpose.
   const distance = ({ failed }: Candidate) =>
     failed.size +
     (failed.has('Constraint') ? filters.length : 0) -

@@ -136,7 +136,7 @@ function failuresOf(service: Service, current: Task, tasks: readonly Task[], swa
   const recent = ends.filter((task) => timeInState(task, swarm) < 60 * minute);
   if (current.Status.State === 'pending' && current.Status.Err) return [];
   if (current.Status.State !== 'running') return recent.length > 0 ? recent : ends.slice(0, 1);
-  // A task in a crash loop runs briefly too, so it has to clearly outlive its predecessors.
+  // A task in a crash loop runs briefly too, so it counts as recovered only after it clearly outlives its predecessors.
   const crashes = recent.filter((task) => task.Status.State !== 'rejected');
   const isLoop =
     crashes.length > 2 || (crashes.length === 2 && crashes.every((task) => lifeOf(task) < longestLife(crashes)));

@@ -253,7 +253,7 @@ const cases: Case[] = [
 ];
 
 describe.each([0, -10, 15, -7_200, 120])("a service's state when the nodes' clocks are off by %i seconds", (skew) => {
-  it.each(cases)('service state: %s', (_, facts, rows, expected) => {
+  it.each(cases)('stateOf judges a service by the rule: %s', (_, facts, rows, expected) => {
     const found = Object.keys(expected).map((now) => [now, verdict(facts, rows, Number(now), 0, skewed(skew))]);
     expect(Object.fromEntries(found)).toEqual(expected);
   });
@@ -380,7 +380,7 @@ describe("a service's state when its tasks exit", () => {
       [[1, 0, 1]],
       { 2: 'sick task-failed final', 90000: 'sick task-failed final' },
     ],
-  ])('service state: %s', (...row) => expectVerdicts(0, ...row));
+  ])('stateOf judges a service by the rule: %s', (...row) => expectVerdicts(0, ...row));
 });
 
 describe("a service's state with unwanted slots and slow progress", () => {
@@ -456,7 +456,7 @@ describe("a service's state with unwanted slots and slow progress", () => {
       [[0, 0, 1]],
       { 9: 'well' },
     ],
-  ])('service state: %s', (...row) => expectVerdicts(0, ...row));
+  ])('stateOf judges a service by the rule: %s', (...row) => expectVerdicts(0, ...row));
 });
 
 describe("a service's state with a minimum uptime of 30 seconds", () => {
@@ -498,7 +498,7 @@ describe("a service's state with a minimum uptime of 30 seconds", () => {
       ],
       { 62: 'well' },
     ],
-  ])('with a minimum uptime, %s', (...row) => expectVerdicts(30, ...row));
+  ])('stateOf applies a minimum uptime: %s', (...row) => expectVerdicts(30, ...row));
 });
 
 describe("the task counts in a service's state", () => {
@@ -545,7 +545,7 @@ describe('the time at which a task reached its state', () => {
     ["uses the managers' time if the node's clock is behind", 300, 600, 600],
     ["uses the managers' time if the node's time precedes the task's creation", -1, 600, 600],
     ["keeps the node's time if the managers rewrote the task much later", 299, 600, 299],
-  ])('stateSince %s', (_, reported, written, expected) => {
+  ])('stateSince dates a task state: it %s', (_, reported, written, expected) => {
     const task = taskOf(serviceOf('app'), 'running', 0, reported, { UpdatedAt: at(written) });
     expect(stateSince(task)).toBe(at(expected));
   });
@@ -568,7 +568,7 @@ describe("detecting a node's restart from tasks that end at the same time", () =
     ["a task that keeps ending isn't a sign", 143, [earlier, taskOf(other, 137, 0, 100)], false],
     ['lost containers of two services are always a sign', 255, [earlier, taskOf(other, 255, 0, 100)], true],
     ["lost containers of one service aren't a sign", 255, [taskOf(app, 255, 0, 100, second)], false],
-  ])('restart detection: %s', (_, end, others, expected) => {
+  ])('isInterrupted detects a node restart: %s', (_, end, others, expected) => {
     const task = taskOf(app, end, 0, 100);
     expect(isInterrupted(task, swarmAt(200, [app, other], [task, ...others]))).toBe(expected);
   });

@@ -29,11 +29,17 @@ export interface ServiceState {
   readonly kind: 'well' | 'changing' | 'sick' | 'unknown';
   /** The number of slots with a task that runs on a ready node. */
   readonly running: number;
-  /** The number of further tasks that run: old ones beside their replacements, or in slots that are no longer wanted. */
+  /**
+   * The number of extra running tasks: old tasks beside their replacements, or tasks in slots that are no longer
+   * wanted.
+   */
   readonly surplus: number;
   /** The number of running tasks that belong to a crash loop. */
   readonly looping: number;
-  /** The number of slots whose work is done: of a job, a one-shot service, or periodic work between two runs. */
+  /**
+   * The number of slots whose work is done: those of a job, of a one-shot service, or of a periodic task between two
+   * runs.
+   */
   readonly completed: number;
   readonly wanted: number;
   /** The findings, worst first. A service that isn't sick may have warnings, such as a rollback. */
@@ -112,7 +118,8 @@ export function stateOf(
   // Tasks that have a node don't stall here: the rule `slowStart` limits their start, and a job may run for days.
   const isBusy = waiting.some(({ current }) => isLive(current) && !['new', 'pending'].includes(current.Status.State));
   if (!isBusy && idle > 10 * minute + pause) {
-    // The failure of a job becomes a note after a day, but the job hasn't completed.
+    // A job's failure is downgraded to a note after a day, but the job still counts as sick because it hasn't
+    // completed.
     if (isJob(service) && findings[0]?.severity === 'note') return sick(findings);
     return sick([findingOf(service, stalled(view, missing, waiting[0])), ...findings]);
   }

@@ -50,7 +50,7 @@ export const subnetUses = once(({ networks = [], services = [], tasks = [], node
     [...counts].map(([id, count]): [string, SubnetUse] => {
       const { network } = count;
       const balancers = network.Ingress ? nodes.length : count.nodes.size;
-      // The gossip lists containers that belong to no service; older engines list the load balancers among them.
+      // Count the standalone containers from the gossip records. Older engines list the load balancers among them.
       const containers = (network.Services?.['']?.Tasks ?? []).filter(
         ({ Name }) => Name !== `${network.Name}-endpoint`,
       );

@@ -106,7 +106,7 @@ describe('the evidence that a deployment wait needs', () => {
       { timeout: 120 },
     ],
     ['an unreadable node list keeps the outcome open', [steady('app')], 'open 20', { timeout: 20, lacksNodes: true }],
-  ])('deployment wait: %s', check);
+  ])('the wait for a deployment follows the rule: %s', check);
 });
 
 describe('the grace period of a failing service in a deployment wait', () => {
@@ -183,7 +183,7 @@ describe('the grace period of a failing service in a deployment wait', () => {
       [course('app', { task: checked }, crashesUntil(10, { starts: 100, runs: 0 }))],
       'failed 112 crash-loop after 10',
     ],
-  ])('deployment wait: %s', check);
+  ])('the wait for a deployment follows the rule: %s', check);
 });
 
 describe('rollbacks and paused updates in a deployment wait', () => {
@@ -235,7 +235,7 @@ describe('rollbacks and paused updates in a deployment wait', () => {
       'failed 90 update-paused',
     ],
     ['a paused update fails at the timeout', [paused(crashesUntil(1))], 'failed 20 update-paused', { timeout: 20 }],
-  ])('deployment wait: %s', check);
+  ])('the wait for a deployment follows the rule: %s', check);
 
   it('a deployment wait reports an update that was paused long before it only as a warning', () => {
     const [{ services }] = follow([withOldTask(steady('api', { replicas: 2, update: ['paused', -5_000] }))]);
@@ -270,7 +270,7 @@ describe('one-shot services in a deployment wait', () => {
       { timeout: 9 },
     ],
     ["a one-shot task from before the deployment isn't awaited", [steady('app', none)], 'well 0'],
-  ])('deployment wait: %s', check);
+  ])('the wait for a deployment follows the rule: %s', check);
 
   it.each<[string, ServiceFacts, string, (0 | 'shutdown')?]>([
     ['app', {}, 'permanent'],
@@ -307,7 +307,7 @@ describe('a deployment wait with a low task history limit', () => {
     ['a crash loop is found with a history limit of 2', [limited(2, crash)], 'failed 17 crash-loop after 10'],
     ['late crashes are found with a history limit of 1', [limited(1, { runs: 20 })], 'failed 70 crash-loop after 10'],
     ["a single restart isn't a crash loop", [limited(1, crashesUntil(1))], 'well 36'],
-  ])('deployment wait: %s', check);
+  ])('the wait for a deployment follows the rule: %s', check);
 
   it('a deployment wait mentions the task history limit only if the limit hides the exit code', () => {
     const messageAt = (limit: number) => english(follow([limited(limit, crash)])[0].failures[0]!.finding.message);
@@ -324,7 +324,7 @@ describe('a deployment wait with a low task history limit', () => {
     ['drops a task of a drained node', { NodeID: 'drained' }, 1],
     ['drops a task that a scale-down removed', { DesiredState: 'remove' }, 1],
     ['drops a task whose slot is gone', { Slot: 2 }, 1],
-  ])('withPrunedTasks %s', (_, more, count) => {
+  ])('withPrunedTasks repairs a short task history: it %s', (_, more, count) => {
     const service = serviceOf('app');
     const swarm = swarmAt(10, [service], [taskOf(service, 'ready', 9, 9)]);
     expect(withPrunedTasks([taskOf(service, 'running', 0, 1, more)], swarm)).toHaveLength(count);

@@ -20,7 +20,10 @@ export interface WatchedService {
   readonly hasNewTask?: boolean;
   /** The expected lifetime of the new tasks: one-shot or permanent. Set only with `awaitsOneShots`. */
   readonly lifetime?: Lifetime | undefined;
-  /** The finding of an update that this deployment has paused. With `followsPause`, `state` then judges only the tasks. */
+  /**
+   * The finding about an update of this deployment that has paused. With `followsPause`, `state` then reflects only the
+   * tasks.
+   */
   readonly pause?: ServiceFinding | undefined;
 }
 
@@ -133,7 +136,7 @@ export class DeploymentWatch {
       state = pause ? own : { ...own, findings: [...own.findings, { ...paused, severity: 'warning' }] };
     }
     if (!followsPause && !awaitsOneShots) return { service, state, pause };
-    // A task that started long before the wait belongs to no deployment.
+    // A task that started long before the wait doesn't belong to the awaited deployment.
     const task = tasks.find((task) => isLive(task) && Date.parse(task.CreatedAt) > this.#began! - 5 * minute);
     const lifetime = task && awaitsOneShots ? lifetimeOf(service, task, tasks) : undefined;
     if (lifetime?.runsOnce && state.running > 0 && (state.kind === 'well' || state.isYoung))

@@ -76,8 +76,8 @@ export class TemporaryRun {
   }
 
   /**
-   * Creates an object and marks it for removal. A request without an answer may still have created it; a refused
-   * request hasn't.
+   * Creates an object and marks it for removal. It stays marked if the request times out, since it may exist, but not
+   * if the engine refuses.
    */
   async #create<T>(kind: 'service' | 'network', request: () => Promise<T>): Promise<T> {
     this.options.signal?.throwIfAborted();

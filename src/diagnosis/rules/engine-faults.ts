@@ -11,9 +11,9 @@ import { byID, isDown, isEncrypted, isRunning } from '../observation';
 
 /** A service discovery bug in some releases of the engine. */
 interface EngineFault {
-  /** The upstream issue. */
+  /** The issue in Docker's bug tracker. */
   readonly report: string;
-  /** The first and the last faulty release of each range. */
+  /** The ranges of engine releases with the bug, each as its first and last release. */
   readonly releases: readonly (readonly [first: string, last: string])[];
   /** True if the bug affects a network, given the numbers of its nodes with and without the bug. */
   affects(network: NetworkResource, faulty: number, others: number): boolean;

@@ -10,7 +10,7 @@ import { gossipTime, recordsOf } from '../records';
 
 /** Finds DNS records that point to tasks that have ended. */
 export function staleName(swarm: Observation): Finding[] {
-  // The records of an engine that has just restarted go away by themselves.
+  // Stale records of an engine that has just restarted disappear by themselves.
   if (!swarm.tasks || restartedNodes(swarm).length > 0) return [];
   const self = byID(swarm.nodes, swarm.self?.NodeID);
   return (swarm.networks ?? []).flatMap((network): Finding[] => {

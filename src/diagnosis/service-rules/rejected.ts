@@ -69,7 +69,7 @@ export const rejected: ServiceRule = (view) => {
   const isCommand = /exec: .*(not found|no such file)/.test(error);
   return {
     ...common,
-    // A node needs an address of its own on each network.
+    // A node needs its own address on each network, so a full subnet may be the cause.
     cause: (error.includes('missing network attachments') && fullNetworkOf(view.service, view.swarm)?.Id) || error,
     ...causeOf('start-failed', name, nodes),
     reason: isPort ? say('host port in use') : isCommand ? say('no such command') : say("can't start"),
@@ -131,7 +131,7 @@ function missingImage(task: Task, nodes: string, view: ServiceView): Omit<Sympto
   };
 }
 
-/** Offers the image that a mistyped name is close to, or else lets the user choose one. */
+/** Suggests the known image that a mistyped name resembles, or else a command in which the user fills in the image. */
 function nameFix(image: string, fix: Message, view: ServiceView): Advice {
   const earlier = view.slots.flatMap(({ tasks }) => tasks.filter(hadContainer));
   const meant = meantImage(

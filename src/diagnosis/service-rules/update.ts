@@ -60,7 +60,7 @@ function whyEnded(task: Task, swarm: Observation): Message[] {
       ? say('The health check probably failed: the task exited with 0 once the check had had time to fail.')
       : say('The health check failed, so the engine stopped the task.'),
     checkOf(task),
-    // The last log line of a program that the engine stopped isn't the cause.
+    // If the engine stopped the program, its last log line isn't the cause, so show the log only if it has an error.
     ...(showsError(swarm.logs?.get(task.ID) ?? []) ? evidence : evidence.slice(-1)),
   ];
 }
@@ -131,7 +131,10 @@ function afterPausedRollback(view: ServiceView, symptom: Symptom | undefined): A
   return symptom ? { fix: symptom.fix, command: symptom.command } : resume(view);
 }
 
-/** An update without a change replaces only the tasks that are still out of date. */
+/**
+ * Returns the advice to resume a paused update. An update without a change replaces only the tasks that are still out
+ * of date.
+ */
 const resume = ({ name }: ServiceView): Advice => ({
   fix: say('No task fails now. Let the update continue.'),
   command: `docker service update ${name}`,

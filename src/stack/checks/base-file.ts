@@ -6,7 +6,7 @@ import type { Report } from './report';
 import type { StackView } from './stack-view';
 import { valueAt } from './stack-view';
 
-/** Common names of base files. A file may override the names listed before its own. */
+/** Common names of base stack files. A file can be an override of any name that is earlier in this list. */
 const usualBases = ['base', 'compose', 'docker-compose', 'docker-stack', 'stack'];
 
 /**

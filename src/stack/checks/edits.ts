@@ -48,7 +48,7 @@ export function removal(document: SourceDocument, path: Path): TextEdit[] {
   const before = lineBefore(text, start);
   if (document.isAlone(path))
     return [key ? valueEdit(text, start, end, '{}') : valueEdit(text, start - before.trimStart().length, end, '[]')];
-  // The next entry moves up onto the line with the list item's dash.
+  // If the deleted entry follows a list item's dash, the next entry moves up onto that line.
   if (key && before.trim() !== '') return [{ start, end: end + text.slice(end).search(/\S|$/), text: '' }];
   return [{ start: start - before.length, end: text.indexOf('\n', end) + 1 || text.length, text: '' }];
 }
@@ -65,7 +65,7 @@ export function replacement(document: SourceDocument, path: Path, yaml: string):
 export function entryBefore(document: SourceDocument, path: Path, entry: string): TextEdit[] {
   const { key } = document.locate(path);
   if (!key) return [];
-  // An entry that comes from an anchor is shared, so the edit must not go there.
+  // An entry that comes from a YAML anchor is shared with other services, so the edit must not go there.
   const own = document.locate(path.slice(0, -1)).value.start;
   if (key.start < own) {
     const merge = [...path.slice(0, -1), '<<'];

@@ -26,7 +26,7 @@ const knownByFile = new WeakMap<SourceDocument, CredentialContext>();
 /** Strips quotes, escapes, dollar signs and spaces, so that different spellings of a value compare equal. */
 const lettersOf = (text: string): string => text.replace(/["'\\$\s]/g, '');
 
-/** Splits an edit into smaller edits around the words that it leaves unchanged. */
+/** Splits an edit into smaller edits, so that the texts in `kept` stay in the file without being repeated. */
 function narrowed(file: string, { start, end, text }: TextEdit, kept: readonly string[]): TextEdit[] {
   const old = file.slice(start, end);
   const word = kept.find((candidate) => old.includes(candidate) && text.includes(candidate));

@@ -17,14 +17,14 @@ export const toBoolean: Cast = (text) => {
   throw new Error(`invalid boolean: ${text}`);
 };
 
-/** Casts by path pattern: `*` matches any name, `[]` any list item. */
+/** The type conversions by path pattern: `*` matches any name, `[]` any list item. */
 export type Casts = ReadonlyMap<string, Cast>;
 
 export function under(prefix: string, cast: Cast, paths: readonly string[]): (readonly [string, Cast])[] {
   return paths.map((path) => [prefix + path, cast]);
 }
 
-/** The casts shared by all tools that read stack files. Each tool adds its own. */
+/** The string-to-type conversions shared by all tools that read stack files. Each tool adds its own. */
 export const commonCasts: Casts = new Map([
   ...under('services.*.', toInteger, [
     'healthcheck.retries',

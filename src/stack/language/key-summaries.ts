@@ -2,7 +2,7 @@ import type { Message } from '../checks/diagnostic';
 import { say } from '../checks/diagnostic';
 import { keyNote } from './key-notes';
 
-/** Short summaries of the keys that need no longer note. `*` matches any name. */
+/** Short summaries for the stack file keys that need no longer explanation. `*` matches any name. */
 const summaries: Readonly<Record<string, Message>> = {
   version: say('Version of the file format. The newest one applies without it.'),
   services: say('Services of the stack: each has an image, and runs as one or more tasks.'),

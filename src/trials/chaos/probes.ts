@@ -13,7 +13,7 @@ export interface Probe {
   failed: number;
 }
 
-/** The ports that images usually listen on, which are tried in addition to the published targets. */
+/** The ports that images usually listen on. They are probed in addition to the target ports of published ports. */
 const usualPorts = [80, 8080];
 
 /** Returns the lookups and requests that work now, between services and from outside. */
@@ -81,7 +81,7 @@ async function probeSourcesOf(client: EngineClient): Promise<ProbeSources> {
   const unplugged = new Set(faults.flatMap((fault) => (fault.kind === 'cut' && !fault.plane ? [fault.node] : [])));
   return {
     tasks: byService,
-    // An external load balancer skips machines that it can't reach.
+    // Skip unreachable machines, as an external load balancer would.
     machines: machines
       .filter(({ Hostname, power }) => power === 'on' && !unplugged.has(Hostname))
       .map((machine) => machine.Hostname),

@@ -1,4 +1,4 @@
-// Collects the connections that a service declares: in its spec, and in the configuration that its proxy has read.
+// Collects the connections that a service declares in its spec, or, for a proxy, in its configuration.
 import type { Service } from '../../api';
 import { groupBy } from '../../formats/collections';
 import type { Backend } from '../../simulation/daemon/guest';

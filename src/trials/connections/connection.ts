@@ -12,9 +12,9 @@ export interface Connection {
   readonly host: string;
   /** The port that the client connects to, if it is declared. For a published port, this is the port on the nodes. */
   readonly port?: number | undefined;
-  /** The port in the container, for a published port. */
+  /** The target port in the container. Set only for a published port. */
   readonly targetPort?: number | undefined;
-  /** The router's name, for a route. */
+  /** The name of the Traefik router. Set only for a route. */
   readonly router?: string;
 }
 

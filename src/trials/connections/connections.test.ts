@@ -172,7 +172,7 @@ const faults: Readonly<Record<string, readonly [Services, Services, RegExp]>> = 
 };
 
 it.each(Object.entries(faults))(
-  'plan and doctor report %s, and nothing before that change',
+  'plan and doctor report a broken connection for %s, and none in the working stack',
   async (_, [sound, change, line]) => {
     const { trial, deploy } = await openSwarm();
     await deploy(sound);

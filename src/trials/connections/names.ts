@@ -29,7 +29,7 @@ export class SwarmNames {
     else if (owners.at(-1) !== service) owners.push(service);
   }
 
-  /** Returns the services that have a name on one of the client's networks. */
+  /** Returns the services that have this host name on one of the client's networks. */
   near(client: Service, host: string): Service[] {
     const name = bareName(host);
     return [...new Set(attachmentsOf(client).flatMap(({ Target }) => this.#owners.get(`${Target} ${name}`) ?? []))];

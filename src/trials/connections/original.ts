@@ -15,7 +15,7 @@ import { idle, notChecked } from './outcomes';
 /** The most services in a copy. Connections that need further services are reported as "not checked". */
 export const maxCopiedServices = 100;
 
-/** The swarm that is copied. */
+/** The running swarm from which a small copy is made. */
 export class Original {
   readonly services: readonly Service[];
   readonly names: SwarmNames;

@@ -7,7 +7,10 @@ import type { TrialCluster } from '../copy/trial-cluster';
 import type { Original } from './original';
 import { hasOtherAliases } from './original';
 
-/** A manager and a worker are enough, because only a node's role changes what a proxy can see. */
+/**
+ * Returns the copy's machines. A manager and a worker are enough, because only a node's role changes what a proxy can
+ * see.
+ */
 export function machinesFor(services: readonly Service[]) {
   const mounts = services.flatMap(({ Spec }) => Spec.TaskTemplate.ContainerSpec!.Mounts ?? []);
   const folders = [...new Set(mounts.flatMap(({ Type, Source }) => (Type === 'bind' && Source) || []))];
@@ -23,7 +26,8 @@ function reduced(swarm: Original, service: Service, Networks = attachmentsOf(ser
   const tasks = swarm.tasksOf(service);
   const role = swarm.cluster.nodes?.find(({ ID }) => ID === tasks[0]?.NodeID)?.Spec.Role ?? 'manager';
   const wanted = isJob(service) ? 1 : replicasOf(service);
-  // The engine keeps an old alias only while the tasks of an update overlap.
+  // A service with changed aliases gets two replicas, because the engine keeps an old alias only if old and new tasks
+  // overlap.
   const Replicas = Math.min(hasOtherAliases(service) ? 2 : 1, service.Spec.Mode?.Global ? tasks.length || 1 : wanted);
   const Mounts = TaskTemplate.ContainerSpec!.Mounts?.map(({ VolumeOptions: _, ...mount }) => mount);
   return {

@@ -152,7 +152,8 @@ function withoutOwner(copy: CopyView, task: RunningTask, host: string): Outcome 
     const fix = theirs ? say('Put both on one network. {0} is on {1}.', Name, theirs) : say('Put both on one network.');
     return { ...fails('no-shared-network', cause, fix), leadsTo: [Name] };
   }
-  // Only a swarm has names such as `tasks.db` or `shop_db`, but a copy may lack the other stacks on a shared network.
+  // Names such as `tasks.db` or `shop_db` exist only inside a swarm, but may belong to another stack that wasn't
+  // copied.
   const isAlone = stack !== undefined && networks.every(({ Spec }) => Spec.Labels?.[stackLabel] === stack);
   if (former.length === 0 && !(isAlone && (/^tasks\./i.test(host) || name.startsWith(`${stack}_`)))) return unknown;
   const cause = say('No service on the networks of {0} has the name {1}.', task.service, host);

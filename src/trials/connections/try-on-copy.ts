@@ -73,7 +73,10 @@ const isFailing = (trial: TrialCluster, service: Service): boolean =>
 /** Matches the errors with which nginx and HAProxy refuse to start, and captures the name that doesn't resolve. */
 const lostUpstream = /(?:host not found in upstream "|could not resolve address ')([\w.-]+)/;
 
-/** Finds the upstream that stops a proxy in the copy. The original may still run, because it started earlier. */
+/**
+ * Finds the unresolvable upstream that stops a proxy in the copy. The real proxy may still run, because it started
+ * earlier.
+ */
 async function lostUpstreamOf(trial: TrialCluster, proxy: Service): Promise<Declared[]> {
   const task = tasksIn(trial, proxy).findLast(({ Status }) => Status.State === 'failed');
   const lines = task ? await logOf(trial.client, task, 5, new AbortController().signal) : [];

@@ -99,7 +99,7 @@ async function copyBridges(trial: TrialCluster, { manager, networks = [] }: Clus
   }
 }
 
-/** Removes the services that the description doesn't list from a trial restored from a saved state. */
+/** In a trial that was restored from a saved state, removes the services that the cluster description doesn't list. */
 async function removeUnlistedServices({ client }: TrialCluster, { services }: ClusterView): Promise<string[]> {
   const wanted = services && new Set(services.map(({ Spec }) => Spec.Name));
   for (const { ID, Spec } of await client.services.list())

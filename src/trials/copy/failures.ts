@@ -74,7 +74,7 @@ export function failuresOf(service: Service, tasks: readonly ObservedTask[], now
       );
     };
     const working = alike.filter(works);
-    // Changed constraints may select a node that has what the task needs.
+    // A change of the constraints may fix the failure, by selecting a node that has what the task needs.
     if (working.length === 0)
       found.push(here, precedentOf(task, [...(cause ?? exitTraits), 'Constraints'], outcomeOf(task)));
     else if ((cause || !task.Slot) && !working.some(({ NodeID }) => NodeID === task.NodeID)) found.push(here);
@@ -85,7 +85,7 @@ export function failuresOf(service: Service, tasks: readonly ObservedTask[], now
 function outcomeOf({ Spec, Status: { State, Err = '', ContainerStatus } }: Task): Outcome {
   if (State === 'rejected') return { Kind: 'rejected', Err };
   const hasExited = State === 'complete' || /^task: non-zero exit \(\d+\)$/.test(Err);
-  // With a health check, a program that exits early never counts as running.
+  // A program with a health check that exits early never reaches the state `running`.
   const isChecked = Spec.ContainerSpec?.Healthcheck?.Test?.[0]?.startsWith('CMD');
   if (hasExited && !isChecked) return { Kind: 'exits', ExitCode: ContainerStatus?.ExitCode ?? 1 };
   return { Kind: 'failed', Err: Err || 'the container ends or is unhealthy, as in the swarm' };
@@ -121,7 +121,7 @@ export function impliedFailures(
   const task = { Spec: Spec.TaskTemplate };
   if (current.some(works))
     return idle.map((NodeID) => precedentOf({ ...task, NodeID }, [...exitTraits, 'NodeID'], outcome));
-  // If only the previous image has a digest, blame the image.
+  // If only the previous image has a digest, the registry didn't find the new one, so blame the image.
   const [was, is] = [PreviousSpec, Spec].map((spec) => spec?.TaskTemplate.ContainerSpec?.Image?.includes('@'));
   return [precedentOf(task, was && !is ? ['Image'] : exitTraits, outcome)];
 }

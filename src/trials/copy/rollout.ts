@@ -5,7 +5,7 @@ import type { StoredNode, StoredTask } from '../../simulation/swarm/objects';
 import type { ServiceNameFilter } from './settled';
 import type { TrialCluster } from './trial-cluster';
 
-/** One task's state history. Times are milliseconds since the recording began. */
+/** The state history of one task in a rollout. Times are milliseconds since the recording began. */
 export interface RolloutTask {
   readonly id: string;
   /** The 1-based slot of a replicated service's task, or the node's hostname for a global service. */

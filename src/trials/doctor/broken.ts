@@ -71,7 +71,7 @@ export function withoutShown(risks: readonly Risk[], connections: readonly Tried
     connections.filter(({ result }) => result === 'fails'),
     ({ service }) => service,
   );
-  // The copy sees all stacks, so it may know a name that `check` calls unknown.
+  // The copy contains all stacks, so it may resolve a name that `check` reports as unknown.
   const shows = (connection: TriedConnection, { code, message }: Risk) =>
     connection.kind === 'reference'
       ? [...codesOf(connection), 'unknown-name'].includes(code) && english(message).includes(connection.host)

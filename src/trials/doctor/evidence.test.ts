@@ -43,7 +43,7 @@ describe("the doctor's advice for an image that no node can pull", () => {
       { container: pinned, task: { Placement: { Platforms } } },
       /The name is right.*registry answers.*\$ docker pull/,
     ],
-  ])('after a failed pull, doctor %s', async (_, options, pattern) => {
+  ])('doctor explains a failed image pull: it %s', async (_, options, pattern) => {
     const swarm = await testSwarm();
     await swarm.client.lab.addFault({ kind: 'registry down' });
     await swarm.create('app', options);
@@ -243,7 +243,7 @@ describe("the doctor's findings for two services that wait for each other", () =
       asks('api'),
       [/^error crash-loop api/, /^error unhealthy web/],
     ],
-  ])('doctor reports %s', async (_, api, web, patterns) => {
+  ])('doctor detects services that wait for each other: %s', async (_, api, web, patterns) => {
     const swarm = await testSwarm();
     await swarm.network('back');
     await swarm.create('api', { network: 'back', ...api });

@@ -72,7 +72,7 @@ function waitsIn(
     const failure = failures.get(service.ID);
     const line = errorLine(swarm.logs?.get(failure?.task ?? '') ?? []) ?? '';
     const logged = unreachable.test(line) ? peersNamedIn(line, service, swarm) : [];
-    // A program that crashes with another error doesn't get as far as its health check.
+    // A program that crashes with an unrelated error never gets to run its health check.
     const hasCrashed = line !== '' && (failure?.code === 'crash-loop' || failure?.code === 'task-failed');
     const declared = hasCrashed
       ? []

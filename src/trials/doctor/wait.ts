@@ -86,7 +86,7 @@ export async function waitForStack(
     await clock.sleep(Math.max(0, Math.min(times.pause, timeout - elapsed())));
   }
   const took = elapsed();
-  // The tasks may have crashed since the last poll that succeeded.
+  // Don't pass a wait whose last poll failed, because the tasks may have crashed since the poll before.
   if (!verdict.outcome && problem === undefined) verdict = atTimeout(verdict);
   const explained = problem === undefined ? await readCauses(client, verdict, swarm.tasks!) : new Map();
   return reportOfWait({ stack, verdict, swarm, took, problem, explained });

@@ -166,7 +166,7 @@ export function machinesFor(demands: readonly Demand[]): Machine[] {
       const added =
         adaptToConstraints(defaultMachine(machines.length, 'worker'), constraints) ??
         adaptToConstraints(defaultMachine(machines.length, 'manager'), constraints);
-      // No machine can satisfy the service; the plan will show why.
+      // Stop if no machine can meet the service's requirements; the plan will show why.
       if (!added || isThere(added, machines)) break;
       machines.push(added);
     }

@@ -52,7 +52,7 @@ export function openVariables(files: readonly YamlValue[], lookup: Lookup): Open
   let unused = 100;
   return [...found].map(([name, { isRequired, uses }]) => {
     const examples = uses.map((use) => exampleFor(name, use, () => unused++));
-    // Prefer the example of the most restricted use: a port or size is also valid in a path or name.
+    // Prefer the example value of the variable's most restricted use: a port or size is also valid in a path or name.
     const bound = examples.filter(({ isBound }) => isBound);
     const { text } = bound.find(({ isFree }) => !isFree) ?? bound[0] ?? examples[0]!;
     return { name, isRequired, example: text };
@@ -149,12 +149,12 @@ function image({ before, after }: Use, word: string): string {
 
 function port({ path, before, after, checked }: Use, _: string, unused: NextNumber): string {
   if (before.endsWith('/')) return 'tcp';
-  // A variable that precedes two ports is an IP address.
+  // In a port mapping, a variable that precedes two ports is an IP address.
   const isAddress = path[2] === 'ports' && before === '' && /^:(\$\{[^}]*\}|[^:])*:/.test(after);
   return isAddress ? '0.0.0.0' : (checked ?? String(8_000 + unused()));
 }
 
-/** Returns the missing octets and prefix length of a subnet. */
+/** Returns an example value that completes a partly written subnet with its missing octets and prefix length. */
 function subnet({ before, after }: Use, _: string, unused: NextNumber): string {
   const others = (before + after.split('/')[0]).match(/\$\{[^}]*\}|\$\w+|\d+/g)?.length ?? 0;
   const numbers = ['10', '200', String(unused())];

@@ -37,7 +37,7 @@ export function scopeOf(whole: ClusterView, requests: readonly WriteRequest[]): 
   const names = new Set(specs.map(({ Name }) => Name));
   const networks = specs.flatMap((Spec) => attachmentsOf({ Spec } as Service).flatMap(({ Target }) => Target ?? []));
   const cluster = servicesNear(whole, ({ Spec }) => names.has(Spec.Name), [...networks, ...subjects]);
-  // The API doesn't list a machine's folders, so the copy assumes them, and the forecast says so.
+  // The API doesn't list a machine's folders, so the copy assumes that mounted folders exist, and the forecast says so.
   const mounts = specs.flatMap(({ TaskTemplate }) => TaskTemplate.ContainerSpec?.Mounts ?? []);
   const folders = mounts.flatMap(({ Type = 'bind', Source }) => (Type === 'bind' && Source) || []);
   // The trial reads the copy through its first manager, so put the nodes that the requests change last.

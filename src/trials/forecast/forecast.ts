@@ -34,9 +34,9 @@ export interface Forecast {
   /** The services whose running tasks change, with the numbers before, at the lowest point and at the end. */
   readonly tasks: readonly TaskCounts[];
   readonly dataLeft: readonly Message[];
-  /** The managers before and after, if the change affects them. */
+  /** The managers' quorum before and after the change, if the change affects it. */
   readonly quorum?: { readonly before: Quorum; readonly after: Quorum };
-  /** True if the connected node is no longer a manager, and so can't show the swarm. */
+  /** True if the node that the client is connected to stops being a manager, and so can no longer show the swarm. */
   readonly losesManager?: boolean;
   readonly brokenConnections: readonly Message[];
   readonly notChecked: readonly Message[];

@@ -8,7 +8,7 @@ import { say } from '../../formats/message';
 import type { ClusterView } from '../../stack/checks';
 import { perNodePaths } from '../../stack/checks/rules/local-data';
 
-/** Returns the volumes and folders of a task that only its own node has. */
+/** Returns a task's volumes and bind mounts whose data exists only on its own node. */
 export function localMounts({ ContainerSpec }: TaskSpec, { volumes }: ClusterView): Mount[] {
   return (ContainerSpec?.Mounts ?? []).filter(({ Type = 'bind', Source = '', ReadOnly, VolumeOptions }) => {
     if (Type === 'bind') return !ReadOnly && !perNodePaths.test(Source);

@@ -46,7 +46,7 @@ export class LessonProgress {
     return this.#done === this.lesson.steps.length;
   }
 
-  /** The reason why the next step isn't complete, in English. Undefined before the first check. */
+  /** The reason why the lesson's next step isn't complete, in English. Undefined before the first check. */
   get missing(): string | undefined {
     return this.#missing;
   }

@@ -21,7 +21,7 @@ type Note = (typeof notes)[number];
 
 const defaultCluster: LessonCluster = { nodes: 3, managers: 1, profile: newestProfile, seed: 1 };
 
-/** The parsed text between two headings. */
+/** A lesson's parsed text between two headings. */
 interface Section {
   readonly title: string;
   readonly line: number;

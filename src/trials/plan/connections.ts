@@ -24,7 +24,10 @@ export interface PlannedConnections {
   readonly connections?: readonly ReturnType<typeof connectionData>[];
   /** The failing connections, with each problem listed once. Newly broken connections come first. */
   readonly brokenConnections?: readonly BrokenConnection[];
-  /** The names that lead to several services, and a line that counts the connections which don't fail. */
+  /**
+   * Notes for the plan: the host names that resolve to several services, and the counts of working and unchecked
+   * connections.
+   */
   readonly connectionNotes?: readonly string[];
 }
 

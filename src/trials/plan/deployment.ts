@@ -224,7 +224,7 @@ function addPrecedents(
   const Kind = (['runs', 'healthy', 'starts'] as const).find((kind) => kinds.includes(kind));
   const Waived = own.flatMap(({ waives }) => waives ?? []);
   if (Kind) all.push(precedentOf(task, ['ContainerSpec', 'LogDriver'], { Kind, Waived }));
-  // Keep the old precedents too, because a rollback starts the old spec again.
+  // Keep the known outcomes of the old spec too, because a rollback starts that spec again.
   all.push(...standIns.map((precedent) => ({ ...precedent, When: {} })));
   if (all.length + known.length > 0) trial.changePrecedents(name, () => all);
 }

@@ -81,7 +81,7 @@ export function* doubtsOf(
       );
   }
   const isReal = cluster && !state;
-  // Scaling up a spec that already runs needs no assumption.
+  // Scaling up a spec that already runs needs no assumption about its program.
   const programs = starting.filter(
     ({ image, before, rollout }) =>
       (isReal || unknown.includes(image)) && (!before || rollout!.updates.length > 0 || rollout!.before === 0),
@@ -249,7 +249,8 @@ export function* writerDoubts(
   if (!overlaps && !isCrowded) return;
   const shared = dataMountsOf(wanted.TaskTemplate).filter((mount) => {
     const { Type, Source, Target = '', ReadOnly } = mount;
-    // The old and the new task of a slot differ only in their ID and name.
+    // The old and the new task of a slot differ only in their ID and name, so only those templates give them separate
+    // volumes.
     if (!Source || ReadOnly || (overlaps ? /\.Task\.(ID|Name)/ : /\.Task\./).test(Source)) return false;
     if (Type === 'volume') return isLocalVolume(mount, cluster);
     return !universalPath.test(Source) && !sharedFolder.test(Source) && !/^\/etc\/|\.\w+$/.test(Target);

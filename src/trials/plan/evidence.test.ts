@@ -236,7 +236,7 @@ describe('deployments that plan expects the engine to refuse', () => {
     expect(isSound(await plan(web(changed), saved))).toBe(true);
   });
 
-  it('plan warns that moving a port between services may be refused, and that swapping two ports is', async () => {
+  it('plan warns that the engine may refuse a port moved between services, and always refuses a swap', async () => {
     const cluster = await swarmWith(ports(['80:80'], ['81:80']));
     const moved = await plan(ports([], ['80:80']), cluster);
     expect(planText(moved)).toMatch(

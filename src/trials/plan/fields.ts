@@ -196,7 +196,10 @@ const taskFields: Table<TaskSpec> = {
   },
 };
 
-/** `doubts.ts` checks the ports, and the tasks that share a volume, because a task's spec doesn't show them. */
+/**
+ * Classifies the fields of a service spec. `doubts.ts` checks ports and shared volumes, because a task's spec doesn't
+ * show them.
+ */
 export const serviceFields: Table<ServiceSpec> = {
   Name: 'decided',
   Labels: 'inert',

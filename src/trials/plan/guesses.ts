@@ -123,7 +123,7 @@ function isImitated(container: ContainerSpec, exitCode: number | undefined, erro
     return !/connection refused/i.test(error) || /tls|ssl/i.test(JSON.stringify(container));
   if (!programs.some((program) => /^(curl|wget|nc)$/.test(program))) return false;
   const { Command, Args, Configs, Mounts = [], Env = [] } = container;
-  // An imitated server honours only some of its settings.
+  // An imitated server honours only some of its settings, so the real one may behave differently.
   return (
     Boolean(Command ?? Args ?? Configs) ||
     Mounts.length > 0 ||

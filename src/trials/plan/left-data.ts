@@ -49,7 +49,7 @@ export function* leftData(
     const { name, before, running, wanted, after } = service;
     if (isJob(after) || (before && !replaced.has(name)) || !service.starts) continue;
     const mounts = wanted.TaskTemplate.ContainerSpec?.Mounts ?? [];
-    // A new service that mounts the volume of a service dropped from the files counts as that service, renamed.
+    // If a new service mounts the volume of a service that the files no longer have, treat it as that service renamed.
     const tasks = before ? running : ofFormer;
     const present = new Map(
       tasks.flatMap(({ Spec }) => volumesOf(Spec)).map((mount) => [mount.Source || mount.Target, mount]),

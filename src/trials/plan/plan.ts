@@ -86,7 +86,7 @@ export interface Plan extends PlannedConnections {
   /** The time at which all services settled; undefined if the deployment fails. */
   readonly settledAt?: number;
   /**
-   * The assumed prerequisites, as commands for a real swarm. A cluster passed by the caller gets no such assumptions.
+   * The assumed prerequisites, as commands for a real swarm. Nothing is assumed for a cluster that the caller passed.
    */
   readonly assumed?: readonly string[];
   /** Images without a description, which are assumed to work. */
@@ -171,7 +171,10 @@ export interface PlanOptions {
   readonly missing?: MissingInputs;
 }
 
-/** Base64 placeholder data for a config that differs from its file, so that the engine rejects the update. */
+/**
+ * Base64 placeholder contents for a running config that differs from its file, so that the simulated engine rejects the
+ * update.
+ */
 const otherContents = btoa('other contents');
 
 const maxNeighbours = 10;

@@ -79,7 +79,7 @@ function comesFrom(field: FieldChange, service: string, { path, text }: UnsetUse
   const isListed = isPairs(rest) && typeof rest.at(-1) === 'number';
   const place = [...rest.filter((part) => typeof part === 'string'), ...(isListed ? text.split('=', 1) : [])];
   if (place.some((part, at) => at < field.path.length && part !== field.path[at])) return false;
-  // A later file may override the text.
+  // A later stack file may override this string, so check that the new value really comes from it.
   return !isPairs(rest) || substitute(text, lookupIn(env)).endsWith(String(field.new ?? ''));
 }
 

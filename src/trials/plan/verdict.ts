@@ -92,8 +92,8 @@ const acceptsAfterStop = 1_000;
 const promptStopTime = 3_000;
 
 /**
- * Returns the milliseconds in which no task serves, if each task serves for `lasts` milliseconds after its stop
- * request.
+ * Returns the downtime in milliseconds, assuming that each task keeps serving for `lasts` milliseconds after it is
+ * asked to stop.
  */
 function downtime(tasks: readonly RolloutTask[], lasts: number): number {
   const spans = tasks.flatMap(({ states, stopAt = Infinity }) => {

@@ -10,7 +10,7 @@ import { stackLabel } from '../../stack/convert/namespace';
 import type { Amount } from '../../stack/yaml/reader';
 import type { Expectation } from './scenario';
 
-/** The cluster under test: a trial, or the user's own simulation. */
+/** The cluster under test: a trial cluster, or the user's own simulation. */
 interface JudgeTarget {
   readonly client: EngineClient;
 }

@@ -173,7 +173,7 @@ class TestRun {
     return this.#broken ?? failure;
   }
 
-  /** The failure for the first guard that never held. */
+  /** The failure for the first `always` expectation that never held. */
   get neverTrue(): TestFailure | undefined {
     const guard = this.#guards.find(({ isArmed }) => !isArmed);
     return guard && this.#failure(guard.expectation.place, `this was never true: ${guard.last ?? 'no time passed'}`);
@@ -257,7 +257,7 @@ class TestRun {
     return isBroken && wrong ? this.#failure(wrong.place, wrong.message) : undefined;
   }
 
-  /** Advances time while checking the guards. Stops early when a guard fails. */
+  /** Advances the clock while checking the `always` expectations. Stops early when one fails. */
   #pass(milliseconds: number, enough: () => Promise<boolean> | boolean = () => false): Promise<boolean> {
     return this.trial.pass(
       milliseconds,

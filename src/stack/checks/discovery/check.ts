@@ -178,7 +178,8 @@ class ServiceCheck {
       if (!host.includes('.') && reference.certainty === 'sure') this.#checkSearch(reference);
       return;
     }
-    // Skips dotted names, which are usually public, and names on a host's network, which the host resolves.
+    // Skips names with a dot, which are usually public, and services on the host network, whose names the host
+    // resolves.
     if (host.includes('.') || reference.certainty !== 'sure' || this.#isOnHost()) return;
     if (this.#networks.some((key) => this.view.config.networks[key]?.attachable) || this.names.mayBeTask(host)) return;
     const message = say('No service on the networks of "{0}" has the name "{1}".', this.name, host);
@@ -204,7 +205,10 @@ class ServiceCheck {
     this.#add(reference, 'warning', 'search-domain', message, { fixes: this.#rename(reference, whole) });
   }
 
-  /** Returns true if the service's command writes a file, in which case it may only pass the host name on. */
+  /**
+   * Returns true if the service's command writes a file, in which case it may only store the host name and never
+   * connect.
+   */
   #writesFile(): boolean {
     const { entrypoint = [], command = [] } = this.service;
     return /(?<![2&=-])>\s*(?!\/dev\/)["']?[\w./$]|\btee\s|\b(?:sed|yq)\s+-i/.test(

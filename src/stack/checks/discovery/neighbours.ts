@@ -51,7 +51,7 @@ export class Neighbours {
     });
   }
 
-  /** Returns the services on a network, except those of the stack `besides`. */
+  /** Returns the services on a network, except those that belong to the stack `besides`. */
   on(network: string, besides: StackView): Neighbour[] {
     const others = this.stacksBeside(besides).flatMap((stack) => neighboursInStack(stack, network));
     const own = ownServices(besides, this.cluster);

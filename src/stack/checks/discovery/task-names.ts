@@ -20,8 +20,8 @@ export function isHostname(
 }
 
 /**
- * Returns true if the stack file alone determines a hostname template's results, so that it can't match unrelated
- * words.
+ * Returns true if the stack file alone determines what a hostname template expands to, so that it can't match unrelated
+ * names.
  */
 export function isPredictable(hostname: string): boolean {
   return !/\{\{/.test(hostname.replace(/\{\{\s*\.(Task\.Slot|Service\.Name)\s*\}\}/g, ''));

@@ -74,9 +74,9 @@ export function isComposeOnlyForm(path: Path): boolean {
   return forms.some((places) => places.test(place));
 }
 
-/** Codes for something missing from a stack, which an included file may provide. */
+/** The codes for something that a stack lacks, but that an included file may provide. */
 const lackedByStack: ReadonlySet<string> = new Set<PageCode>(['undeclared', 'unknown-name']);
-/** Codes for something missing from a service, which the service that it extends may provide. */
+/** The codes for something that a service lacks, but may inherit through `extends`. */
 const lackedByService: ReadonlySet<string> = new Set<PageCode>([
   'no-image',
   'no-shared-network',

@@ -139,8 +139,8 @@ function emptyValues(value: YamlValue | undefined, path: Path): Path[] {
 }
 
 /**
- * A declaration that changes one of these keys describes a different object, so nothing is lost by replacing the
- * earlier one.
+ * A later declaration that changes one of these keys describes a different object, so replacing the earlier one loses
+ * nothing.
  */
 const redefining = ['external', 'file', 'driver'];
 

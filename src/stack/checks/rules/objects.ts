@@ -21,7 +21,7 @@ export function checkObjects(
     if (!existing) continue;
     for (const [key, object] of Object.entries(view.config[kind])) {
       const name = object.name ?? (view.name === undefined ? undefined : `${view.name}_${key}`);
-      // If the stack's name is unknown, the name's suffix has to match.
+      // If the stack's name is unknown, match the object by the suffix of its name.
       const found = existing.find(({ Spec }) =>
         name === undefined ? Spec.Name.endsWith(`_${key}`) : Spec.Name === name,
       );

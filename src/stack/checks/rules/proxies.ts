@@ -73,7 +73,7 @@ export function checkProxies(view: StackView, report: Report): void {
       report.add(view, route.path, 'warning', 'missing-port-label', message);
       continue;
     }
-    // Omits the labels, so that the port label doesn't count as proof of its own port.
+    // Omits the labels, so that the port label doesn't count as proof that the service listens on that port.
     const { labels: _, deploy: __, ...rest } = service;
     const served = /^\d+$/.test(port.text) ? isServed(rest, Number(port.text)) : { answers: true as const };
     if (served.answers || port.text.includes(unsetText)) continue;

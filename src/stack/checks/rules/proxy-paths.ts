@@ -21,7 +21,10 @@ import { followsSwarm, settingsOf } from './watchers';
 /** Matches a provider's default network in Traefik's YAML or TOML. No other setting has this key. */
 const networkSetting = /(?<![\w-])network["']?[ \t]*[:=][ \t]*["']?\w/i;
 
-/** Reports services without a network label or default, for which Traefik may pick a network that it isn't on. */
+/**
+ * Reports routed services for which Traefik may pick a network that it isn't attached to, because neither a label nor a
+ * default names the network.
+ */
 export function checkProxyNetworks(
   view: StackView,
   report: Report,
@@ -50,7 +53,7 @@ export function checkProxyNetworks(
       /swarmmode/i.test(settingsOf(proxy?.service ?? {})) ? 'docker' : 'swarm',
       view.networkName(near) ?? `STACK_${near}`,
     );
-    // An unknown Traefik, or one configured by a file, may have a default network.
+    // Only a hint if the Traefik is unknown or configured by a file, because it may have a default network.
     const severity = proxy ? 'warning' : 'information';
     report.add(view, ['services', name, 'networks'], severity, 'proxy-network', message, { key: true });
   }
