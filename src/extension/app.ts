@@ -5,17 +5,21 @@ import type { OpenCluster, Session } from '../views/session';
 import type { TimeTravel } from '../views/timeline/time-travel';
 import type { RealTarget } from './cluster/real';
 
-/** The state that all features share. Each feature registers itself with it and knows no other feature. */
+/**
+ * The state that all of the extension's features share. Each feature registers itself with this object, and knows no
+ * other feature.
+ */
 export interface App {
   readonly context: vscode.ExtensionContext;
   readonly log: vscode.LogOutputChannel;
-  /** The session opens the cluster on first use. */
+  /** The session, which opens the cluster on first use. */
   readonly session: Session;
   /** The active cluster's client. Its requests wait until the cluster is open. */
   readonly client: EngineClient;
   readonly model: ClusterModel;
   /**
-   * Selects the displayed moment of the simulation's history. `model.clock.present` is set while that is in the past.
+   * Selects the point in the simulation's history that the views show. `model.clock.present` is set while they show the
+   * past.
    */
   readonly travel: TimeTravel;
   /** Fires after services, tasks, nodes or networks changed. */
@@ -50,7 +54,8 @@ export interface App {
   /** Makes the real connection read only or writable, and fires `model.onDidChange`. */
   setReadOnly(readOnly: boolean): void;
   /**
-   * Runs `act` on a separate connection to the real cluster that survives a switch, so that running work can clean up.
+   * Runs `act` on a separate connection to the real cluster. That connection stays open if the editor switches swarms,
+   * so that running work can clean up.
    */
   withOwnConnection<T>(act: (client: EngineClient) => Promise<T>): Promise<T>;
   disconnect(): Promise<void>;

@@ -109,7 +109,10 @@ export function createApp(context: vscode.ExtensionContext): App {
   };
 }
 
-/** The context keys already sent to the editor. Each message takes time from its rendering. */
+/**
+ * The context keys already sent to the editor. Unchanged keys aren't sent again, because each message slows the
+ * editor's rendering.
+ */
 const sentKeys = new Map<string, unknown>();
 
 function updateContextKeys(model: ClusterModel, { real, file, readOnly }: ActiveSwarm, guest: boolean): void {

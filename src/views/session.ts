@@ -73,7 +73,7 @@ export class Session {
     this.#opener = opener;
   }
 
-  /** Returns the displayed moment in the format of its header, or undefined for the present. */
+  /** Returns the displayed past moment as it is sent in the request header, or undefined for the present. */
   get moment(): string | undefined {
     return this.#moment;
   }
@@ -224,7 +224,10 @@ export class Session {
 /** The user agent that identifies the editor's requests in the cluster's history. */
 const userAgent = 'Swarmscope';
 
-/** The paths that ignore the displayed moment: event streams follow the present, and the history is always the same. */
+/**
+ * The paths that ignore the displayed past moment: event streams follow the present, and the history is the same at any
+ * time.
+ */
 const timelessPaths = /^(\/v[\d.]+)?\/events|^\/lab\/(changes|timeline|branches)/;
 
 function momentOf(moment: string | undefined, path: string): Readonly<Record<string, string>> | undefined {
@@ -250,7 +253,7 @@ const isUnlocked = (response: TransportResponse): boolean => swarmIn(response)?.
 class SessionTransport implements Transport {
   readonly #session: Session;
   readonly #node: string | undefined;
-  /** Returns the moment to query. Throws if the client may send no more requests. */
+  /** Returns the past moment to query, if any. Throws if the client may send no more requests. */
   readonly #moment: () => string | undefined;
   readonly #simulated: boolean;
   /** The node that answered last. */

@@ -8,7 +8,7 @@ export interface DailyAlias {
   readonly about: string;
   /** The alias's command, in Bash syntax. */
   readonly text: string;
-  /** The function body for shells in which renaming the arguments isn't enough. */
+  /** The alias's function body for each shell in which translating the argument syntax isn't enough. */
   readonly bodies?: Readonly<Partial<Record<Shell, string>>>;
 }
 

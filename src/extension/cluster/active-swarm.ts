@@ -18,7 +18,7 @@ interface ActiveSwarmOptions {
   readonly log: vscode.LogOutputChannel;
   /** Called just before the editor connects to a real cluster or leaves one. */
   willSwitch(): void;
-  /** Stores the active real swarm for the next window. Undefined clears it. */
+  /** Saves the active real swarm, so that a reloaded window reconnects to it. Undefined clears the saved value. */
   remember(place: RealTarget | undefined): unknown;
 }
 

@@ -3,7 +3,7 @@ import type { Transport } from '../../client/transport';
 import { withTimeout } from '../../diagnosis/requests';
 import type { RealTarget } from './real';
 
-/** The views wait this many milliseconds at most for an engine's name. Without a leader, `/info` takes five seconds. */
+/** The longest wait for an engine's name, in milliseconds. Without a leader, `/info` takes five seconds. */
 const nameTimeout = 7_000;
 
 /** Gives connections short names. Terminals recognize their swarm by its name, so two addresses never share a name. */

@@ -3,7 +3,10 @@ import * as fs from 'node:fs/promises';
 import type { HeldLock } from '../../simulation/engine/listeners/lock';
 import { lock } from '../../simulation/engine/listeners/lock';
 
-/** Poll intervals in wall-clock milliseconds: the owner's for handover requests, and the requester's for the reply. */
+/**
+ * The poll intervals in wall-clock milliseconds: the owning window polls for handover requests, and the requesting
+ * window for the reply.
+ */
 const ownerPollInterval = 1_000;
 const replyPollInterval = 100;
 /** The time that the owning window has to answer a handover request. A window that stays silent is closing or hung. */

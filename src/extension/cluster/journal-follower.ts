@@ -58,7 +58,8 @@ function endOf(lines: readonly string[]): HistoryPosition {
 }
 
 /**
- * Returns the unseen lines of a journal whose beginning was replaced by a snapshot; undefined for a different history.
+ * Returns the unread lines of a journal whose beginning was replaced by a snapshot. Returns undefined if the journal
+ * holds a different history.
  */
 function unseenLines(
   lines: readonly string[],
@@ -110,7 +111,7 @@ export function follow(
   let last = Date.now();
   let asking = false;
   const timer = setInterval(async () => {
-    // After the machine slept, give the other window time to show that it is alive.
+    // After the computer wakes from sleep, give the other window time to show that it is still running.
     const slept = Date.now() - last > 3 * takeoverInterval;
     last = Date.now();
     if (slept || closed || asking) return;

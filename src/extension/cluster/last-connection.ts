@@ -10,7 +10,10 @@ import type { RealTarget } from './real';
 
 const key = 'swarmscope.lastConnection';
 
-/** Stores only the context's name or the address, without a password or a key. Undefined clears the entry. */
+/**
+ * Saves a connection as its Docker context's name or its address, never with a password or a key. Undefined clears the
+ * entry.
+ */
 export function rememberConnection(state: vscode.Memento, place: RealTarget | undefined): Thenable<void> {
   return state.update(key, place && { label: place.label, isAddress: place.label === place.endpoint.host });
 }

@@ -8,10 +8,10 @@ import type { App } from '../app';
 import { hasMachine } from './reach';
 import { timers } from './simulation';
 
-/** The simulated machine that holds the user's files. */
+/** The simulated machine on which the user's real files can be bind-mounted. */
 export const machineOfFiles = 'swarm-1';
 
-/** The time for which files are read before yielding to the event loop, in microseconds. */
+/** The longest time spent reading files before yielding to the event loop, in microseconds. */
 const slice = 8_000;
 
 /**

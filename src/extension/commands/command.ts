@@ -24,10 +24,12 @@ import type { Confirmation } from './confirm-write';
 /** A command's argument: a tree row, the fields of a program's call, or nothing (from the palette). */
 export class CommandInput {
   readonly row: RowObject | undefined;
-  /** The fields of a program's call. If set, the command shows no prompts and throws its errors. */
+  /**
+   * The arguments from a program that calls the command. If set, the command shows no prompts and throws its errors.
+   */
   readonly form: Readonly<Record<string, unknown>> | undefined;
 
-  /** The selected rows, if the command's row is among them. */
+  /** The selected tree rows, if the row that the command was run on is among them. */
   readonly selected: readonly RowObject[];
 
   /** The list entries, such as node labels, that a diagnosis suggests adding. */
@@ -49,7 +51,7 @@ export class CommandInput {
     else if (typeof argument === 'object' && argument !== null) this.form = argument as Record<string, unknown>;
   }
 
-  /** Returns the first of these fields that the program passed, as text. */
+  /** Returns the first of the named arguments that the calling program passed, as a string. */
   text(...names: string[]): string | undefined {
     for (const name of names) {
       const value = this.form?.[name];

@@ -32,7 +32,7 @@ export interface Confirmation {
   readonly button?: string;
   /** A warning shown above the forecast. A change with a warning needs confirmation in the simulation too. */
   readonly warning?: string;
-  /** True for a program's call, which is never prompted. */
+  /** True if a program called the command. No confirmation is shown then. */
   readonly isProgram?: boolean;
 }
 
@@ -64,7 +64,10 @@ export const undoing = (): Confirmation => ({ question: t('Undo the change?'), b
 export const undoWrite = <T>(app: App, client: EngineClient, write: Write<T>) =>
   sendWrite(app, client, undoing(), write);
 
-/** Confirms `docker stack deploy` on a real swarm with its plan. `notes` come first. */
+/**
+ * Asks the user to confirm `docker stack deploy` on a real swarm, and shows its forecast. `notes` appear above the
+ * forecast.
+ */
 export async function confirmDeployment(
   app: App,
   client: EngineClient,
@@ -92,7 +95,10 @@ interface CopyOptions {
   readonly signal: AbortSignal;
 }
 
-/** Reads the swarm and runs a trial. If that fails or takes too long, the findings have the reason instead. */
+/**
+ * Reads the swarm, and tries the change on a simulated copy. If that fails or takes too long, the result has the reason
+ * instead of a forecast.
+ */
 async function tryOnCopy(
   { model }: App,
   client: EngineClient,

@@ -8,7 +8,7 @@ import { trials } from '../thread/trials';
 import { notify, notifyProgress } from '../ui/notify';
 import type { Command, CommandInput } from './command';
 
-/** Replaces the simulation with a simulated copy of the real swarm. The old simulation is kept as a history. */
+/** Replaces the simulation with a simulated copy of the real swarm. The old simulation is kept as a history branch. */
 async function openCopy(
   app: App,
   input: CommandInput,

@@ -10,7 +10,7 @@ import type { App } from '../app';
 import { changesSwarm } from '../manifest/commands';
 import type { Command } from './command';
 
-/** The command that the buttons of hovers and findings run. */
+/** The ID of the command behind the fix buttons in hovers and diagnoses. */
 export const remedyCommand = 'swarmscope.applyRemedy';
 
 export interface RemedyButton {
@@ -21,8 +21,8 @@ export interface RemedyButton {
 }
 
 /**
- * Returns a finding's buttons. Omits changes where the user can't allow them: in the past, in a file or in another
- * window's swarm.
+ * Returns the buttons that fix a diagnosed problem. Omits those that write if the swarm can't be made writable: in the
+ * past, in a file or in another window.
  */
 export function remedyButtons(app: App, finding: Finding, service: Service | undefined): RemedyButton[] {
   const isFixed = app.real === undefined && (app.readOnly || Boolean(app.model.clock?.present));
@@ -34,7 +34,10 @@ export function remedyButtons(app: App, finding: Finding, service: Service | und
   ];
 }
 
-/** Runs a remedy like an entry of the service's menu. On a read-only connection, it first offers to allow changes. */
+/**
+ * Runs a suggested fix as if it were chosen from the service's menu. On a read-only connection, it first offers to
+ * allow changes.
+ */
 export const applyRemedy: Command = {
   id: 'applyRemedy',
   opens: false,

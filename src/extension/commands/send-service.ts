@@ -20,7 +20,7 @@ interface SendOptions extends Sender {
   readonly resolvesImage?: boolean;
   /** The names of networks to create first. */
   readonly networks?: readonly string[];
-  /** Absent if the user has confirmed the change already. */
+  /** The confirmation to ask for. Absent if the user has already confirmed the change. */
   readonly confirmation?: Confirmation;
 }
 

@@ -229,7 +229,7 @@ export function createQuestions(app: App) {
   /** The spec of the typed options, as JSON, at the time when the user opened the settings menu. */
   let flags: string | undefined;
   let missing: readonly string[] = [];
-  /** Returns the typed networks that must be created before the service. */
+  /** Returns the networks that the user typed and that must be created before the service. */
   const newNetworks = ({ TaskTemplate }: ServiceSpec) =>
     missing.filter(
       (name) =>

@@ -10,7 +10,10 @@ import { trials } from '../thread/trials';
 import { showError } from '../ui/errors';
 import { confirm } from '../ui/undo';
 
-/** Returns the DNS panel's access to a real swarm. The user confirms its jobs once for each connection. */
+/**
+ * Returns the DNS panel's access to a real swarm. Real queries run as jobs, which the user confirms once per
+ * connection.
+ */
 export function realSwarm(app: App, name: string): RealSwarm {
   let isConfirmed = false;
   return {

@@ -19,7 +19,8 @@ export interface Link {
 export const words = (message: Message): string => oneLine(formatMessage(message, t));
 
 /**
- * Converts a report for the webview. The links' commands stay in the extension, so the page can only choose among them.
+ * Converts a diagnosis report for the webview. The buttons' commands stay in the extension, so the page can't run other
+ * commands.
  */
 export function pageOf(
   app: App,

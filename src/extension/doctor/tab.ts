@@ -45,7 +45,7 @@ export class DoctorTab implements Tab {
   #shown: ReturnType<typeof pageOf> | undefined;
   #running: AbortController | undefined;
   #status = { status: '', hasFailed: false };
-  /** True if the model has known of an outage since the report was read. */
+  /** True if an outage has been detected since the report was made. */
   #hasSeenOutage = false;
   #isClosed = false;
 
@@ -153,7 +153,7 @@ export class DoctorTab implements Tab {
     return agrees && !signal.aborted ? this.app.withOwnConnection((own) => probe(own, plan, options)) : undefined;
   }
 
-  /** True if a probe is allowed. A simulation is probed in a copy, so it may be read only. */
+  /** True if a network probe is allowed. A simulation is probed in a copy, so it may be read only. */
   get #mayProbe(): boolean {
     return this.app.real === undefined || !this.app.readOnly;
   }

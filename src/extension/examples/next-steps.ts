@@ -8,7 +8,7 @@ import type { Example } from './catalogue';
 
 export interface Step {
   readonly label: string;
-  /** The message shown afterwards, which describes the swarm's reaction. */
+  /** The message shown after the step, which describes the swarm's reaction. */
   readonly done: string;
   readonly run: () => Thenable<unknown>;
   readonly undo: () => Thenable<unknown>;
@@ -17,7 +17,7 @@ export interface Step {
 const call = (command: string, form: Readonly<Record<string, unknown>>) => () =>
   vscode.commands.executeCommand(`swarmscope.${command}`, form);
 
-/** Returns the steps that haven't been taken yet: scale, drain and update, in this order. */
+/** Returns an example's suggested next steps that the user hasn't taken yet: scale, drain and update, in this order. */
 export function nextSteps(app: App, example: Example): Step[] {
   const { scale, update } = example;
   const service = (name: string) => `${example.id}_${name}`;

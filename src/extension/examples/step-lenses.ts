@@ -29,7 +29,7 @@ export function registerStepLenses(app: App): vscode.Disposable {
         onDidChangeCodeLenses: changed.event,
         provideCodeLenses: ({ uri }) =>
           stepsAt(uri).map(({ label }, index) => {
-            // Only the first lens has an icon, so that the line fits beside the topology.
+            // Only the first code lens has an icon, so that the line fits beside the topology.
             const title = index === 0 ? `$(play) ${label}` : label;
             const command = { title, command: COMMAND, arguments: [uri, label] };
             return new vscode.CodeLens(new vscode.Range(0, 0, 0, 0), command);

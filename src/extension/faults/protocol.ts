@@ -22,7 +22,7 @@ export interface ToPage {
   readonly strings: Readonly<Record<string, string>>;
   readonly offers: readonly Offer[];
   readonly shown?: LastExperiment;
-  /** The reason why the last experiment couldn't start. */
+  /** The reason why the last experiment couldn't start, with that experiment's ID. */
   readonly refusal?: { readonly id: string; readonly text: string };
   /** The reason why no experiment can run now. */
   readonly blocked?: string;

@@ -7,7 +7,7 @@ import { describe } from '../../views/model/rows/rows';
 import type { PickItem } from '../wizard/wizard';
 import type { TypedService } from './typed-service';
 
-/** A row's value, which the picker stores as JSON. */
+/** The value of a row in the new-service list, which the picker stores as JSON. */
 export type Choice = TypedService & { readonly wantsMore?: boolean };
 
 /**

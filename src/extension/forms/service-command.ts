@@ -26,7 +26,10 @@ const longForm = (values: Readonly<Record<string, Value>>): string =>
     .map((field) => (/[",\n]/.test(field) ? `"${field.replaceAll('"', '""')}"` : field))
     .join(',');
 
-/** Returns a reader of one field in a flag value's long form. For a short form, it returns the whole value. */
+/**
+ * Returns a function that reads one field of a flag's `key=value,...` form. For the short form, it returns the whole
+ * value.
+ */
 const fieldOf =
   (name: string) =>
   (text: string): string =>

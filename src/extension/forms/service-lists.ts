@@ -10,7 +10,7 @@ import type { List } from './list-question';
 import { checkedPairs } from './list-question';
 import { mountText, referenceText } from './service-command';
 
-/** Parses only the changed entries: an unchanged one may have fields that no flag sets. */
+/** Parses only the changed list entries, because an unchanged one may have fields that no flag can express. */
 const parseChanged = <T>(
   entries: readonly string[],
   before: readonly T[] | undefined,

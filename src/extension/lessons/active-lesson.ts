@@ -13,7 +13,7 @@ const KEY = 'swarmscope.lesson';
 interface SavedLesson {
   readonly uri: string;
   readonly done: number;
-  /** The history branch of the user's swarm, which the lesson's swarm replaced. */
+  /** The history branch that holds the user's own swarm while the lesson runs. */
   readonly branch?: string | undefined;
 }
 
@@ -38,7 +38,7 @@ export class ActiveLesson implements vscode.Disposable {
     return this.#saved?.uri === uri.toString() ? this.#progress : undefined;
   }
 
-  /** Starts a lesson on a new swarm. The previous swarm is kept as a history. */
+  /** Starts a lesson on a new swarm. The previous swarm is kept as a history branch. */
   async begin(uri: vscode.Uri, lesson: Lesson): Promise<void> {
     const { app } = this;
     this.#progress?.stop();
@@ -74,8 +74,8 @@ export class ActiveLesson implements vscode.Disposable {
   }
 
   /**
-   * Ends the lesson and restores the user's swarm; returns false if none was kept. The lesson's swarm is kept as a
-   * history.
+   * Ends the lesson and restores the user's swarm; returns false if none was saved. The lesson's swarm is kept as a
+   * history branch.
    */
   async leave(): Promise<boolean> {
     const { app } = this;

@@ -37,7 +37,7 @@ export function registerLessons(app: App): void {
     registerStatus(activeLesson),
     vscode.workspace.onDidOpenNotebookDocument(resume),
     app.onDidChangeLab((path) => {
-      // Another swarm replaced the lesson's swarm.
+      // End the lesson if another swarm has replaced the lesson's swarm.
       if (/^\/lab\/(reset$|branches\/.*\/return$)/.test(path)) void activeLesson.end();
     }),
   );

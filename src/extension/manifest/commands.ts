@@ -9,8 +9,8 @@ export interface Command {
   /** The `when` condition under which the command is enabled. */
   readonly enablement?: string;
   /**
-   * The `when` condition under which the palette lists the command. With `false`, only a row, a view or another
-   * command's menu offers it; with `more`, `moreActions` does.
+   * The `when` condition under which the palette lists the command. With `false`, only rows, views and menus offer the
+   * command; with `more`, only the More… list does.
    */
   readonly palette?: string | false;
   /**

@@ -19,7 +19,7 @@ export type Setting = (
   readonly isHarmless?: true;
 };
 
-/** Requires a setting's default to have the type of its cluster configuration field. */
+/** A type that requires a setting's default to match the type of its cluster configuration field. */
 type ClusterFieldSetting = {
   [F in keyof ClusterConfig]-?: { readonly cluster: F; readonly default: ClusterConfig[F] };
 }[keyof ClusterConfig];

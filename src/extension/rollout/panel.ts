@@ -32,7 +32,7 @@ import type { UpdateTracker } from './update-tracker';
 /** The interval between redraws of a running update, in wall-clock milliseconds. */
 const redrawInterval = 250;
 
-/** The rollout player of one service. It shows the running or last update, and previews the next one. */
+/** The panel that plays back a service's rollouts. It shows the running or last update, and previews the next one. */
 export class RolloutPanel implements vscode.Disposable {
   static readonly viewType = 'swarmscope.rollout';
   readonly #app: App;

@@ -9,7 +9,7 @@ const shell = () => import('../terminals/swarm/shell-bundle');
 
 const dockerPrograms = /^docker(-compose|-machine)?$/;
 
-/** The number of lines to search backwards for a command's start. */
+/** The number of lines to search backwards for the start of a shell command. */
 const maxCommandLines = 100;
 
 /** Returns the text before a position that may contain its command. */

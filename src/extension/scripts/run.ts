@@ -14,7 +14,7 @@ import { shellScripts, usesDocker } from './context';
 
 type Outcome = number | 'running';
 
-/** The number of a script's characters that the confirmation before its run shows. */
+/** The most characters of a script that the dialog shows before running it. */
 const maxPreviewLength = 600;
 
 /** Runs scripts and their blocks in the Swarm terminal, and shows each block's result in a code lens. */
@@ -87,7 +87,7 @@ class Scripts implements vscode.CodeLensProvider {
     const start = text.length > maxPreviewLength ? `${text.slice(0, maxPreviewLength)}…` : text;
     if (real && !(await confirm(t('Run this on the real swarm {0}?', real), t('Run'), start))) return undefined;
     const terminal = await this.#terminals.latest();
-    // The editor may have switched swarms during the wait, so confirm again.
+    // The editor may have switched swarms while the terminal was opening, so ask for confirmation again.
     if (terminal.real !== real) return this.#run(name, text);
     const setOutcome = (outcome: Outcome): void => {
       if (name !== '') this.#outcomes.set(name, outcome);

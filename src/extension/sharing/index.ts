@@ -64,7 +64,7 @@ async function exportCluster(app: App, input: CommandInput): Promise<string | un
   return uri.fsPath;
 }
 
-/** Replaces the user's cluster with an open file's. The old cluster is kept as a history. */
+/** Replaces the user's cluster with the one from an open file. The old cluster is kept as a history branch. */
 async function openAsOwn(app: App, editor: SharedEditor, input: CommandInput): Promise<void> {
   const document = editor.get(input.text('id') ?? '');
   if (!document?.file) return;

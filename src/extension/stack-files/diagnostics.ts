@@ -45,7 +45,7 @@ export class StackDiagnostics implements vscode.Disposable {
   readonly #collection = vscode.languages.createDiagnosticCollection('swarmscope');
   readonly #timers = new Map<string, ReturnType<typeof setTimeout>>();
   readonly #offers = new Map<string, { readonly version: number; readonly offers: readonly FixOffer[] }>();
-  /** The other files that each document's checks read, such as its base file. */
+  /** The watchers of the other files that each document's checks read, such as its base file. */
   readonly #watches = new Map<string, FileWatch>();
   /**
    * A token for each document's newest check. Older checks are discarded, because they may have read files that have

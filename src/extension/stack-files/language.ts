@@ -145,7 +145,7 @@ export class StackLanguage
     const symbols = await this.#symbols(document);
     const found = symbols?.at(document.offsetAt(position));
     const { Read, Write } = vscode.DocumentHighlightKind;
-    // Without a result, the editor highlights equal words itself.
+    // Return undefined if there is no match, so that the editor highlights equal words itself.
     return (
       found &&
       symbols?.occurrencesOf(found).map(({ range, isDefinition }) => {
@@ -178,7 +178,7 @@ export class StackLanguage
   }
 
   async provideDocumentSymbols(document: vscode.TextDocument): Promise<vscode.DocumentSymbol[]> {
-    // The YAML extension's outline has the same entries, and more.
+    // Provide no outline if the YAML extension is installed: its outline has the same entries, and more.
     if (hasExtension('redhat.vscode-yaml')) return [];
     const symbols = await this.#symbols(document);
     return symbols ? outline(symbols.view).map((entry) => toSymbol(document, entry)) : [];

@@ -27,7 +27,7 @@ export interface Variables {
   readonly source: VariableSource;
   /** The merged variables. The variables file overrides typed values, and both override the editor's environment. */
   readonly env: Environment;
-  /** The source's label, such as `Variables: prod.env`. */
+  /** The label of the variables' source, such as `Variables: prod.env`. */
   readonly title: string;
   /** The error if the chosen file can't be used. Plans and deployments are then refused. */
   readonly problem?: string;

@@ -4,13 +4,13 @@ import type { ExtensionContext } from 'vscode';
 export interface VariableSource {
   /** The URI of a variables file. */
   readonly file?: string;
-  /** The values that the user typed for variables that the file lacks. */
+  /** The values that the user typed for variables that the variables file doesn't set. */
   readonly values: Readonly<Record<string, string>>;
 }
 
 /** The user's saved answers for running this workspace's stack files. */
 export interface Answers {
-  /** The simulation's variables from earlier releases, which shared them among all files. */
+  /** The simulation's variables as earlier releases saved them, shared by all stack files. */
   readonly variables: Readonly<Record<string, string>>;
   /** The sources of variables, keyed by swarm and stack file. */
   readonly sources: Readonly<Record<string, VariableSource>>;

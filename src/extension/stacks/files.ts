@@ -22,7 +22,7 @@ const fileName = /(stack|compose|swarm)[^/\\]*\.ya?ml$/i;
 export async function chooseFile(documents: StackDocuments, call: StackCall): Promise<vscode.Uri | undefined> {
   if (call.file) return call.file;
   const known = call.stack === undefined ? undefined : documents.names.fileOf(call.stack);
-  // The remembered file may have been renamed since.
+  // Check that the remembered file still exists, because it may have been renamed.
   if (known && (call.isProgram || (await readerFor(known)(nameOf(known)).catch(() => undefined)))) return known;
   if (call.isProgram) throw new Error('"file" is missing: the path of a stack file');
   const { activeTextEditor, visibleTextEditors } = vscode.window;

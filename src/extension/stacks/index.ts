@@ -64,7 +64,7 @@ export function registerStacks(app: App, documents: StackDocuments): void {
       );
       notifyWithUndo(app.log, text, () => documents.names.choose(file, before));
     };
-  /** The context key `swarmscope.stacks` enables the Stacks view while there are stacks. */
+  /** The last value of the context key `swarmscope.stacks`, which enables the Stacks view while there are stacks. */
   let had = false;
   const updateStacksKey = () => {
     const has = app.model.objects.services.values().some(({ Spec }) => Spec.Labels?.[stackLabel]);

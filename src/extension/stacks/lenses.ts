@@ -94,7 +94,7 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
       const range = service && this.#lineOf(view, ['services', name]);
       if (!service || !range) return [];
       const row = { type: 'service', id: service.ID, name: service.Spec.Name };
-      // Pass the service as a webview's context menu does.
+      // Pass the service in the same form as a webview's context menu does.
       const call = [{ webview: 'stack', row }];
       const state = new vscode.CodeLens(range, {
         title: describe(

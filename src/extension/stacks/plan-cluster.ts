@@ -33,7 +33,7 @@ export interface PlanCluster {
   /** The saved snapshot that `cluster` was read from. */
   readonly snapshot?: { readonly file: vscode.Uri; readonly text: string };
   readonly profile?: ProfileName;
-  /** The full state, which only a simulation has. */
+  /** The cluster's full internal state, which only a simulation has. */
   readonly state?: readonly string[];
   /** Queries the registries through a live real swarm, without sending a login. */
   readonly ask?: (config: ComposeConfig) => Promise<RegistryAnswers>;

@@ -38,7 +38,7 @@ export class PlanInputs implements vscode.Disposable {
     return bytes;
   };
 
-  /** True if the plan's swarm is the one that the editor shows. */
+  /** True if the plan was made for the swarm that the editor currently shows. */
   get isCurrentSwarm(): boolean {
     return currentSwarm(this.app).key === this.target.swarm.key;
   }

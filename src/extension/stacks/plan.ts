@@ -152,7 +152,7 @@ export class StackPlans implements vscode.Disposable {
   #open(key: string): vscode.WebviewPanel {
     const column = { viewColumn: vscode.ViewColumn.Beside, preserveFocus: true };
     const panel = vscode.window.createWebviewPanel(StackPlans.viewType, '', column, {
-      // The page has no scripts, and its content security policy forbids them.
+      // Scripts can't run despite this option: the plan page has none, and its content security policy forbids them.
       enableScripts: true,
       enableCommandUris: [
         'deployStack',

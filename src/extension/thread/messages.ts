@@ -4,8 +4,8 @@ import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 export interface Stub {
   readonly path: readonly (string | number)[];
   /**
-   * The argument's kind. A function is called back across threads, a signal is forwarded, and timers are replaced by
-   * the receiver's own.
+   * The argument's kind. A function is called back across threads, an abort signal is forwarded, and timers are
+   * replaced by the receiving thread's own.
    */
   readonly kind: 'function' | 'signal' | 'host';
 }

@@ -10,7 +10,7 @@ import { forecast } from '../../trials/forecast/forecast';
 import { planStack } from '../../trials/plan/plan';
 import { runTest } from '../../trials/scenario/run-scenario';
 
-/** The functions that the trial thread can run, by name. */
+/** The functions that the worker thread for plans and forecasts can run, by name. */
 export const trialFunctions = {
   copySwarm,
   expectedAnswers,

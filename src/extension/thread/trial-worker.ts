@@ -1,6 +1,7 @@
 import '../../imitations/guests/install';
 import { parentPort, workerData } from 'node:worker_threads';
-// The extension's only worker script: with `workerData` it hosts a simulation, and without it runs trials.
+// The extension's only worker script. With `workerData` it hosts a simulation; without, it runs plans and forecasts on
+// temporary clusters.
 import '../../client/background/simulation-worker';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';

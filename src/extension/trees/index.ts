@@ -38,7 +38,7 @@ export function registerTrees(app: App, { names }: StackDocuments): (view: TreeN
       trees.stacks.refresh();
       services.tree.refresh();
     }),
-    // Code lenses and links on pages call this command.
+    // Selects an object's row in the trees. Code lenses and links on pages call this command.
     vscode.commands.registerCommand('swarmscope.revealRow', async ({ type, id }: Record<string, unknown>) => {
       if (!(await reveal(String(type), String(id)))) throw new Error(`${type} ${id} not found`);
     }),

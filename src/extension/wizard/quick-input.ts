@@ -93,7 +93,7 @@ export const quickInput: WizardUi = {
       };
       list.onDidAccept(() => {
         let values = list.selectedItems.flatMap(({ value }) => value ?? []);
-        // Enter may come before the list shows the row for the typed text.
+        // Read the typed text directly, because the user may press Enter before the list shows a row for it.
         const text = request.typed ? list.value.trim() : '';
         if (text && (values[0] ?? typedValue) === typedValue) values = [typedValue, text];
         if (!request.many && values.length === 0) return;
@@ -109,7 +109,7 @@ export const quickInput: WizardUi = {
 
   type(request: TypeRequest): Promise<Answer<TypedChoice>> {
     const list = vscode.window.createQuickPick<Item>();
-    /** Returns the row that Enter accepts. The active row may still belong to an earlier text. */
+    /** Returns the row that Enter accepts. The highlighted row may be left over from text typed earlier. */
     const chosen = (rows = list.activeItems) =>
       list.items.find(({ label }) => label === rows[0]?.label) ?? list.items[0];
     const command = () => {

@@ -15,7 +15,7 @@ export interface PickItem {
   readonly group?: string;
   /** In a list that updates as the user types, this text replaces the prompt while the item is active. */
   readonly hint?: string;
-  /** True if the item differs from the typed text. Enter accepts it only after the list has shown it. */
+  /** True if the item is a correction of the typed text. Enter accepts it only after the list has shown it. */
   readonly isFix?: boolean;
 }
 
@@ -24,7 +24,10 @@ interface Question<S> {
   readonly prompt: string | ((state: S) => string);
   /** The question is skipped if this returns false. */
   readonly when?: (state: S) => boolean;
-  /** Matches the errors that this question's answer can cause. The wizard then returns to the question. */
+  /**
+   * Matches the engine errors that this question's answer can cause. After such an error, the wizard returns to this
+   * question.
+   */
   readonly blame?: RegExp;
 }
 
@@ -67,11 +70,14 @@ export interface TypeQuestion<S> extends Question<S> {
 export interface MenuQuestion<S> extends Question<S> {
   readonly kind: 'menu';
   readonly items: (state: S) => readonly PickItem[];
-  /** Returns the value of the item that an error is about. */
+  /** Returns the value of the menu item that an engine error is about. */
   readonly blamed?: (refusal: string) => string | undefined;
   /** Returns the questions that an item opens. An empty list finishes the menu. */
   readonly choose: (value: string, state: S) => readonly WizardQuestion<S>[];
-  /** Returns the question that a typed text answers if it selects no item. Its title labels the row for that text. */
+  /**
+   * Returns the question that handles typed text which matches no menu item. The question's title labels the row for
+   * that text.
+   */
   readonly typed?: (state: S) => Pick<InputQuestion<S>, 'title' | 'check' | 'write'>;
 }
 
@@ -105,7 +111,7 @@ export interface PickRequest extends UiRequest, WithCommand<readonly string[]> {
   readonly items: readonly PickItem[];
   readonly picked: readonly string[];
   readonly many: boolean;
-  /** The label of a row that takes the typed text. The answer is then `[typedValue, text]`. */
+  /** The label of a row that submits the typed text. The answer is then `[typedValue, text]`. */
   readonly typed?: string | undefined;
   readonly check: (values: readonly string[]) => string | undefined;
 }

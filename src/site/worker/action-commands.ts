@@ -5,7 +5,7 @@ import type { RowObject } from '../../views/model/rows/rows';
 import { byName } from '../../views/model/rows/rows';
 import type { DemoAction } from '../protocol';
 
-/** The docker command for a button or drop in the topology, shown so that users learn to type it. */
+/** The docker command behind a button or a drag and drop in the topology, shown so that users learn to type it. */
 export interface ActionCommand {
   readonly text: string;
   /** False if the user must complete the command. */
@@ -61,7 +61,7 @@ export function demoCommand(what: DemoAction, { services, nodes }: ClusterState)
   if (what === 'drain') {
     const active = nodes.values().filter(({ Spec }) => Spec.Availability === 'active');
     const name = active.map(hostname).sort(byName).at(-1) ?? 'swarm-1';
-    // Draining the last active node stops all tasks, so the user must press Enter.
+    // Don't run the command automatically for the last active node, because draining that stops all tasks.
     return { text: `docker node update --availability drain ${shellQuoted(name)}`, enter: active.length > 1 };
   }
   const [largest] = services

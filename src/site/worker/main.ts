@@ -112,7 +112,10 @@ class Site {
     else this.#example = this.#runExample().catch(failed);
   }
 
-  /** Deploys the example in the terminal, skips the image pulls, and looks up its web app in the DNS panel. */
+  /**
+   * Deploys the example stack in the terminal, fast-forwards through the image pulls, and looks up its web app in the
+   * DNS panel.
+   */
   async #runExample(): Promise<void> {
     const { client, model } = this.#context;
     await (await this.#terminals.first).run('docker stack deploy -d -c examples/demo.yml demo');

@@ -80,7 +80,7 @@ export class Terminals {
       place: () => node,
       write: (text) => this.#write(node, text),
       complete: (text, at, running) => complete(text, at, running, machine),
-      // A tab can't be closed, so exiting its shell starts a new shell.
+      // Start a new shell when the shell exits, because a terminal tab can't be closed.
       ended: () => this.#begin(node, size),
     });
     this.#shells.set(node, shell);

@@ -66,7 +66,7 @@ export function followAnswer(answer: Answer, caches: ClientCaches, how: FollowOp
   );
 }
 
-/** Rebuilds the table after each change of the swarm, since any row may be affected. */
+/** Rebuilds the table of DNS answers after each change of the swarm, since any row may be affected. */
 export function followTable(table: AnswerTable, container: string, how: FollowOptions<AnswerTable>): Follower {
   const { question, by } = table;
   const summary = ({ answer, finding }: NodeAnswer) =>

@@ -81,7 +81,7 @@ export class DnsHost {
 
   /** Handles a change of the cluster. `path` is the `/lab` request that caused it, if any. */
   changed(path = ''): void {
-    // Cached answers don't carry over to another history.
+    // Clear the cached DNS answers when the simulation switches to another history.
     if (/^\/lab\/(reset|rewind|journal|fork|branches|moment)/.test(path)) this.#caches.clear();
     this.#watch?.touch();
     if (this.#environment.visible) this.#follower?.touch();
@@ -206,7 +206,7 @@ export class DnsHost {
     }
   }
 
-  /** Lists the running containers again, for the next query. */
+  /** Lists the running containers again, and returns the options for the next DNS query. */
   async #options(signal?: AbortSignal): Promise<AskOptions> {
     await this.#environment.start();
     const { real } = this.#environment;
@@ -426,7 +426,7 @@ export class DnsHost {
     this.#watch = undefined;
   }
 
-  /** Selects the container to query from, with a message for the user if it changed. */
+  /** Selects the container that sends DNS queries, with a message for the user if it changed. */
   #chooseAsker(): { readonly selected: string; readonly told?: string } {
     const next = successorOf(
       (this.#environment.memory.get(askerKey) as LastAsker | undefined) ?? this.#lastAsker,

@@ -57,7 +57,7 @@ export interface Cause {
   readonly brief?: string;
   readonly advice?: string;
   readonly fixes?: readonly Fix[];
-  /** True if the cause is only informative, and nothing fails. */
+  /** True if this is only a note, and nothing fails. */
   readonly isNote?: boolean;
 }
 
@@ -76,7 +76,10 @@ export interface TraceLine {
   readonly title: string;
   readonly detail: string;
   readonly outcome: 'step' | 'hit' | 'miss';
-  /** The place of the step: the container, its node's engine, or outside. Each change of place gets a heading. */
+  /**
+   * The place of a lookup step: the container, its node's engine, or outside the swarm. Each change of place gets a
+   * heading.
+   */
   readonly place?: string;
 }
 
@@ -121,7 +124,7 @@ export interface WatchState {
   readonly lines: readonly WatchLine[];
 }
 
-/** A container's DNS resolver that is open to real programs. */
+/** A container's DNS resolver that real programs on the user's computer can query. */
 export interface OpenResolver {
   readonly id: string;
   readonly container: string;
@@ -149,9 +152,9 @@ export interface Answer {
   readonly answeredAt?: number;
   /** The original result, set once the answer has been updated after a change in the swarm. */
   readonly first?: { readonly result: string; readonly ends: readonly Target[] };
-  /** Absent in answers that earlier releases stored. */
+  /** The answer's explanation. Absent in answers that earlier releases stored. */
   readonly finding?: Finding;
-  /** The name of the real swarm whose copy gave the answer. */
+  /** The name of the real swarm, if the answer came from its simulated copy. */
   readonly expectedOn?: string;
   /** The real swarm's own answer, and its comparison with the expected answer. */
   readonly real?: { readonly finding: Finding; readonly verdict: Cause; readonly text: string };

@@ -25,7 +25,7 @@ import type { Answer, AnswerTable, Asker, NodeAnswer, Question } from './protoco
 
 type Lab = EngineClient['lab'];
 
-/** The source of the DNS panel's answers: a simulation, or a real swarm's copy, which has no `http`. */
+/** The source of the DNS panel's answers: a simulation, or a simulated copy of a real swarm, which has no `http`. */
 export type Resolver = Pick<Lab, 'containers' | 'dns' | 'lookUp'> &
   Partial<Pick<Lab, 'http'>> & {
     clock(): Promise<{ readonly now: string; readonly paused: boolean; readonly speed: number }>;

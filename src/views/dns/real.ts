@@ -21,7 +21,10 @@ export interface RealSwarm {
   ask(question: DnsQuestion, signal?: AbortSignal): Promise<RealAnswer | undefined>;
 }
 
-/** Returns a resolver that answers a real swarm's tasks from its copy. Queries of one tick share a copy. */
+/**
+ * Returns a resolver that answers for a real swarm's tasks from a simulated copy. Queries made in the same tick share
+ * one copy.
+ */
 export function expectedResolver(real: RealSwarm, model: ClusterModel, signal?: AbortSignal): Resolver {
   let batch: { readonly questions: DnsQuestion[]; readonly answers: ReturnType<RealSwarm['expect']> } | undefined;
   const dns: Resolver['dns'] = async ({ from, name, type }) => {
@@ -62,7 +65,7 @@ export function expectedResolver(real: RealSwarm, model: ClusterModel, signal?: 
   };
 }
 
-/** Removes the details that only the copy has: its sockets, gossip times and outside DNS servers. */
+/** Removes the details that the simulated copy made up: its sockets, gossip times and external DNS servers. */
 function withoutGuesses({ reply, trace, troubles }: LabDnsResponse): LabDnsResponse {
   const isOwn = trace.some(({ hop }) => hop === 'resolver') && !trace.some(({ hop }) => hop === 'forward');
   const kept = ['ask', 'resolver', 'candidate', 'network', 'record', ...(isOwn ? ['answer'] : [])];

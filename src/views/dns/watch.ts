@@ -105,7 +105,7 @@ export class NameWatch {
       const delay = await this.#pollOnce();
       if (delay !== undefined && !this.#timer) this.#schedule(delay);
     } catch (error) {
-      // The container ended during the poll. The next poll uses its successor.
+      // The querying container ended during the poll. The next poll uses its replacement.
       if (error instanceof EngineApiError && error.status === 404 && this.#finding) {
         this.#finding = undefined;
         this.#schedule(delays.fastest);
@@ -137,7 +137,7 @@ export class NameWatch {
     this.#since ||= now;
     const reply = replyOf(found) as DnsReply;
     const truth = answerText(reply);
-    // A caching client keeps using its answer, even if that is now wrong.
+    // A client with a DNS cache keeps using its cached answer, even if that is now wrong.
     const key = cacheKey(cache, { ...request, from: this.question.from });
     let kept = this.#caches.get(key, now);
     if (!kept) {
@@ -183,7 +183,7 @@ export class NameWatch {
     const [added, removed] = [missingIn(this.#ends, ends), missingIn(ends, this.#ends)];
     if (text !== this.#lines[0]?.text || bad !== this.#lines[0].bad || added.length + removed.length > 0)
       this.#lines = [{ at: at && moment(at).slice(11), text, bad, added, removed }, ...this.#lines].slice(0, maxLines);
-    // A removed task is logged under the name that it had when it was added.
+    // Keep the known entries, so that a removed task is logged under the name that it had when it was added.
     this.#ends = [...missingIn(removed, this.#ends), ...added];
     this.#finding = finding;
   }

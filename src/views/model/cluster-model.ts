@@ -51,7 +51,7 @@ export class ClusterModel {
     onAged: () => this.redraw(),
   });
   readonly #tasks: TaskListing;
-  /** The reasons why tasks wait, where the engine's lists give none. */
+  /** The reasons why tasks are pending, for cases in which the engine's task list gives none. */
   readonly waits: WaitReasons;
   readonly assumed: AssumedImages;
   readonly health: Health = new Health(this, (services) => this.#emit({ ...noChange(), services }));
@@ -62,9 +62,9 @@ export class ClusterModel {
   #bridgePolls = 0;
   /** True if the last listing failed. */
   #hasFailed = false;
-  /** The number of retries since the lists were last current. */
+  /** The number of retries since the last successful refresh. */
   #retries = 0;
-  /** True if the present changed while an earlier moment was shown. */
+  /** True if the live cluster changed while the views showed the past. */
   #missed = false;
   #refreshing: Promise<void> | undefined;
   /** Resolves `start`. Called once everything but a large cluster's tasks is loaded, or an outage is detected. */
@@ -301,7 +301,7 @@ export class ClusterModel {
           else if (take(message)) this.#refreshSoon();
         }
       } catch (error) {
-        if (error instanceof EngineApiError && error.status === 404) return; // A real engine has no such stream.
+        if (error instanceof EngineApiError && error.status === 404) return; // A 404 means that a real engine doesn't have this stream, so don't retry.
         // The stream broke. The full refresh below recovers missed events.
       }
       if (Date.now() - began > retryPause(breaks)) breaks = 0;
@@ -326,7 +326,7 @@ export class ClusterModel {
     this.#refresh().catch(() => {});
   }
 
-  /** Returns the outage behind an error. A simulation's only outage is a missing leader. */
+  /** Returns the outage that an error indicates, if any. A simulation's only outage is a missing leader. */
   #outageOf(error: unknown): Outage | undefined {
     const outage = outageOf(error);
     return !this.#clock || outage.cause === 'no-quorum' || outage.cause === 'no-leader' ? outage : undefined;
@@ -336,7 +336,8 @@ export class ClusterModel {
     const outage = this.#outageOf(error);
     const isFirst = !this.#hasFailed && this.connection.kind === 'current';
     this.#hasFailed = true;
-    // A single refusal may come from an object that was just removed, so it is retried at once.
+    // Don't treat the first error response as an outage: it may be about an object that was just removed, and is
+    // retried at once.
     if (outage && !(isFirst && outage.cause === 'refused')) this.#lose(outage);
     else this.#retryAfter(isFirst ? delays.again : delays.reconnect);
   }

@@ -11,7 +11,7 @@ import { describe } from './rows/rows';
 
 /** The docker command's polling interval (API-110), in wall milliseconds. */
 const pollInterval = 200;
-/** The wait ends when no further task starts running for this long, in cluster milliseconds. */
+/** Waiting for services ends if no further task starts running for this long, in cluster milliseconds. */
 const stallTimeout = 10 * 60_000;
 
 export interface FollowOptions {

@@ -3,7 +3,7 @@ import type { ContainerSummary, NetworkResource, Node, Service } from '../../api
 import type { Change, ClusterState } from './cluster-state';
 import { noChange } from './cluster-state';
 
-/** A list is undefined if it wasn't read. */
+/** The object lists from one refresh. A list is undefined if it wasn't requested. */
 interface Lists {
   readonly nodes?: readonly Node[] | undefined;
   readonly networks?: readonly NetworkResource[] | undefined;
@@ -46,7 +46,7 @@ export function removeSwarmObjects(objects: ClusterState, change: Change): void 
   for (const id of objects.replaceTasks([]).tasks) change.tasks.add(id);
 }
 
-/** Returns a change that names every object. */
+/** Returns a change that marks every object as changed. */
 export function changeOfAll({ nodes, services, networks, tasks }: ClusterState): Change {
   const change = noChange();
   for (const { ID } of nodes.values()) change.nodes.add(ID);

@@ -7,11 +7,11 @@ interface Line {
 }
 
 /**
- * Writes a log with its earlier lines in order of time. The engine sends them task by task, and doesn't mark their end,
- * so the output is rewritten when an earlier line arrives late. New lines are only appended.
+ * Writes a service's log with its backlog sorted by time. The engine sends the backlog task by task, and doesn't mark
+ * its end, so the output is rewritten when an old line arrives late. New lines are only appended.
  */
 export class OrderedLog {
-  /** The lines written so far, until the wait for earlier lines ends. */
+  /** The lines written so far. They are kept only while older lines may still arrive. */
   #written: Line[] | undefined = [];
   #pending: Line[] = [];
   #latest = 0;
@@ -19,13 +19,13 @@ export class OrderedLog {
   #timer: ReturnType<typeof setTimeout> | undefined;
   readonly #backlogEnd = Date.now() + delays.backlog;
 
-  /** `openedAt` is the cluster's time in milliseconds. */
+  /** `openedAt` is the cluster's time when the log was opened, in milliseconds. */
   constructor(
     private readonly output: { append(text: string): void; replace(text: string): void },
     private readonly openedAt: number,
   ) {}
 
-  /** Adds a line. One without a time follows all lines so far. */
+  /** Adds a log line. A line without a timestamp goes after all existing lines. */
   add(text: string, timestamp?: string): void {
     const time = Date.parse(timestamp ?? '') || this.#latest;
     this.#isOutOfOrder ||= time < this.#latest && time <= this.openedAt;

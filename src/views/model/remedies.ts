@@ -3,7 +3,7 @@ import type { Finding } from '../../diagnosis';
 import { splitWords } from '../../formats/words';
 import { t } from './l10n';
 
-/** A button beside a finding. It runs one of the editor's commands. */
+/** A button that fixes a diagnosed problem by running one of the editor's commands. */
 export interface Remedy {
   /** The command's ID, without the prefix `swarmscope.`. */
   readonly command: string;

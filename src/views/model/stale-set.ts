@@ -12,7 +12,7 @@ export class StaleSet {
   tasks: StaleIds = new Set();
   /** The IDs of polled services. They are listed again only if their tasks differ. */
   readonly watched = new Set<string>();
-  /** The nodes that events named, whose tasks may have changed. */
+  /** The nodes that had events, whose tasks may have changed. */
   readonly #changedNodes = new Set<string>();
 
   static everything(): StaleSet {

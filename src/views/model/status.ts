@@ -51,7 +51,10 @@ function timeText(model: ClusterModel): string {
   return ` $(play) ${now.slice(0, 5)} · ${speedText(clock.speed)}`;
 }
 
-/** Returns the wall milliseconds until the status bar shows the next minute, or undefined while time stands still. */
+/**
+ * Returns the wall-clock milliseconds until the status bar's clock shows the next minute, or undefined while the clock
+ * is stopped.
+ */
 export function untilNextMinute(model: Pick<ClusterModel, 'clock' | 'now'>): number | undefined {
   const { clock } = model;
   if (!clock || clock.present || clock.paused || clock.speed === 0) return undefined;
@@ -60,7 +63,10 @@ export function untilNextMinute(model: Pick<ClusterModel, 'clock' | 'now'>): num
   return Math.max(1_000, (minute - passed) / 1_000 / clock.speed);
 }
 
-/** Returns the marks beside a view's title: an outage, and a swarm that is real, copied, a file, read-only or past. */
+/**
+ * Returns the labels beside a view's title: an outage, and whether the swarm is real, a copy, a file, read-only or in
+ * the past.
+ */
 export function markText(shown: {
   readonly real: string | undefined;
   readonly file: string | undefined;

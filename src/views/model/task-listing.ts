@@ -10,7 +10,7 @@ const reportInterval = 150;
 export interface TaskListener {
   /** Receives a change. Returns false if it was empty. */
   onChange(change: Change): boolean;
-  /** Called when everything except the tasks is listed, and those will take a while. */
+  /** Called when everything except the tasks is loaded, if loading the tasks will take a while. */
   onOpened(): void;
   /** Called with the duration of a long task listing. */
   onFinished(milliseconds: number): void;

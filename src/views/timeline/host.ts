@@ -16,7 +16,7 @@ const refreshDelay = 250;
 
 const milliseconds = (time: string): number => parseTimestamp(time) / 1_000;
 
-/** The container of the timeline's webview: an editor panel, or a part of the site. */
+/** The host of the timeline's webview: an editor panel, or a part of the website. */
 export interface TimelineEnvironment {
   readonly visible: boolean;
   /** True if another window owns the cluster. */
@@ -59,7 +59,7 @@ export class TimelineHost {
     this.refreshSoon(0);
   }
 
-  /** Stops sending, because the webview has closed. */
+  /** Stops sending updates, because the webview has closed. */
   end(): void {
     this.#ready = false;
   }
@@ -67,7 +67,7 @@ export class TimelineHost {
   /** Filters the events to one object, or removes the filter. */
   show(only?: { readonly id: string; readonly name: string }): void {
     this.#only = only;
-    // A single object has few events, so show every step.
+    // A single object has few events, so include the detailed ones.
     if (only) this.#detail = true;
     this.refreshSoon(0);
   }

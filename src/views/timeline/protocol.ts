@@ -14,7 +14,7 @@ export interface EventRow {
   readonly text: string;
   readonly why: string;
   readonly tone: 'asked' | 'bad' | 'plain';
-  /** True if the event's object can be shown. */
+  /** True if the event has an object that the views can show. */
   readonly object: boolean;
 }
 

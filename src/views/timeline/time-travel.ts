@@ -16,7 +16,7 @@ const maxPlaybackSpeed = 600;
 const loadTimeout = 1_000;
 
 interface TimeTravelOptions {
-  /** The session, whose `moment` and `listsOnly` time travel sets. */
+  /** The session. Time travel sets its `moment` and `listsOnly` fields. */
   readonly session: Pick<Session, 'moment' | 'listsOnly'>;
   /** A client that always queries the present. */
   readonly client: EngineClient;
@@ -45,7 +45,7 @@ export class TimeTravel {
     this.#options = options;
   }
 
-  /** Returns the displayed moment, or undefined for the present. */
+  /** Returns the past moment that the views show, or undefined for the present. */
   get moment(): string | undefined {
     return this.#options.session.moment;
   }

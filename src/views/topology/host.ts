@@ -28,11 +28,11 @@ export const dropCommands: Readonly<Record<Drop, string>> = {
   drain: 'drainNode',
 };
 
-/** The container of the topology's webview: an editor tab, or a part of the site. */
+/** The host of the topology's webview: an editor tab, or a part of the website. */
 export interface TopologyEnvironment {
   readonly visible: boolean;
   post(message: ToPage): void;
-  /** Adapts the actions of the details pane to this environment. */
+  /** Adapts the details pane's actions to the editor or the website. */
   offer(actions: readonly Action[]): readonly Action[];
   /** The services' colours, as saved in the last session. */
   readonly colorSchemes: unknown;
@@ -73,7 +73,7 @@ export class TopologyHost {
     this.#feed = new Feed(model, this.#keys, this.#colorSchemes);
     this.#containers = new ContainerFeed(model, this.#keys);
     this.#stop = model.onDidChange((change) => {
-      // The webview's data belongs to another cluster or time, so force a reset.
+      // The webview's data belongs to another cluster or time, so force the webview to reset.
       if (model.state === 'starting') this.#began = '';
       this.#feed.changed(change);
       this.sendSoon();
@@ -205,7 +205,9 @@ export class TopologyHost {
     this.#environment.post({ kind: 'details', ...(details && { details: { ...details, actions } }) });
   }
 
-  /** Traces an HTTP request if `question` contains `//` or comes from outside, and otherwise a DNS query. */
+  /**
+   * Traces an HTTP request if `question` contains `//` or the sender is outside the swarm, and otherwise a DNS query.
+   */
   async #trace(from: number, question: string): Promise<void> {
     const { client, model } = this.#context;
     const places = new KeyLookup(model.objects, this.#keys);

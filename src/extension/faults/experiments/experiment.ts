@@ -5,7 +5,7 @@ import { hostname } from '../../../views/model/rows/node-rows';
 export interface ClusterSnapshot {
   readonly nodes: readonly Node[];
   readonly services: readonly Service[];
-  /** The tasks that are meant to run. */
+  /** The tasks whose desired state is running. */
   readonly tasks: readonly Task[];
   /** The time of the snapshot, in milliseconds since 1970. */
   readonly time: number;
@@ -45,7 +45,7 @@ export interface Experiment {
   readonly watch: string;
   /** Returns the reason why the experiment can't run on this cluster, if any. */
   readonly missing?: (snapshot: ClusterSnapshot) => string | undefined;
-  /** The node to target. The default is a worker with tasks. */
+  /** The node that the experiment breaks. The default is a worker with tasks. */
   readonly about?: 'leader';
   readonly breaks: (target: ExperimentTarget) => Disruption;
   readonly expects: readonly Expectation[];

@@ -7,7 +7,7 @@ import { chooseTarget, takeSnapshot } from './experiment';
 export interface Outcome {
   readonly text: string;
   readonly state: 'waits' | 'seen' | 'missed';
-  /** The time of the decision, in virtual milliseconds after the fault. */
+  /** The time at which the expectation was met or missed, in virtual milliseconds after the fault. */
   readonly at?: number;
   readonly within: number;
 }
@@ -76,7 +76,7 @@ export class ExperimentRun {
 
   /** Removes the injected faults and rolls back the update. */
   async heal(): Promise<void> {
-    // Ignore errors: a crash can't be healed, because the swarm has replaced the task.
+    // Ignore errors: a crash fault can't be removed, because the swarm has replaced the task.
     for (const id of this.#faults.splice(0)) await this.#client.lab.removeFault(id).catch(() => {});
     if (!this.#updated) return;
     this.#updated = false;

@@ -67,7 +67,7 @@ export function chaosPage(report: ChaosResult): string {
   ].join('\n');
 }
 
-/** Summarizes the probes that worked before the chaos. Without probes, it claims no success. */
+/** Summarizes the DNS and HTTP probes that worked before the chaos run. If there are none, it doesn't claim success. */
 function probeSummary(probes: readonly Probe[]): string {
   const failed = probes.filter((probe) => probe.failed > 0).length;
   if (probes.length === 0)

@@ -61,11 +61,14 @@ export interface RolloutChart {
   readonly running: readonly (readonly [at: number, count: number])[];
   readonly before: number;
   readonly lowest: number;
-  /** True if `lowest` is certain. Unobserved tasks may have started later than it seems. */
+  /**
+   * True if the `lowest` task count is certain. Tasks whose start wasn't observed may have started later than the chart
+   * shows.
+   */
   readonly sure: boolean;
   /** The times at which new tasks failed within their monitor period. */
   readonly failures: readonly number[];
-  /** The number of tolerated failures (ORCH-90); undefined if the update continues regardless. */
+  /** The number of task failures that the update tolerates (ORCH-90); undefined if it continues regardless. */
   readonly borne?: number;
   readonly action?: 'pause' | 'rollback';
   readonly outcome: UpdateState | 'nothing';
@@ -194,7 +197,7 @@ export function byReplacement(rows: readonly Row[]): readonly Row[] {
   return [...rows].sort((a, b) => first(a) - first(b));
 }
 
-/** Returns the numbers of running tasks and of counted failures at a time of the chart. */
+/** Returns the numbers of running tasks and of counted failures at a given time in the rollout. */
 export function countsAt(
   { running, failures }: RolloutChart,
   time: number,

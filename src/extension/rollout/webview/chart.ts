@@ -3,7 +3,10 @@ import type { Bar, RolloutChart, Row } from '../model/rollout-chart';
 import { byReplacement } from '../model/rollout-chart';
 import { duration, ticks } from '../model/time';
 
-/** The time axis: its width in pixels, and its duration. Both sides share one scale, so that they can be compared. */
+/**
+ * The time axis: its width in pixels, and its duration. Two charts side by side share one scale, so that they can be
+ * compared.
+ */
 export interface Scale {
   readonly width: number;
   readonly span: number;

@@ -21,7 +21,7 @@ export interface SideActions {
   act(kind: 'apply' | 'keep' | 'copy' | 'rollback'): void;
 }
 
-/** One update on the page: its settings if they are editable, its verdict, and its chart or table. */
+/** One update in the rollout panel: its settings if they are editable, its outcome, and its chart or table. */
 export class SideView {
   readonly element = make('section', 'side');
   readonly #heading = make('h2');

@@ -5,7 +5,7 @@ import { duration } from '../model/time';
 export function chartTable({ rows }: RolloutChart): HTMLElement {
   const region = make('div', 'table');
   region.tabIndex = 0;
-  region.setAttribute('role', 'group'); // Use a group, not a landmark, because two tables may stand side by side.
+  region.setAttribute('role', 'group'); // Use the ARIA role `group`, not a landmark, because two tables may be shown side by side.
   region.setAttribute('aria-label', say('table'));
   const table = make('table');
   const head = make('tr');

@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../../../stack/checks';
 
-/** The codes of conflicts with running objects, which would make the deployment fail. */
+/** The diagnostic codes for conflicts with running objects, which would make the deployment fail. */
 const refused = new Set(['port-conflict', 'fixed-contents']);
 
 /**

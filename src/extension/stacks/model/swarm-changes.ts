@@ -21,7 +21,7 @@ export function hasSwarmChanged(read: ClusterView, { objects, data }: Pick<Clust
     );
   return (
     differs(read.services, objects.services.values(), ({ ID, Version }) => `${ID} ${Version.Index}`) ||
-    // A node's version also changes with each new session of its agent.
+    // Compare nodes by content, not version: a node's version also changes with each new session of its agent.
     differs(read.nodes, objects.nodes.values(), ({ ID, Spec, Status }) => JSON.stringify([ID, Spec, Status?.State])) ||
     differs(overlays(read.networks), overlays(objects.networks.values()), ({ Id }) => Id) ||
     dataDiffers('secret') ||

@@ -16,7 +16,7 @@ export interface Form {
   readonly fields: readonly Field[];
   /** The files that the stack refers to but that don't exist. */
   readonly files: readonly string[];
-  /** The additions to the swarm, as the commands that would make them on a real one. */
+  /** The objects that will be added to the swarm, written as the `docker` commands that would create them. */
   readonly commands: readonly string[];
 }
 

@@ -38,10 +38,10 @@ export const editInTab: Edit = async (file, signal) => {
     });
   } finally {
     listening?.dispose();
-    // Forget the file: the terminal may switch to a real swarm, where the same path is a real file.
+    // Stop tracking the file: the terminal may switch to a real swarm, where the same path is a real file.
     edited.delete(uri.query);
   }
-  // A tab with unsaved text stays, so that the user can copy it.
+  // Leave a tab with unsaved text open, so that the user can copy the text.
   await vscode.window.tabGroups.close(tabsOf(uri).filter(({ isDirty }) => !isDirty));
   if (!signal.aborted) await vscode.commands.executeCommand('workbench.action.terminal.focus');
 };

@@ -28,8 +28,8 @@ export interface TerminalMachine extends ShellMachine {
 }
 
 /**
- * Terminals with the same machine and folder share their file copies, so that each one's changes reach the others'
- * mounts.
+ * The file copies for bind mounts. Terminals with the same machine and folder share them, so that one terminal's
+ * changes reach the others' containers.
  */
 const mounts = new WeakMap<App, Map<string, ReturnType<typeof userFilesFor>>>();
 

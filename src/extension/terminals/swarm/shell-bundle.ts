@@ -1,5 +1,5 @@
-// The parts of the CLI that the editor needs. They form a separate bundle, which loads with the first terminal or shell
-// script.
+// The parts of the CLI that the editor needs. They form a separate bundle, which is loaded when the first terminal or
+// shell script opens.
 
 import '../../../imitations/guests/install';
 

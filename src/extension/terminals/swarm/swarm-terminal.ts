@@ -62,7 +62,7 @@ export class SwarmTerminal implements vscode.Pseudoterminal {
     app.start(true).catch((error: unknown) => showError(app.log, error));
   }
 
-  /** Starts the shell. The first terminal also loads its bundle. */
+  /** Starts the terminal's shell. The first terminal also loads the shell's code. */
   async #begin(): Promise<void> {
     const { app, node, cwd, history, aliases } = this.#options;
     const [{ complete, loadShellLibrary, Session }, machine] = await Promise.all([

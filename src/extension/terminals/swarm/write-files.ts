@@ -12,7 +12,9 @@ const known = new WeakMap<OpenCluster, WriteBack>();
 
 let backup: ReturnType<typeof backupIn> | undefined;
 
-/** Ends the backup run of the containers' writes, and returns the number of existing files that they changed. */
+/**
+ * Ends the current backup of files that containers wrote, and returns the number of existing files that they changed.
+ */
 export const endContainerRun = (): number => backup?.end() ?? 0;
 
 /**

@@ -32,7 +32,7 @@ export function answerText(reply: Pick<DnsReply, 'silent' | 'rcode' | 'answers'>
 const collator = new Intl.Collator('en', { numeric: true });
 const byOctets = (a: string, b: string): number => collator.compare(a, b);
 
-/** Describes where and when a node learned the records in its answer. */
+/** Describes from which node, and when, a node learned the DNS records in its answer. */
 export function learnedText(hops: readonly DnsHop[], t: Translate): string {
   const records = hops.flatMap((hop) => (hop.hop === 'record' ? hop.records : []));
   return records

@@ -31,7 +31,7 @@ export function whyUnknown(question: string, asker: Asker, directory: Directory)
   if (['localhost', ...hosts.flatMap((line) => line.split(/\s+/).slice(1))].some((host) => same(host, name)))
     return { text: t('Programs find {0} in the container’s /etc/hosts, and don’t ask the DNS.', name), isNote: true };
 
-  // Several services may have the name. Prefer the asker's own stack, then a shared network.
+  // Several services may have the name. Prefer one in the querying container's stack, then one on a shared network.
   const ranked = directory.services
     .map((service) => {
       const all = directory.memberships(service);
@@ -148,7 +148,10 @@ export function notLearned({ Spec }: Service, { node }: Asker): Cause {
   };
 }
 
-/** Explains that no network is shared. The fix prefers to move the asker, so that the service keeps running. */
+/**
+ * Explains that the querying container shares no network with the service. The fix prefers to connect the client, so
+ * that the service isn't restarted.
+ */
 function noSharedNetwork(service: Service, asker: Asker, directory: Directory, preferred: string | undefined): Cause {
   const { Name } = service.Spec;
   const there = directory.memberships(service).map(({ network }) => network.Name);

@@ -16,7 +16,10 @@ export type Reply = Pick<DnsReply, 'silent' | 'rcode' | 'answers'>;
 export interface QueryContext {
   readonly asker: Asker;
   readonly directory: Directory;
-  /** True if answers come from a real swarm's copy, which lacks outside servers and standalone containers. */
+  /**
+   * True if the answers come from a simulated copy of a real swarm, which lacks external DNS servers and standalone
+   * containers.
+   */
   readonly isExpected: boolean;
   /** Resolves another name from the same container, and returns the records' data. */
   readonly lookUp: (name: string, type: string) => Promise<readonly string[]>;

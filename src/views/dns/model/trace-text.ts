@@ -9,7 +9,7 @@ function list(values: readonly string[], none: string): string {
   return values.length > 0 ? values.join(', ') : none;
 }
 
-/** Lists networks in search order, with the reason for each position, or a single reason if all share it. */
+/** Lists networks in DNS search order, with the reason for each position, or a single reason if all share it. */
 function orderText({ networks, places = [] }: Extract<DnsHop, { hop: 'resolver' }>, t: Translate): string {
   if (networks.length < 2 || places.length === 0) return list(networks, t('none'));
   const why = places.map((place) => placeText(place, t));

@@ -57,7 +57,7 @@ export function placeText(place: string, t: Translate): string {
     .join('; ');
 }
 
-/** Explains the role of the hosts file in an answer (TALK-3). */
+/** Explains the role of the hosts file in a DNS answer (TALK-3). */
 export function hostsText(hop: Hop<'hosts-file'>, t: Translate): string {
   const { container = '', network = '', learnedFrom = '', ended } = hop;
   if (hop.stale && ended !== undefined) {

@@ -107,7 +107,7 @@ export function targetView({ address, owner, kind }: Target, detail = ''): HTMLE
   return view;
 }
 
-/** Draws the first targets, with a button for the rest. */
+/** Renders the first few addresses of a DNS answer, with a button that shows the rest. */
 export function truncatedList(
   targets: readonly Target[],
   most: number,

@@ -102,7 +102,7 @@ function bringToFront(next: typeof shown): void {
   element('spoken').textContent = document.getElementById('summary')?.textContent ?? '';
 }
 
-/** Returns a few names to try: some services, and `tasks.` of the first. */
+/** Returns a few example names to look up: some services, and the first one's `tasks.` name. */
 function examplesOf(names: readonly string[]): string[] {
   const plain = names.filter((candidate) => !candidate.includes('.'));
   return [...plain.slice(0, 6), ...plain.slice(0, 1).map((service) => `tasks.${service}`)];

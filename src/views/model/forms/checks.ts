@@ -117,7 +117,7 @@ export const checkLabels: Check = checkByParsing(splitWords, (words) => {
 
 export const checkWords: Check = checkByParsing(splitWords);
 
-/** `negative` is the error message for a duration below 0. */
+/** Returns a check for a duration. `negative` is the error message for a duration below 0. */
 export function checkDuration(negative: string): Check {
   const check = checkByParsing(parseDuration, (time) => (time < 0 ? negative : undefined));
   return (text) => (text === '' ? undefined : check(text));

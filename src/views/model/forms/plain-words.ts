@@ -59,7 +59,7 @@ const rules: readonly (readonly [RegExp, (...parts: string[]) => string])[] = [
 /** Rewords an engine error for a form. Programs get Docker's own text. */
 export function plainWords(refusal: string): string {
   const text = refusal.replace(/^(?:Error response from daemon: )?(?:rpc error: code = \w+ desc = )?/, '');
-  // A typed command may have several numbers, so the flag says which one is wrong.
+  // Name the flag in the error, because a typed command may contain several numbers.
   const flag = /^invalid argument ".*" for "(?:-\w, )?(--(?!publish|gateway)[\w-]+)" flag/.exec(text)?.[1];
   for (const [pattern, words] of rules) {
     const found = pattern.exec(text);

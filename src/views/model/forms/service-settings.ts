@@ -28,7 +28,8 @@ export interface Setting {
   /** The setting's key in a command's argument, such as `{ env: 'A=1' }`. */
   readonly key: string;
   /**
-   * The title, named after the option of `docker service update`, so that users recognize it there and in stack files.
+   * The setting's title, named after the option of `docker service update`, so that users recognize it there and in
+   * stack files.
    */
   readonly title: () => string;
   readonly group: SettingGroup;

@@ -111,7 +111,7 @@ export class DataRows implements RowSource {
   #objects(type: DataType): Row[] {
     const users = this.#users(type);
     const listed = new Map(this.model.data.named(type).map((object) => [object.name, object]));
-    // A service's volume exists on the nodes that ran its tasks.
+    // Include volumes that only services name: they exist on the nodes that ran those services' tasks.
     const names = new Set([...listed.keys(), ...(type === 'volume' ? users.keys() : [])]);
     return [...names].sort(byName).map((name) => {
       const object = listed.get(name);

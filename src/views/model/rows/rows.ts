@@ -28,7 +28,7 @@ export interface Row {
   readonly label: string;
   readonly description: string;
   readonly icon: RowIcon;
-  /** Space-delimited words for the `viewItem` of menus. */
+  /** The row's space-separated tags, which menus match as `viewItem`. */
   readonly context: string;
   readonly folding: 'none' | 'folded' | 'unfolded';
 }

@@ -22,7 +22,7 @@ export interface ServiceFilter {
 export class ServiceTree implements RowSource {
   isFlat = false;
   filter: ServiceFilter | undefined;
-  /** While this is set, newly sick services don't move to the top. */
+  /** True to keep services that become unhealthy from moving to the top of the tree. */
   isHeld = false;
   readonly #stacks: StackRows;
   /** The IDs of the services at the top of the tree. */
@@ -60,7 +60,7 @@ export class ServiceTree implements RowSource {
     return this.#stacks.tooltip(row);
   }
 
-  /** Removes the recovered services from the top, and sorts the sick ones. */
+  /** Removes the recovered services from the top of the tree, and sorts the unhealthy ones. */
   tidy(): void {
     this.#first = [];
     this.isHeld = false;

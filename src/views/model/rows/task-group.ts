@@ -70,8 +70,8 @@ export class TaskGroup implements TaskCounts {
 }
 
 /**
- * Returns the node of an unsettled task: a live task that isn't running as desired. Returns '' for an ended task that
- * awaits removal.
+ * Returns the node of a live task that hasn't reached its desired state. Returns '' for an ended task that awaits
+ * removal.
  */
 function unsettledNodeOf({ Status, DesiredState, NodeID = '' }: Task): string | undefined {
   if (isTerminal(Status.State)) return DesiredState === 'remove' ? '' : undefined;

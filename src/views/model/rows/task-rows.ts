@@ -78,7 +78,7 @@ export function taskRow(model: ClusterModel, task: Task, options: TaskRowOptions
     },
     // A global task's full name ends in its node's ID, so the description shows the node instead.
     label: task.Slot ? `${service}.${task.Slot}` : service || task.ID.slice(0, 12),
-    // The reason for waiting comes first, since it is more useful than the state.
+    // Show why a task is pending first, since that is more useful than its state.
     description: describe(
       model.health.shortfallOf(task),
       pendingWhy,

@@ -31,7 +31,7 @@ export const sickServices = {
 
 const script = (text: string) => ({ Command: ['sh', '-c', text] });
 
-/** Overrides of task templates that make services sick or special. */
+/** Overrides of task templates that make some test services unhealthy or unusual. */
 const templates: Record<string, TaskSpec> = {
   analytics_warehouse: { Resources: { Reservations: { MemoryBytes: 64 * 2 ** 30 } } },
   ci_artifacts: { Placement: { Constraints: ['node.labels.disk==ssd'] } },

@@ -48,7 +48,9 @@ export class Feed {
   };
   /** The nodes, services and networks as last sent. */
   readonly #sent = new Map<string, Node | Service | NetworkResource>();
-  /** Removed objects. A service keeps its key while its tasks run on, which takes some seconds. */
+  /**
+   * The IDs of removed objects. A removed service keeps its key until its tasks have stopped, which takes some seconds.
+   */
   readonly #removed = new Set<string>();
   /** The tasks that existed when the webview loaded. Those from `#at` on are still unsent. */
   #backlog: readonly Task[] = [];
@@ -78,7 +80,7 @@ export class Feed {
   changed(change: Change): void {
     for (const kind of ['nodes', 'services', 'networks'] as const) {
       for (const id of change[kind]) {
-        // A change also names the unchanged nodes, services and networks of a changed task. Skip them.
+        // A task's change also lists its node, service and networks. Skip those that haven't changed themselves.
         if (this.#sent.get(id) !== this.#objects[kind].get(id)) this.#dirty[kind].add(id);
       }
     }

@@ -24,13 +24,13 @@ export interface Rail extends Rect {
   readonly pills: readonly Pill[];
   /** The height of the network's first row, which has its name and its line. */
   readonly step: number;
-  /** The x coordinate at which the line begins, after the name. */
+  /** The x coordinate at which the network's line begins, after its name. */
   readonly line: number;
-  /** The number of services that don't fit. */
+  /** The number of services that don't fit on the network's line. */
   readonly more: number;
 }
 
-/** A grid of tasks: those of a node, or of a service on a network. */
+/** A grid of tasks: those of a node, or those of a service on a network. */
 export interface Block extends Rect {
   /** The owner of the tasks: a node, or a service on a network. */
   readonly node?: number;
@@ -48,10 +48,10 @@ export interface Block extends Rect {
   readonly trouble?: number;
 }
 
-/** A stack's name and colour bar, around its services' groups in a lane. */
+/** A stack's name and colour bar, drawn around its services' task groups in a node's box. */
 export interface Band extends Rect {
   readonly stack: string;
-  /** The key of one of the stack's services. */
+  /** The key of any service in the stack. */
   readonly service: number;
 }
 
@@ -80,7 +80,7 @@ export interface Arrangement {
   /** The position of the button below the networks that expands or collapses them. */
   readonly foot?: { readonly x: number; readonly y: number };
   readonly lanes: readonly Lane[];
-  /** The number of lanes side by side. */
+  /** The number of node or network boxes side by side. */
   readonly columns: number;
 }
 
@@ -99,7 +99,7 @@ export interface ArrangeOptions {
   readonly unfolded?: boolean;
   /** True to show tasks without a node. False while they are likely to get one shortly. */
   readonly waiting: boolean;
-  /** The previous layout, which is kept where reasonable. */
+  /** The previous layout, which the new one keeps if it still fits well enough. */
   readonly before?: Arrangement;
 }
 
@@ -107,7 +107,7 @@ export interface ArrangeOptions {
 export interface LaneLayout {
   readonly lanes: readonly Lane[];
   readonly columns: number;
-  /** The y coordinate at which the lanes would end at their minimum height. */
+  /** The y coordinate at which the node or network boxes would end at their minimum height. */
   readonly needed: number;
   readonly bottom: number;
 }

@@ -6,7 +6,10 @@ import type { Pen } from './pen';
 import type { Scene } from './scene';
 import { isContrast, mix } from './theme';
 
-/** Draws a lane's stacks, and their services with task counts. Sick services are red and have a warning sign. */
+/**
+ * Draws the stacks in a node's box, and their services with task counts. Unhealthy services are red and have a warning
+ * sign.
+ */
 export function drawGroups(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasis): void {
   const { graph, theme, selected, hovered } = scene;
   // The managers still list the tasks of a node that is down, but these don't run.

@@ -11,10 +11,10 @@ import type { Pen, ShapeName } from './pen';
 import type { Scene } from './scene';
 import { isContrast, mix } from './theme';
 
-/** The approximate width of a letter in a compact lane header. */
+/** The approximate width of a letter in a compact node header, in pixels. */
 const letterWidth = 7;
 
-/** Draws a lane and its header. Its tasks are drawn later, on top of the connecting lines. */
+/** Draws a node's or network's box and its header. Its tasks are drawn later, on top of the connecting lines. */
 export function drawLane(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasis): void {
   const { name } = scene.arrangement.format;
   const node = lane.kind === 'node' ? scene.graph.nodes.get(lane.key) : undefined;

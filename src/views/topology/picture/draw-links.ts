@@ -97,7 +97,7 @@ export function drawPath(scene: Scene, pen: Pen): void {
       pen.box(x - 4, y - 4, 8, 8, { fill: colour, radius: 4 });
     }
   }
-  // Several stops in one place share a label.
+  // Several stops of a traced path in the same place share one label.
   const labels = new Map<string, { readonly at: Point; readonly numbers: number[]; miss: boolean }>();
   for (const { at, number, outcome } of stops) {
     const key = `${Math.round(at[0])},${Math.round(at[1])}`;
@@ -115,7 +115,10 @@ export function drawPath(scene: Scene, pen: Pen): void {
   }
 }
 
-/** Returns the point at which a path meets an object. For a lane it is in the header, so that tasks stay visible. */
+/**
+ * Returns the point at which a traced path meets an object. For a node's or network's box it is in the header, so that
+ * tasks stay visible.
+ */
 function pointOf(spot: HitArea): Point {
   if (spot.kind === 'task') return [spot.x + spot.width - Math.min(20, spot.width / 2), spot.y + spot.height / 2];
   if (spot.kind === 'node') return [spot.x + spot.width - 22, spot.y + Math.min(18, spot.height / 2)];

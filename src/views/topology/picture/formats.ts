@@ -1,9 +1,9 @@
 /** A level of detail. The diagram uses the most detailed format that fits on the screen. */
 export interface Format {
   readonly name: 'sheets' | 'cards' | 'chips' | 'numbers' | 'marks' | 'groups' | 'cells' | 'dots' | 'heat';
-  /** The minimum width of a lane, without the gap to the next. */
+  /** The minimum width of a node's or network's box, without the gap to the next. */
   readonly lane: number;
-  /** The height of a lane's header. */
+  /** The height of the header of a node's or network's box. */
   readonly head: number;
   readonly pad: number;
   /** The size and spacing of a task's chip. In `groups` and `cells`, a chip stands for a service's tasks. */

@@ -140,7 +140,10 @@ export function nextHitArea(
   return best;
 }
 
-/** Returns an area's point for keyboard navigation. A lane's point is in its header, above its tasks. */
+/**
+ * Returns an area's reference point for keyboard navigation. For a node's or network's box it is in the header, above
+ * the tasks.
+ */
 function anchor(area: HitArea): { readonly left: number; readonly y: number } {
   const height = isLane(area) ? Math.min(area.height, 20) : area.height;
   return { left: area.x, y: area.y + height / 2 };

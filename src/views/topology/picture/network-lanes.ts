@@ -12,8 +12,8 @@ const pillHeight = 24;
 const rowGap = 8;
 
 /**
- * Lays out each network as a lane, with a row for each service: its VIP, then its tasks. Services without a network get
- * a lane too.
+ * Lays out a box (lane) for each network, with a row for each service: its VIP, then its tasks. Services without a
+ * network get a box too.
  */
 export function networkLanes(graph: TopologyGraph, format: Format, options: ArrangeOptions, top: number): LaneLayout {
   const width = options.width - 2 * margin;
@@ -58,7 +58,7 @@ export function networkLanes(graph: TopologyGraph, format: Format, options: Arra
       const count = isCoarse(format) ? 0 : graph.ofService(service.key).size;
       const look = isCoarse(format) ? formatNamed('marks') : hasNames(format) ? { ...format, chip } : format;
       const block = blockIn(rest, { ...look, head: 0, pad: 0 }, count, { service: service.key, network: key });
-      // Centre a single row of tasks that is lower than the service's label.
+      // Centre a single row of tasks vertically if it is less tall than the service's label.
       const lower = Math.max(0, (pillHeight - block.height) / 2);
       blocks.push({ ...block, y: at + lower, pill });
       at += Math.max(pillHeight, block.height) + rowGap;
@@ -73,7 +73,7 @@ export function networkLanes(graph: TopologyGraph, format: Format, options: Arra
 
 const hasNames = ({ name }: Format): boolean => name === 'sheets' || name === 'cards' || name === 'chips';
 
-/** Returns the chip width that fits the longest task name. */
+/** Returns the width of a task's box that fits the longest task name. */
 function nameWidth(graph: TopologyGraph, { measure }: ArrangeOptions): number {
   const node = Math.max(
     0,

@@ -5,7 +5,7 @@ import type { Format } from './formats';
 import { formatNamed, laneGap, margin, maxCells } from './formats';
 import { groupsOf } from './groups';
 
-/** Lays out each node as a lane, below a lane for the tasks that wait for a node. */
+/** Lays out a box (lane) for each node, below a box for the tasks that wait for a node. */
 export function nodeLanes(graph: TopologyGraph, format: Format, options: ArrangeOptions, top: number): LaneLayout {
   const width = options.width - 2 * margin;
   const lanes: Lane[] = [];
@@ -32,7 +32,7 @@ export function nodeLanes(graph: TopologyGraph, format: Format, options: Arrange
     const block = blockIn(rect, format, counts[index]!, { node: key });
     return { blocks: [block], height: Math.max(block.height, format.chip.height) };
   };
-  /** Returns the height of each row of lanes, which its fullest lane determines. */
+  /** Returns the height of each row of node boxes, which the fullest box determines. */
   const heightsOf = (columns: number): number[] => {
     const heights: number[] = [];
     const rect = { x: 0, y: 0, width: laneWidth(width, columns) };
@@ -45,7 +45,7 @@ export function nodeLanes(graph: TopologyGraph, format: Format, options: Arrange
   const most = Math.max(1, Math.min(nodes.length, Math.floor((width + laneGap) / (format.lane + laneGap))));
   const { columns, total, heights } = bestColumns(most, heightsOf, options.before?.columns);
   const lane = laneWidth(width, columns);
-  // A single row of lanes stretches to the bottom of the diagram.
+  // A single row of node boxes stretches to the bottom of the diagram.
   const only = heights.length === 1 ? Math.max(heights[0]!, room) : 0;
   for (let row = 0; row < heights.length; row++) {
     const height = only || heights[row]!;
@@ -59,7 +59,7 @@ export function nodeLanes(graph: TopologyGraph, format: Format, options: Arrange
   return { lanes, columns, needed: above + total - laneGap, bottom: y - laneGap };
 }
 
-/** Returns the number of chips in a lane: its tasks, or its services in the `cells` format. */
+/** Returns the number of items in a node's box: its tasks, or its services in the `cells` format. */
 function countOn(graph: TopologyGraph, node: number, format: Format, { only }: ArrangeOptions): number {
   const taskSet = graph.onNode(node);
   if (format.name === 'cells' && node !== 0) return Math.min(maxCells, taskSet.services.size);
@@ -75,7 +75,7 @@ function isWanted(graph: TopologyGraph, node: number, { only }: ArrangeOptions):
   return false;
 }
 
-/** Returns the block for a lane's tasks, with as many columns as fit, and chips stretched to the width. */
+/** Lays out a grid of tasks, with as many columns as fit, and stretches the tasks' boxes to fill the width. */
 export function blockIn(
   lane: { readonly x: number; readonly y: number; readonly width: number },
   { name, chip, head, pad }: Format,
@@ -102,7 +102,7 @@ export function blockIn(
 
 const laneWidth = (width: number, columns: number): number => (width - (columns - 1) * laneGap) / columns;
 
-/** Finds the column count with the lowest diagram. Keeps the previous count if it is nearly as good. */
+/** Finds the column count that makes the diagram least tall. Keeps the previous count if it is nearly as good. */
 function bestColumns(most: number, heightsOf: (columns: number) => number[], before: number | undefined) {
   let best: { columns: number; heights: number[]; total: number; cost: number } | undefined;
   for (let columns = most; columns >= 1; columns--) {

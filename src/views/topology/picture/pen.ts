@@ -63,7 +63,7 @@ export const shapes = {
   /** The icon of a shut-down task is a ring with a bar. */
   shutdown: 'M-5 0A5 5 0 1 0 5 0A5 5 0 1 0-5 0ZM-3.6 0A3.6 3.6 0 1 0 3.6 0A3.6 3.6 0 1 0-3.6 0ZM-3-.7H3V.7H-3Z',
   warning: 'M0-5.5L6 5H-6ZM-.7-2V2H.7V-2ZM-.7 2.8V4.2H.7V2.8Z',
-  /** A triangle that fills a chip's upper right corner. */
+  /** A triangle that fills the upper right corner of a task's box. */
   corner: 'M-5-3H3V5Z',
   leader: 'M0-5.6L1.65-1.9L5.7-1.5L2.65 1.2L3.5 5.2L0 3.1L-3.5 5.2L-2.65 1.2L-5.7-1.5L-1.65-1.9Z',
   manager: 'M0-5.4L5.4 0L0 5.4L-5.4 0ZM0-3L-3 0L0 3L3 0Z',

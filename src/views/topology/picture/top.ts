@@ -9,7 +9,7 @@ const railName = 168;
 const pillHeight = 24;
 const pillGap = 8;
 
-/** Lays out the published ports, and below them a rail for each network with its services. */
+/** Lays out the published ports, and below them a line (rail) for each network with its services. */
 export function arrangeTop(graph: TopologyGraph, format: Format, options: ArrangeOptions) {
   const { width, height, view, unfolded } = options;
   const services = graph.sortedServices().filter(({ key }) => isWanted(graph, key, options));
@@ -62,7 +62,7 @@ type PillContent = { readonly service: ServiceItem; readonly text: string; reado
 const rankOf = ({ service }: PillContent, { first }: ArrangeOptions): number =>
   first?.(service.key) ? 0 : service.sickness ? 1 : 2;
 
-/** Groups services by network. Services without a network get their own rail, so that all are visible. */
+/** Groups services by network. Services without a network get a line of their own, so that all are visible. */
 function railsOf(graph: TopologyGraph, services: readonly ServiceItem[]): { network: number; on: PillContent[] }[] {
   const on = new Map<number, PillContent[]>();
   const put = (network: number, service: ServiceItem, detail: string) => {
@@ -135,7 +135,7 @@ function portText({ published, protocol, host }: PortItem): string {
   return `${published || '?'}${protocol === 'tcp' ? '' : `/${protocol}`}${host ? ' host' : ''}`;
 }
 
-/** Returns true if a service is shown. With a filtering search, it or one of its tasks must match. */
+/** Returns true if the diagram shows a service. With a filtering search, the service or one of its tasks must match. */
 export function isWanted(graph: TopologyGraph, service: number, { only }: ArrangeOptions): boolean {
   if (!only || only.object(service)) return true;
   for (const task of graph.ofService(service)) if (only.task(task)) return true;

@@ -32,7 +32,7 @@ export class ActivityLine {
     this.#line.title = text;
   }
 
-  /** Animates and announces task changes. */
+  /** Animates task changes in the diagram, and describes them in the line below it. */
   follow(changes: readonly TaskChange[]): void {
     const now = performance.now();
     const events = this.#tracker.track(changes);

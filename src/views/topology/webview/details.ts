@@ -35,7 +35,7 @@ export class DetailsPane {
     this.#shown = '';
   }
 
-  /** Focuses the first action, or else the title. */
+  /** Focuses the details pane's first button, or its title if it has none. */
   focus(): void {
     (this.#actions.querySelector('button') ?? this.#title).focus();
   }

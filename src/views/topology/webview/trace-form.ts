@@ -65,7 +65,7 @@ export class TraceForm {
     this.#options.ask(asked.from, asked.question);
   }
 
-  /** Selects a task as the sender, if it is running. */
+  /** Selects a task as the trace's starting point, if it is running. */
   choose(task: TaskItem): void {
     if (this.#offer(task)) this.#from.value = String(task.key);
   }
@@ -98,7 +98,7 @@ export class TraceForm {
     else this.#from.selectedIndex = Math.min(1, this.#from.options.length - 1);
   }
 
-  /** Adds a running task to the list of senders. Returns false if the task isn't running. */
+  /** Adds a task to the list of tasks that a trace can start from. Returns false if the task isn't running. */
   #offer(task: TaskItem): boolean {
     if (task.state !== 'running') return false;
     const value = String(task.key);
