@@ -226,7 +226,7 @@ export function createQuestions(app: App) {
       : t('The swarm has no network yet, so other services won’t find this one by its name.');
   };
   let accepted: (Choice & { readonly text: string }) | undefined;
-  /** The spec of the typed options, as JSON, at the time when the user opened the settings menu. */
+  /** The options that the user had typed when they opened the settings menu, as a spec in JSON. */
   let flags: string | undefined;
   let missing: readonly string[] = [];
   /** Returns the networks that the user typed and that must be created before the service. */

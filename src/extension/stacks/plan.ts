@@ -30,7 +30,7 @@ const linkTo = (command: string, argument: object): string =>
 export class StackPlans implements vscode.Disposable {
   static readonly viewType = 'swarmscope.plan';
   readonly #panels = new Map<string, vscode.WebviewPanel>();
-  /** The inputs of the plan in each panel. */
+  /** The files, variables and swarm that each open plan was made from. */
   readonly #inputs = new Map<string, PlanInputs>();
   /** For each file's last plan: its swarm, and the variables whose defaults would replace running values. */
   readonly #last = new Map<string, { readonly swarm: SwarmIdentity; readonly defaulted: readonly string[] }>();

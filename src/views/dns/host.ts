@@ -46,7 +46,7 @@ export interface DnsEnvironment {
 }
 
 export interface OpenTarget {
-  /** A question whose `from` is the name of a service. */
+  /** The DNS query of a connection between services. Its `from` is the client service's name, not a container ID. */
   readonly connection?: Question | undefined;
   readonly service?: string | undefined;
   readonly container?: string | undefined;

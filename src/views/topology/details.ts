@@ -134,7 +134,7 @@ function serviceLines(model: ClusterModel, keys: Keys, service: Service): Line[]
   ];
 }
 
-/** Returns the two or three most common actions for a row, by its context words. */
+/** Returns the two or three most common actions for a tree row, chosen by its `context` tags. */
 function actionsOf({ context }: Row, simulated: boolean): Action[] {
   const offers: readonly (readonly [RegExp, string, string, boolean?])[] = [
     [/ service replicated /, 'scaleService', t('Scale')],

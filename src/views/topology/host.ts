@@ -21,7 +21,7 @@ const maxInFlight = 5;
 /** Changes within this many milliseconds are sent together. */
 const batchDelay = 60;
 
-/** The command to run when a node is dropped on a new availability. */
+/** The command to run when the user drags a node onto Active, Pause or Drain. */
 export const dropCommands: Readonly<Record<Drop, string>> = {
   active: 'activateNode',
   pause: 'pauseNode',

@@ -36,7 +36,10 @@ let state: State | undefined;
 let shown: number | 'everywhere' | 'watch' = 0;
 /** The container that the user chose, until the host confirms it. */
 let picked = '';
-/** True if the name field should get the focus once the panel has it. The user may have left during loading. */
+/**
+ * True if the name field should be focused as soon as the panel gains the focus. The user may have clicked elsewhere
+ * while it loaded.
+ */
 let awaitsFocus = false;
 /** The last rendered data of each list. Lists are rebuilt only on a change, to keep focus and selection. */
 let rendered = { askers: '', history: '', watch: '', resolvers: '', names: '', result: '', strings: '' };

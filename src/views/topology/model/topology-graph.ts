@@ -3,7 +3,7 @@ import type { NetworkItem, NodeItem, ServiceItem, TaskItem } from './items';
 import { isStandalone } from './items';
 import { TaskSet } from './task-set';
 
-/** A task before and after a message, for announcements and animations. */
+/** A task's state before and after an update from the host, for announcements and animations. */
 export interface TaskChange {
   readonly before?: TaskItem;
   readonly after?: TaskItem;
