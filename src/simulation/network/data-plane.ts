@@ -5,7 +5,7 @@ import { Loss } from './gossip/loss';
 
 /** The physical network below the overlays. Machines are identified by name. */
 export interface Underlay {
-  /** True if two machines reach each other's own address, or reach each other on `plane` if it is specified. */
+  /** True if two machines can reach each other's addresses or, with `plane`, can exchange that kind of traffic. */
   areConnected(a: string, b: string, plane?: LabPlane): boolean;
   cardOf(node: string): NetworkCard;
   dataPathPortOf(node: string): number;

@@ -147,7 +147,10 @@ export class NetworkFabric {
     this.#changedAt = changedAt;
   }
 
-  /** Yields the nodes that have an address according to the endpoint tables, of all networks by default. */
+  /**
+   * Yields the nodes whose endpoints have this address, according to the endpoint tables. Searches all networks by
+   * default.
+   */
   *nodesWith(address: string, networkIDs = this.#db.networkIDs): Generator<string> {
     for (const id of networkIDs) for (const node of this.#db.ownersOf(id, address)) yield this.#nodes[node]!.name;
   }
@@ -237,7 +240,7 @@ export class NetworkFabric {
     this.#fault(plane, (links) => links.setCut(this.#number(name), false));
   }
 
-  /** Splits the cluster; nodes in no group stay together. */
+  /** Partitions the cluster into groups. The unlisted nodes form one more group. */
   partition(groups: readonly (readonly string[])[], plane: Plane = 'both'): void {
     const numbers = groups.map((group) => group.map((name) => this.#number(name)));
     this.#fault(plane, (links) => links.partition(numbers));
@@ -399,7 +402,7 @@ export class NetworkFabric {
 
 export interface FabricOptions {
   readonly sim: Simulation;
-  /** The source of named random streams. The fabric never draws from it directly. */
+  /** The parent of the network fabric's named random streams. No numbers are drawn from it directly. */
   readonly random: Random;
   readonly profile: Profile;
   readonly upstream?: Upstream;

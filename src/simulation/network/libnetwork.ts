@@ -147,7 +147,7 @@ export interface QueryOptions {
   readonly ednsSize?: number;
 }
 
-/** Options for high-volume lookups, whose caller shuffles the answers and simulates the delay. */
+/** Options for high-volume DNS lookups. Their caller must shuffle the answers and simulate the delay itself. */
 export interface LookupOptions {
   readonly transport?: 'udp' | 'tcp';
   readonly edns?: boolean;
@@ -181,7 +181,8 @@ export interface Tunnel {
 }
 
 /**
- * The address of the backend that an open connection stays with while it exists. `true` means the last chosen backend.
+ * The backend that an open connection stays with while that backend exists: its address, or `true` for the last one
+ * chosen.
  */
 export type BackendAffinity = boolean | string;
 
@@ -242,7 +243,10 @@ export interface Sandbox {
    * at start.
    */
   activate(): void;
-  /** Removes the container from DNS and load balancing before it stops. Names of virtual IPs stay (DISC-61). */
+  /**
+   * Removes the container from DNS and load balancing before it stops. Its service's name still resolves to the virtual
+   * IP (DISC-61).
+   */
   deactivate(): void;
   /** Leaves all networks, deletes the table entries (DISC-62) and removes the sandbox. */
   close(): void;
@@ -320,9 +324,11 @@ export interface NetworkController {
   createSandbox(options: SandboxOptions): Sandbox;
   /** Restores a stored sandbox. Call it after the node's networks are restored. */
   restoreSandbox(stored: StoredSandbox): Sandbox;
-  /** The services' firewall marks, which must be read at the same moment as the endpoint tables. */
+  /** The services' firewall marks. A snapshot must read them at the same moment as the endpoint tables. */
   readonly marks: StoredMarks;
-  /** Returns the state to store, with the firewall marks read at the moment of the snapshot. */
+  /**
+   * Returns the node's network state for storing, with the firewall marks that were read when the snapshot was taken.
+   */
   stateWith(marks: StoredMarks): StoredController;
   /** Restores the stored state. Call it before restoring the sandboxes. */
   restore(stored: StoredController): void;

@@ -8,8 +8,8 @@ export interface RequestIds {
 }
 
 /**
- * Tracks the IDs that requests generate. The journal stores them with each request, so that a replay reuses them
- * whatever the generator draws now, because later requests refer to them.
+ * Tracks the IDs that requests generate. The journal stores them with each request. A replay reuses them instead of
+ * generating new ones, because later requests refer to them.
  */
 export class GivenIds {
   #requestIds: RequestIds | undefined;
@@ -20,7 +20,10 @@ export class GivenIds {
    * for a different object.
    */
   readonly #reserved = new Set<string>();
-  /** The recorded IDs that a replay used instead of the generated ID. The generator may still produce them later. */
+  /**
+   * The recorded IDs that a replay used in place of a different generated ID. They count as taken, because the
+   * generator may still produce them later.
+   */
   readonly #outOfStep = new Set<string>();
   /** A callback for each value that the cluster assigns by itself: IDs, and the nodes, addresses and ports of tasks. */
   listener: ((purpose: string, id: string) => void) | undefined;
@@ -98,7 +101,7 @@ export class GivenIds {
     made[kind] ??= [];
     const all = made[kind];
     const recorded = known?.[kind]?.[all.length];
-    // Containers of requests and of tasks share one random stream, so their IDs can collide.
+    // Standalone and task containers get their IDs from one random stream, so check a container's ID for a collision.
     const id = kind === 'container' ? this.#chosen(recorded, drawn) : (recorded ?? drawn);
     all.push(id);
     return id;

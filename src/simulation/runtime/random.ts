@@ -62,8 +62,8 @@ export class Random {
   }
 
   /**
-   * Returns the index at which Go starts iterating over a map. Up to eight entries share a table of eight slots; Go
-   * picks any slot, and an empty slot leads to the first entry.
+   * Returns a random index at which Go would start iterating over a map. Go keeps up to eight entries in eight slots
+   * and picks any slot; if that slot is empty, iteration starts at the first entry.
    */
   startOfRange(entries: number): number {
     if (entries > 8) return this.integer(0, entries - 1);
@@ -98,7 +98,7 @@ export class Random {
     const codes = scratch(length);
     const generator = this.#generator;
     codes[0] = base16[generator.next() & 15]!;
-    // Draws the same digits as `#digits`: a range of 2^20 needs no rejection sampling, so the lowest 20 bits suffice.
+    // Yields the same digits as `#digits`, but faster: five hex digits are just the lowest 20 bits of a random number.
     for (let at = 1; at < length; ) {
       let draw = generator.next() & 0xfffff;
       for (const end = Math.min(length, at + 5); at < end; at++) {
@@ -133,7 +133,7 @@ export class Random {
 
 const scratches = new Map<number, number[]>();
 
-/** Returns a reusable buffer of this length. IDs are created by the hundred thousand, in only a few lengths. */
+/** Returns a reusable buffer for an ID of this length, because hundreds of thousands of IDs share a few lengths. */
 function scratch(length: number): number[] {
   let codes = scratches.get(length);
   if (!codes) {

@@ -1,5 +1,5 @@
-// Precedents: in a copy of a real swarm, a precedent records a real task's outcome. It overrides the simulated program
-// of the tasks whose fields match.
+// A precedent records how a real task fared, in a swarm copied from a real one. Simulated tasks with matching fields
+// get that outcome, whatever their simulated program would do.
 import type { ContainerSpec, Endpoint, Task } from '../../api';
 import { sameSpec } from './orchestrator/spec-equality';
 
@@ -25,9 +25,8 @@ export type Outcome =
   /** The task's program exits right after starting. */
   | { readonly Kind: 'exits'; readonly ExitCode: number }
   /**
-   * The task starts. With `starts`, the node accepts the `Waived` settings. With `healthy`, the health check passes
-   * too. With `runs`, a placeholder server also replaces the program, and drops all `NodeSetting`s if `Waived` is
-   * absent.
+   * The task starts. `starts`: the node accepts the `Waived` settings. `healthy`: the health check passes too. `runs`:
+   * a placeholder server also replaces the program, and if `Waived` is absent, every `NodeSetting` is ignored.
    */
   | { readonly Kind: 'starts' | 'healthy' | 'runs'; readonly Waived?: readonly NodeSetting[] };
 

@@ -1,6 +1,6 @@
-// SwarmKit keeps a service's registry login in `PullOptions`, which the Engine API hides. Stored swarms keep no
-// passwords, so this field records only whether there was a login. Swarms from earlier releases lack it, and pull as if
-// logged in.
+// SwarmKit keeps a service's registry login in `PullOptions`, which the Engine API hides. The simulation stores no
+// passwords, so its `PullOptions` records only whether there was a login. Swarms stored by earlier releases lack the
+// field, and pull as if logged in.
 import type { ContainerSpec, TaskSpec } from '../../api';
 
 type StoredContainerSpec = ContainerSpec & { readonly PullOptions?: { readonly isAnonymous: boolean } };

@@ -207,7 +207,7 @@ describe("a container's network sandbox", () => {
     },
   );
 
-  it('DISC-6: disconnecting removes /etc/hosts lines by name in Docker 20.10, by address in 28 (recorded)', () => {
+  it('DISC-6: disconnecting removes /etc/hosts lines by name in Docker 20.10, and by address in 28', () => {
     const left = (profile: '20.10' | '28', hostname: string) => {
       const bed = new Testbed({ nodes: 1, profile });
       const node = bed.nodes[0]!;
@@ -231,7 +231,8 @@ describe("a container's network sandbox", () => {
     };
     const [own, again] = ['172.18.0.2', '172.19.0.3'];
     expect(left('20.10', 'h')).toEqual([['2.2.2.2\tbox', '3.3.3.3\tOther'], [`${again}\th`]]);
-    // A dotted hostname is followed by its first label. No line ends in a name of the network, so none is removed.
+    // With a dotted hostname, the container's lines end in its first label. The network doesn't know that name, so they
+    // stay.
     expect(left('20.10', 'h.x')[0]).toEqual(['2.2.2.2\tbox', '3.3.3.3\tOther', `${own}\th.x h`, `${again}\th.x h`]);
     const given = ['1.1.1.1\tother', '2.2.2.2\tbox', '3.3.3.3\tOther'];
     expect(left('28', 'h')).toEqual([[...given, `${own}\th`], [`${again}\th`]]);
@@ -270,7 +271,7 @@ describe("a container's network sandbox", () => {
     expect(shown).toEqual(['eth0 1500', 'foo0 1500', 'eth1 1300']);
   });
 
-  it('DISC-1: a container that leaves its last network keeps 127.0.0.11, but gets no replies (recorded)', () => {
+  it('DISC-1: as in Docker, a container that leaves its last network keeps 127.0.0.11, but gets no replies', () => {
     const bed = new Testbed({ nodes: 1, profile: '20.10' });
     const node = bed.nodes[0]!;
     const br = node.create({ ...base, name: 'br' });

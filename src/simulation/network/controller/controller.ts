@@ -297,7 +297,8 @@ export class Controller implements NetworkController, SandboxHost {
     try {
       this.#local.add({ ...old, options }, wanted);
     } catch (error) {
-      // Keep the old subnet if another network already uses the requested one. A real engine would refuse to start.
+      // Keep the default bridge's old subnet if another network uses the requested one. A real engine would refuse to
+      // start.
       if (!(error instanceof NetworkError)) throw error;
       this.#local.add({ ...old, options }, old.subnets);
     }
@@ -341,7 +342,7 @@ export class Controller implements NetworkController, SandboxHost {
     return { containerAddress: address, reached, hops: [`${from} on ${this.nodeName}`, `bridge ${network.name}`, end] };
   }
 
-  /** Creates this node's copy of a swarm-scoped network that isn't an overlay (ALLOC-12, recorded). */
+  /** Creates this node's copy of a swarm-scoped network that isn't an overlay, as real engines do (ALLOC-12). */
   #addNodeLocalNetwork(network: LocalNetwork): void {
     if (this.#local.get(network.id)) return;
     if (network.driver === 'host' || network.driver === 'null') {

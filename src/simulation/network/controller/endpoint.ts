@@ -11,7 +11,7 @@ export interface Endpoint {
   readonly gateway: string;
   /** The additional IPv6 address, in CIDR notation. */
   readonly address6?: string | undefined;
-  /** The requested MAC address, if any. */
+  /** The MAC address that the user requested for the endpoint, if any. */
   readonly macAddress?: string | undefined;
   readonly aliases: readonly string[];
   readonly links: Readonly<Record<string, string>>;

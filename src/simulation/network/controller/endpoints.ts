@@ -73,7 +73,10 @@ export class Endpoints {
     return stored;
   }
 
-  /** Restores an endpoint and claims its address. The `record` callback builds its DNS record if no table has one. */
+  /**
+   * Restores an endpoint and claims its address. If no endpoint table has its DNS record, the `record` callback builds
+   * one.
+   */
   restore(
     stored: StoredEndpoint,
     network: LocalNetwork,
@@ -124,7 +127,7 @@ export class Endpoints {
   /** Creates an endpoint, allocates its address and lists it in the network. Throws NetworkError. */
   create(network: LocalNetwork, owner: EndpointOwner, options: EndpointOptions): Endpoint {
     const { old } = this.#surroundings;
-    // Remove the container's own stale endpoint first.
+    // First remove any endpoint that a crashed engine left behind for this container.
     if (old) this.cleanStale(network.id, owner.key);
     const address = this.#local.get(network.id)
       ? this.#local.takeAddress(network.id, options.address)
@@ -179,7 +182,7 @@ export class Endpoints {
     const { old, sim } = this.#surroundings;
     const { id: key, network, address, published } = endpoint;
     if (!old || !published) {
-      // Swarm-mode engines keep names in memory only, so nothing stale remains.
+      // Swarm-mode engines keep DNS names in memory only, so a crash leaves no stale record behind.
       if (published && isNodeLocal(network)) this.#local.write(network.id, key, this.#node, undefined, sim.now);
       this.delete(endpoint, owner);
       return;

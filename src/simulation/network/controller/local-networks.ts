@@ -68,7 +68,8 @@ export class LocalNetworks {
     for (const { network, table } of networks) {
       this.add(network, network.subnets);
       const local = this.#networks.get(network.id)!;
-      // Keep the stored network object, because it records which settings the node chose itself.
+      // Use the stored network object, not the one that `add` built: only it shows which settings the node chose
+      // itself.
       local.network = network;
       if (table) local.table.restore(table);
     }
@@ -160,7 +161,7 @@ export class LocalNetworks {
     this.#ipam.releasePool(this.#ipam.requestPool().id);
   }
 
-  /** Cancels the reservation if an explicitly requested subnet overlaps it. */
+  /** Releases the subnet reserved for a future network if an explicitly requested subnet overlaps it. */
   #cancelReservation(subnet: string): void {
     if (!this.#promised || !overlaps(subnet, this.#promised.subnet)) return;
     this.#ipam.releasePool(this.#promised.id);
@@ -183,7 +184,10 @@ export class LocalNetworks {
     }
   }
 
-  /** Throws if a subnet overlaps a local network's. Such an overlap also keeps an overlay off the node (recorded). */
+  /**
+   * Throws if a subnet overlaps a local network's. As in real engines, such an overlap also keeps an overlay off the
+   * node.
+   */
   refuseOverlap(wanted: readonly SubnetRequest[]): void {
     const given = prefixesOf(wanted);
     for (const [index, prefix] of given.entries()) {
@@ -257,7 +261,7 @@ export class LocalNetworks {
   }
 }
 
-/** The table view for node-local networks, where every write is visible at once. */
+/** A node's view of the endpoint table of a node-local network, where every write is visible at once. */
 export const localTableView: NodeTableView = {
   joinedAt: Number.NEGATIVE_INFINITY,
   see: (entry) => {

@@ -11,11 +11,14 @@ const mostEntries = 128;
 
 interface Neighbour {
   readonly kind: keyof typeof hangs;
-  /** The time at which the kernel gives up on the address. Set once a connection finds no container there. */
+  /** The time at which the kernel's ARP entry for the address fails. Set once a connection finds no container there. */
   readonly failsAt?: Micros;
 }
 
-/** A container's ARP cache for its overlays. While an entry lasts, sending to a dead address causes no error. */
+/**
+ * A container's ARP cache for its overlays. While an address is cached, a connection to it hangs instead of failing if
+ * its container is gone.
+ */
 export class NeighbourCache {
   readonly #entries: Map<string, Neighbour>;
 

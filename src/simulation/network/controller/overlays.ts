@@ -16,7 +16,8 @@ import { servicesOf } from './overlay-details';
 import { Router } from './router';
 
 /**
- * The delay until the ingress sandbox joins docker_gwbridge. A busy machine took 2 to 5 s; a typical machine is faster.
+ * The delay until the ingress sandbox joins docker_gwbridge. It was measured as 2 to 5 s on a busy machine, and is
+ * usually shorter.
  */
 const ingressGatewayDelay: Micros = 1.5 * second;
 
@@ -268,6 +269,7 @@ function balancerRecord(owner: EndpointOwner, address: string): EndpointRecord {
 
 const balancerOwner = once(({ ingress, name }: LocalNetwork): EndpointOwner => {
   const key = ingress ? `${name}-sbox` : `lb-${name}`;
-  // If the ingress key exceeds 12 characters, docker_gwbridge lists the sandbox by its real ID instead.
+  // If `<network>-sbox` exceeds 12 characters, docker_gwbridge lists the ingress sandbox by its real ID,
+  // `ingress_sbox`.
   return { key, name: `${name}-endpoint`, sandboxID: ingress && key.length > 12 ? 'ingress_sbox' : key };
 });

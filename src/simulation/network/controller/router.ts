@@ -112,7 +112,7 @@ export class Router {
         hasOthers: backends.some((other) => other !== chosen && !other.record.serviceDisabled),
       };
     noteTroubles(() => ({ kind: 'stale-record', node: this.#node.name, service, address: endpointIP }));
-    // Another task may have reused the stale address.
+    // The stale record's address may now belong to another task, which then gets the connection.
     const heir = this.#surroundings.locate(network.id, endpointIP);
     if (heir) return { ...this.#deliver(network, heir.node, endpointIP, hops), service, idleLimit };
     hops.push('no answer: no container has this address');

@@ -121,7 +121,7 @@ export class ContainerSandbox implements Sandbox {
   #options: SandboxOptions;
   readonly #host: SandboxHost;
   #outstanding: PendingQueries | undefined;
-  /** The pending forwarded queries of side-effect-free lookups. */
+  /** The pending forwarded DNS queries of `lookup`, kept separate so that `lookup` doesn't affect the simulation. */
   #outstandingQuietly: PendingQueries | undefined;
   #cachedContext: CachedContext | undefined;
   /** The endpoints, in the order in which they were connected. */
@@ -129,7 +129,7 @@ export class ContainerSandbox implements Sandbox {
   #gateway: Endpoint | undefined;
   #started = false;
   #active = false;
-  /** True if the embedded resolver keeps running, whichever networks the container leaves (recorded). */
+  /** True if the embedded resolver keeps running whichever networks the container leaves, as on real engines. */
   #keepsResolver = false;
   /**
    * The counters for interface names. Created only when a running container gains or loses an interface; until then
@@ -260,7 +260,7 @@ export class ContainerSandbox implements Sandbox {
     this.#active = false;
     for (const endpoint of this.#endpoints) {
       if (!endpoint.published) continue;
-      // Plain containers have no graceful shutdown step: their names are removed at once (DISC-58).
+      // Standalone containers have no graceful shutdown step: their DNS names are removed at once (DISC-58).
       if (endpoint.published.serviceID === '') this.#withdraw(endpoint);
       else {
         endpoint.published = { ...endpoint.published, serviceDisabled: true };
@@ -270,14 +270,14 @@ export class ContainerSandbox implements Sandbox {
   }
 
   rename(containerName: string): void {
-    // Real engines fail to rename a running container on an overlay, and it loses its DNS names (recorded).
+    // Real engines fail to rename a running container on an overlay, and the container then loses its DNS names.
     const endpoint = this.#active
       ? this.#endpoints.find(({ network }) => network.scope === 'swarm' && !isNodeLocal(network))
       : undefined;
     if (endpoint) {
       this.#withdraw(endpoint);
       const { oldWords } = this.#host.surroundings.profile;
-      // Older engines still list the endpoint under the new name.
+      // Although the rename fails, older engines list the endpoint under the new name.
       if (oldWords) this.#host.nodeEndpoints.rename(endpoint, { ...this.#owner(), name: containerName });
       const what = `ould not add service state for endpoint ${containerName} to cluster on`;
       const why = `cannot create entry in table endpoint_table with network id ${endpoint.network.id} and key ${endpoint.id}, already exists`;
@@ -290,7 +290,8 @@ export class ContainerSandbox implements Sandbox {
 
   close(): void {
     this.#active = false;
-    // Keep /etc/hosts for plain containers, which can be inspected and restarted. Tasks can't.
+    // Keep /etc/hosts only for standalone containers, which can be inspected and restarted after they stop, unlike
+    // tasks.
     const lasting = this.#options.service === undefined;
     const hosts = lasting ? this.hosts() : undefined;
     if (lasting) for (const { network } of this.#endpoints) this.#pruneHosts(network);
@@ -372,8 +373,9 @@ export class ContainerSandbox implements Sandbox {
   }
 
   /**
-   * Removes the /etc/hosts lines whose name resolves on the network being left, except the container's own name. On a
-   * local network, the container's other names, such as its short ID, still resolve at this point.
+   * Removes the /etc/hosts lines whose name resolves on the network that the container is leaving. The line with the
+   * container's name stays. On a local network, its other names (such as its short ID) still resolve, so their lines
+   * go.
    */
   #pruneHosts(network: LocalNetwork): void {
     const { profile, old } = this.#host.surroundings;

@@ -13,7 +13,10 @@ export class OverlayTunnel implements Tunnel {
     private readonly to: FabricNode,
   ) {}
 
-  /** True if the sender considers the other node dead, and so has dropped the entries for its containers. */
+  /**
+   * True if the sending node considers the receiving node dead, and so has dropped its entries for that node's
+   * containers.
+   */
   get lacksPeer(): boolean {
     const { membership, sim } = this.surroundings;
     return membership.deadSince(this.from.number, this.to.number, sim.now) !== undefined;
@@ -26,7 +29,7 @@ export class OverlayTunnel implements Tunnel {
     const nodes = { from: this.from.name, to: this.to.name };
     if (!membership.isAlive(b) || !underlay.areConnected(nodes.from, nodes.to))
       return [{ kind: 'node-unreachable', ...nodes }];
-    // Check the ports themselves, because outdated encryption keys can also separate two nodes.
+    // Check whether the port is really closed, because outdated encryption keys can also separate two nodes.
     const isClosed = (plane: LabPlane) => !underlay.areConnected(nodes.from, nodes.to, plane);
     const found: Trouble[] = [];
     if (!membership.connected(a, b) && isClosed('gossip')) found.push({ kind: 'gossip-port-closed', ...nodes });

@@ -5,7 +5,7 @@ import type { NeighbourLine } from './hosts-lines';
 import { lineWith } from './hosts-lines';
 import type { LegacyDiscovery } from './legacy-discovery';
 
-/** A container's hosts file, and its lines for other containers. */
+/** A container's /etc/hosts: its full text, and the lines that the engine wrote for other containers. */
 export interface HostsView {
   readonly text: string;
   readonly neighbours: readonly NeighbourLine[];
@@ -56,8 +56,8 @@ export function ask(from: LegacyQueryContext, name: string, type: string, usual:
   }
   const { reply, trace } = usual();
   const [asked, ...others] = trace;
-  // A Docker 1.9 trace has no network hops, so the key-value store's hops come first. In 1.10, each follows its
-  // network's hop.
+  // In Docker 1.9 the DNS trace has no steps for networks, so the steps for the key-value store come first. In 1.10,
+  // each comes after the step for its network.
   const first = from.old.era === '1.9' ? from.networks.map((network) => storeHop(from, node, network, name)) : [];
   return { reply, trace: [asked!, hosts, ...first, ...others.flatMap((hop) => withStore(from, node, hop))] };
 }

@@ -257,7 +257,7 @@ export class KeyValueStore {
     for (const [key, { owner, record }] of global.stored) this.#put(view, key, owner, record);
   }
 
-  /** Updates the store, and notifies the connected nodes. */
+  /** Writes or deletes an endpoint in the key-value store, and updates the copies of the other connected nodes. */
   #store(global: GlobalNetwork, key: string, owner: number, record: EndpointRecord | undefined): void {
     if (record) global.stored.set(key, { owner, record });
     else global.stored.delete(key);

@@ -42,7 +42,7 @@ function liveKeys(rows: readonly NetworkDbRow[]): string[] {
     .sort();
 }
 
-describe('H: NetworkDB, the gossiped table of endpoints', () => {
+describe('NetworkDB, the gossiped table of endpoints', () => {
   it('DISC-80: a node holds NetworkDB entries only for joined networks, and drops them when it leaves', () => {
     const bed = new Testbed();
     const net = overlay('net');
@@ -197,7 +197,7 @@ describe('H: NetworkDB, the gossiped table of endpoints', () => {
     expect(bed.fabric.failed('swarm-1')).toEqual([]);
   });
 
-  it('DISC-87: gossip retries a lost node every second for a day, and later finds it only by rejoining managers', () => {
+  it('DISC-87: gossip retries a lost node every second for a day, and after that reconnects within a minute', () => {
     const parted = (hours: number) => {
       const { bed, clients, web } = cluster();
       bed.fabric.cut('swarm-3', 'gossip');
@@ -311,13 +311,13 @@ describe('H: NetworkDB, the gossiped table of endpoints', () => {
   });
 });
 
-describe("I: memberlist's gossip timing and failure detection", () => {
+describe("memberlist's gossip timing and failure detection", () => {
   it('DISC-100: a node gossips to 3 members every 200 ms, probes every second and syncs every 30 s', () => {
     const late = (members: number, loss = 0) =>
       Math.max(
         ...Array.from({ length: 500 }, (_, at) => spreadArrival(1, 2, 0, 1, members, at * second, loss) - at * second),
       );
-    // Four members: the writer reaches all others in its next round.
+    // With four members, the writer reaches all others in its next gossip round.
     expect(late(4)).toBeLessThanOrEqual(201 * millisecond);
     expect(late(5)).toBeGreaterThan(201 * millisecond);
     expect(late(4, 0.9)).toBeGreaterThan(20 * second);

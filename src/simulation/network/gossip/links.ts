@@ -1,4 +1,7 @@
-/** Tracks which nodes reach each other directly on one plane, given isolated nodes, partitions and broken links. */
+/**
+ * Tracks which nodes reach each other directly for one kind of traffic, given isolated nodes, partitions and broken
+ * links.
+ */
 export class Links {
   readonly #cut = new Set<number>();
   readonly #groups = new Map<number, number>();
@@ -19,7 +22,7 @@ export class Links {
     else this.#cut.delete(node);
   }
 
-  /** Splits the cluster; nodes of no group stay together as one more group. */
+  /** Partitions the cluster into groups. The unlisted nodes form one more group. */
   partition(groups: readonly (readonly number[])[]): void {
     this.#groups.clear();
     groups.forEach((group, index) => {

@@ -198,7 +198,7 @@ export class Membership {
   /** Returns when two separated nodes reconnect, if they can reach each other from `now` on (DISC-87). */
   reconnectTime(a: number, b: number, now: Micros): Micros {
     const [low, high] = a < b ? [a, b] : [b, a];
-    // Nodes that have forgotten each other reconnect only when one rejoins its managers.
+    // Nodes that have forgotten each other reconnect only at the periodic attempt to rejoin the managers.
     const interval = this.hasForgotten(a, b, now) && this.hasForgotten(b, a, now) ? rejoinInterval : reconnectInterval;
     return now + packetTime + Math.floor(fractionOf(this.#seed, low * 65_536 + high, now % 1e9, 3) * interval);
   }

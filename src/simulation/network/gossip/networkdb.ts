@@ -18,7 +18,7 @@ interface Member {
    * can't reach a node that has them.
    */
   fullAt: Micros;
-  /** The number of undeleted entries that the member owns. */
+  /** The number of undeleted table entries that this member node owns. */
   live: number;
 }
 
@@ -44,7 +44,7 @@ interface NetworkState {
   settled: number;
   readonly tombstones: PendingWrite[];
   reaped: number;
-  /** The Lamport time that every member has seen by now. */
+  /** The highest Lamport time that every member of the network has seen. */
   witnessed: number;
 }
 
@@ -167,8 +167,8 @@ export class NetworkDb {
   }
 
   /**
-   * Joins a node to a network and syncs it with all reachable members (DISC-84). The engine waits for the sync before
-   * it connects a container, so containers never see a partial table (recorded).
+   * Joins a node to a network and syncs it with all reachable members (DISC-84). A real engine waits for the sync
+   * before it connects a container, so containers never see a partial table.
    */
   join(networkID: string, node: number): void {
     const network = this.#network(networkID);
@@ -315,12 +315,12 @@ export class NetworkDb {
     return result;
   }
 
-  /** Marks the writes that all members have as fully spread. Call it before the connected components change. */
+  /** Marks the writes that have reached all members as settled. Call it before a partition starts, changes or heals. */
   partsWillChange(now: Micros): void {
     for (const network of this.#all()) this.#settle(network, now);
   }
 
-  /** Continues to spread, within the new connected components, the writes that haven't reached all members. */
+  /** Resumes the gossip of writes that haven't reached all members, after a partition started, changed or healed. */
   partsChanged(now: Micros): void {
     for (const network of this.#all()) {
       this.#syncLateJoiners(network, now);
@@ -418,13 +418,15 @@ export class NetworkDb {
     );
   }
 
-  /** Returns when a version reaches a member in the writer's own connected component, before connectivity changes. */
+  /**
+   * Returns when a write reaches a member by gossip or by its initial sync, or infinity if a partition gets in the way.
+   */
   #directArrival(network: NetworkState, member: Member, entry: TableEntry, version: Version, bySync: boolean): Micros {
     const { node } = member;
     const membership = this.#membership;
     if (bySync && version.era !== member.era) {
-      // The version was written before connectivity last changed for this member. Either all nodes had it by then, or
-      // `#relayedArrival` handles it.
+      // The member joined after both this write and a later change of connectivity. If the write was still spreading at
+      // that change, `#relayedArrival` computes its arrival. Otherwise it arrives with the full table.
       return version.settled || version.spreads === undefined ? member.fullAt : Number.POSITIVE_INFINITY;
     }
     if (!membership.connected(node, entry.owner, version.era)) return Number.POSITIVE_INFINITY;
@@ -448,8 +450,8 @@ export class NetworkDb {
   }
 
   /**
-   * Returns when gossip from `origin` reaches `node`. If `relayed`, a whole connected component is the source, and
-   * `origin` only identifies that component.
+   * Returns when gossip from `origin` reaches `node`. If `relayed`, the source is a whole group of connected nodes, and
+   * `origin` only identifies that group.
    */
   #gossipArrival(
     network: NetworkState,

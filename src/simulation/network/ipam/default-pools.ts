@@ -47,7 +47,7 @@ function blocksOf(pools: readonly DefaultPool[]): readonly Block[] {
 /** Chooses the next free subnet of the default pools (ALLOC-13, ALLOC-14). */
 export class DefaultPools {
   readonly #blocks: readonly Block[];
-  /** The index, across all blocks, of the subnet that next-fit tries first. */
+  /** The index of the subnet that a next-fit search tries first, counted across all default pools. */
   #cursor = 0;
 
   /** Parses the pools. Throws if a pool's base isn't valid CIDR. */

@@ -170,7 +170,7 @@ describe("IPAM's allocation of addresses", () => {
     expect(() => pools.requestAddress(id, 'nonsense')).toThrow('invalid address nonsense');
   });
 
-  it("ALLOC-16: allocation from an IP range starts at the range's first address, even .0 (recorded)", () => {
+  it("ALLOC-16: as in Docker, allocation from an IP range starts at the range's first address, even .0", () => {
     const { id } = pools.requestPool({ subnet: '10.51.0.0/16', range: '10.51.5.0/24' });
     expect(take(id, 2)).toEqual(['10.51.5.0/16', '10.51.5.1/16']);
     take(id, 254);

@@ -109,9 +109,9 @@ export class Ipam {
   }
 
   /**
-   * Allocates an address, as CIDR: `wanted`, with or without prefix length (ALLOC-25); else with `serial` the next
-   * after the last allocated (ALLOC-22); else the lowest free. Throws `exhausted` if none is left, `invalid` if
-   * `wanted` is outside the pool, and `forbidden` if it is in use.
+   * Allocates an address and returns it as CIDR. It is `wanted` if given, with or without prefix length (ALLOC-25).
+   * Otherwise it is the lowest free address or, with `serial`, the next after the last allocated (ALLOC-22). Throws
+   * `exhausted` if none is left, `invalid` if `wanted` is outside the pool, and `forbidden` if `wanted` is in use.
    */
   requestAddress(poolID: string, wanted?: string, options: { readonly serial?: boolean } = {}): string {
     const claim = this.#claims.get(poolID);

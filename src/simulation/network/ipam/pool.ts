@@ -7,17 +7,19 @@ import { formatAddress } from './prefix';
 /** The number of addresses in a large IPv6 subnet that can be allocated automatically. */
 const dynamicLimit = 2n ** 32n;
 
-/** The largest count that clients can parse into 64 bits. An IPv6 subnet may have more addresses. */
+/**
+ * The cap on reported address counts, so that clients can parse them as 64-bit integers. An IPv6 subnet may have more.
+ */
 const maxReportedAddresses = 2 ** 64 - 2 ** 11;
 
 /** Tracks one subnet's allocated addresses, and the cursor for serial allocation (ALLOC-21 … ALLOC-25). */
 export class Pool {
   readonly #allocated = new BitSet();
-  /** The allocated IPv6 offsets beyond `dynamicLimit`. */
+  /** The allocated IPv6 addresses beyond the range for automatic allocation, as offsets into the subnet. */
   readonly #far = new Set<bigint>();
-  /** The offset after the last automatically allocated address. */
+  /** The offset into the subnet that follows the last automatically allocated address. */
   #cursor = 0;
-  /** The highest offset that can be allocated automatically. */
+  /** The highest offset into the subnet that can be allocated automatically. */
   readonly #last: number;
   /** The ranges of the networks that share this subnet, as CIDR. */
   readonly ranges = new Set<string>();

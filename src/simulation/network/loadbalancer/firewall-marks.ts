@@ -9,13 +9,16 @@ interface NetworkSession {
   readonly name: string;
   readonly table: EndpointTable;
   readonly joinedAt: Micros;
-  /** The service bindings that had no firewall mark yet when the node left the network. */
+  /** The services on the network that had no firewall mark yet when the node left it. */
   unread?: readonly Binding[];
 }
 
 export interface StoredMarks {
   readonly next: number;
-  /** The networks that the node is on. `read` counts the service bindings that already got a mark or were skipped. */
+  /**
+   * The networks that the node is on. `read` counts a network's services that already got a firewall mark or were
+   * skipped.
+   */
   readonly networks: readonly {
     readonly id: string;
     readonly name?: string;
@@ -31,7 +34,10 @@ export interface StoredMarks {
 }
 
 const firstMark = 256;
-/** Firewall marks are assigned eagerly once the node has left more networks than this, and more than it is still on. */
+/**
+ * Firewall marks are normally assigned on demand. They are assigned at once when the node has left more networks than
+ * this, and more than it is still on.
+ */
 const maxPendingNetworks = 64;
 
 /**
@@ -40,9 +46,12 @@ const maxPendingNetworks = 64;
  */
 export class FirewallMarks implements BindingReader {
   readonly #joined = new Map<string, NetworkSession>();
-  /** The network sessions that are current or still have services without a firewall mark, in join order. */
+  /**
+   * The node's stays on networks, in join order: current ones, and past ones that still have services without a
+   * firewall mark.
+   */
   readonly #sessions = new Set<NetworkSession>();
-  /** The firewall marks of open service bindings, and of some that have closed since. */
+  /** The firewall marks of the services that have backends, and of some that have since lost them all. */
   readonly #marks = new Map<Binding, number>();
   #next = firstMark;
 

@@ -24,7 +24,7 @@ function cluster() {
   return { bed, net, ingress, clients, web, on };
 }
 
-describe('G: load balancing', () => {
+describe('load balancing of connections to services', () => {
   it('DISC-70, DISC-72: each node balances round robin, from the newest backend to the oldest', () => {
     const { bed, net, clients, on } = cluster();
     const [a, b, c] = [2, 1, 0].map((index) => on(index, net));

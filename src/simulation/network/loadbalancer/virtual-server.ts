@@ -30,8 +30,8 @@ export class RoundRobin {
   }
 
   /**
-   * Picks a backend. An open connection keeps its backend, even while that stops (DISC-110). A new connection gets the
-   * backend after the last one picked, or the first if that is gone.
+   * Picks a backend for a connection. An open connection keeps its backend, even one that is stopping (DISC-110). A new
+   * connection gets the backend after the last one picked, or the first backend if that one is gone.
    */
   next(
     networkID: string,

@@ -23,8 +23,8 @@ export interface EndpointRecord {
   /** True while the task shuts down: it has no DNS names, and weight 0 in the balancer (DISC-61). */
   readonly serviceDisabled: boolean;
   /**
-   * The node on which the ended task ran, if this record is stale. Only the entry's owner, which missed the deletion,
-   * has such a record (DISC-79).
+   * Set if this record is a stale copy, kept by a node that missed its deletion: the node on which the ended task ran.
+   * The node with the copy owns its table entry (DISC-79).
    */
   readonly staleFrom?: number;
 }
@@ -43,7 +43,10 @@ export interface Version {
   readonly era: number;
   /** True once every member has this version. Nodes that join later get it by bulk sync. */
   settled: boolean;
-  /** The connected components in which gossip resumed spreading this version after connectivity changed. */
+  /**
+   * The groups of connected nodes in which gossip resumed spreading this version after a partition started, changed or
+   * healed.
+   */
   spreads: { readonly era: number; readonly component: number; readonly at: Micros }[] | undefined;
 }
 
@@ -83,7 +86,7 @@ export interface TableEntry {
   /** The sequence number of the entry's first write. */
   readonly first: number;
   head: Version;
-  /** The records whose names the name index maps to this entry. Undefined until the entry is indexed. */
+  /** The entry's records whose DNS names are in the name index. Undefined until the entry is indexed. */
   indexed: EndpointRecord[] | undefined;
 }
 
@@ -129,8 +132,9 @@ export function restoredIdentity({
 }
 
 /**
- * A service's lifetime on a network, from its first backend on any node to its last. Throughout it, a node keeps the
- * identity of the first backend that it saw, even if later backends differ (DISC-53, DISC-54).
+ * A service binding: the period from a service's first backend on a network, on any node, to its last. Throughout it, a
+ * node keeps the virtual IP and aliases of the first backend that it saw, even if later backends differ (DISC-53,
+ * DISC-54).
  */
 export interface Binding {
   readonly serviceID: string;

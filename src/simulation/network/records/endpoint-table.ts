@@ -32,7 +32,9 @@ export interface StoredEntry {
 export interface StoredTable {
   readonly sequence: number;
   readonly entries: readonly StoredEntry[];
-  /** The log of service bindings. Closed bindings have no identities. */
+  /**
+   * The log of service bindings (periods in which a service has backends). Ended ones keep no virtual IPs or aliases.
+   */
   readonly bindings: readonly (Omit<Binding, 'faces' | 'closedAt'> & {
     readonly faces: readonly StoredServiceIdentity[];
     readonly closedAt?: Micros;
@@ -184,7 +186,7 @@ export class EndpointTable {
 
   drop(entry: TableEntry): void {
     if (this.entries.get(entry.key) === entry) this.entries.delete(entry.key);
-    // The index may never be built, so prune dropped entries from its queue to avoid a leak.
+    // The name index may never be built, so prune dropped entries from its queue to avoid a memory leak.
     this.#dropped++;
     if (this.#dropped < 64 || this.#dropped * 2 < this.#unindexed.length) return;
     this.#unindexed = this.#unindexed.filter((queued) => !queued.indexed);
@@ -213,7 +215,7 @@ export class EndpointTable {
     return this.#bindings.values();
   }
 
-  /** Unregisters a reader, and returns the service bindings that it may have read. */
+  /** Unregisters a reader of service bindings, and returns the whole log of bindings, read or not. */
   detach(reader: BindingReader): readonly Binding[] {
     this.#readers.delete(reader);
     return this.#log;

@@ -13,7 +13,7 @@ interface ClosedBinding {
   readonly serviceID: string;
   readonly faces: readonly ServiceIdentity[];
   readonly closedAt: Micros;
-  /** The DNS records that the last backend deleted, each as "name address". */
+  /** The DNS records that were deleted along with the service's last backend, each as "name address". */
   readonly deleted: Set<string>;
 }
 
@@ -26,9 +26,9 @@ export interface StoredLeftover {
 }
 
 /**
- * Tracks DNS names that outlive their services (recorded). The first backend adds the virtual IP's names, but the last
- * backend deletes only its own names and virtual IP. If they differ, after a switch to dnsrr or a change of aliases,
- * the old names stay on each node until it leaves the network.
+ * Tracks DNS names that outlive their services, as on real engines. The first backend adds the virtual IP's names, but
+ * the last backend deletes only its own names and virtual IP. If they differ, after a switch to dnsrr or a change of
+ * aliases, the old names stay on each node until it leaves the network.
  */
 export class Leftovers {
   readonly #closed = new MultiMap<ClosedBinding>();

@@ -22,7 +22,7 @@ function cluster(profile?: ProfileName) {
   return { bed, net, one, two, near: clients[0]!, far: clients[1]! };
 }
 
-describe('E: the DNS names of containers and services', () => {
+describe('the DNS names of containers and services', () => {
   it('DISC-50: a container resolves by name, alias, short ID and hostname, but not by full ID or `web.1`', () => {
     const { bed, net, one, near, far } = cluster();
     const solo = bed.container(one, { containerName: 'solo', hostname: 'solohost' });
@@ -79,7 +79,7 @@ describe('E: the DNS names of containers and services', () => {
     expect(addressesOf(near, 'web')).toEqual([]);
   });
 
-  it('DISC-54: an alias that only later backends have resolves to the VIP only on nodes that join later', () => {
+  it('DISC-54: an alias added to a running service resolves to the VIP only on nodes that join afterwards', () => {
     const { bed, net, one, near } = cluster();
     const old = bed.task(one, { name: 'web', vip: '10.0.1.2' }, net);
     bed.task(one, { name: 'web', vip: '10.0.1.2', aliases: ['added'] }, net);
@@ -93,7 +93,7 @@ describe('E: the DNS names of containers and services', () => {
     expect(addressesOf(fresh, 'added')).toEqual(['10.0.1.2']);
   });
 
-  it("DISC-54: an alias removed by an update still resolves to the VIP, but tasks.<alias> doesn't (recorded)", () => {
+  it("DISC-54: as in Docker, an alias removed by an update still resolves to the VIP, but tasks.<alias> doesn't", () => {
     const { bed, net, one, two, near, far } = cluster();
     const old = bed.task(one, { name: 'blue', vip: '10.0.1.2', aliases: ['live'] }, net);
     bed.task(two, { name: 'blue', vip: '10.0.1.2', aliases: ['old'] }, net);
@@ -131,7 +131,7 @@ describe('E: the DNS names of containers and services', () => {
     expect(addressesOf(near, 'added')).toEqual(['10.0.1.2']);
   });
 
-  it("DISC-53: a node that knew a VIP still resolves it after a change to dnsrr and the service's removal (recorded)", () => {
+  it("DISC-53: as in Docker, a node still resolves a service's old VIP after a change to dnsrr and its removal", () => {
     const { bed, net, one, two, near, far } = cluster();
     const old = bed.task(one, { name: 'web', vip: '10.0.1.2', aliases: ['live'] }, net);
     const rr = bed.task(two, { name: 'web', aliases: ['live'] }, net);
@@ -169,7 +169,7 @@ describe('E: the DNS names of containers and services', () => {
     expect(addressesOf(late, 'web')).toEqual(['10.0.1.2', addressOf(rr)].sort());
   });
 
-  it("DISC-54: the first backend's alias resolves to the VIP until a last backend with that alias leaves (recorded)", () => {
+  it("DISC-54: as in Docker, a service's first alias outlives the service unless its last backend has that alias", () => {
     const { bed, net, one, near } = cluster();
     const task = (...aliases: string[]) => bed.task(one, { name: 'blue', vip: '10.0.1.2', aliases }, net);
     const first = task('one');
@@ -267,7 +267,7 @@ describe('E: the DNS names of containers and services', () => {
   });
 });
 
-describe("F: a backend's life cycle in DNS", () => {
+describe("a backend's life cycle in DNS", () => {
   it('DISC-60: an activated backend resolves on its own node immediately, and has a full NetworkDB entry', () => {
     const { bed, net, one, near } = cluster();
     const web = bed.task(one, { name: 'web', vip: '10.0.1.2', aliases: ['w'], active: false }, net);

@@ -98,13 +98,14 @@ export class ServiceRecords {
         if (!record.serviceDisabled && namesService(record, wanted)) {
           put(addressOf(seen, record.endpointIP, 'service tasks', entry.key));
         }
-        // Stop early for a large service: backends are in write order, so the first few tell when the virtual IP became
-        // known.
+        // Stop early for a large service. Backends are in write order, so the first few show when the node learned the
+        // virtual IP.
       } else if (backends.entries.size > 64 && (isNamed || this.#keepsFirstAliases)) break;
     }
     if (!first) return;
     const identity = this.#table.identityOf(backends.serviceID, this.#tableView.joinedAt)?.record ?? first.record;
-    // A service that started without a virtual IP doesn't resolve to a later one while old backends remain (recorded).
+    // As on real engines, a service that started without a virtual IP doesn't resolve to a later one while old backends
+    // remain.
     if (identity.virtualIP === '' || !(this.#keepsFirstAliases ? namesService(identity, wanted) : isNamed)) return;
     put(addressOf(first, identity.virtualIP, vipKind(identity, wanted), backends.serviceID));
   }

@@ -83,7 +83,7 @@ describe('the limit on pending forwarded DNS queries', () => {
 
   it('DISC-26: Docker 28 answers REFUSED if no forwarding slot becomes free within four seconds', () => {
     const { ask, bed } = crowded('28', ['1.1.1.1', '192.168.99.1']);
-    // Each pending query waits for two servers.
+    // Each pending query waits for two servers in turn, so no slot becomes free within four seconds.
     expect(ask('slow.example.test').reply.rcode).toBe('REFUSED');
     expect(ask('www.example.test').reply.rcode).toBe('REFUSED');
     bed.settle(5 * second);
@@ -104,7 +104,7 @@ describe('the limit on pending forwarded DNS queries', () => {
     expect(ask(sandbox.containerID.slice(0, 12)).reply.rcode).toBe('NOERROR');
     expect(ask('nosuch').reply.rcode).toBe('REFUSED');
     expect(place('28').ask('nosuch').reply.rcode).toBe('NXDOMAIN');
-    // Side-effect-free lookups have their own forwarding slots.
+    // `lookup` has its own forwarding slots, so that it doesn't affect the simulation.
     expect(sandbox.lookup('www.example.test.', 'A').rcode).toBe('NOERROR');
   });
 

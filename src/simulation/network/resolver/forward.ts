@@ -98,7 +98,7 @@ function askServers(query: Query, from: Micros): ForwardResult {
     at += waited;
     if (!answer || took > exchangeTimeout) {
       recordAttempt(server, waited === 0 ? 'unreachable' : 'silent', waited);
-      // The last server queried decides the outcome, even if it stays silent (recorded).
+      // As on real engines, the last server queried decides the outcome, even if it doesn't answer.
       if (query.transport === 'udp') last = undefined;
       continue;
     }
@@ -111,7 +111,7 @@ function askServers(query: Query, from: Micros): ForwardResult {
   return { at, last, attempts };
 }
 
-/** True if the response code ends the search through the servers (DISC-27). */
+/** True if an upstream server's response is final, so that the resolver tries no further server (DISC-27). */
 function isFinal({ rcode, authoritative }: UpstreamAnswer, nextOnNxdomain: boolean): boolean {
   if (nextOnNxdomain) return rcode === 'NOERROR' || (rcode === 'NXDOMAIN' && authoritative);
   return rcode !== 'SERVFAIL' && rcode !== 'REFUSED';

@@ -93,8 +93,8 @@ export function hostResolvConf(request: ResolvConfRequest, onHost = false): Reso
 }
 
 /**
- * True if the servers are kept unfiltered. Engine 20.10 filters the node's servers only for a container without any DNS
- * settings.
+ * True if resolv.conf keeps name servers that the container can't reach. Engine 20.10 removes the node's unreachable
+ * servers only for a container without any DNS settings.
  */
 function keepsServers({ profile, dns, dnsSearch, dnsOptions }: ResolvConfRequest): boolean {
   return dns.length > 0 || (!profile.resolvConfComments && dnsSearch.length + dnsOptions.length > 0);
@@ -143,7 +143,7 @@ function ndotsOrigin({ dnsOptions }: ResolvConfRequest, ndotsSet: boolean): stri
 
 /**
  * True if engine 20.10 disables the embedded resolver, because the first ndots option has no number or a negative one
- * (DISC-2). The container then gets the node's resolv.conf with its own options (recorded).
+ * (DISC-2). As on the real engine, the container then gets the node's resolv.conf with its own options.
  */
 export function breaksResolver(profile: Profile, dnsOptions: readonly string[]): boolean {
   const ndots = dnsOptions.find((option) => option.includes('ndots'));

@@ -29,7 +29,7 @@ function bridged(profile: ProfileName, options: Parameters<Testbed['container']>
   return { bed, node, network, sandbox };
 }
 
-describe('A: resolv.conf', () => {
+describe("the embedded resolver's entry in resolv.conf", () => {
   it("DISC-1: only user-defined networks have the embedded resolver; bridge, host and none don't", () => {
     const bed = new Testbed({ profile: '20.10', nodes: 1 });
     const node = bed.nodes[0]!;
@@ -55,7 +55,7 @@ describe('A: resolv.conf', () => {
     expect(bridged('28', { dnsOptions: ['ndots:foobar'] }).sandbox.resolvConf()).toContain('options ndots:0\n');
   });
 
-  it('DISC-3: Docker 20.10 keeps an IPv6 server from --dns in resolv.conf (recorded)', () => {
+  it('DISC-3: Docker 20.10 keeps an IPv6 server from --dns in resolv.conf', () => {
     const { sandbox } = bridged('20.10', { dns: ['1.1.1.1', '::1'] });
     expect(sandbox.resolvConf()).toBe('nameserver 127.0.0.11\nnameserver ::1\noptions ndots:0\n');
   });
@@ -80,7 +80,7 @@ describe('A: resolv.conf', () => {
   });
 });
 
-describe("B: the embedded resolver's query handling", () => {
+describe("the embedded resolver's query handling", () => {
   it.each(both)(
     'DISC-10, DISC-21: the resolver forwards TXT, SRV, NS and similar queries even for a known name (%s)',
     (profile) => {
@@ -273,7 +273,7 @@ describe("B: the embedded resolver's query handling", () => {
   });
 });
 
-describe('C: forwarding of DNS queries', () => {
+describe('forwarding of DNS queries', () => {
   const ask = (
     profile: ProfileName,
     dns: string[],
@@ -345,7 +345,7 @@ describe('C: forwarding of DNS queries', () => {
   });
 });
 
-describe("D: the resolver's lookup order", () => {
+describe("the resolver's lookup order", () => {
   it('DISC-35: a name resolves with a trailing dot or a network suffix, and only the suffix is case-sensitive', () => {
     const { client, bed } = cluster();
     for (const name of ['web', 'web.', 'web.collabnet', 'web.collabnet.', 'WEB', 'Web.collabnet']) {

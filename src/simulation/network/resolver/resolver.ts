@@ -137,8 +137,8 @@ interface FittedAnswers {
 }
 
 /**
- * Keeps as many whole records as fit. Newer engines compress them first if needed. Over TCP, where a retry wouldn't
- * help, older engines drop the rest without setting the TC flag (DISC-18).
+ * Truncates a DNS answer to the whole records that fit the size limit. Newer engines compress it first if needed. Over
+ * TCP, where a retry wouldn't help, older engines drop the rest without setting the TC flag (DISC-18).
  */
 function fitLocalAnswers(
   { question, transport, context }: Query,
@@ -162,7 +162,7 @@ function fitLocalAnswers(
 /** Returns a forwarded answer whole, or empty and truncated if it doesn't fit (DISC-28). */
 function fitForwardedAnswers(query: Query, outcome: Outcome, limit: number): FittedAnswers {
   const records = [...outcome.answers, ...outcome.authority];
-  // The embedded resolver re-encodes the answer, less compactly in older engines.
+  // The embedded resolver re-encodes a forwarded answer. Older engines compress it less, so it grows.
   const { embedded, profile } = query.context;
   const isLoose = embedded && !profile.compressesAnswers;
   const saved = isLoose ? 0 : records.reduce((sum, record) => sum + soaSaving(record), 0);

@@ -29,7 +29,7 @@ export interface Exchange {
 /** The behaviour of the upstream servers: they answer (`on`), fail at once (`off`) or drop queries (`silent`). */
 export type UpstreamMode = 'on' | 'off' | 'silent';
 
-/** The names that the upstream resolvers of the recorded clusters served. */
+/** The example names that the upstream resolvers served in the recordings of real clusters. */
 const exampleNames: Readonly<Record<string, UpstreamEntry>> = (() => {
   const site: readonly UpstreamRecord[] = [
     { type: 'A', ttl: 300, data: '203.0.113.10' },
@@ -166,7 +166,7 @@ export class Upstream {
     return answer ? { answer, took: this.latency } : lost;
   }
 
-  /** Makes up a record for a public site. Unknown subdomains of a known name don't exist. */
+  /** Makes up a DNS record for a public site. Returns undefined for an unknown subdomain of a name in the zone. */
   #site(name: string): UpstreamEntry | undefined {
     const parts = name.split('.');
     const isBelow = parts.some((_, at) => this.#names.has(parts.slice(at).join('.')));

@@ -266,7 +266,7 @@ describe('addresses of services, tasks and nodes', () => {
     expect(open.Endpoint.VirtualIPs?.map((vip) => vip.Addr)).toContain('10.0.0.4/24');
   });
 
-  it('ALLOC-33: without an EndpointSpec, adding a network replaces all VIPs, and a label change none (recorded)', () => {
+  it("ALLOC-33: as in Docker, without an EndpointSpec, adding a network replaces all VIPs, but a new label doesn't", () => {
     const [one, two] = [testbed.network('one'), testbed.network('two')];
     const vips = (service: StoredService) => service.Endpoint.VirtualIPs?.map((vip) => vip.Addr);
     const service = testbed.service('s', [one!.ID]);
@@ -366,7 +366,7 @@ describe('allocation of published ports', () => {
     expect(ports(more)).toEqual([30_001, 30_002, 30_003]);
   });
 
-  it('ALLOC-55: a changed host-mode port is listed last, and keeps its number if the spec drops it (recorded)', () => {
+  it('ALLOC-55: as in Docker, a changed host-mode port is listed last, and keeps its number if the spec drops it', () => {
     const host = (change: PortConfig): PortConfig => ({ TargetPort: 80, PublishMode: 'host', ...change });
     const ingress = { TargetPort: 81 };
     const service = testbed.service('s', [], publish(host({ PublishedPort: 8080 }), ingress));

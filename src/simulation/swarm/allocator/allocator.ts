@@ -86,7 +86,7 @@ export class Allocator implements ControlLoop {
     this.stop();
     const { store, sim } = this.#context;
     const { DefaultAddrPool, SubnetSize } = store.cluster ?? {};
-    // The subnet size is ignored unless custom pools are given too (recorded).
+    // As in real engines, the subnet size is ignored unless custom pools are given too.
     const pools = DefaultAddrPool?.length
       ? this.#makePools(DefaultAddrPool, SubnetSize || defaultSubnetSize)
       : this.#makePools(defaultAddressPool, defaultSubnetSize);
@@ -96,7 +96,8 @@ export class Allocator implements ControlLoop {
     const results = new Results();
     this.#restore(memory);
     this.#allocateRest(memory, results);
-    // A new leader rewrites each service whose addresses it restores, so the service's version increases (recorded).
+    // As in real engines, a new leader rewrites each service whose addresses it restores, so the service's version
+    // increases.
     for (const { ID, Endpoint } of resumes ? [] : store.all('service')) {
       if (Endpoint.VirtualIPs?.length && !results.endpoints.has(ID)) results.endpoints.set(ID, Endpoint);
     }
@@ -122,7 +123,8 @@ export class Allocator implements ControlLoop {
     if (!memory || !waiting) return undefined;
     const why = memory.unallocated.get(waiting.blockedBy);
     if (!why) return waiting.reason;
-    // The engine's message has only the network's ID, so add its name and its error.
+    // The engine's message names the unallocated network only by ID, so show the network's name and allocation error
+    // instead.
     const network = this.#context.store.get('network', /^network (\w+) is not allocated/.exec(why)?.[1] ?? '');
     const deeper = network && `network ${network.Spec.Name} is not allocated: ${network.AllocationError ?? 'not yet'}`;
     return `${waiting.reason}: ${deeper ?? why}`;
@@ -253,8 +255,8 @@ export class Allocator implements ControlLoop {
     }
     try {
       results.endpoints.set(id, memory.endpoints.allocate(service, memory.ingressID));
-      // Trigger a retry: a changed service may have released a port or address, and a newly allocated one unblocks its
-      // tasks.
+      // Retry the failed allocations: a changed service may have released a port or address, and a newly allocated
+      // service unblocks its tasks.
       const had = service.Endpoint.Ports?.length || service.Endpoint.VirtualIPs?.length;
       if (memory.unallocated.delete(id) || had) memory.somethingWasDeallocated = true;
     } catch (error) {
@@ -358,8 +360,8 @@ export class Allocator implements ControlLoop {
         allocated.NetworksAttachments =
           written.size > 0 ? attachments.map((attachment) => withWrittenNetwork(attachment, written)) : attachments;
       }
-      // A service that needed no allocation has no endpoint, so its task keeps the mode that it was created with
-      // (ORCH-80).
+      // If the service needed no allocation, its endpoint is empty, so the task keeps the endpoint mode that it was
+      // created with (ORCH-80).
       if (endpoint && !isPlain(endpoint)) allocated.Endpoint = endpoint;
       allocated.Status = newStatus(sim.timestamp, 'pending', 'pending task scheduling');
       tx.replace('task', allocated);

@@ -53,7 +53,7 @@ export class EndpointAllocations {
   /**
    * Allocates a service's endpoint for its spec, keeping the virtual IPs and ports that still apply. Throws if one is
    * unavailable; the service then keeps its old allocation. Without an EndpointSpec, all virtual IPs are released first
-   * and replaced (recorded).
+   * and replaced, as in real engines.
    */
   allocate(service: StoredService, ingressID: string | undefined): Endpoint {
     const { Spec } = service;

@@ -48,7 +48,7 @@ function task(ID: string, NodeID: string, used: readonly string[], State: string
   return { ID, NodeID, NetworksAttachments, Status: { State } } as unknown as StoredTask;
 }
 
-it('ALLOC-42: a node gets no load balancer address for a task that is still NEW (recorded)', () => {
+it('ALLOC-42: as in Docker, a node gets no load balancer address for a task that is still NEW', () => {
   const balancers = new LoadBalancerAllocations(new Addresses(9) as unknown as NetworkAllocations);
   const node = { ID: 'a' } as StoredNode;
   const had = (State: string, before?: string) => {

@@ -12,8 +12,8 @@ function usedNetworks(task: StoredTask | undefined): readonly string[] {
 }
 
 /**
- * Returns true if two versions of a task use the same networks on the same node. Relies on unchanged parts being
- * identical objects.
+ * Returns true if two versions of a task use the same networks on the same node. Compares by reference, because
+ * versions share their unchanged parts.
  */
 function usesAlike(a: StoredTask, b: StoredTask): boolean {
   return (
@@ -54,8 +54,8 @@ export class LoadBalancerAllocations {
   /** The networks that each node started or stopped using, and whose addresses aren't updated yet. */
   readonly #usageChanges = new Map<string, UsageChange>();
   /**
-   * The nodes whose addresses are allocated except for their pending changes, each with the ingress network's ID at
-   * that time.
+   * The nodes whose load balancer addresses are allocated, apart from pending changes. Each maps to the ID of the
+   * ingress network at the time of that allocation.
    */
   readonly #upToDate = new Map<string, string | undefined>();
 
@@ -75,7 +75,7 @@ export class LoadBalancerAllocations {
     return changed;
   }
 
-  /** Returns true if the node lacks an address on a network that may have a free one. */
+  /** Returns true if the node lacks a load balancer address on a network that isn't known to be full. */
   lacks(nodeID: string): boolean {
     const missing = this.#missing.get(nodeID);
     if (missing) for (const id of missing) if (!this.#networks.isFull(id)) return true;
@@ -96,7 +96,8 @@ export class LoadBalancerAllocations {
     this.#usageChanges.delete(node.ID);
     const inLine = this.#upToDate.has(node.ID) && this.#upToDate.get(node.ID) === ingressID;
     if (!inLine || this.lacks(node.ID)) return this.#allocateAll(node, ingressID);
-    // Process only the changes, since a node may be on many networks. Networks that were full are still full.
+    // Process only the networks that the node started or stopped using, since it may be on many. Those on which it
+    // lacks an address are still full.
     if (!turn) return false;
     const held = this.#held.get(node.ID);
     const still = (id: string) => !turn.begun.has(id) && (id === ingressID || !turn.ceased.has(id));

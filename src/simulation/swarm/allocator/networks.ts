@@ -199,7 +199,10 @@ export class NetworkAllocations {
   }
 }
 
-/** Returns a network's IPAM driver. If the user gave options, adds the one for serial allocation (recorded). */
+/**
+ * Returns a network's IPAM driver. If the user gave driver options, adds the option for serial allocation, as real
+ * engines do.
+ */
 function ipamDriver({ Spec }: SwarmNetwork): Driver {
   const { Name, Options } = Spec.IPAMOptions?.Driver ?? {};
   const told = Options && Object.keys(Options).length > 0;

@@ -31,8 +31,8 @@ function matchesSpec(allocated: PortConfig, spec: PortConfig): boolean {
 }
 
 /**
- * Returns true if a host port with a published number isn't allocated yet. If the spec only drops a number, the service
- * keeps it (recorded).
+ * Returns true if the spec has a host-mode port with a published number that isn't allocated yet. If the spec only
+ * drops a port's number, the service keeps that number, as in real engines.
  */
 export function lacksHostPort(wanted: readonly PortConfig[], allocated: readonly PortConfig[]): boolean {
   const rest = [...allocated];

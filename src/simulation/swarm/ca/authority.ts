@@ -87,7 +87,7 @@ function publicPartOf(key: string): string | undefined {
   const block = pemBlocks(key).find(({ label }) => label.endsWith('PRIVATE KEY'));
   if (!block) throw refused('malformed private key: {"code":2002,"message":"Failed to decode private key"}');
   let parts = childrenOf(parse(block.bytes));
-  // PKCS #8 wraps the key.
+  // A PKCS #8 file wraps the actual key, so unwrap it.
   if (parts[1] instanceof Sequence) parts = childrenOf(parse(bytesOf(parts[2]) ?? new Uint8Array()));
   if (parts[1] instanceof Integer && parts[2] instanceof Integer) return toBase64(bytesOf(parts[1])!);
   if (!(parts[1] instanceof OctetString)) {

@@ -8,7 +8,9 @@ import { defaultClusterSpec } from './cluster';
 const renewedAt = { least: 0.5, most: 0.8 };
 
 interface Certificate {
-  /** The issue time of the last tracked certificate. Later routine renewals aren't simulated, and don't update it. */
+  /**
+   * The time at which the node's certificate was issued. Routine renewals aren't simulated, so they don't update it.
+   */
   issued: Micros;
   life: Micros;
   /** The interval at which the node renews its certificate. */

@@ -127,7 +127,8 @@ function newCluster(
     },
     TLSInfo,
     RootRotationInProgress: false,
-    // The address pools stay empty if none is given (recorded); the allocator then uses its default (ALLOC-10).
+    // As in real engines, the address pools stay empty if none is given; the allocator then uses its default
+    // (ALLOC-10).
     DefaultAddrPool: request.DefaultAddrPool ?? [],
     SubnetSize: request.SubnetSize || 24,
     DataPathPort: request.DataPathPort || 4789,

@@ -16,7 +16,7 @@ const renewalDuration: readonly [Micros, Micros] = [550 * millisecond, 900 * mil
 const trustUpdateDuration: readonly [Micros, Micros] = [50 * millisecond, 250 * millisecond];
 
 /**
- * Returns the TLS information for a node's description: its own if that differs from the cluster's, as during a
+ * Returns the TLS information for a node's description: the cluster's, unless the node has its own, as during a root
  * rotation.
  */
 export function nodeTLSInfo(cluster: StoredCluster | undefined, node: StoredNode): TLSInfo | undefined {

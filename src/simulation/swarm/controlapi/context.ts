@@ -30,8 +30,8 @@ export function required<K extends ObjectKind>({ store }: ControlContext, kind: 
 }
 
 /**
- * Returns the version to write with, given the client's version index. A request whose index was current still counts
- * as current in a replay, where the managers may have made more or fewer writes.
+ * Returns the object version to use for a client's update. If the client's version was current when the request was
+ * recorded, it counts as current in a replay too, although version numbers may differ there.
  */
 export function versionOf({ random }: ControlContext, { Version }: StoredObjects[ObjectKind], Index: number) {
   const known = random.given.give('version', Index === Version.Index ? 'present' : 'other');

@@ -80,7 +80,10 @@ function sizeOfBase64(text: string): number {
   return Math.floor((text.replace(/[=\s]+/g, '').length * 3) / 4);
 }
 
-/** Applies new labels to a secret or config. In a copy of a real swarm, also fills in contents that were unknown. */
+/**
+ * Applies new labels to a secret or config. In a swarm copied from a real one, also sets the contents if they couldn't
+ * be copied.
+ */
 function relabelled<T extends SecretSpec>(before: T, { Labels = {}, Data }: SecretSpec): T {
   return { ...before, Labels, ...(before.Data === unknownContents && Data ? { Data } : {}) };
 }

@@ -5,8 +5,8 @@ import { invalid, validateName } from './names';
 import { validateTaskSpec } from './validate-task';
 
 /**
- * Throws StatusError for the first error in a service's spec, with the messages of API-25. The order of checks was
- * recorded from engine 20.10.
+ * Throws StatusError for the first error in a service's spec, with the messages of API-25. The checks run in the same
+ * order as in a real 20.10 engine.
  */
 export function validateServiceSpec(spec: ServiceSpec): void {
   validateName(spec.Name);

@@ -4,12 +4,12 @@ import type { StoredTask } from '../objects';
 import type { Store } from '../store';
 import type { Assignments } from './ports';
 
-/** The task fields that the agent itself reports, or that change with every write. */
+/** The task fields whose changes aren't sent to the agent: it reports them itself, or they change with every write. */
 const own: ReadonlySet<string> = new Set(['Status', 'Version', 'UpdatedAt']);
 
 /**
- * Returns true if two versions of a task are equivalent for its agent. Relies on unchanged parts being identical
- * objects.
+ * Returns true if two versions of a task are equivalent for its agent. Compares by reference, because versions share
+ * their unchanged parts.
  */
 export function sameForAgent(a: StoredTask, b: StoredTask): boolean {
   return differsNowhere(a, b) && differsNowhere(b, a);

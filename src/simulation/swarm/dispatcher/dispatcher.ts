@@ -214,7 +214,7 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
     }
     const before = this.#sessions.get(nodeID);
     if (before) {
-      // An agent that registers again already knows that its old session ended.
+      // Don't notify an agent that registers again: it already knows that its old session ended.
       if (before.agent === agent) before.closed = true;
       this.#end(before, 'a newer session of the node began');
     }

@@ -230,7 +230,8 @@ describe('orchestrators over random histories', () => {
           // A start-first update in progress still creates its task, as in the engine (ORCH-88).
           const service = task.ServiceID ? swarm.store.get('service', task.ServiceID) : undefined;
           const { UpdateStatus, Spec } = service ?? {};
-          // A second change of the service clears the status while that update goes on.
+          // A missing UpdateStatus counts as updating: a second change of the service clears it while the update
+          // continues.
           if ((UpdateStatus?.State ?? 'updating') === 'updating' && Spec?.UpdateConfig?.Order === 'start-first')
             continue;
           const parked = task.DesiredState === 'ready';

@@ -71,8 +71,8 @@ export abstract class ServiceOrchestrator implements ControlLoop {
         else this.serviceChanged(change.object);
       }
     }
-    // Restart before notifying the updater: as in real engines, a task that fails an update is first replaced with the
-    // failing spec, and a rollback then replaces it again.
+    // Restart tasks before notifying the updater, as real engines do. A task that fails an update is thus first
+    // replaced with the failing spec, and replaced again by the rollback.
     this.#restartTasks();
     for (const change of changes) this.updates.observe(change);
     this.#reconcileServices();

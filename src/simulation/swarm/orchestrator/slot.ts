@@ -20,8 +20,8 @@ export function isPast(task: StoredTask, state: keyof typeof taskStateOrder): bo
 }
 
 /**
- * Returns the time at which a task's last status was received, or else reported. It defines which task is newest
- * (ORCH-21, ORCH-54).
+ * Returns the time at which a manager received a task's last status, or else the status's own timestamp. This time
+ * decides which task is newest (ORCH-21, ORCH-54).
  */
 export function statusTime(task: StoredTask): string {
   return task.Status.AppliedAt ?? task.Status.Timestamp;

@@ -1,4 +1,4 @@
-/** Fields for which unset differs from zero, because they are pointers in the engine. */
+/** The spec fields for which unset differs from zero, because they are pointers in the engine's Go types. */
 const distinguishesUnset: ReadonlySet<string> = new Set(['Init', 'Delay']);
 
 /** The default values of unset string fields, by field name. */

@@ -9,7 +9,8 @@ import { deadlineExceeded, lostQuorum, raftError, raftErrors, UncommittedError }
 const tick = second;
 const electionTicks = 10;
 /**
- * The time for which managers still assume that a lost leader is alive. Leaderless ticks count from its end (CTRL-4).
+ * The time for which managers still assume that a lost leader is alive. Only after it do they count ticks without a
+ * leader (CTRL-4).
  */
 const leaderGracePeriod = electionTicks * tick;
 /** The longest time that a request waits for a leader (CTRL-4). */
@@ -138,8 +139,8 @@ export class Raft {
 
   /**
    * Calls `done` once the managers can write, or the manager `nodeID` can serve, polling every second (CTRL-4). Passes
-   * an error if the quorum was already lost for good, after the 20 s timeout, or if the proposing leader steps down
-   * (CTRL-6).
+   * an error at once if the managers already refuse requests for lack of a leader. Also passes one after the 20 s
+   * timeout, or if `nodeID` is the leader and steps down (CTRL-6).
    */
   whenWritable(done: (error?: StatusError) => void, nodeID?: string): void {
     const { sim } = this.#context;
@@ -230,7 +231,7 @@ export class Raft {
   /** Updates the leadership after a change of membership or reachability. */
   #settle(): void {
     const leader = this.#leader === undefined ? undefined : this.#members.get(this.#leader);
-    // A leader that is cut off may still consider itself the leader, but no member hears from it.
+    // Treat a cut-off leader as lost: it may still consider itself the leader, but no member hears from it.
     if (this.#leader !== undefined && !leader?.reachable) this.#lose();
     const quorate = this.hasQuorum && this.#members.size > 0;
     if (this.#leader !== undefined) {

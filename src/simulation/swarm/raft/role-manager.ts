@@ -18,8 +18,8 @@ const demotionDuration: readonly [Micros, Micros] = [second / 200, second / 30];
  */
 const managerStartDuration: Micros = second / 5;
 /**
- * The number of extra writes to a node just after its role changed, as it requests a certificate, receives it and
- * registers with it (recorded).
+ * The number of extra writes that a real engine makes to a node after a role change, as the node requests a
+ * certificate, receives it and registers with it.
  */
 const laterWrites = { manager: 4, worker: 1 } as const;
 const writeGap: Micros = second / 50;

@@ -24,12 +24,15 @@ export class Candidates {
   #skip: Bits | undefined;
   #given: Set<number> | undefined;
   readonly #once: boolean;
-  /** The total task count of the nodes being searched, or undefined once all counts were searched. */
+  /**
+   * Nodes are searched in order of their total task count. This is the current count, or undefined when the search is
+   * over.
+   */
   #count: number | undefined = 0;
   readonly #start: number;
   #rest: Heap<NodeInfo> | undefined;
 
-  /** Set `once` only if no node changes between calls, as when a single task is placed. */
+  /** Pass `once` only if no node changes while candidates are being taken, as when a single task is placed. */
   constructor(set: NodeSet, task: Requirements, ranking: Ranking, suitable: Bits, start: number, once: boolean) {
     this.#set = set;
     this.#task = task;

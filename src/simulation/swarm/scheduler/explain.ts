@@ -97,7 +97,8 @@ function reason(
   if (!chosen || others.length === 0) return 'only node';
   const branch = branchOf(chosen);
   const sameBranch = others.filter((node) => branchOf(node).every((value, level) => value === branch[level]));
-  // The spread preference decides if nodes with different label values had room. Otherwise the ranking decides.
+  // Name the spread preference as the reason if a node with a different label value had room. Otherwise the ranking
+  // decided.
   if (sameBranch.length < others.length) return 'spread preference';
   others = sameBranch;
   const best = others.reduce((a, b) => (compare(b, a) < 0 ? b : a));

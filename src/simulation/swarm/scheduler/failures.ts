@@ -3,7 +3,7 @@ import { minute } from '../../runtime';
 
 /** A node with at least this many recent failures ranks behind the others (SCHED-40). */
 export const maxFailures = 5;
-/** The period for which a failure counts as recent. */
+/** The period for which a task's failure on a node counts as recent when nodes are ranked. */
 export const monitorFailures = 5 * minute;
 
 /** Recent failures by group (service and spec version) and node; in memory only (SCHED-41). */

@@ -55,8 +55,8 @@ export function scheduleGroup(
   const asksHeld = dependsOnHeld(requirements);
   let placed = 0;
   const place = (within: Bits, n: number): number => {
-    // The engine's heap moves the first of equal nodes to the end, so that node is the last to get a second task
-    // (SCHED-40).
+    // The engine's heap moves the first of several equally ranked nodes to the end, so that node is the last to get a
+    // second task (SCHED-40).
     const first = tasks <= sizeOf(within) ? start : firstFrom(start, within, within) + 1;
     const candidates = new Candidates(set, requirements, ranking, within, first, false);
     return placeOnNodes(n, tasks, {

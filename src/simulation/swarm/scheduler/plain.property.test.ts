@@ -4,7 +4,9 @@ import type { GenericResource, TaskSpec } from '../../../api';
 import { minute } from '../../runtime';
 import { Cluster } from './testing/testbed';
 
-/** A service at one spec version, whose tasks are placed together. Consecutive pairs of groups share a service. */
+/**
+ * The tasks of one service at one spec version, which are placed together. Each two consecutive groups share a service.
+ */
 interface Group {
   readonly index: number;
   readonly service: string;
@@ -142,7 +144,7 @@ class Plain {
 
   /** Spreads tasks over nodes (SCHED-43, SCHED-45). */
   #onNodes(group: Group, nodes: readonly number[], queue: Task[], n: number, limit: number): number {
-    // The first node is the last to get a second task.
+    // Move the first node to the end, as the engine does, so that it is the last to get a second task.
     const order = limit > nodes.length ? [...nodes.slice(1), ...nodes.slice(0, 1)] : nodes;
     const list = order
       .filter((node) => this.passes(group, node))

@@ -17,7 +17,7 @@ describe("the scheduler's ranking of nodes", () => {
     expect(cluster.nodeOf(more[0]!)).toBe('c');
   });
 
-  it('SCHED-40: among equal nodes, the first to join usually gets a single task, and the second an extra task', () => {
+  it('SCHED-40: of three equal nodes, the first usually gets a lone task, and the second the extra one of four tasks', () => {
     const cluster = new Cluster({}, new Random(5));
     cluster.nodes('a', 'b', 'c');
     cluster.start();
@@ -35,7 +35,7 @@ describe("the scheduler's ranking of nodes", () => {
       singles[cluster.nodeOf(one[0]!) as 'a']++;
       for (const id of one) cluster.state(id, 'complete');
     }
-    // One node wins six times in eight, and each of the others once.
+    // The favoured node gets the task six times in eight, and each other node once in eight.
     expect(seconds.b).toBeGreaterThan(50);
     expect(singles.a).toBeGreaterThan(50);
     for (const few of [seconds.a, seconds.c, singles.b, singles.c]) {

@@ -119,7 +119,7 @@ function isLargeEnough({ footprint }: Requirements, { node }: PastNode): boolean
  */
 function freeResources(task: Requirements, nodes: readonly PastNode[]): string[] {
   const { footprint } = task;
-  // A reservation by name has an infinite value, which no node can offer.
+  // Skip generic resources reserved by name: their amount is infinite, so no node could offer it.
   const absent = footprint.generic.filter(
     ({ kind, value }) => Number.isFinite(value) && nodes.every(({ node }) => describedGeneric(node, kind) < value),
   );

@@ -85,8 +85,8 @@ const knownAtMost = 10_000;
 const lastRead = new WeakMap<StoredTask['Spec'], { readonly task: StoredTask; readonly requirements: Requirements }>();
 
 /**
- * Returns true if two tasks of one spec have the same ports and networks. Relies on unchanged parts being identical
- * objects.
+ * Returns true if two tasks of one spec have the same ports and networks. Compares by reference, because tasks share
+ * their unchanged parts.
  */
 function isAlike(task: StoredTask, other: StoredTask): boolean {
   const [a = noAttachments, b = noAttachments] = [task.NetworksAttachments, other.NetworksAttachments];

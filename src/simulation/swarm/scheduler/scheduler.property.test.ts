@@ -118,7 +118,7 @@ class Naive {
   }
 }
 
-/** Returns a node's sort key when the first suitable node moves to the end. */
+/** Returns a node's sort key for breaking ties, which puts the first suitable node last. */
 function turnOf(node: number, [first = 0]: readonly number[]): number {
   return node > first ? node : node + 100;
 }

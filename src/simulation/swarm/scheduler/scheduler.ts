@@ -22,7 +22,7 @@ import { groupKeyOf, TaskQueue } from './task-queue';
 
 /** The scheduler runs this long after the last commit (SCHED-2). */
 const commitDebounceGap = 50 * millisecond;
-/** The longest delay between the first pending commit and a run. */
+/** The longest time that the scheduler postpones its run after a commit while further commits keep coming. */
 const maxLatency = second;
 /** The maximum number of changes per transaction (CTRL-10). */
 const maxChanges = 200;
@@ -212,7 +212,8 @@ export class Scheduler implements ControlLoop {
     const { object, place } = change;
     const entry = this.#entries[place];
     if (change.action === 'update' && entry) this.#noteFailure(entry, object, change.previous);
-    // Use the task's newest state, since our own write may be reported after later writes by other loops.
+    // Use the task's newest state, since other loops may have changed it before the watch reports the scheduler's own
+    // write.
     const task = this.#context.store.at('task', place);
     if (task?.ID === object.ID) {
       if (entry?.seen !== task || !entry.info) this.#consider(task, place, entry);
@@ -249,7 +250,7 @@ export class Scheduler implements ControlLoop {
     let entry = known;
     if (!entry) {
       entry = new TaskEntry(place, task);
-      // Fill the gap, because V8 turns an array with large holes into a slow dictionary.
+      // Pad the array with undefined, because V8 turns an array with large holes into a slow dictionary.
       while (this.#entries.length < place) this.#entries.push(undefined);
       this.#entries[place] = entry;
     }
@@ -303,7 +304,7 @@ export class Scheduler implements ControlLoop {
   #confirmPreassigned(): void {
     for (const waiting of this.#preassigned.values()) {
       const task = this.#context.store.get('task', waiting.task.ID);
-      if (task !== waiting.task) continue; // the task has changed, and the watch will report that
+      if (task !== waiting.task) continue; // the watch will report the task's change, so handle it then
       const { requirements } = waiting;
       const info = this.#set.find(task.NodeID ?? '');
       if (!info || waiting.failedAt === this.#set.generation) continue;

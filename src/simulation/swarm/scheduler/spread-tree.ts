@@ -4,7 +4,10 @@ import { setBit } from './bits';
 import type { NodeSet } from './node-set';
 import type { ServiceLoad } from './service-load';
 
-/** A branch of the spread tree: the nodes that share their values for the first spread preferences (SCHED-51). */
+/**
+ * A branch of the spread tree. At depth n, it holds the nodes with the same label values for the first n spread
+ * preferences (SCHED-51).
+ */
 export interface Branch {
   /**
    * The number of the service's active tasks on all nodes of this spread-tree branch, usable or not, before this run.

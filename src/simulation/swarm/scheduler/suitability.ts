@@ -9,7 +9,7 @@ const maxCached = 512;
 
 interface CacheEntry {
   bits: Bits;
-  /** The number of node changes that were already applied to `bits`. */
+  /** The number of node changes that this cache entry already reflects. */
   seen: number;
 }
 

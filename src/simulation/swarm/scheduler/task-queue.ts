@@ -15,10 +15,13 @@ export function groupKeyOf(task: StoredTask): string {
 /** Tasks of one service and spec version that wait for a node (SCHED-3). */
 export class WaitingGroup implements Group {
   readonly load: ServiceLoad;
-  /** The group's spec version. Undefined for the single-task group of a task that has none. */
+  /** The spec version of the group's tasks. Undefined for a task without one, which forms a group of its own. */
   readonly specIndex: number | undefined;
   readonly requirements: Requirements;
-  /** The value of the node set's change counter when no node suited this group of tasks, or -1. */
+  /**
+   * The node set's change counter at the last time that no node suited this task group, or -1. While it is unchanged, a
+   * retry is pointless.
+   */
   failedAt = -1;
   /** The group's neighbours in the queue, and the next group of the same service. */
   before: WaitingGroup | undefined = undefined;

@@ -18,8 +18,8 @@ export class KeyIndex<T extends Meta> {
   readonly #firsts = new Map<Key, number>();
   readonly #rings = new Rings();
   /**
-   * The row number of the first object for each key and second key. Built lazily, for the keys that were queried that
-   * way.
+   * The row number of the first object for each pair of key and second key. Built on demand, only for keys that are
+   * queried with a second key.
    */
   readonly #parts = new Map<Key, Map<Key, number>>();
   readonly #partRings = new Rings();

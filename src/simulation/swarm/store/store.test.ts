@@ -275,7 +275,7 @@ describe('store watches', () => {
     expect(seen).toEqual([...ids, 'late']);
   });
 
-  it('a change committed during delivery is appended only to the batches of watchers that are still waiting', () => {
+  it("a change made during delivery joins the current batch only for watchers that haven't received it yet", () => {
     const seen: Record<string, string[]> = { one: [], two: [], tasks: [] };
     const note = (name: string) => (changes: readonly Change[]) => {
       seen[name]!.push(changes.map((c) => `${c.action} ${c.object.ID}`).join(', '));

@@ -29,7 +29,7 @@ export type Change = {
 export type Committed = Change & { readonly place: number };
 
 export interface Watch {
-  /** True if some changes haven't been delivered yet. */
+  /** True if some committed changes haven't been delivered to the watcher yet. */
   readonly behind: boolean;
   stop(): void;
 }

@@ -14,8 +14,8 @@ export class ConstraintEnforcer implements ControlLoop {
   #watch: Watch | undefined;
   #observation: Watch | undefined;
   /**
-   * The nodes whose tasks all meet their constraints and reservations. An entry is dropped when the node changes, or a
-   * task or service with such requirements does.
+   * The nodes whose tasks all meet their constraints and reservations. A node is dropped when it changes, or when a
+   * task or service with constraints or reservations changes.
    */
   readonly #settled = new Set<string>();
   readonly #constrainedServices = new Set<string>();
@@ -124,7 +124,7 @@ export class ConstraintEnforcer implements ControlLoop {
         continue;
       }
       const held = task.GenericResources ?? [];
-      // Older engines invert this test, and reject a task whose generic resource is available (ORCH-76).
+      // Older engines have this check backwards: they reject a task if its generic resource is available (ORCH-76).
       if (held.some((resource) => available.has(resource) === profile.enforcerInvertsGenericTest)) {
         rejected.push(task);
         break;
@@ -156,8 +156,8 @@ export class ConstraintEnforcer implements ControlLoop {
 }
 
 /**
- * Returns true if two versions of a node are equivalent for its tasks. Relies on unchanged parts being identical
- * objects.
+ * Returns true if two versions of a node are equivalent for its tasks. Compares by reference, because versions share
+ * their unchanged parts.
  */
 function isAlike(a: StoredNode, b: StoredNode): boolean {
   return a.Spec === b.Spec && a.Role === b.Role && a.Description === b.Description && a.Status === b.Status;

@@ -54,7 +54,7 @@ function reconcileOnNode(
   }
   for (const task of live) if (isPast(task, 'complete')) restarts.restart(tx, service, task);
   if (!matches || !takesJobs(node) || live.length > 0) return;
-  // A failed task that isn't restarted leaves its node free, so the next failure anywhere gives that node a new task
-  // (recorded).
+  // As in real engines, a node whose failed task wasn't restarted counts as having no task. So it gets a new one when
+  // the job's next task fails on any node.
   tx.create('task', { ...newTask(context, service, 0, node.ID), DesiredState: 'complete' });
 }

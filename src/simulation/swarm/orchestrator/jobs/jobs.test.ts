@@ -72,7 +72,7 @@ describe('replicated jobs', () => {
     expect(slots()).toEqual([0, 1, 2, 3]);
     w.swarm.store.update((tx) => tx.update('task', { ...w.swarm.task(third!.ID), DesiredState: 'shutdown' }));
     w.swarm.updateService(w.id, (spec) => spec);
-    // Restore the iteration, so that the other tasks stay.
+    // Undo the update's new job iteration, so that the existing tasks aren't removed.
     const service = w.swarm.service(w.id);
     const JobStatus = { ...service.JobStatus!, JobIteration: { Index: 0 } };
     w.swarm.store.update((tx) => tx.update('service', { ...service, JobStatus }));
@@ -164,7 +164,7 @@ describe('replicated jobs', () => {
     expect(w.swarm.tasks(w.id)).toEqual([]);
   });
 
-  it('Docker 20.10 leaves the tasks of a removed job running (recorded)', () => {
+  it('Docker 20.10 leaves the tasks of a removed job running', () => {
     const swarm = new FakeSwarm({ profile: '20.10' });
     swarm.addNodes(1);
     const id = swarm.createService({
@@ -197,7 +197,7 @@ describe('global jobs', () => {
       .sort();
   }
 
-  it('ORCH-43: a global job runs once on each active, READY, matching node, and ignores nodes added after it ends (recorded)', () => {
+  it('ORCH-43: as in Docker, a global job runs once on each active, READY, matching node, and not on nodes added after it ends', () => {
     const swarm = new FakeSwarm();
     swarm.addNodes(5);
     swarm.setAvailability('n2', 'pause');
@@ -254,7 +254,7 @@ describe('global jobs', () => {
     expect(new Set(nodesOf(w))).toEqual(new Set(['n1']));
   });
 
-  it('ORCH-43: with restart policy none, a failing global job stops on one node but loops forever on two (recorded)', () => {
+  it('ORCH-43: as in Docker, a failing global job with restart policy none stops on one node but loops forever on two', () => {
     const failing = { image: images.crashing, RestartPolicy: { Condition: 'none' } } as const;
     const alone = world({ GlobalJob: {} }, { ...failing, nodes: 1 });
     alone.swarm.run(minute);

@@ -20,7 +20,7 @@ function isGlobalJob(service: StoredService): boolean {
 
 /**
  * Runs replicated and global jobs (ORCH-40 to ORCH-45). A change to a job starts a new iteration instead of an update.
- * Node changes are ignored: a new node gets its global job's task at the job's next event (recorded).
+ * As in real engines, node changes are ignored: a new node gets its global job's task only at the job's next event.
  */
 export class JobsOrchestrator implements ControlLoop {
   readonly #context: ControlContext;
@@ -68,13 +68,13 @@ export class JobsOrchestrator implements ControlLoop {
     this.#toReconcile.delete(serviceID);
   }
 
-  /** Reconciles a job on all nodes when one of its tasks ends by itself, to restart it or start the next. */
+  /** Reconciles a job on all nodes when one of its tasks completes or fails, to restart that task or start the next. */
   #taskChanged(task: StoredTask): void {
     if (!task.ServiceID || !isPast(task, 'running') || !isLiveInJob(task)) return;
     const service = this.#context.store.get('service', task.ServiceID);
     if (!service || !isJob(service)) return;
-    // Reconcile separately for each failure: one pass may give up on a task, and the next then creates a new one on its
-    // node.
+    // Reconcile a global job once per failure, since one pass may shut a failed task down and the next create a new one
+    // on its node.
     if (isGlobalJob(service) && isPast(task, 'complete') && this.#toReconcile.has(service.ID)) this.#tick();
     this.#toReconcile.add(service.ID);
   }

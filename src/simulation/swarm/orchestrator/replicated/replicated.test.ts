@@ -53,7 +53,7 @@ describe('replicated services', () => {
     expect(swarm.states(id)).toEqual(['1 complete/shutdown', '2 complete/shutdown', '3 complete/shutdown']);
   });
 
-  it("ORCH-21: under restart policy none, a scaled-away slot isn't refilled until its task is gone, as in Docker", () => {
+  it("ORCH-21: as in Docker, under restart policy none, scaling up doesn't refill a slot whose task is still stopping", () => {
     const swarm = new FakeSwarm();
     swarm.addNodes(1);
     const id = swarm.createService({

@@ -7,9 +7,9 @@ interface RankedSlot {
 }
 
 /**
- * Orders live slots so that the first ones are kept when a service is scaled down (ORCH-24): running before not
- * running, lower numbers first, and then the first copy on each node before the second, and so on. Slots with several
- * tasks or without a node come last. Ties keep their order (ORCH-25).
+ * Sorts live slots so that a scale-down keeps the first ones (ORCH-24). Running slots come first, then lower numbers.
+ * That order is then interleaved by node: each node's first slot, then each node's second, and so on. Slots with
+ * several tasks or without a node come last. Ties keep their order (ORCH-25).
  */
 export function slotsByKeepOrder(slots: readonly Slot[]): Slot[] {
   const ranked = slots

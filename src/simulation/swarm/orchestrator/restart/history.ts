@@ -51,7 +51,7 @@ export class RestartHistory {
     if (window === 0) return instance.restarts < maxAttempts;
     const until = parseTimestamp(statusTime(task));
     const since = until - window;
-    // Drop the restarts before the window, since time only moves forward.
+    // Drop the restarts that are older than the restart window, since they can never count again.
     while (instance.created.length > 0 && instance.created[0]! <= since) instance.created.shift();
     let counted = instance.created.length;
     while (counted > 0 && instance.created[counted - 1]! >= until) counted--;

@@ -252,7 +252,7 @@ describe('restart supervisor', () => {
     }
   });
 
-  it("ORCH-56: a stopped task releases only its own replacement, but a DOWN node releases all its tasks' replacements", () => {
+  it('ORCH-56: a replacement starts when its own old task stops, and all waiting ones start when the node goes DOWN', () => {
     const w = world({ Delay: 0 }, images.good, { stopTime: 20 * second });
     w.swarm.scale(w.id, 8);
     w.swarm.run(2 * second);

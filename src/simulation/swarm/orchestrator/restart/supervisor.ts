@@ -33,7 +33,8 @@ export class RestartSupervisor {
 
   /**
    * Shuts `task` down and, if its policy allows, creates a replacement at READY with a delayed start (ORCH-51). Does
-   * nothing while the task's own start is pending: its release triggers the orchestrator again (ORCH-58).
+   * nothing while `task` still waits for its own delayed start; the orchestrator sees it again when that delay ends
+   * (ORCH-58).
    */
   restart(tx: Transaction, service: StoredService, task: StoredTask): void {
     if (this.#starts.has(task.ID) || !isLiveInJob(task)) return;
@@ -54,8 +55,8 @@ export class RestartSupervisor {
   }
 
   /**
-   * Releases a waiting task after `delay`, and after `oldTask`, if given, stopped or lost its node (ORCH-56). Calls
-   * `whenOver` after the release or its cancellation.
+   * Starts a waiting task once `delay` has passed and `oldTask`, if given, has stopped or lost its node (ORCH-56).
+   * Calls `whenOver` after the start or its cancellation.
    */
   delayStart(taskID: string, delay: Micros, oldTask?: StoredTask, whenOver?: () => void): void {
     const { store } = this.#context;

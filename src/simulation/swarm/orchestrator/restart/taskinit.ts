@@ -45,7 +45,7 @@ export function checkTasks(
 }
 
 /**
- * Rebuilds the restart history: in each instance, all but the oldest task of the newest spec version count as restarts
+ * Rebuilds the restart history. Of a slot's tasks with the newest spec version, all but the oldest count as restarts
  * (ORCH-59).
  */
 function rebuildHistory(restarts: RestartSupervisor, tasks: readonly StoredTask[], byNode: boolean): void {
@@ -62,7 +62,10 @@ function rebuildHistory(restarts: RestartSupervisor, tasks: readonly StoredTask[
   }
 }
 
-/** Drops a task's node, because replicated instances are identified by slot alone, even slot 0 of jobs. */
+/**
+ * Returns a task without its node ID, so that its restarts are counted by slot alone, even in slot 0 of a replicated
+ * job.
+ */
 function withoutNode(task: StoredTask): StoredTask {
   const { NodeID, ...rest } = task;
   return rest;

@@ -38,8 +38,8 @@ export class TaskReaper implements ControlLoop {
   /** The slots whose history must be checked: those with a new task, and deferred slots that changed. */
   readonly #dirty = new Map<string, SlotMark>();
   /**
-   * Slots that stay marked because several tasks may still run in them. Each is rechecked only when one of its tasks
-   * changes, so no change costs a scan of all.
+   * The slots whose history check is deferred because several tasks may still run in them. Each is rechecked only when
+   * one of its tasks changes, which avoids scanning them all.
    */
   readonly #deferred = new Map<string, SlotMark>();
   readonly #cleanup = new Set<string>();

@@ -129,8 +129,8 @@ export class SlotUpdate {
 
   #check(): void {
     if (!this.#released || !this.#cameUp) return;
-    // Monitoring starts only now, so a task that was rejected while the old one was stopping counts as failed
-    // (ORCH-90).
+    // Monitoring of the new task starts only now, so it counts as failed even if it was rejected while the old task was
+    // stopping (ORCH-90).
     this.#tools.failures.cameUp(this.taskID!, this.#tools.context.sim.now);
     this.#finish();
   }

@@ -37,7 +37,8 @@ export class Updater {
   #monitorTimer: Timer | undefined;
   readonly #delays = new Set<Timer>();
   /**
-   * The slot updates in progress, by the ID of the task that each created. `#active` also has those that keep a task.
+   * The slot updates in progress, by the ID of the task that each created. Those that keep an existing task are only in
+   * `#active`.
    */
   readonly #byTask = new Map<string, SlotUpdate>();
   readonly #active = new Set<SlotUpdate>();
