@@ -1,6 +1,6 @@
-// Bundles everything that runs outside the tests.
+// Builds all bundles: the program, the extension, its webviews and the extension host's tests.
 //   node build.mjs [--production] [--watch] [--quiet] [--program]
-// --program makes the `swarmscope` program alone, and leaves what else was built as it is.
+// --program builds only the `swarmscope` program, and leaves the other build output unchanged.
 import fs from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
@@ -27,26 +27,27 @@ const common = {
   sourcemap: !options.production,
   metafile: true,
   logLevel: 'warning',
-  // Names at the top of a file stay as they are, so that stack traces can be read. `shorten` takes care of the others.
+  // Identifiers aren't minified here, so that stack traces show top-level names. The `shorten` plugin minifies the
+  // rest.
   minifyWhitespace: options.production,
   minifySyntax: options.production,
-  // What is a constant of the build, so that development-only code disappears from the package.
+  // Build-time constants. NODE_ENV lets esbuild drop development-only code from the package.
   define: {
     'process.env.NODE_ENV': JSON.stringify(options.production ? 'production' : 'development'),
     SWARMSCOPE_BEHAVIOUR: JSON.stringify(await behaviourMark()),
   },
 };
-/** The shell library is a file of its own. */
+/** The shell library is shipped as a separate file, so bundles treat these imports as external. */
 const shellLibrary = ['./just-bash.js', '*/swarmscope/just-bash.cjs'];
 const node = { ...common, platform: 'node', format: 'cjs', target: 'node20' };
 
-/** Path of every `webview/main.ts`, by the name of the folder that contains `webview`. */
+/** Returns the entry point (`main.ts`) of each webview, by the webview's name. */
 function webviewEntries() {
   const entries = {};
   for (const file of fs.readdirSync('src', { recursive: true })) {
     const parts = file.split(path.sep);
     if (parts.at(-1) !== 'main.ts' || !parts.includes('webview')) continue;
-    // panel/dns/webview/main.ts -> dns; panel/webview/dns/main.ts -> dns; webview/main.ts -> webview
+    // Derives the name: panel/dns/webview/main.ts -> dns; panel/webview/dns/main.ts -> dns; webview/main.ts -> webview
     const folders = parts.slice(0, -1);
     const name = folders.at(-1) === 'webview' ? (folders.at(-2) ?? 'webview') : folders.at(-1);
     if (entries[name]) throw new Error(`two webviews are called ${name}: ${entries[name]} and src/${file}`);
@@ -60,18 +61,18 @@ function hostTests() {
   return fs.readdirSync('test/host').flatMap((name) => (name.endsWith('.ts') ? [path.join('test/host', name)] : []));
 }
 
-/** The files of the program behind its first one, each with the commands that src/program/main.ts loads from it. */
+/** The program's lazily loaded bundles. src/program/main.ts loads its commands from them. */
 const parts = ['check', 'lab', 'serve', 'sh', 'simulations', 'swarms'];
 
-/** The `swarmscope` program. */
+/** Returns the esbuild options for the bundles of the `swarmscope` program. */
 const program = () => [
   {
     ...node,
     entryPoints: { swarmscope: 'src/program/main.ts' },
     outdir: 'dist',
-    // Old versions of Node must understand it, to say which one is needed.
+    // Old versions of Node must be able to run the entry file, so that it can print the required version.
     target: 'node10',
-    // Node ignores a first line that starts with #!, and a POSIX shell needs it to start the program by name.
+    // The #! line lets a POSIX shell start the program by name. Node ignores that line.
     banner: { js: '#!/usr/bin/env node' },
     plugins: [partsLater(), report(true)],
   },
@@ -81,7 +82,7 @@ const program = () => [
   }),
 ];
 
-/** The bundles to make; a bundle without entry points is left out. */
+/** Returns the esbuild options of all bundles, except those without entry points. */
 function bundles() {
   if (options.program) return program();
   const all = [
@@ -90,7 +91,7 @@ function bundles() {
       'dist',
       {
         extension: 'src/extension/extension.ts',
-        // The editor also tries things in a thread, with the same program.
+        // The extension uses the same worker script for simulations and for trial deployments.
         'simulation-worker': 'src/extension/thread/trial-worker.ts',
         ...bothVariants.entryPoints,
       },
@@ -122,8 +123,8 @@ function bundles() {
 }
 
 /**
- * Files for Node that share what several of them need, and load with `import()` what they need later. The bundler shares only
- * between ECMAScript modules, and an editor loads only CommonJS: a second step makes that of them.
+ * Returns the esbuild options for Node bundles that share common code and load other code lazily with `import()`.
+ * esbuild splits code only for ES modules, but the editor loads only CommonJS, so a second step converts the output.
  */
 function sharing(outdir, entryPoints, plugins = []) {
   const modules = path.posix.join('out/modules', outdir);
@@ -145,7 +146,7 @@ function sharing(outdir, entryPoints, plugins = []) {
           bundle: false,
           entryPoints: Object.keys(metafile.outputs).filter((file) => file.endsWith('.js')),
           outdir,
-          // A script that comes out of V8's cache has `require` alone.
+          // Converts `import()` to `require`, because a script loaded from V8's code cache can't use `import()`.
           supported: { 'dynamic-import': false },
           plugins: [plainExports, shorten, report()],
         });
@@ -161,13 +162,13 @@ function sharing(outdir, entryPoints, plugins = []) {
     entryPoints,
     outdir: modules,
     external: ['vscode', ...shellLibrary],
-    // Its form for Node loads threads at each start, for functions that we don't use.
+    // Uses fflate's browser build. Its Node build loads worker threads at startup, for functions that we don't use.
     alias: { fflate: 'fflate/browser' },
     plugins: [...plugins, commonJs, report()],
   };
 }
 
-/** Writes `extension-web.js` once the extension's files are known. */
+/** A plugin that writes `extension-web.js` once the extension's files are known. */
 const loaderForBrowsers = {
   name: 'web-loader',
   setup(build) {
@@ -180,7 +181,10 @@ const loaderForBrowsers = {
 };
 let loaderFiles = [];
 
-/** Exports values in place of the bundler's getters, two of which would stand before each call into another file. No export changes later. */
+/**
+ * A plugin that exports plain values instead of esbuild's getters, which would add two getter calls to each call into
+ * another file. This is safe because no export is reassigned.
+ */
 const plainExports = {
   name: 'plain-exports',
   setup(build) {
@@ -191,7 +195,10 @@ const plainExports = {
   },
 };
 
-/** Shortens the names within functions and classes. A script without a module's format keeps those at its top. */
+/**
+ * A plugin that minifies the names inside functions and classes. esbuild keeps top-level names, as no module format is
+ * set.
+ */
 const shorten = {
   name: 'shorten',
   setup(build) {
@@ -199,14 +206,15 @@ const shorten = {
     build.onEnd(async ({ metafile }) => {
       for (const [file, output] of Object.entries(metafile?.outputs ?? {})) {
         const { code } = await esbuild.transform(fs.readFileSync(file), { minify: true, target: node.target });
-        // `loadPart` reads ASCII, and the bundler escapes other letters everywhere but in regular expressions.
+        // `loadPart` reads files as ASCII. esbuild escapes non-ASCII characters everywhere except in regular
+        // expressions.
         const letters = file.startsWith('dist/program/') && /.{0,30}\P{ASCII}+/u.exec(code);
         if (letters)
           throw new Error(`${file} has letters outside of ASCII: write them as \\u escapes in ${letters[0]}`);
         fs.writeFileSync(file, code);
         output.bytes = code.length;
         if (file !== 'dist/program/sh.js') continue;
-        // The shell is packed as its library is: `loadPart` unpacks both.
+        // The shell's bundle is gzipped, like the shell library. `loadPart` unpacks both.
         fs.writeFileSync(`${file}.gz`, gzipSync(code, { level: 9 }));
         fs.rmSync(file);
       }
@@ -214,12 +222,12 @@ const shorten = {
   },
 };
 
-/** Files that start at once, since they have no simulation in them; `simulated` would bring it. */
+/** The bundles that must start quickly. The build fails if they import the simulation (the module `simulated`). */
 const light = ['check', 'swarms', 'extension'];
 const simulated = 'src/simulation/daemon/daemon.ts';
 const guests = 'src/imitations/guests/install.ts';
 
-/** Whether a written file has a module in it, or loads one that has it. */
+/** Returns true if an output file contains a module, directly or through its static imports. */
 function loads({ outputs }, file, module, seen = new Set()) {
   const { inputs, imports } = outputs[file];
   const loaded = imports
@@ -231,7 +239,7 @@ function loads({ outputs }, file, module, seen = new Set()) {
   );
 }
 
-/** Makes each `import('./part')` of the program load the part's own file. */
+/** Returns a plugin that makes each `import('./part')` in the program load that part's separate bundle. */
 function partsLater() {
   return {
     name: 'parts-later',
@@ -247,10 +255,10 @@ function partsLater() {
   };
 }
 
-/** How many bundles are being made; the watch task of the editor waits for the lines that tell of it. */
+/** The number of builds in progress. VS Code's watch task waits for the lines "build started" and "build finished". */
 let running = 0;
 
-/** Prints the size of what was written, and makes programs executable. */
+/** Returns a plugin that prints the size of each output file, and optionally makes the file executable. */
 function report(executable = false) {
   return {
     name: 'report',
@@ -273,7 +281,7 @@ function report(executable = false) {
   };
 }
 
-/** Writes the shell library and the simulation of an earlier release beside the programs, which load them when they need them. */
+/** Writes the shell library and the first release's simulation beside the bundles, which load them on demand. */
 async function writeBeside(...folders) {
   let metafile;
   for (const folder of folders) {
@@ -294,7 +302,7 @@ if (options.watch) {
   if (!options.program) fs.rmSync('out/host', { recursive: true, force: true });
   const library = await writeBeside(...folders);
   const builds = await Promise.allSettled(contexts.map((context) => context.rebuild()));
-  if (builds.some(({ status }) => status === 'rejected')) process.exitCode = 1; // esbuild has printed what is wrong
+  if (builds.some(({ status }) => status === 'rejected')) process.exitCode = 1; // esbuild printed the errors
   const made = builds.flatMap(({ value }) => (value ? [value.metafile] : []));
   const shipped = made.filter(({ outputs }) => Object.keys(outputs).every((file) => !file.startsWith('out/host')));
   fs.writeFileSync('dist/ThirdPartyNotices.txt', notices([...shipped, ...loaderFiles, library], root));

@@ -75,7 +75,7 @@ socket.on('message', (message, from) => {
 });
 socket.bind(0, '127.0.0.1', () => console.log(socket.address().port));`;
 
-/** The echo server without Node's lookup of each reply address, which Swarmscope's server skips too. */
+/** A variant of the echo server that skips Node's address lookup for each reply, as Swarmscope's server does. */
 const quickEcho = echo.replace("('udp4')", "({ type: 'udp4', lookup: (name, _, found) => found(null, name, 4) })");
 
 const dns2 = (folder: string) => `

@@ -67,7 +67,7 @@ function largePlan(): Result {
 }
 
 /**
- * Times `doctor` on a snapshot of 40 stacks, because a served swarm would add its own time. The goal is that of
+ * Times `doctor` on a snapshot file of 40 stacks, which excludes a server's response time. The goal is the same as for
  * `largePlan`.
  */
 async function largeDoctor(): Promise<Result> {

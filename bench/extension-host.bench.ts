@@ -247,7 +247,8 @@ async function open(client: EngineClient, meter: Meter): Promise<void> {
     faces.close();
   }
   meter.times('trees of a new model', 100, trees!);
-  // Processor time includes the simulation's thread, but is more reliable than wall time on a busy machine.
+  // Processor time also counts the simulation's thread, but is reported because wall time is unreliable on a busy
+  // machine.
   meter.times('trees of a new model: processor time of all threads', 100, work!);
   meter.times('all tasks known', 1_000, tasks!);
   meter.times('whole picture handed out', 1_000, pictures!);
@@ -288,7 +289,7 @@ export default async function extensionHost(): Promise<Result[]> {
   await known(faces);
   await meter.watch('10,000 more tasks', async () => {
     await scale(client, 10_000);
-    // Some of the short-lived tasks are always between two runs.
+    // The expected count is lower, because some of the short-lived tasks are always waiting for their restart.
     await settled(faces, size.tasks + 10_000 - restless.tasks / 2);
   });
   await meter.watch('10,000 fewer tasks', async () => {

@@ -44,8 +44,8 @@ function declaredDead(nodes: number): Result {
     while (!dead() && bed.sim.now - start < 300 * second) bed.sim.runFor(second / 10);
     return (bed.sim.now - start) / second;
   });
-  // The first probe comes after one period on average, and fails in another. In a large cluster, two more nodes
-  // confirm.
+  // On average, the failed node is probed after one period, and the probe times out after a second period. In a large
+  // cluster, two more nodes then confirm the suspicion.
   const expected = 1 + 1 + suspicionTimeout(nodes, Math.min(2, nodes - 2)) / second;
   return {
     name: `gossip: ${nodes} nodes, until a dead one is known`,
@@ -133,7 +133,7 @@ function histories(): Result {
 export const benchmarks = [
   firstDetection,
   ...sizes.map((nodes) => () => declaredDead(nodes)),
-  // Skips five nodes, where one round reaches all four peers: the formula only holds for large clusters.
+  // Skips the five-node cluster, where one round reaches all four peers. The formula only holds for large clusters.
   ...sizes.slice(1).map((nodes) => () => spread(nodes)),
   histories,
 ];

@@ -1,6 +1,6 @@
 /**
- * One line of a benchmark's report. `anchor` names the reference for comparison; `ratio` defaults to `value /
- * anchorValue`.
+ * One line of a benchmark's report. `anchor` names the baseline that `value` is compared with; `ratio` defaults to
+ * `value / anchorValue`.
  */
 export interface Result {
   readonly name: string;

@@ -146,11 +146,11 @@ function weigh(make: () => Built): number {
 }
 
 /**
- * Measures the memory per task in the store and the scheduler, and the part that only explanations need: the undo steps
- * that restore the nodes' state at the time of a decision.
+ * Measures the memory per task in the store and the scheduler, and the share of it that serves to explain scheduling
+ * decisions: the undo steps that restore the nodes' state at each decision.
  */
 function memory(tasks: number): Result[] {
-  weigh(() => build(1_000, tasks, false)); // Warms up, as compiled code stays in memory.
+  weigh(() => build(1_000, tasks, false)); // Runs once before measuring, so that the memory of compiled code isn't counted.
   const empty = weigh(() => build(1_000, 0, false));
   const all = weigh(() => build(1_000, tasks, false)) - empty;
   const unexplained = weigh(() => build(1_000, tasks, false, 2)) - empty;

@@ -41,7 +41,7 @@ export default function bench(): Result[] {
     checkStacks([{ stack }]);
     return performance.now() - began;
   });
-  // The fastest run counts, because the first runs warm up and other programs may load the machine.
+  // The fastest run is reported, because the first runs only warm up and other programs may load the machine.
   const value = Math.min(...times);
   const name = `check a stack file of ${text.split('\n').length - 1} lines`;
   return [{ name, value, unit: 'ms', anchor: 'the aim while typing', anchorValue: 50, ratio: value / 50 }];

@@ -91,7 +91,7 @@ async function lookingBack(): Promise<Result[]> {
   }
   const { now } = bed.live.cluster.sim;
   const lines = bed.live.journal;
-  // Reloads the journal, so that the history is unread, as after a start.
+  // Reloads the journal, so that the timeline must read the whole history again, as after a restart.
   await bed.live.load(lines);
   const first = await timed(() => bed.live.past.service('web-0'));
   const { past } = bed.live;
@@ -105,7 +105,8 @@ async function lookingBack(): Promise<Result[]> {
     last = process.cpuUsage();
   }, 1);
   /**
-   * Measures the wall milliseconds to get a past moment's recorded lists, and to get its full state with a DNS answer.
+   * Measures how long it takes to list the objects at a past moment, and to answer a DNS query there, in wall
+   * milliseconds.
    */
   const look = async (moment: number) => {
     const at = { [momentHeader]: new Date(moment / 1_000).toISOString() };
@@ -208,7 +209,7 @@ async function largeCluster(): Promise<Result[]> {
   };
   const first = await timed(() => bed.ask('GET', '/lab/timeline?parts=500'));
   const glances = [];
-  // Most events happen in the first seconds.
+  // Most of the sampled moments are in the first seconds, when most events happen.
   for (const moment of [1_000, 2_500, 3_000, 4_000, 30_000, 70_000])
     glances.push(await timed(() => lists({ ...at(moment), [glanceHeader]: '1' })));
   const known = heap();

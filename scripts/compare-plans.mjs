@@ -1,4 +1,4 @@
-// Draws changes of a service, plans each, deploys it to a real swarm, and compares the two.
+// Generates random service changes, and compares each change's `swarmscope plan` with its deployment to a real swarm.
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
@@ -47,7 +47,7 @@ const nodes = JSON.parse(await docker('node', 'inspect', ...words(await docker('
 const hostnames = nodes.map(({ Description }) => Description.Hostname).sort();
 const { MemoryBytes, NanoCPUs } = nodes[0].Description.Resources;
 
-/** A service that runs, and a change of it. */
+/** Generates a working service and a change to it, determined by the seed and `number`. */
 function draw(number) {
   let drawn = 0;
   const pick = (...choices) =>
@@ -57,7 +57,7 @@ function draw(number) {
   const placement = pick('free', 'pinned', 'one per node', 'not one node', 'global');
   const resources = pick('none', 'none', 'limits', 'small', 'memory', 'cpus');
   const node = pick(...hostnames);
-  // A node has room for one task with much memory, or for two with many CPUs.
+  // A node has room for one task with the large memory reservation, or for two with the large CPU reservation.
   const perNode =
     ports === 'host' || placement === 'one per node' || resources === 'memory' ? 1 : resources === 'cpus' ? 2 : 3;
   const room = perNode * ({ pinned: 1, 'not one node': nodes.length - 1 }[placement] ?? nodes.length);
@@ -118,7 +118,7 @@ const runs = ({ Status }) => Status.State === 'running';
 const isWanted = ({ DesiredState }) => DesiredState === 'running' || DesiredState === 'ready';
 const hasFailed = ({ Status }) => /failed|rejected|complete/.test(Status.State);
 
-/** Watches a service until it rests, stands still or keeps failing. */
+/** Polls a service until it has converged, is stuck, or keeps failing. */
 async function watch(name) {
   const deadline = Date.now() + 240_000;
   let last = { since: 0 };
@@ -126,10 +126,11 @@ async function watch(name) {
     if (isInterrupted) throw new Error('interrupted');
     await sleep(2_500);
     const ids = words(await docker('service', 'ps', '-q', name));
-    // A task may be gone by now.
+    // Errors are ignored, because a task may have been removed since it was listed.
     const tasks = JSON.parse((await tryDocker('inspect', '--type', 'task', ...ids)).out || '[]');
     const [{ UpdateStatus, Spec, PreviousSpec }] = JSON.parse(await docker('service', 'inspect', name));
-    // The engine sometimes marks a rollback as completed. Only a rollback leaves a status without a previous spec.
+    // The engine sometimes reports a rollback as `completed`. Only a rollback leaves an update status but no previous
+    // spec.
     const update = UpdateStatus?.State === 'completed' && !PreviousSpec ? 'rollback_completed' : UpdateStatus?.State;
     const state = [update, ...tasks.map(({ ID, Status }) => ID + Status.State).sort()].join();
     if (state !== last.state) last = { state, since: Date.now() };
@@ -147,7 +148,7 @@ async function watch(name) {
   throw new Error(`${name} came to no end`);
 }
 
-/** The fewest tasks that ran at any time of a sound update, by the engine's own times. */
+/** Returns the lowest number of running tasks during a successful update, based on the engine's timestamps. */
 function lowestOf(old, tasks) {
   const steps = tasks
     .filter((task) => old.has(task.ID) !== runs(task))
@@ -164,7 +165,8 @@ function lowestOf(old, tasks) {
 async function compare({ number, before, after }) {
   const stack = `compare-${given.seed}-${number}`;
   const file = path.join(folder, `${number}.yml`);
-  // A node may keep the network of a removed stack for a while, and refuses another one in its range.
+  // Each stack gets its own subnet, because a node may keep a removed stack's network for a while and refuse an
+  // overlap.
   const networks = { default: { ipam: { config: [{ subnet: `10.213.${number % 256}.0/24` }] } } };
   const write = (web) => fs.writeFileSync(file, JSON.stringify({ services: { web }, networks }, null, 2));
   const deploy = () => docker('stack', 'deploy', '--detach', '-c', file, stack).then(() => watch(`${stack}_web`));
@@ -216,7 +218,7 @@ const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'compare-plans-'));
 const numbers = given.only
   ? given.only.split(',').map(Number)
   : Array.from({ length: Number(given.count) }, (_, at) => at + 1);
-// Changes that fill the nodes take turns, so they begin first.
+// Changes that reserve most of the nodes' memory or CPUs can't run in parallel, so they start first.
 const waiting = numbers.map(draw).sort((a, b) => !a.needs - !b.needs);
 const taken = new Set();
 const results = [];

@@ -1,24 +1,27 @@
-// Small things that several scripts share.
+// Helpers that several scripts share.
 import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 
 export const root = path.resolve(import.meta.dirname, '..');
 
-/** The script behind a program that npm installed, for Node to run. Windows starts npm's `.cmd` files only through a shell. */
+/**
+ * Returns the path of an npm package's program, to run with Node. Windows can start npm's `.cmd` wrappers only in a
+ * shell.
+ */
 export function bin(packageName, name = packageName) {
   const folder = path.join(root, 'node_modules', packageName);
   return path.join(folder, JSON.parse(fs.readFileSync(path.join(folder, 'package.json'), 'utf8')).bin[name]);
 }
 
-/** Runs npm itself, without its `.cmd` file. */
+/** Runs npm, bypassing its `.cmd` wrapper on Windows. */
 export function npm(args, options) {
   const beside = path.join(process.execPath, '../node_modules/npm/bin/npm-cli.js');
   const script = process.env.npm_execpath ?? (process.platform === 'win32' ? beside : undefined);
   return script ? node([script, ...args], options) : run('npm', args, options);
 }
 
-/** Every file under a folder of the project whose path satisfies `accept`, sorted; paths are relative to the project. */
+/** Returns the sorted paths below a project folder that pass `accept`. The paths are relative to the project. */
 export function files(folder, accept = () => true) {
   const top = path.join(root, folder);
   if (!fs.existsSync(top)) return [];
@@ -30,8 +33,8 @@ export function files(folder, accept = () => true) {
 }
 
 /**
- * Runs a program in the project's folder or another, with its output shown as it comes.
- * Gives its exit code (128 + n when a signal ended it) and, with `capture`, what it printed on standard output.
+ * Runs a program, by default in the project's folder, and shows its output live. Resolves to the exit code (129 after a
+ * signal) and, with `capture`, the program's stdout.
  */
 export function run(command, args = [], { cwd = root, env = {}, capture = false, quiet = false, signal } = {}) {
   return new Promise((resolve, reject) => {
@@ -56,7 +59,7 @@ export function run(command, args = [], { cwd = root, env = {}, capture = false,
 
 export const node = (args, options) => run(process.execPath, args, options);
 
-/** The last `N passed, M failed` in a program's output, or nothing. */
+/** Parses the last `N passed, M failed` in a program's output. Returns undefined if there is none. */
 export function counts(output) {
   const found = [...output.matchAll(/(\d+) passed, (\d+) failed/g)].at(-1);
   return found ? { passed: Number(found[1]), failed: Number(found[2]) } : undefined;

@@ -1,6 +1,7 @@
-// Records the README's moving picture in the real workbench: create a service, scale it, ask the DNS, watch the answer change.
+// Records the README's animation in the real workbench: it creates a service, scales it, queries DNS, and shows how the
+// answer changes.
 //   npm run package && node scripts/readme-picture.mjs            -> docs/discovery.gif, docs/discovery.txt
-// It needs ImageMagick. The text has the last answer, for pages that can't show the picture.
+// Needs ImageMagick. The text file has the last DNS answer, for pages that can't show the animation.
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -10,7 +11,7 @@ import { Workbench } from '../test/ui/workbench.mjs';
 import { root } from './lib.mjs';
 
 const target = path.join(root, 'docs/discovery');
-/** The frames with their times, as arguments of ImageMagick. */
+/** The ImageMagick arguments for each frame: its duration and its file. */
 const frames = [];
 
 async function record(workbench) {
@@ -77,6 +78,6 @@ try {
 } finally {
   await workbench.close();
 }
-// With one table of colours for all frames, each frame stores only what has changed.
+// All frames share one colour table, so that each frame needs to store only the pixels that changed.
 execFileSync('convert', [...frames.flat(), '+dither', '+remap', '-layers', 'Optimize', '-loop', '0', `${target}.gif`]);
 console.log(`docs/discovery.gif: ${frames.length} frames, ${Math.round(fs.statSync(`${target}.gif`).size / 1e3)} KB`);

@@ -1,5 +1,6 @@
-// Loaded before the first scripts of a checkout (`node -r ./scripts/ready.cjs`): names what they would fail for without a word.
-// Written so that the oldest Node understands it.
+// Preloaded by the npm scripts (`node -r ./scripts/ready.cjs`) to report a Node version that is too old, or missing
+// packages. The scripts would otherwise fail without a clear message. Uses only syntax that very old Node versions
+// understand.
 // biome-ignore lint/style/useNodejsImportProtocol: Node 12 doesn't know it
 const fs = require('fs');
 // biome-ignore lint/style/useNodejsImportProtocol: Node 12 doesn't know it
@@ -18,7 +19,7 @@ function end(sentence) {
 if (ownMajor < major || (ownMajor === major && ownMinor < minor)) {
   end(`Node ${process.version} is too old. Install Node ${major}.${minor} or newer, then run this again.`);
 }
-// `prepare` and `prepack` work without them.
+// `prepare` and `prepack` work without installed packages.
 const isInstalled = fs.existsSync(path.join(__dirname, '../node_modules/esbuild'));
 if (!/^prepa/.test(process.env.npm_lifecycle_event) && !isInstalled) {
   end('The packages of this checkout are missing. Run "npm ci", then run this again.');

@@ -1,9 +1,9 @@
-// Replays recordings of real engines against `swarmscope serve`, and says which steps are answered otherwise.
+// Replays recordings of real engines against `swarmscope serve`, and reports the steps whose responses differ.
 //   SWARMSCOPE_ORACLE=<folder> node scripts/replay.mjs [--engine 28] [--show] [scenario...]
-// The folder holds `record.mjs` (the client) and the recordings: `goldens/` of engine 20.10, `goldens28/` and `goldens29/` of the
-// others. They are not part of this repository.
-// Without the variable there is nothing to do: recordings.test.ts holds the project's own recordings in any case.
-// Needs the docker CLI on the PATH. Steps that docs/differences.md does not explain have failed; those that it explains count for nothing.
+// The folder isn't part of this repository. It holds the client `record.mjs` and the recordings: `goldens/` for engine
+// 20.10, and `goldens28/` and `goldens29/` for the newer engines. Without the variable, this script does nothing;
+// recordings.test.ts checks the project's own recordings either way.
+// Needs the docker CLI on the PATH. A differing step counts as failed, unless docs/differences.md explains it.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -40,9 +40,12 @@ await esbuild.build({
   outfile: program,
 });
 
-/** The steps that the page on differences explains: a cell names them as `02-networks 31; 20-service-create 59, 61`. */
+/**
+ * Returns the steps that docs/differences.md explains. Its table cells list them as `02-networks 31; 20-service-create
+ * 59, 61`.
+ */
 function explainedSteps() {
-  // Each engine has a part of the page.
+  // Each engine version has its own section in that document.
   const page = fs
     .readFileSync(path.join(root, 'docs/differences.md'), 'utf8')
     .split(/^## /m)
@@ -75,7 +78,7 @@ try {
     if (positionals.length > 0 && !positionals.some((one) => scenario.startsWith(one))) continue;
     const recording = JSON.parse(fs.readFileSync(path.join(recordings, file), 'utf8'));
     spawnSync('sh', ['-c', `${lab} reset ${recording.start}`], { stdio: ['ignore', 'ignore', 'inherit'] });
-    // Recordings begin when docker_gwbridge is there, but for most of the older engine.
+    // Waits for docker_gwbridge, which existed at the start of all recordings except most of those of engine 20.10.
     if (!isOld || scenario === '43-system') await new Promise((resolve) => setTimeout(resolve, 1_500));
     const steps = recording.steps.map(recordedStep);
     const asked = steps.map(({ got: _, ...step }) => step);

@@ -4,9 +4,9 @@ import { root } from '../lib.mjs';
 import { justBashSource } from './just-bash.mjs';
 
 /**
- * Names how the simulation behaves: a digest of the code of the core and its guests, without comments, spaces and names, and of the shell library, whose
- * commands run in containers. Stored swarms have it in their head,
- * and are played again only by the same code.
+ * Returns a hash that identifies the simulation's behaviour. It covers the minified code of the simulation and its
+ * imitated programs, and the shell library, whose commands run in containers. A stored swarm has the hash in its
+ * header, and is replayed only by code with the same hash.
  */
 export async function behaviourMark() {
   const { outputFiles } = await esbuild.build({
@@ -22,8 +22,8 @@ export async function behaviourMark() {
     format: 'esm',
     platform: 'neutral',
     mainFields: ['module', 'main'],
-    // A package called buffer may be installed or not, and makes no difference: Node has its own. bcryptjs names Node's crypto, and needs
-    // it for salts that nobody gave alone.
+    // `buffer` is external so that the hash is the same whether or not that npm package is installed; Node has its own.
+    // bcryptjs imports Node's `crypto`, but needs it only when the caller passes no salt.
     external: ['*/just-bash.js', '*/just-bash.cjs', 'buffer', 'crypto'],
     logLevel: 'warning',
   });

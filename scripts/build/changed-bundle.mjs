@@ -1,10 +1,10 @@
-// Bundles of libraries that run inside the simulation, with changes of ours to their text.
+// Helpers for bundling and patching the libraries that run inside the simulation.
 import path from 'node:path';
 import esbuild from 'esbuild';
 
 export const root = path.resolve(import.meta.dirname, '../..');
 
-/** A text with all changes. Throws where one has no place any more. */
+/** Applies `[pattern, replacement]` patches to a library's source. Throws if a patch no longer matches. */
 export const changed = (name, text, changes) =>
   changes.reduce((before, [from, to]) => {
     const after = before.replace(from, to);
@@ -12,7 +12,7 @@ export const changed = (name, text, changes) =>
     return after;
   }, text);
 
-/** The text of a CommonJS module, and the bundler's account of its parts. */
+/** Bundles source code into a CommonJS module. Returns the module's text and esbuild's metafile. */
 export async function bundled(contents, options) {
   const { outputFiles, metafile } = await esbuild.build({
     stdin: { contents, resolveDir: root },
@@ -26,6 +26,6 @@ export async function bundled(contents, options) {
     logLevel: 'warning',
     ...options,
   });
-  // All such outputs have one name, and would replace each other in a common list.
+  // esbuild names all these outputs alike, so each is keyed by its source to keep them apart in a merged metafile.
   return { text: outputFiles[0].text, metafile: { outputs: { [contents]: Object.values(metafile.outputs)[0] } } };
 }

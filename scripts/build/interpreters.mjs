@@ -1,6 +1,6 @@
-// Prepares interpreters of Python (MicroPython) and JavaScript (QuickJS) for the simulation: they are made at once instead of by a
-// promise, see nothing of the machine, and reach only what a function of ours gives them. The folders of `src/imitations/guests/languages` have the
-// modules that they lack.
+// Builds the simulation's interpreters for Python (MicroPython) and JavaScript (QuickJS). They are patched to start
+// synchronously, and to reach the host only through the functions that we pass them. The modules that they lack are in
+// `src/imitations/guests/languages`.
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -12,12 +12,15 @@ const read = (file, form = 'utf8') => fs.readFileSync(path.join(root, 'node_modu
 const microPython = '@micropython/micropython-webassembly-pyscript';
 const quickJS = '@jitl/quickjs-wasmfile-release-sync/dist';
 
-/** WebAssembly as a string literal, for `compiledOnce`. It compresses a fifth better than base64: the frequent small bytes need no escapes. */
+/**
+ * Encodes WebAssembly as a string literal for `compiledOnce`. The result compresses a fifth better than base64. The
+ * offset lets the frequent small bytes do without escapes.
+ */
 const literal = (bytes) => JSON.stringify(bytes.map((byte) => byte + 35).toString('latin1'));
 
 const changedFile = (file, changes) => changed(file, read(file), changes);
 
-/** The modules in a folder of the languages, by their files behind a prefix. */
+/** Returns the source of each module in a folder below `languages`, keyed by `prefix` and the file's relative path. */
 function modulesIn(below, prefix = '') {
   const folder = `src/imitations/guests/languages/${below}`;
   const names = fs.readdirSync(path.join(root, folder), { recursive: true });
@@ -27,11 +30,11 @@ function modulesIn(below, prefix = '') {
   );
 }
 
-/** Returns a language's modules by their file names. Programs see its three folders as one. */
+/** Returns a language's modules by file name, merged from its three module folders. */
 const libraryOf = (language) =>
   Object.assign({}, ...['internal', 'standard', 'packages'].map((kind) => modulesIn(`${language}/modules/${kind}`)));
 
-/** Packages of npm that programs of the simulation may use as they are. */
+/** The npm packages that programs in simulated containers can use unmodified. */
 const packages = [
   'async',
   'cookie-parser',
@@ -44,10 +47,10 @@ const packages = [
   'prom-client',
 ];
 
-/** The texts of these packages by their files, and the bundler's accounts of what is in them. */
+/** Bundles each of `packages`. Returns the bundles by file name, and the outputs of their metafiles. */
 async function npmPackages() {
   const made = packages.map(async (name) => {
-    // Their other forms look at the engine's own stack, and change how modules are loaded.
+    // The default builds of these packages inspect the JavaScript engine's stack, or hook into module loading.
     const alias = { depd: 'depd/lib/browser/index.js', handlebars: 'handlebars/dist/handlebars.min.js' };
     const options = { platform: 'node', alias };
     return [name, await bundled(`module.exports = require('${name}');`, options)];
@@ -59,7 +62,7 @@ async function npmPackages() {
   };
 }
 
-/** Changes with each change of the modules, and of what is made of them here. */
+/** Returns a hash of the languages' modules and of the scripts that build the interpreters. */
 export const interpretersMark = () =>
   createHash('sha256')
     .update(
@@ -91,7 +94,7 @@ const inPython = [
   [/globalThis\.Module=Module/, 'setModule(Module)'],
   [/if\(globalThis\.loadMicroPython=loadMicroPython,.*?\}\}\}\(\)\}(?=class PyProxy)/s, ''],
   [/globalThis\.(proxy_js_\w+|pyProxyFinalizationRegistry)/g, '$1'],
-  // Programs in Python see no objects of JavaScript but our own module, and of that only its functions.
+  // These patches hide all JavaScript objects from Python programs, except for the functions of our own module.
   [/(?<=proxy_js_ref=\[)globalThis/, 'Object.create(null)'],
   [/(?<=proxy_js_ref_map\.set\()globalThis/, 'proxy_js_ref[0]'],
   [
@@ -105,25 +108,30 @@ const inPython = [
   [/(?<=store_attr:function\([^)]*\)\{)/, `${refuse};`],
 ];
 
-/** Python's dictionaries keep the order of their keys. MicroPython can do so too, but says in `mp_map_init` that new ones don't. */
+/**
+ * Returns MicroPython's WebAssembly, patched so that dictionaries keep their insertion order, as in Python. MicroPython
+ * supports ordered maps, but `mp_map_init` creates unordered ones.
+ */
 function orderedPython() {
   const program = read(`${microPython}/micropython.wasm`, null);
-  // local.get 0; i32.const 1 (the marks of a map); i32.store; local.get 0; local.get 1; i32.store offset=8
+  // Finds: local.get 0; i32.const 1 (the map's flags); i32.store; local.get 0; local.get 1; i32.store offset=8
   const at = program.indexOf(Buffer.from('2000410136020020002001360208', 'hex'));
   if (at < 0) throw new Error('micropython.wasm has no mp_map_init as it was');
   program[at + 3] = 5;
-  // `gc_get_max_new_split` gives the size of the largest object: 512 MiB in place of 128.
+  // Raises the maximum object size, which `gc_get_max_new_split` returns, from 128 MiB to 512 MiB.
   const largest = program.indexOf(Buffer.from('080041808080c0000b', 'hex'));
   if (largest < 0) throw new Error('micropython.wasm has no gc_get_max_new_split as it was');
   program.set([0x80, 0x02], largest + 6);
   return program;
 }
 
-/** The world that it sees, and variables that are global in the original. */
+/**
+ * The parameters of MicroPython's factory: replacements for the host's globals, and MicroPython's own global variables.
+ */
 const parameters =
   'globalThis, Date, console, proxy_js_ref, proxy_js_ref_next, proxy_js_ref_map, proxy_js_map, proxy_js_existing, pyProxyFinalizationRegistry';
 
-/** Text of an object with MicroPython. */
+/** Returns the source of an object with MicroPython's factory, WebAssembly and modules. */
 const python = () =>
   `{ make: function (${parameters}) {\n` +
   'var process, require, Module, setModule = function (given) { Module = given; };\n' +
@@ -134,7 +142,7 @@ const inJavaScript = [
   [/async function QuickJSRaw\(/, 'function QuickJSRaw('],
   [/import\.meta\.url/g, '"file:///"'],
   [/=await \(async function/, '=(function'],
-  // QuickJS's own limit doesn't count the bytes in WebAssembly.
+  // Caps the growth of WebAssembly memory, because QuickJS's own memory limit doesn't count bytes in WebAssembly.
   [/if\(2147483648(?=<\w\)return!1)/, 'if(mostBytes'],
   [
     /if\((\w)\.instantiateWasm\)return.*?return (\w)\(\(await \w+\((\w)\)\)\.instance\)/s,
@@ -142,7 +150,9 @@ const inJavaScript = [
   ],
 ];
 
-/** Text of an object with QuickJS, and the bundler's account of what is in it. */
+/**
+ * Returns the source of an object with QuickJS's factory, WebAssembly and modules, and the outputs of its metafiles.
+ */
 async function javaScript() {
   const own = {
     name: 'quickjs',
@@ -169,7 +179,10 @@ async function javaScript() {
   return { source, outputs: { ...metafile.outputs, ...npm.outputs } };
 }
 
-/** Text of an object that runs Ruby, and the bundler's account of what is in it. Its parser gets no function of a system. */
+/**
+ * Returns the source of an object that runs Ruby, and the outputs of its metafile. The Ruby parser's system calls all
+ * fail.
+ */
 async function ruby() {
   const { text, metafile } = await bundled(
     "export { runRuby } from './src/imitations/guests/languages/ruby/evaluate';",
@@ -184,7 +197,7 @@ async function ruby() {
   return { source, outputs: metafile.outputs };
 }
 
-/** Text of an object with the interpreters, and what the notices need to know. */
+/** Returns the source of an object with all interpreters, and the metafile outputs for the third-party notices. */
 export async function interpreters() {
   const { source, outputs } = await javaScript();
   const translators = await bundled(
@@ -198,14 +211,15 @@ export async function interpreters() {
     {},
   );
   const sucrase = await bundled("export { transform } from 'sucrase';", {});
-  // Few programs need it, so it starts with its first use.
+  // Few programs need sucrase, so it is initialized on first use.
   const stripper = `get sucrase() { if (!stripper) { var module = {}; ${sucrase.text}; stripper = module.exports; } return stripper; }`;
   const ofPython = python();
   const ofRuby = await ruby();
   const translator = `(function () { var module = {}; ${translators.text}; return module.exports; })()`;
   const inputs = { [`node_modules/${microPython}/micropython.mjs`]: { bytesInOutput: ofPython.length } };
   return {
-    // A text is quick to load: it is read as a program when the first one is to run.
+    // The interpreters are stored as a string, which loads quickly. The string is compiled when a program first needs
+    // one.
     source: JSON.stringify(
       `var stripper; return { python: ${ofPython}, javaScript: ${source}, ruby: ${ofRuby.source}, ${stripper}, ...${translator} };`,
     ),

@@ -1,6 +1,6 @@
-// Bundles the shell library (just-bash) for the simulation. Its asynchronous functions become generators over a promise
-// that it is handed, and time, timers and chance are parameters too: so the core drives it by itself, without Node and
-// without races, and it is a file of its own that is loaded when the first script runs.
+// Bundles the shell library (just-bash) for the simulation. Its async functions become generators, and promises, time,
+// timers and randomness are passed in as parameters. The simulation can thus run the library deterministically and
+// without Node. The bundle is a separate file, which is loaded when the first script runs.
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -8,20 +8,20 @@ import { gzipSync } from 'node:zlib';
 import { bundled, changed, root } from './changed-bundle.mjs';
 import { interpreters, interpretersMark } from './interpreters.mjs';
 
-/** Where tests and bundles made without build.mjs find it. */
+/** The path of the cached shell library, for tests and for bundles that are built without build.mjs. */
 export const cached = path.join(root, 'node_modules/.cache/swarmscope/just-bash.cjs');
 
-/** Names that the library's code sees instead of the machine's, in the order of `World` in src/simulation/unix/library. */
+/** The globals that are replaced for the shell library, in the order of `World` in src/simulation/unix/library. */
 const world = ['Promise', 'setTimeout', 'clearTimeout', 'Date', 'Math', 'performance', 'globalThis'];
 
-/** Changes that make the library's commands faster, and that mend its parser and its diff. */
+/** Patches that make just-bash's commands faster, and that fix its parser and its `diff`. */
 const changes = [
-  // It reads calculations, and refuses a script for a wrong one. The shell reads their text when it computes them.
+  // just-bash rejects a script with invalid arithmetic. Keep only the text, which our shell parses when evaluating it.
   [
     /(?<=function [\w$]+\([\w$]+,([\w$]+)\)\{)(?=let [\w$]+=[\w$]+\(\1\),\{expr:[^;]*;if\([^;]*;if\([\w$]+\)return\{type:"ArithmeticExpression",originalText:)/,
     'return{type:"ArithmeticExpression",expression:{type:"ArithNumber",value:0},originalText:$1};',
   ],
-  // It refuses a script for `${a.b}`, and for a mistake between backticks. Shells tell of both when they get there.
+  // just-bash rejects a script with `${a.b}` or a syntax error in backticks. Real shells report both only at run time.
   [
     /[\w$]+\.error\(`\\\$\{\$\{([\w$]+)\.slice\(2,-1\)\}\}: bad substitution`\)(?=.{0,200}?\.parameterExpansion\([\w$]+,([\w$]+)\))/,
     '$2={type:"BadSubstitution",text:$1.slice(2,-1)}',
@@ -30,24 +30,24 @@ const changes = [
     /let ([\w$]+)=([\w$]+\(\)\.parse)\(([\w$]+)\);(?=return\{part:[\w$]+\.commandSubstitution\(\1,!0\))/,
     `let $1;try{$1=$2($3)}catch{$1=$2("eval '"+$3.replaceAll("'","'\\\\''")+"'")}`,
   ],
-  // It knows `for ((;;)) { ... }`, but not `for a in b; { ... }`.
+  // just-bash parses `for ((;;)) { ... }`, but not `for a in b; { ... }`.
   [
     /([\w$]+)\.expect\(([\w$]+)\.DO\);(let [\w$]+=\1\.parseCompoundList\(\);)\1\.expect\(\2\.DONE\);(?=[^;]*;return [\w$]+\.forNode\()/,
     '0;let braced=$1.check($2.LBRACE);$1.expect(braced?$2.LBRACE:$2.DO);$3$1.expect(braced?$2.RBRACE:$2.DONE);',
   ],
-  // It takes `]]` for a word among a command's arguments, but not `[[`.
+  // just-bash accepts `]]` as a command's argument, but not `[[`.
   [
     /(?<=else if\([\w$]+\.check\()([\w$]+)\.DBRACK_END(?=\)\)\{let [^;]*;[\w$]+\.push\([\w$]+\.parseWordFromString)/,
     '$&,$1.DBRACK_START',
   ],
-  // Its diff can ignore case alone. It gets options for blanks, and a function that takes out of a text what doesn't count.
+  // just-bash's `diff` can only ignore case. Add the whitespace options, and normalize the texts before comparing them.
   [
     /ignoreCase:\{short:"i",long:"ignore-case",type:"boolean"\},(?=version:)/,
     '$&all:{short:"w",long:"ignore-all-space",type:"boolean"},amount:{short:"b",long:"ignore-space-change",type:"boolean"},' +
       'trailing:{short:"Z",long:"ignore-trailing-space",type:"boolean"},returns:{long:"strip-trailing-cr",type:"boolean"},' +
       'around:{long:"around",type:"number"},',
   ],
-  // Its diff always shows three lines around a change. `--around` gives another number.
+  // just-bash's `diff` always shows three lines of context. Add the option `--around`, which sets that number.
   [
     /(return ([\w$]+)\.unified\?[\w$]+=[\w$]+\((?:[\w$]+,){5})([\w$]+)(\):\2\.context\?[\w$]+=[\w$]+\((?:[\w$]+,){5})\3/,
     '$1$2.around??$3$4$2.around??$3',
@@ -63,14 +63,16 @@ const changes = [
     '$2=$1($2),$3=$1($3)',
   ],
   [/(?<=\.noEol\?[^;]*;return )([\w$]+)\?([\w$]+)\.toLowerCase\(\):\2/, '$1($2)'],
-  // It guesses from the words whether `((` begins a calculation. The shell looks where the inner bracket closes.
+  // just-bash guesses whether `((` starts arithmetic. Decide as a real shell does, by where the inner parenthesis
+  // closes.
   [
     /this\.looksLikeNestedSubshells\((\w+)\+2\)\|\|this\.dparenClosesWithSpacedParens\(\1\+2\)/,
     '!(function(text,at){for(var open=1;at<text.length;at++){var sign=text[at];if(sign==="\\\\")at++;' +
       'else if(sign==="\'"||sign===\'"\'){at=text.indexOf(sign,at+1);if(at<0)return false}' +
       'else if(sign==="(")open++;else if(sign===")"&&--open===0)return text[at+1]===")"}return true})(this.input,$1+2)',
   ],
-  // Words such as `a=1` are assignments to it also where none can stand: behind `for x in`, `case`, `>` and `<<<`, and in lists.
+  // just-bash treats `a=1` as an assignment even where none is allowed: after `for x in`, `case`, `>` and `<<<`, and in
+  // lists.
   ...[
     /([\w$]+)\.isWord\(\)\|\|\1\.error\("Expected redirection target"\)/,
     /([\w$]+)\.isWord\(\)\|\|\1\.error\("Expected word after 'case'"\)/,
@@ -78,9 +80,9 @@ const changes = [
     /(?<=\.checkIterationLimit\(\),)([\w$]+)\.isWord\(\)(?=\?[\w$]+\.push\(\1\.parseWord\(\)\):)/,
     /(?<=for\(;)([\w$]+)\.isWord\(\)(?=&&\([\w$]+\.push\(\1\.parseWord\(\)\),\1\.check\([\w$]+\.PIPE\)\);\))/,
   ].map((place) => [place, '($1.current().type==="ASSIGNMENT_WORD"&&($1.current().type="WORD"),$&)']),
-  // It ends the words of `for` at `do`, which is a word like others there.
+  // just-bash ends the word list of `for` at `do`, which is an ordinary word there.
   [/(?<=\.SEMICOLON,[\w$]+\.NEWLINE,)[\w$]+\.DO,(?=[\w$]+\.EOF\)&&\()/, ''],
-  // It accepts groups, subshells and loops of `for` without a command, `&;`, and an operator without a command behind it.
+  // just-bash wrongly accepts empty groups, subshells and `for` loops, `&;`, and an operator with no command after it.
   [
     /let ([\w$]+)=([\w$]+)\.parseCompoundList\(\);(?=\2\.expect\((?:braced|[\w$]+\.R(?:BRACE|PAREN)))/g,
     '$&$1.length||$2.error("syntax error");',
@@ -90,34 +92,34 @@ const changes = [
     /let [\w$]+=this\.parse(?:Command|Pipeline)\(\);(?=[\w$]+\.push)/g,
     'this.isCommandStart()||this.error("syntax error");$&',
   ],
-  // It joins texts in double quotes that stand side by side, and takes `"$a""b"` for `"$ab"`.
+  // just-bash merges adjacent double-quoted strings, and so parses `"$a""b"` as `"$ab"`.
   [/([\w$]+)&&!([\w$]+)\(\1\)&&\1!==(?:'"'|"\\"")&&\(\1===(?:"'"|'\\'')\?/, '$1&&!$2($1)&&($1==="\'"||$1===\'"\'?'],
-  // It refuses a subshell in `case` that begins with a word such as `[` or `./run`.
+  // just-bash rejects a subshell inside `case` that starts with a word such as `[` or `./run`.
   [/(?<=([\w$]+)\.check\(([\w$]+)\.LPAREN\)&&)(?=\1\.peek\(1\)\.type===\2\.WORD&&\1\.error\()/, 'false&&'],
-  // It ends `{a,b}"c d"` at the blank, although that is quoted, and overlooks a quote without an end there.
+  // just-bash splits `{a,b}"c d"` at the quoted space, and misses an unterminated quote in such a word.
   [
     /readWordWithBraceExpansion\(([\w$]+),[\w$]+,([\w$]+)\)\{let ([\w$]+)=this\.input,([\w$]+)=\3\.length,([\w$]+)=\1,([\w$]+)=\2;for\(;\5<\4;\)\{let ([\w$]+)=\3\[\5\];/,
     '$&if($7==="\\\\"){$5+=2;$6+=2;continue}if($7===\'"\'||$7==="\'"){do{if($7===\'"\'&&$3[$5]==="\\\\")$5++,$6++;$5++,$6++}while($5<$4&&$3[$5]!==$7);' +
       'if($5>=$4)throw Object.assign(new Error("unexpected EOF while looking for matching \\x60"+$7+"\'"),{line:this.line});$5++,$6++;continue}',
   ],
-  // It ends the pattern of `${a/${b}/c}` at the inner brace.
+  // just-bash ends the pattern of `${a/${b}/c}` at the inner closing brace.
   [
     /(?<=let ([\w$]+)=([\w$]+)\[([\w$]+)\];)(?=if\(\1==="\/"&&([\w$]+)\|\|\1==="\}"\)break;)/,
     'if($1==="$$"&&$2[$3+1]==="{"){for(var open=0;$3<$2.length;){var sign=$2[$3++];if(sign==="{")open++;else if(sign==="}"&&--open===0)break}$4=true;continue}',
   ],
-  // It makes a text of the list in `local a=($(ls))`, and loses most expansions there. The word keeps its list.
+  // just-bash flattens the array in `local a=($(ls))` to text, which loses most expansions. Keep the parsed elements.
   [
     /(let [\w$]+=([\w$]+)\.map\([^;]*?\),([\w$]+)=`\$\{([\w$]+)\}=\(\$\{[\w$]+\.join\(" "\)\}\)`;[\w$]+\.push\()([\w$]+)\.parseWordFromString\(\3,!1,!1,!0\)/,
     '$1{type:"Word",parts:[{type:"Literal",value:$4+"=("},...$2.flatMap((word,at)=>at?[{type:"Literal",value:" "},...word.parts]:word.parts),{type:"Literal",value:")"}],list:{name:$4,words:$2}}',
   ],
-  // It looks for the end of `$(` in comments, too.
+  // just-bash looks for the closing parenthesis of `$(` even inside comments.
   [
     /else\{(?=if\(([\w$]+)==="\("&&([\w$]+)\[([\w$]+)\+1\]==="\("\?([\w$]+)\+\+:\1==="\)"&&\2\[\3\+1\]==="\)"&&\4>0&&\4--,\4===0&&\1==="<"&&\2\[\3\+1\]==="<"&&\2\[\3\+2\]!=="<"\)\{let [^}]*?\}=[\w$]+\(\2,[\w$]+\);if\([\w$]+&&[\w$]+\()/,
     '$&if($1==="#"&&/[\\s(]/.test($2[$3-1])&&$2.lastIndexOf("$${",$3)<=$2.lastIndexOf("}",$3)&&$2.includes("\\n",$3)){$3=$2.indexOf("\\n",$3);continue}',
   ],
-  // Within `$(...)` it takes the end of `<<<` for the sign of a here-document.
+  // Inside `$(...)`, just-bash mistakes the last two characters of `<<<` for the start of a here-document.
   [/([\w$]+)\[([\w$]+)\+1\]==="<"&&(?=\1\[\2\+2\]!=="<"\))/g, '$&$1[$2-1]!=="<"&&'],
-  // Its errors get two places in the text: the start of the outermost command, and the mistake.
+  // Adds two source positions to just-bash's parse errors: the start of the outermost command, and the error itself.
   [
     /(?<![.\w])parseScript\(\)\{/,
     '$&try{return this.readScript()}catch(error){error.places=[this.began,this.current().start];throw error}}readScript(){',
@@ -125,13 +127,14 @@ const changes = [
   [/(?<![.\w])checkUnexpectedToken\(\)\{/, '$&this.began=this.current().start;'],
   [/(?<=this\.processHeredocs\(\),this\.skipSeparators\(!1\),)/, 'this.began=this.current().start,'],
   [/(?<=\[\],!1,\{message:[\w$]+,token:[\w$]+)(?=\})/, ',places:[this.began,this.began]'],
-  // It finds patterns, `~` and `$'...'` in here-documents, where only backslashes, backticks and other dollar signs count.
+  // just-bash parses globs, `~` and `$'...'` in here-documents, where only backslashes, backticks and other uses of `$`
+  // are special.
   [
     /function [\w$]+\([\w$]+,([\w$]+),(?:[\w$]+=!1,){3}([\w$]+)=!1,(?:[\w$]+=!1,){4}[\w$]+=!0\)\{.{0,500}?,([\w$]+)="",.{0,100}?\{let ([\w$]+)=\1\[([\w$]+)\];/,
     String.raw`$&if($2&&($4==="$$"?/['"]/.test($1[$5+1]):!/[\\\x60]/.test($4))){$3+=$4,$5++;continue}`,
   ],
-  // It takes `!` for a word of its own also in `!#/bin/sh`, and where `!(a)` is a pattern: behind `==`, and from the line behind
-  // `shopt -s extglob` on also among a command's words, in a list and in `case`.
+  // just-bash treats `!` as a separate word even in `!#/bin/sh`, and in the pattern `!(a)`. That pattern is valid after
+  // `==`. From the line after `shopt -s extglob`, it is also valid in arguments, arrays and `case`.
   [
     /([\w$]+)==="!"(?=\?([\w$]+)==="="\?\(this\.pos=)/,
     String.raw`$1==="!"&&/^[\s=(;&|)<>]?$$/.test($2??"")&&!($2==="("&&(function(all,before){var at=all.length-1,is=(kinds)=>kinds.test(all[at]?.type);` +
@@ -139,23 +142,27 @@ const changes = [
       'if(is(/^(WORD|NAME|NUMBER)$$/)||is(/^LPAREN/)&&(at--,is(/^ASSIGNMENT/)))return true;while(is(/^PIPE$$/))at-=2;' +
       'while(is(/^(LPAREN|NEWLINE|COMMENT)$$/))at--;return is(/^(DSEMI|SEMI_AND|SEMI_SEMI_AND|IN)$$/)})(this.tokens,this.input.slice(0,this.pos)))',
   ],
-  // It takes the digit of `echo "1">FILE` for the number of an open file.
+  // just-bash treats the quoted digit in `echo "1">FILE` as a file descriptor.
   [
     /\/\^\[0-9\]\+\$\/\.test\(([\w$]+)\)(?=\?\{type:[\w$]+\.NUMBER,[^}]*\}:[\w$]+\(\1\)\?\{type:[^}]*quoted:([\w$]+),)/,
     ' !$2&&$&',
   ],
-  // Within `$(...)` it takes each `#` for a comment that follows no letter, as in `$#` and `10#$n`.
+  // Inside `$(...)`, just-bash starts a comment at any `#` that doesn't follow a letter, as in `$#` and `10#$n`.
   [/(?<==="#"&&![\w$]+&&)\([\w$]+===""\|\|\/\\s\/(\.test\([^)]*\))\)/, String.raw`/[\s(;&|]/$1`],
-  // It takes away the blanks at the beginning of lines before it reads them, also where a line goes on and they part two words.
+  // just-bash strips the indentation of lines before parsing, even after a line continuation, where it separates two
+  // words.
   [/(transform\((\w+)\)\{[^}]*?let \w+=)[\w$]+\(\2\)/, '$1$2'],
-  // esbuild's words for `async`: a promise that goes through a generator. Ours does so in fewer steps.
+  // Replaces esbuild's helper for `async` functions with `Promise.run`, which drives the generator in fewer steps.
   [
     /(\w+)=\((\w+),(\w+),(\w+)\)=>new Promise\(\(\w+,\w+\)=>\{(?:(?!=>new Promise).)*?\.apply\(\2,\3\)\)\.next\(\)\)\}\)/,
     '$1=($2,$3,$4)=>Promise.run($4.apply($2,$3))',
   ],
 ];
 
-/** Node's modules and optional packages are not there: what needs them is not used. */
+/**
+ * A plugin that replaces Node's modules and optional packages with empty modules. The code that needs them is never
+ * run.
+ */
 const absent = {
   name: 'absent',
   setup(build) {
@@ -170,10 +177,15 @@ const absent = {
   },
 };
 
-/** The library's commands that `src/simulation/unix/programs` uses. The simulation has its own of the others. */
+/**
+ * The just-bash commands that `src/simulation/unix/programs` uses. The simulation implements the other commands itself.
+ */
 const usedCommands = ['diff', 'expand', 'file', 'nl', 'rev', 'strings', 'tr', 'unexpand'];
 
-/** The library without its other commands. It was bundled before: its modules get marks by which the bundler can drop them. */
+/**
+ * Removes the unused commands from just-bash. It ships already bundled, so its modules are marked as pure to let
+ * esbuild drop them.
+ */
 function withUsedCommands(text) {
   const lazy = /var (\w+)=\(e,t\)=>\(\)=>\(e&&/.exec(text)?.[1];
   return changed('the shell library', text, [
@@ -183,7 +195,10 @@ function withUsedCommands(text) {
   ]);
 }
 
-/** The library has a safe engine for regular expressions (RE2) within it, which the simulation's own programs use, too. */
+/**
+ * A plugin that exports just-bash's safe regular expression engine (RE2), so that the simulation's programs can use it
+ * too.
+ */
 const withExpressions = {
   name: 'expressions',
   setup(build) {
@@ -196,12 +211,12 @@ const withExpressions = {
   },
 };
 
-/** Text of a CommonJS module that exports the factory. */
+/** Returns the source of a CommonJS module that exports the shell library's factory. */
 export const justBashSource = async () => (await justBash()).source;
 
 let made;
 
-/** That text, and the bundler's account of what is in it. It is made once. */
+/** Returns the sources of the shell library and the interpreters, and esbuild's metafile. Builds them only once. */
 export function justBash() {
   made ??= make();
   return made;
@@ -218,7 +233,7 @@ async function make() {
   const { source: others, outputs } = await interpreters();
   Object.assign(metafile.outputs, outputs);
   const shell =
-    // In brackets, so that it is compiled at once: what follows would be read through twice.
+    // The parentheses make V8 compile the function eagerly. Otherwise V8 would parse its long body twice.
     `(function (${parameters}) {\n` +
     'var setInterval = setTimeout, clearInterval = clearTimeout, process = undefined, module = { exports: {} };\n' +
     `${text}\nreturn module.exports;\n})`;
@@ -226,7 +241,10 @@ async function make() {
   return { source, shell, interpreters: others, metafile };
 }
 
-/** Writes the library, and the interpreters that few swarms need, as the program and the editor load them. */
+/**
+ * Writes the shell library as a gzipped file for the program and the editor. The rarely needed interpreters get a
+ * second file.
+ */
 export async function writeLibrary(folder) {
   const { shell, interpreters: others, metafile } = await justBash();
   fs.writeFileSync(path.join(folder, 'just-bash.js.gz'), gzipSync(`module.exports = ${shell};\n`, { level: 9 }));
@@ -234,7 +252,7 @@ export async function writeLibrary(folder) {
   return metafile;
 }
 
-/** Makes the cached bundle unless it is there already for this version of the library and of our patches. */
+/** Builds the cached shell library, unless it exists for this version of just-bash and of our patches. */
 export async function makeCached() {
   const { version } = JSON.parse(fs.readFileSync(path.join(root, 'node_modules/just-bash/package.json'), 'utf8'));
   const scripts = [import.meta.filename, path.join(import.meta.dirname, 'changed-bundle.mjs')];
@@ -247,7 +265,7 @@ export async function makeCached() {
   fs.renameSync(own, cached);
 }
 
-/** For Vitest, before all tests. */
+/** Vitest calls this export before all tests. */
 export default makeCached;
 
 if (process.argv[1] === import.meta.filename) await makeCached();

@@ -1,5 +1,6 @@
-// Writes `contributes` and `capabilities` of package.json and their texts in both languages from src/extension/manifest.
-//   node scripts/build/manifest.mjs [--check]      --check writes nothing, and fails where something differs
+// Generates `contributes` and `capabilities` in package.json, and their English and Chinese texts, from
+// src/extension/manifest.
+//   node scripts/build/manifest.mjs [--check]      --check writes nothing, and fails if a file is out of date
 import fs from 'node:fs';
 import path from 'node:path';
 import esbuild from 'esbuild';

@@ -1,9 +1,10 @@
-// Makes a WebAssembly program count its work. Loops and calls into JavaScript take from the exported global `fuel`, and the program traps
-// when none is left. Nothing else can stop a long calculation within an interpreter, and a count gives the same result in a replay.
+// Instruments a WebAssembly program to count its work. Loops and calls into JavaScript decrement the exported global
+// `fuel`, and the program traps when the fuel runs out. Nothing else can stop a long computation inside an interpreter,
+// and unlike a timeout, a count gives the same result in a replay.
 
 const sections = { import: 2, global: 6, export: 7, code: 10 };
 
-/** A number as LEB128. */
+/** Encodes a number as LEB128. */
 const encoded = (number) => (number < 128 ? [number] : [(number & 127) | 128, ...encoded(number >>> 7)]);
 const sized = (bytes) => Buffer.concat([Buffer.from(encoded(bytes.length)), bytes]);
 
@@ -31,7 +32,7 @@ class Reader {
     for (let left = numbers; left > 0; left--) this.number();
   }
 
-  /** A part with its length before it. */
+  /** Reads a length-prefixed run of bytes. */
   part() {
     const length = this.number();
     this.at += length;
@@ -39,7 +40,7 @@ class Reader {
   }
 }
 
-/** Reads past the operands of an instruction. Throws for one that the interpreters didn't use so far. */
+/** Skips an instruction's operands. Throws for an instruction that no interpreter has used so far. */
 function skipOperands(reader, code) {
   const within = (from, to) => code >= from && code <= to;
   if (within(0x45, 0xc4) || [0x00, 0x01, 0x05, 0x0b, 0x0f, 0x19, 0x1a, 0x1b].includes(code)) return;
@@ -51,10 +52,13 @@ function skipOperands(reader, code) {
   else throw new Error(`unknown instruction 0x${code.toString(16)}`);
 }
 
-/** Costs by the time that each takes, below 64. Large functions, such as an interpreter's main loop, do more in a turn. */
+/**
+ * The fuel costs, in proportion to run time; each must be below 64. Loops in large functions, such as an interpreter's
+ * main loop, cost more because they do more per iteration.
+ */
 const costs = { loop: 1, loopOfLarge: 6, callOut: 60 };
 
-/** `fuel -= cost; if (fuel < 0) unreachable` */
+/** Returns the bytecode for `fuel -= cost; if (fuel < 0) unreachable`. */
 const charge = (fuel, cost) =>
   Buffer.from([0x23, ...fuel, 0x41, cost, 0x6b, 0x24, ...fuel, 0x23, ...fuel, 0x41, 0, 0x48, 0x04, 0x40, 0x00, 0x0b]);
 
@@ -75,7 +79,9 @@ function meteredFunction(body, fuel, imports) {
   return sized(Buffer.concat([...parts, body.subarray(from)]));
 }
 
-/** The program with the global `fuel`. It must have globals of its own, and import none. */
+/**
+ * Returns a WebAssembly program with fuel counting added. The program must define globals of its own, and import none.
+ */
 export function metered(program) {
   const reader = new Reader(program.subarray(8));
   const parts = [program.subarray(0, 8)];
@@ -90,7 +96,7 @@ export function metered(program) {
     if (id === sections.import) imports = count;
     else if (id === sections.global) {
       fuel = encoded(count);
-      // (global (mut i32) (i32.const 0x7fffffff))
+      // Appends the `fuel` global: (global (mut i32) (i32.const 0x7fffffff))
       content = withItem(0x7f, 1, 0x41, ...encoded(0x7fffffff), 0x0b);
     } else if (id === sections.export) content = withItem(...sized(Buffer.from('fuel')), 3, ...fuel);
     else if (id === sections.code) {

@@ -1,16 +1,19 @@
-// The licences of what others wrote and the package contains, from what the bundler says went into the bundles.
+// Collects the licences of the third-party code in the bundles, using the bundler's metafiles.
 import fs from 'node:fs';
 import path from 'node:path';
 
-/** Folder of the installed package that an input of a bundle belongs to; undefined for our own files. */
+/** Returns the folder of the installed package that a bundle's input belongs to, or undefined for our own files. */
 const folderOf = (input) =>
   /^(?:.*\/)?node_modules\/(?:@[^/]+\/)?[^/.][^/]*(?=\/)/.exec(input.replaceAll('\\', '/'))?.[0];
 
-/** Packages whose own files contain others already, so that the bundler cannot see those. Their dependencies count, too. */
-// minimatch is in the earlier just-bash of format-1.cjs.gz, which is shipped wherever the present one is.
+/**
+ * Packages that ship with other packages already bundled in, which metafiles don't show. The notices list those inner
+ * packages and their dependencies too.
+ */
+// minimatch is part of the older just-bash in format-1.cjs.gz, which is always shipped with the current just-bash.
 const bundledBefore = { 'just-bash': ['re2js', 'file-type', 'minimatch'] };
 
-/** The copyright lines of packages that bring no licence text, as their repositories have them. */
+/** The copyright lines of packages that ship no licence text, copied from their repositories. */
 const holders = {
   '@micropython/micropython-webassembly-pyscript': 'MicroPython: Copyright (c) 2013-2025 Damien P. George',
   '@ruby/prism': 'Prism: Copyright 2022-present, Shopify Inc.',
@@ -18,7 +21,9 @@ const holders = {
 
 const manifestOf = (folder) => JSON.parse(fs.readFileSync(path.join(folder, 'package.json'), 'utf8'));
 
-/** Where a dependency of an installed package lies: in the package, or in a folder around it. */
+/**
+ * Returns the folder of a package's dependency, searching `node_modules` in the package and then in its parent folders.
+ */
 function dependency(folder, name) {
   for (let at = folder; ; at = path.dirname(at)) {
     const found = path.join(at, 'node_modules', name);
@@ -27,7 +32,7 @@ function dependency(folder, name) {
   }
 }
 
-/** The licence of a package in full. Throws where it is unknown. */
+/** Returns a package's full licence text. Throws if the text is unknown. */
 function licenceText(folder, manifest) {
   const names = fs.readdirSync(folder).sort();
   const read = (pattern) =>
@@ -38,14 +43,14 @@ function licenceText(folder, manifest) {
   const holder = holders[manifest.name] ?? (author && `Copyright (c) ${author}`);
   if (manifest.license !== 'MIT' || !holder)
     throw new Error(`${manifest.name} brings no licence text: see scripts/build/notices.mjs`);
-  // The terms are the same in every MIT licence, and the bundler is always installed.
+  // All MIT licences have the same terms, so they are copied from esbuild, which is always installed.
   const sample = fs.readFileSync(path.join(dependency(folder, 'esbuild'), 'LICENSE.md'), 'utf8');
   return `${holder}\n\n${sample.slice(sample.indexOf('Permission is hereby')).trim()}`;
 }
 
 /**
- * One text with name, version, licence and licence text of every package in the bundles, sorted by name. `metafiles` are
- * esbuild's, made in the folder `root`.
+ * Returns the third-party notices: the name, version, licence and licence text of each bundled package, sorted by name.
+ * `metafiles` come from esbuild runs in the folder `root`.
  */
 export function notices(metafiles, root) {
   const found = new Set();

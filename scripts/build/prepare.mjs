@@ -1,18 +1,21 @@
-// Builds the `swarmscope` program. npm calls this after `npm ci`, for `npm pack`, and to install from a git address.
-// In a checkout without packages, those that the program is made of are fetched into a folder that goes away again.
+// Builds the `swarmscope` program. npm runs this script after `npm ci`, for `npm pack`, and when installing from a git
+// address. If the checkout has no `node_modules`, the build's dependencies are installed in a temporary folder.
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { files, node, npm, root } from '../lib.mjs';
 
 const build = ['build.mjs', '--production', '--program', '--quiet'];
-/** Room for the packages, sources and results of a build: they take 70 MB. */
+/** The free disk space that a build needs. Its packages, sources and output take 70 MB. */
 const neededMegabytes = 100;
 
-/** Sources that the program may be made of. */
+/** Returns true for a source file that can be part of the program, unlike the extension, the site and the tests. */
 const isOwn = (file) => !/^src\/(extension|site)\/|\/testing\/|\.test\.ts$/.test(file);
 
-/** The packages that the program's sources import, and the bundler: those that only the tests and the editor need stay out. */
+/**
+ * Returns the packages that the program's build needs, including the bundler, but not those of the tests and the
+ * editor.
+ */
 function needed() {
   const sources = files('src', (file) => file.endsWith('.ts') && isOwn(file));
   const imports = [...sources, 'build.mjs', 'scripts/build/just-bash.mjs'].flatMap((file) =>
@@ -20,7 +23,7 @@ function needed() {
       .filter(([line]) => !/^import type/.test(line))
       .map(([, name]) => name),
   );
-  // These read files of packages, instead of importing them.
+  // These two scripts read packages' files instead of importing them, so their text is searched for package names.
   const text = ['interpreters', 'notices']
     .map((name) => fs.readFileSync(path.join(root, `scripts/build/${name}.mjs`), 'utf8'))
     .join();
@@ -29,8 +32,8 @@ function needed() {
 }
 
 /**
- * The lock file with the addresses of the packages at the user's registry. Without them npm asks for the description of every
- * package first, which takes longer than to fetch them.
+ * Returns the lock file with each package's URL in the user's registry. Without the URLs, npm first fetches every
+ * package's metadata, which takes longer than the downloads.
  */
 function lockWithAddresses(manifest, registry) {
   const lock = JSON.parse(fs.readFileSync(path.join(root, 'package-lock.json'), 'utf8'));
@@ -45,7 +48,9 @@ function lockWithAddresses(manifest, registry) {
   return JSON.stringify(lock);
 }
 
-/** Names a full disk after a step has failed: npm leaves out packages that don't fit, and what misses them blames something else. */
+/**
+ * Reports a full disk after a failed step. npm skips packages that don't fit, so the step's own error is misleading.
+ */
 function blameDisk(folder) {
   const { bavail, bsize } = fs.statfsSync(folder);
   const free = Math.floor((bavail * bsize) / 1e6);
@@ -69,7 +74,7 @@ async function buildAside() {
     const own = { ...manifest, scripts: {}, devDependencies: Object.fromEntries(packages) };
     fs.writeFileSync(path.join(aside, 'package.json'), JSON.stringify(own));
     const install = ['install', '--include=dev', '--ignore-scripts', '--no-package-lock-only', '--no-dry-run'];
-    // Under `npm install --global` all that npm starts would install there, too.
+    // Resets npm's settings, because under `npm install --global` the nested npm would install globally too.
     const env = { npm_config_global: 'false', npm_config_location: 'project', npm_config_prefix: undefined };
     const call = (args, more) => npm(args, { cwd: aside, env, ...more });
     const { output } = await call(['config', 'get', 'registry'], { capture: true, quiet: true });
@@ -88,13 +93,13 @@ async function buildAside() {
     else blameDisk(aside);
     return code;
   } finally {
-    await fs.promises.rm(aside, { recursive: true, force: true }); // several files at a time
+    await fs.promises.rm(aside, { recursive: true, force: true }); // deletes files in parallel
   }
 }
 
 /**
- * `npm install --global GIT-ADDRESS` installs the clone's own packages globally as well, which puts a link to the clone
- * where the program is about to be unpacked. The program would go away with the clone: a folder takes the link's place.
+ * Replaces npm's global link to this clone with an empty folder. `npm install --global GIT-ADDRESS` creates that link
+ * where it then unpacks the program, so the program would be deleted with the temporary clone.
  */
 function unlinkClone() {
   const { _PACOTE_NO_PREPARE_: isClone, npm_config_global_prefix: prefix, npm_package_name: name } = process.env;
@@ -110,5 +115,5 @@ unlinkClone();
 const isInstalled = fs.existsSync(path.join(root, 'node_modules/esbuild'));
 process.exitCode = isInstalled ? (await node(build)).code : await buildAside();
 if (isInstalled && process.exitCode !== 0) blameDisk(root);
-// npm packs its clone of a git address without `prepack`.
+// npm doesn't run `prepack` when it installs from a git address, so that script's work is done here.
 if (process.env._PACOTE_NO_PREPARE_ && process.exitCode === 0) await import('../release/for-npm.mjs');

@@ -1,6 +1,6 @@
-// Makes the site in dist/site: a swarm in a browser tab, as static files for any web server.
+// Builds the site in dist/site: static files for any web server, which run a simulated swarm in a browser tab.
 //   npm run site [-- --serve] [-- --port N]
-// --serve shows it at a loopback address until Ctrl-C.
+// --serve serves the site on a loopback address until Ctrl-C.
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import http from 'node:http';
@@ -19,7 +19,8 @@ const folder = path.join(root, 'dist/site');
 const common = {
   absWorkingDir: root,
   bundle: true,
-  // Identifiers stay, as in the packages: errors that cross from one part to another are known by the names of their classes.
+  // Identifiers aren't minified, as in the released packages, because errors from another bundle are recognized by
+  // class name.
   minifyWhitespace: true,
   minifySyntax: true,
   metafile: true,
@@ -30,7 +31,7 @@ const common = {
   outdir: folder,
 };
 
-/** Writes the site. Gives its files with their compressed sizes. */
+/** Builds the site. Returns its files with their compressed sizes. */
 export async function buildSite() {
   fs.rmSync(folder, { recursive: true, force: true });
   fs.mkdirSync(folder, { recursive: true });
@@ -57,7 +58,7 @@ export async function buildSite() {
   ]);
   write('just-bash.js', `self.shellLibrary = ${library.shell};\n`);
   write('interpreters.js', `self.interpreters = ${library.interpreters};\n`);
-  // It is loaded for files of early releases only.
+  // The first release's simulation is loaded only to open files that early releases saved.
   const former = gunzipSync(fs.readFileSync(path.join(root, 'src/simulation/engine/listeners/former/format-1.cjs.gz')));
   write('format-1.js', `self.formerProgram = function (module, exports, require) {${former}\n};\n`);
   write('content.json', JSON.stringify({ lessons: lessons(), files: homeFiles() }));
@@ -87,7 +88,7 @@ export async function buildSite() {
   }));
 }
 
-/** The pages of the pictures: their markup is what the editor gets. */
+/** Writes the HTML pages of the topology, DNS and timeline views, with the same markup as in the editor. */
 async function writePictures() {
   const made = await esbuild.build({
     absWorkingDir: root,
@@ -113,7 +114,7 @@ async function writePictures() {
 const examples = path.join(root, 'examples');
 const readExample = (name) => fs.readFileSync(path.join(examples, name), 'utf8');
 
-/** The lessons in a language: `01-first-service.swarmbook.md` is `first-service` in English. */
+/** Returns a language's lessons by ID. `01-first-service.swarmbook.md` is the English lesson `first-service`. */
 function lessons(language = '') {
   const name = new RegExp(`^\\d+-([\\w-]+)${language.replace(/^(?=.)/, '\\.')}\\.swarmbook\\.md$`);
   return Object.fromEntries(
@@ -127,7 +128,7 @@ function lessons(language = '') {
   );
 }
 
-/** The example stacks, which lie in the home folder of the terminals, with the files that they name. */
+/** Returns the files for the terminals' home folder: the example stacks, and the files that they refer to. */
 function homeFiles() {
   const below = fs.readdirSync(path.join(examples, 'scenarios'), { recursive: true }).sort();
   const wanted = below.filter((file) => file.endsWith('-stack.yml') || /^secrets[\\/]/.test(file));
@@ -149,7 +150,7 @@ const types = {
   '.txt': 'text/plain; charset=utf-8',
 };
 
-/** Serves the site at a loopback address; port 0 takes any that is free. Resolves to the server. */
+/** Serves the site on a loopback port, or on any free port if `port` is 0. Resolves to the server. */
 export function serveSite(port = 0) {
   const files = new Map(
     fs

@@ -1,8 +1,8 @@
-// Opens the editor with the extension and the demo workspace, a copy of examples/talk; Ctrl-C ends it. The Swarmscope
-// views and the README of the workspace are in front.
+// Opens VS Code with the extension and a demo workspace (a copy of examples/talk), until Ctrl-C. It starts with the
+// Swarmscope views and the workspace's README open.
 //   npm start [-- --no-open] [-- --port N] [-- --fresh]
-// A desktop VS Code is used when there is one, or when one can be downloaded at once. Without one, or with --no-open,
-// the workbench is served at a loopback address, to be opened in a browser. --port (or PORT) chooses that address.
+// Uses a desktop VS Code if one is installed or can be downloaded right away. Otherwise, or with --no-open, it serves
+// the workbench on a loopback address for a browser. --port (or PORT) sets the port.
 // Settings, clusters and the demo workspace are kept in .vscode-test/start; --fresh deletes them first.
 import { spawn } from 'node:child_process';
 import fs from 'node:fs';
@@ -21,10 +21,10 @@ const { values: options } = parseArgs({
   },
 });
 const stateDir = path.join(root, '.vscode-test/start');
-/** Earlier versions called the copy "talk"; a cluster that is saved for it stays in use. */
+/** Earlier versions named the demo workspace "talk". That folder is reused if it exists, to keep its saved cluster. */
 const workspace =
   ['talk', 'example'].map((name) => path.join(stateDir, name)).find(fs.existsSync) ?? path.join(stateDir, 'example');
-/** The extension opens its views and the README then. */
+/** This variable makes the extension open its views and the workspace's README at startup. */
 const firstLook = { SWARMSCOPE_FIRST_LOOK: '1' };
 
 function die(sentence) {
@@ -32,7 +32,7 @@ function die(sentence) {
   process.exit(1);
 }
 
-/** Resolves at the first Ctrl-C or request to end. */
+/** Resolves at the first SIGINT (Ctrl-C), SIGTERM or SIGHUP. */
 const interrupted = new Promise((resolve) => {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => resolve(signal));
 });
@@ -71,14 +71,14 @@ async function serve() {
   await build('scripts/release/package.mjs', 'Packaging the extension');
   const extensionsDir = path.join(stateDir, 'extensions');
   await installVsix({ vsix: path.join(root, 'out/swarmscope.vsix'), dataDir: stateDir, extensionsDir });
-  const tmpDir = fs.mkdtempSync(path.join(os.tmpdir(), 'swarmscope-')); // short, since sockets are made in it
+  const tmpDir = fs.mkdtempSync(path.join(os.tmpdir(), 'swarmscope-')); // short, for socket paths
   const server = await startServer({
     dataDir: stateDir,
     extensionsDir,
     tmpDir,
     keepSettings: true,
     port: Number(options.port),
-    // The server has a home of its own; the person's Docker contexts stay within reach all the same.
+    // The server has its own home folder, so DOCKER_CONFIG keeps the user's Docker contexts available.
     env: { ...firstLook, DOCKER_CONFIG: process.env.DOCKER_CONFIG ?? path.join(os.homedir(), '.docker') },
     settings: { 'security.workspace.trust.enabled': false },
   });

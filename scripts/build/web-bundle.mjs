@@ -1,9 +1,9 @@
-// The extension for editors in a browser, which has no Node. It shares its files with the extension for the desktop.
+// Build settings for the web extension, which runs without Node. It shares its bundles with the desktop extension.
 import fs from 'node:fs';
 import path from 'node:path';
 import { files, root } from '../lib.mjs';
 
-/** Files that need Node have one beside them that takes their place in a browser: `name.web.ts` for `name.ts`. */
+/** A plugin that replaces `name.ts`, which needs Node, with its browser variant `name.web.ts` if that exists. */
 const webVariants = {
   name: 'web-variants',
   setup(build) {
@@ -15,18 +15,21 @@ const webVariants = {
   },
 };
 
-/** Options of esbuild that put browsers' ways in place of Node's, for the site and the extension's loader. */
+/** The esbuild options that replace Node's APIs with browser versions, for the site and the web extension's loader. */
 export const withoutNode = {
   inject: ['src/site/worker/immediate.ts', 'scripts/build/web-process.mjs'],
   alias: { 'node:buffer': 'buffer', 'node:path': 'path-browserify', path: 'path-browserify' },
   plugins: [webVariants],
 };
 
-/** The modules that have a variant for browsers, without `.ts`. */
+/** The paths of the modules that have a browser variant, without `.ts`. */
 const twins = files('src', (file) => file.endsWith('.web.ts')).map((file) => file.slice(0, -'.web.ts'.length));
 const outputOf = (twin) => twin.slice('src/'.length).replaceAll('/', '-');
 
-/** Both variants of each module become files of their own, and other files import them by name. So the loader can choose. */
+/**
+ * Builds the Node and browser variants of each module as separate files, so that the web loader can choose between
+ * them.
+ */
 export const bothVariants = {
   entryPoints: Object.fromEntries(
     twins.flatMap((twin) => [twin, `${twin}.web`]).map((one) => [outputOf(one), `${one}.ts`]),
@@ -43,10 +46,13 @@ export const bothVariants = {
   },
 };
 
-/** The modules of others that scripts/build/web-loader.mjs offers. */
+/** The external modules that scripts/build/web-loader.mjs provides. */
 const offered = ['vscode', 'buffer', 'crypto', 'path', 'process'];
 
-/** The files that a browser loads, by the names that others import. Throws where one needs something that a browser lacks. */
+/**
+ * Returns the files that the web extension loads, by import name. Throws if a file imports something that a browser
+ * lacks.
+ */
 function webFiles({ outputs }, folder) {
   const variantOf = (name) => [name.replace(/js$/, 'web.js'), name].find((one) => outputs[`${folder}/${one}`]);
   const found = new Map([['./extension.js', 'extension.js']]);
@@ -68,13 +74,15 @@ function webFiles({ outputs }, folder) {
   return Object.fromEntries(found);
 }
 
-/** Options of esbuild for the loader. `metafile` describes the extension's modules, which are in `folder`. */
+/**
+ * Returns the esbuild options for the web loader. `metafile` describes the extension's modules, which are in `folder`.
+ */
 export const webLoader = (common, metafile, folder) => ({
   ...common,
   entryPoints: { 'extension-web': 'scripts/build/web-loader.mjs' },
   outdir: 'dist',
   platform: 'browser',
-  // VS Code loads it as it loads extensions elsewhere.
+  // VS Code loads web extensions as CommonJS, like desktop extensions.
   format: 'cjs',
   target: 'chrome128',
   external: ['vscode'],

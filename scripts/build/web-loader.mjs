@@ -1,10 +1,11 @@
-// The extension's entry in a browser. An extension has no `require` for its own files there, so this reads and links them.
+// The web extension's entry point. In a browser, an extension can't `require` its own files, so this loader reads and
+// links them.
 import { Buffer } from 'node:buffer';
 import path from 'node:path';
 
 const vscode = require('vscode');
 
-/** bcryptjs asks for `crypto`, and works without it. */
+/** The modules that bundles can require. `crypto` is empty, because bcryptjs imports it but works without it. */
 const modules = new Map(
   Object.entries({
     vscode,
@@ -22,7 +23,7 @@ function load(wanted) {
   if (!modules.has(name)) {
     const module = { exports: {} };
     modules.set(name, module);
-    // The inner function lets a file declare the same names as the globals.
+    // The inner function lets a bundle declare variables with the same names as the injected globals.
     const text = `return function (module, exports, require) {${sources.get(name)}\n}\n//# sourceURL=${name}`;
     new Function(...Object.keys(globals), text)(...Object.values(globals))(module, module.exports, load);
   }

@@ -1,2 +1,2 @@
-/** What a bundle for browsers finds where packages ask Node for `process`. */
+/** A replacement for Node's `process`, for packages that use it in browser bundles. */
 export const process = { env: {}, cwd: () => '/', platform: 'linux', versions: {} };

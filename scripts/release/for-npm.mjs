@@ -1,14 +1,14 @@
-// Puts package.json and README.md into the checkout as npm's package has them, while npm packs it.
-//   node scripts/release/for-npm.mjs          before
-//   node scripts/release/for-npm.mjs --undo   after
+// Temporarily replaces the checkout's package.json and README.md with their versions for the npm package.
+//   node scripts/release/for-npm.mjs          before packing
+//   node scripts/release/for-npm.mjs --undo   after packing
 import fs from 'node:fs';
 import path from 'node:path';
 import { root } from '../lib.mjs';
 
-/** Where the checkout's own files are meanwhile. */
+/** The folder that holds the checkout's original files while npm packs. */
 const own = path.join(root, 'out/own-files');
 
-/** Also after a packing that was broken off. */
+/** Restores the checkout's original files, even after an interrupted `npm pack`. */
 function undo() {
   if (!fs.existsSync(own)) return;
   for (const file of fs.readdirSync(own)) fs.copyFileSync(path.join(own, file), path.join(root, file));

@@ -1,6 +1,6 @@
-// Makes the .vsix, the extension's package: a production build with its documents and translations, as .vscodeignore says.
+// Packages the extension as a .vsix: a production build with its documents and translations, filtered by .vscodeignore.
 //   node scripts/release/package.mjs            -> out/swarmscope.vsix
-// The same sources give the same bytes. The format is a zip file with a list of types and a manifest of the Marketplace.
+// The output is reproducible. A .vsix is a zip file with a list of content types and a manifest for the Marketplace.
 import fs from 'node:fs';
 import path from 'node:path';
 import { zipSync } from 'fflate';
@@ -20,12 +20,12 @@ const types = {
   yml: 'text/yaml',
 };
 
-/** Files that are changed on their way into the package. */
+/** The files that are rewritten for the package, each with the function that returns its content. */
 const changed = { 'package.json': shippedManifest, 'README.md': shippedReadme, 'CHANGELOG.md': shippedChangelog };
-/** Names under which the Marketplace looks for documents. */
+/** The file names under which the Marketplace expects the documents. */
 const documents = { 'README.md': 'readme.md', 'CHANGELOG.md': 'changelog.md', LICENSE: 'LICENSE.txt' };
 
-/** The files of the package: the last line of .vscodeignore that fits a file decides; `!` lets it in. */
+/** Returns the files to package. The last matching line of .vscodeignore decides, and a `!` line includes the file. */
 function shipped() {
   const lines = fs.readFileSync(path.join(root, '.vscodeignore'), 'utf8').split(/\r?\n/).filter(Boolean);
   const rules = lines.map((line) => {
@@ -114,6 +114,6 @@ for (const file of shipped()) {
 const bytes = Object.fromEntries(Object.entries(content).map(([name, data]) => [name, Buffer.from(data)]));
 const vsix = path.join(root, 'out/swarmscope.vsix');
 fs.mkdirSync(path.dirname(vsix), { recursive: true });
-// A zip file has local times: these parts are the same everywhere.
+// A zip file stores local times, so a fixed local date gives the same bytes in every time zone.
 fs.writeFileSync(vsix, zipSync(bytes, { level: 9, mtime: new Date(1980, 0, 1) }));
 console.log(`out/swarmscope.vsix: ${Object.keys(bytes).length} files, ${(fs.statSync(vsix).size / 1e6).toFixed(1)} MB`);

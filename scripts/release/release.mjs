@@ -1,5 +1,5 @@
-// Makes what a release consists of, with the same bytes each time, in out/release: the program as a package of npm, the
-// extension as a .vsix, their checksums, and the changelog's section as notes.
+// Builds a release's files reproducibly in out/release: the program as an npm package, the extension as a .vsix, their
+// checksums, and release notes from the changelog.
 //   npm run release
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
@@ -15,7 +15,7 @@ async function need(promise) {
   if (code !== 0) process.exit(code);
 }
 
-/** The changelog's section of this version. */
+/** Returns the changelog's section for this version. */
 function notes() {
   const sections = fs.readFileSync(path.join(root, 'CHANGELOG.md'), 'utf8').split(/^## /m);
   const own = sections.find((section) => section.split(/\s/, 1)[0] === version);

@@ -1,14 +1,16 @@
-// What the packages for users have in place of the checkout's own package.json and README.md.
+// Generates the versions of package.json, README.md and CHANGELOG.md that the released packages contain.
 import fs from 'node:fs';
 import path from 'node:path';
 import { root } from '../lib.mjs';
 
 export const manifest = JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8'));
 
-/** The repository's page, from `repository.url` in package.json, the one place that names it; undefined while it is empty. */
+/**
+ * The repository's web address, which only `repository.url` in package.json defines. Undefined if that field is empty.
+ */
 export const repository = manifest.repository.url.replace(/^git\+/, '').replace(/\.git$/, '') || undefined;
 
-/** package.json without what only the checkout needs, and without the fields named in `drop`. */
+/** Returns package.json without the fields for development, and without the fields named in `drop`. */
 export function shippedManifest(...drop) {
   const left = ['scripts', 'devDependencies', 'overrides', ...(repository ? [] : ['repository']), ...drop];
   const links = repository && { homepage: `${repository}#readme`, bugs: { url: `${repository}/issues` } };
@@ -17,9 +19,9 @@ export function shippedManifest(...drop) {
 }
 
 /**
- * The Markdown of a file for pages outside the repository: links and pictures lead to its address. Without an address, links name
- * their files. VS Code loads only pictures from the web, not packaged ones or `data:`.
- * So the `.txt` file beside a picture then takes its place.
+ * Rewrites a Markdown file for display outside the repository, so that relative links and images point to `address`.
+ * Without an address, a link becomes its file name, and an image becomes the `.txt` file beside it. VS Code loads only
+ * images from the web, not packaged images or `data:` URLs.
  */
 export function forOtherPages(text, file, address) {
   return text.replace(/(!?)\[([^\]]*)\]\((?!\w+:)([^)\s#]*)(#[^)\s]*)?\)/g, (_, picture, words, target, part = '') => {

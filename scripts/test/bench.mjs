@@ -1,8 +1,8 @@
-// Runs the benchmarks: every bench/*.bench.ts, or those whose file name contains one of the names.
+// Runs the benchmarks: every bench/*.bench.ts, or only the files whose names contain a NAME.
 //   npm run bench [-- NAME...] [-- --json FILE]
-// A benchmark file exports a default function, or `benchmarks`, a list of functions; each gives a result or a list of
-// results {name, value, unit, anchor?, anchorValue?, ratio?}: `anchor` says what the value is compared with, and a ratio
-// is the value divided by the anchor's. The JSON file gets the array of all results.
+// A benchmark file exports a default function, or an array of functions named `benchmarks`. Each function returns one
+// or more results {name, value, unit, anchor?, anchorValue?, ratio?}. `anchor` names the baseline for comparison, and
+// `ratio` is `value / anchorValue`. --json writes the array of all results to FILE.
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -31,21 +31,21 @@ const common = {
   platform: 'node',
   format: 'cjs',
   target: 'node20',
-  // Clusters have their guests, as in the product.
+  // Installs the imitated programs that run in containers, as the product does.
   inject: ['src/imitations/guests/install.ts'],
-  // In a file of its own: it would count as memory.
+  // The source map is a separate file, because an inline map would count towards the measured memory.
   sourcemap: 'linked',
   logLevel: 'warning',
 };
-// The shell library, which the bundles take in.
+// Builds the shell library, which the benchmarks' bundles include.
 await makeCached();
 await esbuild.build({ ...common, entryPoints: found, outbase: 'bench', outExtension: { '.js': '.cjs' } });
-// Beside them, the program of the thread in which the extension has its simulation.
+// Builds the worker script for the simulation's thread beside the benchmarks.
 await esbuild.build({ ...common, entryPoints: ['src/client/background/simulation-worker.ts'] });
 
 const round = (number) => (number === undefined ? '' : String(Number(number.toPrecision(4))));
 
-/** The result as it is written out: with its ratio where there is something to compare with. */
+/** Validates a benchmark's result, and adds its ratio if it has a reference value. */
 function complete(result, file) {
   const { name, value, unit, anchorValue } = result;
   if (typeof name !== 'string' || !Number.isFinite(value) || typeof unit !== 'string') {

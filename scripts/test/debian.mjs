@@ -1,18 +1,18 @@
-// Fetches Debian's packages into a folder. Nothing is installed, and the machine's own lists of packages stay as they are.
+// Downloads Debian packages into a folder, without installing them or changing the machine's package lists.
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 
 export const debianKeyring = '/usr/share/keyrings/debian-archive-keyring.gpg';
 
-/** Returns the address from which this machine takes Debian's packages, or undefined on another system. */
+/** Returns the URL of this machine's Debian mirror, or undefined on a system other than Debian. */
 export function debianMirror() {
   if (process.env.DEBIAN_MIRROR) return process.env.DEBIAN_MIRROR;
   const args = ['indextargets', '--no-release-info', '--format', '$(REPO_URI)', 'Created-By: Packages'];
   return /^\S+\/debian\/$/m.exec(spawnSync('apt-get', args, { encoding: 'utf8' }).stdout ?? '')?.[0];
 }
 
-/** Returns a function that runs `apt-get` with its lists and downloads in `folder`, and says whether it succeeded. */
+/** Returns a function that runs `apt-get` with its lists and downloads in `folder`, and returns true on success. */
 export function aptIn(folder, suite) {
   const inFolder = (name) => path.join(folder, name);
   for (const name of ['lists/partial', 'archives/partial']) fs.mkdirSync(inFolder(name), { recursive: true });

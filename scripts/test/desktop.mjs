@@ -1,4 +1,4 @@
-// Finds or fetches a desktop VS Code.
+// Finds or downloads a desktop VS Code.
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -22,11 +22,11 @@ const wellKnown = {
   ].flatMap((top) => (top ? [path.join(top, 'Microsoft VS Code', 'Code.exe')] : [])),
 };
 
-/** Whether a window could be opened at all. */
+/** Returns true if this machine has a display on which a window can open. */
 export const hasDisplay = () =>
   process.platform !== 'linux' || Boolean(process.env.DISPLAY || process.env.WAYLAND_DISPLAY);
 
-/** The executable behind a `code` on the PATH, which is a script beside or below the real program. */
+/** Finds VS Code's executable from the `code` script on the PATH, which is installed near it. */
 function onPath() {
   for (const folder of (process.env.PATH ?? '').split(path.delimiter)) {
     const script = path.join(folder, process.platform === 'win32' ? 'code.cmd' : 'code');
@@ -40,7 +40,7 @@ function onPath() {
   return undefined;
 }
 
-/** Whether a VS Code is as new as package.json asks for; one whose version cannot be read is taken at its word. */
+/** Returns true if a VS Code has at least the version that package.json requires, or if its version can't be read. */
 function newEnough(executable) {
   const { engines } = JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8'));
   const numbers = (text) => text.replace(/^\D*/, '').split('.').map(Number);
@@ -54,14 +54,19 @@ function newEnough(executable) {
   return true;
 }
 
-/** A desktop VS Code on this machine: VSCODE_PATH, else one in a usual place that is new enough; or nothing. */
+/**
+ * Returns VSCODE_PATH, or else a recent enough desktop VS Code in a usual location. Returns undefined if there is none.
+ */
 export function findDesktop() {
   if (process.env.VSCODE_PATH) return process.env.VSCODE_PATH;
   const candidates = [onPath(), ...(wellKnown[process.platform] ?? [])];
   return candidates.find((file) => file && fs.existsSync(file) && newEnough(file));
 }
 
-/** Downloads VS Code into .vscode-test, or gives nothing when the download does not begin within a few seconds. */
+/**
+ * Downloads VS Code into .vscode-test. Returns undefined if the download fails or doesn't start within `patience`
+ * milliseconds.
+ */
 export async function downloadDesktop(patience = 8000) {
   let begun = () => {};
   const slow = new Promise((resolve) => {

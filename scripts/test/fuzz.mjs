@@ -1,4 +1,4 @@
-// Looks for texts that our parsers can't take: `npm run fuzz [-- MINUTES]`, an hour if nothing is said.
+// Fuzzes the parsers: `npm run fuzz [-- MINUTES]`. Runs for an hour by default.
 import { bin, node } from '../lib.mjs';
 
 const minutes = Number(process.argv[2] ?? 60);

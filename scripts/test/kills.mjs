@@ -1,6 +1,7 @@
-// Kills `swarmscope serve` at random moments and looks whether all that it acknowledged is there again. Needs a build. Two releases
-// take turns on the same file: the other one has another mark, so it takes over the state instead of playing the same bytes again.
-//   node scripts/test/kills.mjs [TIMES] [SEED]      200 times without a number
+// Kills `swarmscope serve` at random moments, and checks that every acknowledged change survives. Needs a build.
+// Two copies of the program take turns on one journal. Their behaviour hashes differ, as between releases, so each loads
+// the other's stored state instead of replaying the journal.
+//   node scripts/test/kills.mjs [TIMES] [SEED]      200 times by default
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -23,7 +24,7 @@ for (const name of fs.readdirSync(other).filter((one) => one.endsWith('.js'))) {
   if (text.includes(mark)) fs.writeFileSync(path.join(other, name), text.replaceAll(mark, 'another-release'));
 }
 let state = seed;
-/** A whole number below `limit`. */
+/** Returns a seeded random integer below `limit`. */
 const random = (limit) => {
   state = (state * 48_271) % 2_147_483_647;
   return state % limit;
@@ -43,7 +44,7 @@ function ask(method, asked, body) {
   });
 }
 
-/** IDs of services by name, as they were acknowledged. */
+/** The IDs of the services whose creation the server acknowledged, by name. */
 const known = new Map();
 let failures = 0;
 let halfWritten = 0;
@@ -69,7 +70,7 @@ for (let kill = 0; kill <= times; kill++) {
     console.log(`after kill ${kill}: ${name} is ${there.get(name) ?? 'gone'}, and was ${id}`);
   }
   const timer = setTimeout(async () => {
-    // One that is asked to end stores the state, and is killed while it does.
+    // SIGTERM makes the server store its state, so the SIGKILL that follows can interrupt that write.
     if (random(2) === 0) {
       server.kill('SIGTERM');
       await sleep(random(200));
@@ -91,7 +92,7 @@ for (let kill = 0; kill <= times; kill++) {
       await ask('DELETE', `/services/${oldest}`);
     }
   } catch (error) {
-    // The kill.
+    // A connection error is expected, because the server was killed.
     if (error.code === undefined) throw error;
   }
   clearTimeout(timer);

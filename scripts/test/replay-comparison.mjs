@@ -1,8 +1,8 @@
-// Compares what a real engine answered with what the simulation answers, step by step. The recording's own client says how closely two
-// recordings of the real engine agree in a step, and so must ours. Left out is what differs between any two machines: IDs, as long
-// as the same object has the same one throughout, and the digests and ages of images.
+// Compares a real engine's recorded responses with the simulation's, step by step. In each step, the simulation must
+// match as closely as two recordings of the real engine match each other. Differences between any two machines are
+// ignored: the digests and ages of images, and IDs, as long as each object keeps its ID.
 
-/** A recording has the answer beside the request; the client keeps it as `got`. */
+/** Converts a recorded step to the recording client's form, in which the response is in the field `got`. */
 export function recordedStep({
   exit,
   stdout,
@@ -24,21 +24,24 @@ export function recordedStep({
   return step.cmd && exit !== undefined ? { ...step, got: { exit, stdout, stderr } } : step;
 }
 
-// An engine's own ID, the prefix of its IPv6 networks, and digests. Debian adds a suffix to the version of its engines.
+// Masks for an engine's ID, its IPv6 network prefix, digests, and the suffix that Debian adds to the engine's version.
 const masks = [
   [/\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b/g, '<engine>'],
   [/\bfd[0-9a-f]{2}(:[0-9a-f]{1,4}){2}(?=:)/g, '<prefix>'],
   [/sha256:[0-9a-f]{12,64}/g, 'sha256:<digest>'],
   [/(\d\.\d+)\+dfsg\d*/g, '$1'],
-  // Go gives them in any order.
+  // The engine lists insecure registries in random order, so they are sorted.
   [/(?<=Insecure Registries:)(\n +\S+)+/g, (list) => list.split('\n').sort().join('\n')],
 ];
 const isID = (text) => /^[0-9a-f]{64}$/.test(text);
-/** Lists of networks, which clients and engines sort by ID. */
+/** The fields with lists of networks, which clients and engines sort by network ID. */
 const byNetwork = new Set(['Networks', 'VirtualIPs', 'NetworksAttachments']);
 const networkOf = (one) => one.Target ?? one.NetworkID ?? one.Network?.ID ?? '';
 
-/** Takes out of answers what differs between any two machines; `place` tells when both sides first showed an ID. */
+/**
+ * Normalizes responses by removing the differences between any two machines. `place` returns an ID's rank by its first
+ * appearance on both sides.
+ */
 class Plain {
   #client;
   #place;
@@ -53,7 +56,7 @@ class Plain {
     if (key === 'Created' && typeof value === 'number') return '<time>';
     if (typeof value === 'string') return this.#text(value, key);
     if (key === 'InsecureRegistryCIDRs') return [...value].sort();
-    // The docker command writes down the ports of a range in any order.
+    // The docker command sends the ports of a range in random order.
     if (key === 'Ports' && Array.isArray(value)) return [...value].sort((a, b) => a.TargetPort - b.TargetPort);
     if (Array.isArray(value)) {
       const list = byNetwork.has(key) ? this.#sorted(value, networkOf) : value;
@@ -61,7 +64,7 @@ class Plain {
     }
     if (value === null || typeof value !== 'object') return value;
     const fields = Object.entries(value).map(([name, one]) => [name, this.of(one, name)]);
-    // What is listed by IDs comes in an order of chance.
+    // An object whose keys are IDs has a random order, so its entries are sorted by name.
     if (!Object.keys(value).some(isID)) return Object.fromEntries(fields);
     return fields.sort(([, one], [, other]) => (nameOf(one) < nameOf(other) ? -1 : 1));
   }
@@ -69,11 +72,11 @@ class Plain {
   #text(text, key) {
     if (key === 'stdout' && /^\s*[[{]/.test(text)) {
       try {
-        // A template may print several values in one line.
+        // A `--format` template may print several JSON values on one line.
         const values = text.trimEnd().split(/(?<=[\]}]) (?=[[{])/);
         return values.map((one) => JSON.stringify(this.of(JSON.parse(one)))).join(' ');
       } catch {
-        // The text only begins like a value.
+        // The output only looks like JSON, so it is compared as text.
       }
     }
     const known = masks.reduce((rest, [pattern, mask]) => rest.replace(pattern, mask), this.#client.scrubText(text));
@@ -90,8 +93,8 @@ const nameOf = (value) => value?.Name ?? '';
 const isSame = (one, other) => one.startsWith(other) || other.startsWith(one);
 
 /**
- * Numbers the IDs of one answer. An object has the number that it got when both sides first showed it; new ones are numbered as they
- * come. Short forms count as the long ones.
+ * Numbers the IDs in one response. A known object keeps the number from its first appearance on both sides, and new IDs
+ * are numbered in order. A short ID equals its long form.
  */
 class Numbers {
   fresh = [];
@@ -113,7 +116,7 @@ class Numbers {
   }
 }
 
-/** Each step that was compared, with the lines that differ. */
+/** Compares a recording with the simulation's responses. Returns each compared step with its differing lines. */
 export function compareRecording(client, steps, answered) {
   const levels = client.LEVELS;
   const known = [];
@@ -144,7 +147,10 @@ export function compareRecording(client, steps, answered) {
   return results;
 }
 
-/** The lines that differ, as closely as is looked: with IDs masked, or sorted, where recordings differ in them. */
+/**
+ * Returns the lines that differ between two responses. `level` decides whether IDs are masked or lists are sorted
+ * first.
+ */
 function differing(client, there, here, [theirs, ours], level) {
   const text = (got, numbers) =>
     Object.entries({ ...got, headers: undefined }).flatMap(([name, value]) => {

@@ -1,14 +1,14 @@
-// Tells which numbered rules of docs/rules no test cites.
+// Lists the numbered rules in docs/rules that no test cites.
 //   npm run rules [-- FOLDER]
-// A rule is a line such as `- **ORCH-1** ...` (or a table row `| TALK-1 | ...`) in a Markdown file of the folder. It is
-// cited when the title of a test names it, alone (`ORCH-24: ...`) or in a range (`ORCH-24..26`).
+// A rule is a line such as `- **ORCH-1** ...` (or a table row `| TALK-1 | ...`) in a Markdown file of the folder. A test
+// cites a rule by naming it in its title, alone (`ORCH-24: ...`) or in a range (`ORCH-24..26`).
 import fs from 'node:fs';
 import path from 'node:path';
 import { files, root } from '../lib.mjs';
 
 const folder = process.argv[2] ?? path.join(root, 'docs/rules');
 
-/** Every rule of the folder with its first words, in the order of the files. */
+/** Returns the beginning of each rule's text by rule number, in the order of the files. */
 function readRules() {
   const rules = new Map();
   for (const file of fs.readdirSync(folder).sort()) {
@@ -24,10 +24,10 @@ function readRules() {
   return rules;
 }
 
-/** A source text without its comments: a rule that is only talked about is not tested. */
+/** Strips the comments from source code, because a rule that only a comment mentions isn't tested. */
 const withoutComments = (text) => text.replace(/\/\*[\s\S]*?\*\//g, '').replace(/(^|[\s;{}])\/\/.*$/gm, '$1');
 
-/** Every rule that a test's title names. */
+/** Returns the numbers of all rules that tests cite outside comments. */
 function readCited() {
   const cited = new Set();
   const isTest = (file) => /\.(test\.ts|walk\.mjs)$/.test(file) || /^test\/.*\.(ts|mjs|json|ya?ml)$/.test(file);

@@ -1,4 +1,6 @@
-/** `Meta.Version` of a swarm object: the raft index known when the writing transaction began (CTRL-15). */
+/**
+ * A swarm object's `Meta.Version`: the raft index at the start of the transaction that last wrote the object (CTRL-15).
+ */
 export interface Version {
   readonly Index: number;
 }

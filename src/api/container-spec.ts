@@ -67,7 +67,7 @@ export interface ContainerSpec {
   readonly User?: string;
   readonly Groups?: readonly string[];
   readonly Privileges?: Readonly<Record<string, unknown>> & {
-    /** `Config` is the ID of a config that the task references with a `Runtime` target. */
+    /** The Windows credential spec. `Config` is the ID of a config that the task references with a `Runtime` target. */
     readonly CredentialSpec?: { readonly Config?: string; readonly File?: string; readonly Registry?: string } | null;
   };
   readonly Init?: boolean | null;

@@ -1,10 +1,9 @@
 // Types for the files on a simulated machine's disk.
 
 /**
- * Body of `PUT /lab/nodes/{id}/files`. Maps absolute paths to a text, true for a folder, or null to delete.
- *
- * With `?copies`, these are the user's files for a mount, and the machine keeps their fingerprints. With
- * `?copies=untouched`, the machine skips each path that changed since its last copy.
+ * Body of `PUT /lab/nodes/{id}/files`. Maps absolute paths to a file's text, true for a folder, or null to delete.
+ * With `?copies`, the files are copies of the user's files for a bind mount, and the machine stores their fingerprints.
+ * With `?copies=untouched`, the machine also skips files that were changed on its disk since they were last copied.
  */
 export type LabFiles = Readonly<Record<string, LabFile | LabFileWithOwner | LabAppendedFile | null>>;
 export type LabFile = string | true | LabText | LabLink;
@@ -25,8 +24,8 @@ export const isOwned = (file: LabFiles[string]): file is LabFileWithOwner =>
   typeof file === 'object' && file !== null && 'facts' in file;
 
 /**
- * A file to which the sender has only appended since it was `known` characters long. The machine appends the new part
- * to its own copy, which containers may have changed, unless that copy is shorter than `known`.
+ * A file that the sender has only appended to, after its first `known` characters. The machine appends the new part to
+ * its own copy, which keeps containers' changes. If that copy is shorter than `known`, `text` replaces it.
  */
 export type LabAppendedFile = {
   readonly text: string;
@@ -56,31 +55,30 @@ export interface LabWrittenFiles {
   readonly to: number;
   readonly files: LabFiles;
   /**
-   * The files that other shells wrote, if the request has `shellHeader`. The first response has the whole disk, with
-   * the copies of mounts.
+   * The files that other shells wrote, if the request has `shellHeader`. The first response has the whole disk,
+   * including the copies of the user's mounted files.
    */
   readonly others?: LabFiles;
   /**
-   * For each of `files` in a Vagrant synced folder, the fingerprint of the user's version that the machine last
-   * received, or null. Only in the first response to a request with `shellHeader`.
+   * The fingerprints of the user's files as the machine last received them, or null, for those of `files` that are in a
+   * Vagrant synced folder. Only the first response to a request with `shellHeader` has them.
    */
   readonly prints?: Readonly<Record<string, string | null>>;
 }
 
 /**
  * Response of `GET /lab/nodes/{id}/files/mark?offer=TEXT`. A disk keeps the first offered text as its ID, so clients
- * can detect a replaced disk. The ID isn't journaled, so it differs in each history.
+ * can detect a replaced disk. The ID isn't journaled, so it changes when the simulation switches to another history.
  */
 export interface LabDiskMark {
   readonly mark: string;
 }
 
 /**
- * Response of `GET /lab/nodes/{id}/files/copies?path=PATH`: fingerprints of the user's files that the machine received
- * at and below a path.
- *
- * `GET /lab/nodes/{id}/files/mounts` lists the fingerprinted sources that running containers mount; `?with=CONTAINER`
- * adds another container's.
+ * Response of `GET /lab/nodes/{id}/files/copies?path=PATH`: the fingerprints of the user's files that were copied to
+ * the machine, at and below a path.
+ * `GET /lab/nodes/{id}/files/mounts` lists the copied paths that running containers mount; `?with=CONTAINER` adds the
+ * mounts of one more container.
  */
 export type LabFingerprints = Readonly<Record<string, string>>;
 

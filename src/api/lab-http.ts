@@ -87,7 +87,10 @@ export interface LabHttpResponse {
   /** Microseconds that the server's program would have waited before responding. */
   readonly took?: number;
   readonly held?: LabDelayingContainer;
-  /** The node whose Docker engine the request targets. The client must forward the request to that engine itself. */
+  /**
+   * Set if the request is addressed to a Docker engine: that engine's node. The client must forward the request there
+   * itself.
+   */
   readonly engine?: string;
   readonly secure?: boolean;
   readonly tls?: TlsAnswer;
@@ -96,7 +99,10 @@ export interface LabHttpResponse {
   readonly broken?: ConnectionFailure;
   /** The address of the task that the IPVS load balancer chose. */
   readonly backend?: string;
-  /** True if a container refused the connection at a port that it publishes on its node, outside the routing mesh. */
+  /**
+   * True if the connection was refused by a container behind a port that is published on its node, not in the routing
+   * mesh.
+   */
   readonly isProxied?: boolean;
   /** True if a node's load balancer refused the request, so it reached no container. */
   readonly isOfBalancer?: boolean;

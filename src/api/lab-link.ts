@@ -10,7 +10,7 @@ export interface LabPacketLimit {
   readonly largest: number;
   /** Limits the fault to incoming or outgoing packets. */
   readonly way?: 'in' | 'out';
-  /** Limits the fault to the paths to these machines, as in `LabCut`. */
+  /** Limits the fault to traffic between the node and these machines, as in `LabCut`. */
   readonly from?: readonly string[];
   readonly by?: string;
 }

@@ -86,11 +86,11 @@ export type LabRemoteCommandAnswer =
 export type DnsRcode = 'NOERROR' | 'FORMERR' | 'SERVFAIL' | 'NXDOMAIN' | 'NOTIMP' | 'REFUSED';
 
 export interface DnsRecord {
-  /** The name with its trailing dot, in the query's letter case (DISC-11). */
+  /** The DNS record's name with its trailing dot, in the query's letter case (DISC-11). */
   readonly name: string;
   readonly type: string;
   readonly ttl: number;
-  /** The data in presentation form: an address, or a name with its trailing dot. */
+  /** The DNS record's data as text: an address, or a name with its trailing dot. */
   readonly data: string;
 }
 
@@ -191,8 +191,8 @@ export type DnsHop =
       readonly line?: string;
       readonly lineNumber?: number;
       /**
-       * The time at which the engine wrote the line, and the node that the line refers to. Absent for the container's
-       * own line.
+       * The time at which the engine wrote the hosts file's line; `learnedFrom` is the node that the line refers to.
+       * Both are absent for the container's own line.
        */
       readonly since?: Timestamp;
       readonly learnedFrom?: string;
@@ -223,8 +223,8 @@ export type DnsHop =
       readonly reachable: boolean;
       readonly stored: boolean;
       /**
-       * The node that has the queried name but couldn't write it to the key-value store, and the time since which it
-       * has waited.
+       * The node that owns the queried name but couldn't write it to the key-value store, and the time when it began to
+       * wait.
        */
       readonly waiting?: { readonly node: string; readonly since: Timestamp };
       readonly why: string;
@@ -266,8 +266,8 @@ export interface LabDnsLookup {
   readonly answers: readonly DnsRecord[];
   readonly now: Timestamp;
   /**
-   * The time until which the DNS answer stays the same, unless a request or fault intervenes. Not in the future while
-   * gossip is spreading; absent if the answer won't change.
+   * The time until which the DNS answer stays the same, unless a request or fault changes it. While gossip is still
+   * spreading, this is now or earlier. Absent if the answer won't change.
    */
   readonly steadyUntil?: Timestamp;
   /** The causes of a wrong or missing answer, if the request has `explain=true`. */
@@ -276,7 +276,10 @@ export interface LabDnsLookup {
 
 /** Body of `POST /lab/resolvers`, which opens a container's resolver on a loopback port, for UDP and TCP. */
 export interface LabOpenResolver {
-  /** A container's ID, ID prefix or name; a task ID; `service.slot`; or a service, meaning its first running task. */
+  /**
+   * The container whose resolver is opened: its ID, ID prefix or name, a task ID, `service.slot`, or a service (meaning
+   * its first running task).
+   */
   readonly container: string;
   /** Restricts lookups to this network of the container. */
   readonly network?: string;
@@ -317,7 +320,7 @@ export interface LabUpstreamRecord {
   readonly type: string;
   /** The record's time to live in seconds; the default is 300. */
   readonly ttl?: number;
-  /** The data in zone file syntax: `203.0.113.10`, `10 mail.example.test.`, `"text"`. */
+  /** The DNS record's data in zone file syntax: `203.0.113.10`, `10 mail.example.test.`, `"text"`. */
   readonly data: string;
 }
 
@@ -395,7 +398,7 @@ export interface LabCut {
   readonly kind: 'cut';
   readonly node: string;
   readonly plane?: LabPlane;
-  /** Limits the network cut to the paths to these machines. Gossip routes around such a cut. */
+  /** Limits the network cut to traffic between the node and these machines. Gossip routes around such a cut. */
   readonly from?: readonly string[];
   /**
    * The program on the machine that made the network cut. Such a cut ends when the machine loses power, unless `lasts`
@@ -417,45 +420,52 @@ export const filterFile = '/run/iptables/filter';
 /** Body of `POST /lab/faults`: the fault to inject. Nodes are named by host name or node ID. */
 export type LabFaultRequest =
   /**
-   * The machine has no power. With `engine`, only its engine was stopped or killed; its containers are stopped
-   * gracefully, either at that time or when the engine restarts.
+   * A fault: the machine has no power. With `engine`, only its engine was stopped or killed, and its containers stop
+   * gracefully, at once or when the engine restarts.
    */
   | { readonly kind: 'node down'; readonly node: string; readonly engine?: 'stopped' | 'killed' }
   | LabCut
   | LabPacketLimit
-  /** The node's network card computes wrong checksums for VXLAN, until `ethtool` turns offloading off. */
+  /** A fault: the node's network card computes wrong checksums for VXLAN, until `ethtool` turns offloading off. */
   | { readonly kind: 'checksum offload'; readonly node: string }
-  /** The node's kernel lacks IPVS, until `modprobe` loads it. The node refuses virtual IPs and ports of the routing mesh. */
+  /**
+   * A fault: the node's kernel lacks IPVS until `modprobe` loads it, so the node refuses connections to virtual IPs and
+   * routing mesh ports.
+   */
   | { readonly kind: 'no ipvs'; readonly node: string }
   /**
-   * A task's container ends, and a node keeps its DNS records until the node's engine restarts. Without `node`, all
-   * nodes keep them.
+   * A fault: a task's container ends, but a node keeps its DNS records until the node's engine restarts. Without
+   * `node`, all nodes keep them.
    */
   | { readonly kind: 'stale record'; readonly container: string; readonly node?: string }
-  /** The groups of nodes can't reach one another. Unlisted nodes belong to the first group. */
+  /** A fault: the groups of nodes can't reach one another. Unlisted nodes belong to the first group. */
   | { readonly kind: 'partition'; readonly groups: readonly (readonly string[])[]; readonly plane?: LabPlane }
-  /** Between 1 and 99 percent of packets are lost, on all paths or only to and from one node. */
+  /** A fault: between 1 and 99 percent of packets are lost, on all paths or only to and from one node. */
   | {
       readonly kind: 'packet loss';
       readonly percent: number;
       readonly node?: string;
       readonly plane?: 'gossip' | 'data';
     }
-  /** The machine takes `factor` (1 to 1000) times as long to pull images and to create and start containers. */
+  /**
+   * A fault: the machine takes `factor` (1 to 1000) times as long to pull images and to create and start containers.
+   */
   | { readonly kind: 'slow node'; readonly node: string; readonly factor: number }
-  /** The registry responds `factor` (1 to 1000) times as slowly. */
+  /** A fault: the registry takes `factor` (1 to 1000) times as long to respond. */
   | { readonly kind: 'slow pulls'; readonly factor: number }
-  /** Pulls of an image fail with a message, by default that the image wasn't found. */
+  /** A fault: pulls of an image fail with `message`, by default with a "not found" error. */
   | { readonly kind: 'failing pull'; readonly image: string; readonly message?: string }
-  /** A container's main process exits once, by default with code 1. This fault ends immediately and isn't listed. */
+  /**
+   * A fault: a container's main process exits once, by default with code 1. It isn't listed among the active faults.
+   */
   | { readonly kind: 'crash'; readonly container: string; readonly exitCode?: number }
-  /** A container's health check fails. */
+  /** A fault: a container's health check fails. */
   | { readonly kind: 'unhealthy'; readonly container: string }
-  /** No upstream DNS server answers. */
+  /** A fault: no upstream DNS server answers. */
   | { readonly kind: 'upstream dns down' }
-  /** No registry answers. */
+  /** A fault: no registry answers. */
   | { readonly kind: 'registry down' }
-  /** The external key-value store, which Docker used before swarm mode, is stopped (TALK-4). */
+  /** A fault: the external key-value store, which Docker used before swarm mode, is stopped (TALK-4). */
   | { readonly kind: 'key-value store down' };
 
 /** An active fault. `DELETE /lab/faults/{id}` heals it. */
@@ -470,8 +480,8 @@ export interface LabContainer {
   readonly state: string;
   readonly networks: readonly string[];
   /**
-   * The time at which the container started an unsimulated program in addition to its image's program. Absent if the
-   * container publishes a port.
+   * The container's start time. Set only if it publishes no port and runs an unsimulated program other than its image's
+   * own.
    */
   readonly unknownSince?: Timestamp;
   /** True if the container runs but its server doesn't listen yet. */
@@ -491,11 +501,11 @@ export interface LabNode {
   readonly advertised?: string;
   /** The addresses that `netplan apply` gave the machine, such as `10.0.0.2/24`. */
   readonly moreAddresses?: readonly string[];
-  /** The contents of `notesFile` on the machine's disk. */
+  /** The notes of `docker-machine` and `multipass` about the machine: the contents of `notesFile` on its disk. */
   readonly notes?: string;
-  /** The contents of `bootMark` on the machine's disk, which change with each boot. */
+  /** The machine's last boot time: the contents of `bootMark` on its disk. */
   readonly booted?: string;
-  /** The contents of `vagrantNameFile` on the machine's disk. */
+  /** The machine's name in its Vagrantfile: the contents of `vagrantNameFile` on its disk. */
   readonly vagrantName?: string;
   /** The machine's node ID. Absent if it isn't in a swarm. */
   readonly ID?: string;

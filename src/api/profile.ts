@@ -64,13 +64,13 @@ export interface Profile {
   /** True if the resolver tries the next upstream server after an NXDOMAIN without the AA flag (DISC-27). */
   readonly nextServerOnNxdomain: boolean;
   /**
-   * With 1024 forwarded queries in flight, the resolver either tries the next server or waits for a free slot
+   * The resolver's behaviour with 1024 forwarded queries in flight: try the next server, or wait for a free slot
    * (DISC-26).
    */
   readonly overflow: 'next server' | 'wait';
   /**
-   * The reply to a query for an address family that a known name lacks: always empty (engine 28), or empty except on
-   * IPv6 networks, where the query is forwarded (DISC-13).
+   * The resolver's reply when a known name has no address of the queried family (DISC-13). Engine 28 always sends an
+   * empty reply; with the other value, queries on IPv6 networks are forwarded instead.
    */
   readonly emptyForMissingFamily: 'always' | 'unless-ipv6-network';
   /**
@@ -94,8 +94,8 @@ export interface Profile {
    */
   readonly overlaysHaveIPv6: boolean;
   /**
-   * True if a container that leaves a network loses all /etc/hosts lines that end in a name from that network, whatever
-   * their address (recorded).
+   * True if leaving a network removes a container's /etc/hosts lines by name: all lines that end in a name from that
+   * network, whatever their address (recorded).
    */
   readonly losesHostsByName: boolean;
   /** The engine's BuildKit version, or empty if BuildKit can't report it. */
@@ -123,11 +123,13 @@ export interface Profile {
   readonly overridesKernelCheck: boolean;
   /** True if some client errors are reported as server errors, with status 500 (API-8). */
   readonly ownFaults: boolean;
-  /** True if a request body must be empty, or a single JSON value with its content type (API-10). */
+  /** True if a non-empty request body must be a single JSON value, sent with the JSON content type (API-10). */
   readonly strictBodies: boolean;
   /** True if the Go types of request bodies have the names introduced in Docker 25.0. */
   readonly newTypeNames: boolean;
-  /** True if addresses, subnets and ports are parsed with the JSON body, before any other check (API-10). */
+  /**
+   * True if addresses, subnets and ports are validated while the JSON body is parsed, before any other check (API-10).
+   */
   readonly readsAddresses: boolean;
   /** True if the query parameters for a wait condition and a terminal's size are validated (API-42). */
   readonly checksQueries: boolean;
@@ -162,13 +164,13 @@ export interface Profile {
   /** True if anonymous volumes have a label that marks them (TALK-20). */
   readonly marksAnonymousVolumes: boolean;
   /**
-   * True if a container mounts volumes before it joins networks, and its exit event comes after it released both and
-   * includes its run time (API-72).
+   * True if a container mounts its volumes before it joins networks, and its exit event is sent only after both are
+   * released. That event then includes the run time (API-72).
    */
   readonly endIsToldLast: boolean;
   /**
-   * True if containers show their default network and restart policy, network priorities, their layer's owner and more
-   * masked paths, and tasks show their volumes (recorded).
+   * True if responses have the extra details of newer engines (recorded). Containers show their default network and
+   * restart policy, network priorities, their layer's owner and more masked paths. Tasks show their volumes.
    */
   readonly showsMore: boolean;
   /** True if responses include empty fields, such as `Error: null` after waiting for a container (recorded). */
@@ -209,7 +211,7 @@ export interface Profile {
    * True if the engine has the bug that one unallocated swarm network hides all others from lookups by name (API-35).
    */
   readonly unallocatedHidesOthers: boolean;
-  /** True if the engine looks for GPUs in the machine's device descriptions (API-42). */
+  /** True if the engine discovers GPUs through CDI, the Container Device Interface (API-42). */
   readonly findsCardsByDescription: boolean;
   /**
    * True if subnets, ranges, gateways and endpoint settings are validated together before anything is created, and
@@ -249,7 +251,7 @@ export interface Profile {
 
 const logDrivers = ['awslogs', 'fluentd', 'gcplogs', 'gelf', 'journald', 'json-file', 'local', 'splunk', 'syslog'];
 
-/** A typical machine with docker.com's packages. */
+/** The host information of a typical machine with docker.com's packages. */
 const installed: Host = {
   cgroups: 2,
   system: 'Debian GNU/Linux 12 (bookworm)',
@@ -261,7 +263,7 @@ const installed: Host = {
   dummyInterfaces: true,
 };
 
-/** The host of the real engines that were recorded, which ran inside containers. */
+/** The host information of the recorded real engines, which ran inside containers. */
 const contained: Host = {
   cgroups: 1,
   system: 'Debian GNU/Linux forky/sid (containerized)',
@@ -276,7 +278,7 @@ const contained: Host = {
 const engine20: Profile = {
   name: '20.10',
   since: 0,
-  // Debian's build of the engine.
+  // The build information of Debian's package of the engine.
   build: {
     platform: '',
     gitCommit: '5d6db84',
@@ -549,7 +551,7 @@ export const recordedProfiles: Readonly<Record<ProfileName, Profile>> = {
   },
 };
 
-/** The engine profile used unless the user chooses another. Scripts rely on this default. */
+/** The engine profile used unless the user chooses another. Users' scripts rely on this default. */
 export const defaultProfile: ProfileName = '28';
 
 /** The names of all profiles, the newest first. */

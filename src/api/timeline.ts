@@ -8,13 +8,13 @@ import type { TaskState } from './task';
 
 /** The reason a task was created or stopped. */
 export type LabCause =
-  /** The task was created with its service. */
+  /** The task was created together with its service. */
   | 'created'
   /** The service's replica count changed. */
   | 'scaled'
   | 'updated'
   | 'rolled back'
-  /** The slot's previous task ended. */
+  /** The task replaces an earlier task of its slot that ended. */
   | 'restarted'
   | 'node down'
   | 'node drained'
@@ -22,7 +22,7 @@ export type LabCause =
   | 'removed';
 
 export interface LabEvent {
-  /** A number that increases with each event. */
+  /** The event's ID, which increases with each event. */
   readonly id: number;
   readonly at: Timestamp;
   /** The moment just after the event, in the form that the header `Swarmscope-At`, a fork and a rewind accept. */
@@ -30,7 +30,10 @@ export interface LabEvent {
   readonly kind: 'request' | 'task' | 'service' | 'node' | 'container';
   /** The name of the program that sent the request. Absent for the simulation's own actions. */
   readonly by?: string;
-  /** A request's method and route, such as `POST /services/{id}/update`. For other events, the state reached. */
+  /**
+   * For a request, its method and route, such as `POST /services/{id}/update`. For other events, the object's new
+   * state.
+   */
   readonly action: string;
   readonly object?: LabEventObject;
   readonly service?: string;
@@ -50,7 +53,7 @@ export interface LabEventObject {
   readonly name: string;
 }
 
-/** The event counts in one of the equal intervals of the requested time range. */
+/** The numbers of events in one interval. The requested time range is divided into equal intervals. */
 export interface LabDensity {
   readonly part: number;
   readonly requests: number;

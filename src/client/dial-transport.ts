@@ -33,7 +33,9 @@ export interface Dialler {
 
 const encoder = new TextEncoder();
 
-/** The response timeout in seconds. A manager without a leader takes 20 seconds to report that. */
+/**
+ * The response timeout in seconds. It must exceed the 20 seconds that a manager takes to report that it has no leader.
+ */
 const timeLimit = 25;
 /** The seconds between pings while a slow request is pending. */
 const pingInterval = 3;

@@ -94,7 +94,8 @@ export class LabClient {
    * another shell runs it.
    */
   takeRemoteCommand({ id }: LabRemoteCommand): Promise<RawConnection> {
-    // Without a body, Node would write an end-of-body marker into the raw stream.
+    // The request has an empty JSON body, because without one Node would write an end-of-body marker into the raw
+    // stream.
     return this.#transport.hijack({ method: 'POST', path: `/lab/errands/${encodeURIComponent(id)}`, body: {} });
   }
 

@@ -8,9 +8,7 @@ export interface SimulationClock {
   sleep(milliseconds: number, signal?: AbortSignal): Promise<void>;
 }
 
-/**
- * The wall milliseconds between checks for a replaced cluster during a sleep, since a reset discards the sleep's timer.
- */
+/** The wall milliseconds between checks during a sleep for a replaced cluster. A reset discards the sleep's timer. */
 const pollInterval = 500;
 
 export function simulationClock(live: LiveCluster): SimulationClock {

@@ -38,7 +38,7 @@ describe('openSimulation', () => {
     await simulation.close();
   });
 
-  it('CTRL-30, ORCH-101: a node without power goes down, its tasks move, and it returns with the power', async () => {
+  it('CTRL-30, ORCH-101: a powered-off node goes down, its tasks move, and it is ready again after power-on', async () => {
     const { simulation, client, run } = await open();
     await client.services.create(web);
     await run(30);
@@ -80,7 +80,7 @@ describe('openSimulation', () => {
     await simulation.close();
   });
 
-  it('a clock step advances to the next event, but by an hour at most while a container sleeps', async () => {
+  it("a clock step advances to the next event, but by at most an hour during a container's long sleep", async () => {
     const { simulation, client, run } = await open();
     await run(5);
     await client.services.create({

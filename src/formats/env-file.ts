@@ -1,15 +1,15 @@
 import { isUtf16, strayOctet } from './text';
 
 /**
- * Returns true for a name whose parts are each in upper or lower case, such as `DB_PASSWORD`. Other text before `=` may
- * be a line of an encoded key.
+ * Returns true if a text is surely a variable's name, such as `DB_PASSWORD`: each part is all upper or all lower case.
+ * Other text before a `=` may be a line of a base64 key.
  */
 export const isSureName = (name: string): boolean =>
   name.split('_').every((word) => /^(?:[A-Z]*|[a-z]*)\d{0,2}$/.test(word)) && name !== '';
 
 /**
- * Returns a hint about the missing `=` in a line such as `DB_PASSWORD secret`, or an empty string if the first word may
- * be part of a value.
+ * Returns a hint about the missing `=` in a line such as `DB_PASSWORD secret`. Returns an empty string unless the first
+ * word is surely a variable's name.
  */
 export function missingEquals(line: string): string {
   const [name = ''] = /^[A-Z\d]+_[A-Z\d_]+(?=[ \t]+\S)/.exec(line) ?? [];
@@ -28,7 +28,7 @@ export function parseEnvFile(
   return text.split('\n').flatMap((ended, index) => {
     const raw = ended.replace(/\r$/, '');
     if (strayOctet(raw) !== undefined) throw wrong(`invalid utf8 bytes at line ${index + 1}`);
-    // The docker command accepts variable names in UTF-16, but no container starts with them.
+    // Refuses UTF-16 here. The docker command would accept such variable names, but no container starts with them.
     if (isUtf16(raw)) throw wrong(`line ${index + 1} is UTF-16 text; save the file as UTF-8`);
     const line = raw.trimStart();
     if (line === '' || line.startsWith('#')) return [];

@@ -1,7 +1,7 @@
 /** The maximum size in bytes of content that is stored as a string. */
 export const longestText = 2 ** 20;
 
-/** The maximum size of a request body that is kept in memory. */
+/** The maximum size in bytes of a request body that is kept in memory. */
 export const longestInMemory = 16 * 2 ** 20;
 
 /** The maximum size of an accepted archive, compressed or not. */

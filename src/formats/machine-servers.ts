@@ -14,7 +14,10 @@ export const serverMark = (name: MachineServer): string => `/run/${name}.running
 export interface StartedServer {
   readonly file: string;
   readonly ports: readonly number[];
-  /** The address to which each name or placeholder address in the configuration resolved at the start. */
+  /**
+   * The address of each host name or placeholder address in the server's configuration, as resolved when the server
+   * started.
+   */
   readonly hosts: ReadonlyMap<string, string>;
 }
 

@@ -75,7 +75,8 @@ export function toStoredContent(bytes: Uint8Array | LazyBytes): Content {
 /** Encodes a file's string back into bytes, even if it mixes text with escaped bytes. */
 export function bytesOf(content: string): Uint8Array {
   if (!/[\udc80-\udcff]/.test(content)) return encoder.encode(content);
-  // Content with escaped bytes is mostly programs and archives, with about one byte per character.
+  // The buffer starts at about one byte per character, which is typical of binary content such as programs and
+  // archives.
   let bytes = new Uint8Array(content.length + 64);
   let used = 0;
   for (let at = 0; at < content.length; at++) {

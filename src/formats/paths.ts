@@ -28,7 +28,7 @@ export const isBashrc = (path: string): boolean => /^\/(?:root|home\/[^/]+)\/\.b
 /** The file in which a manager keeps its swarm's objects. */
 export const raftLogFile = '/var/lib/docker/swarm/raft/wal-v3-encrypted/0000000000000000-0000000000000000.wal';
 
-/** A marker file that exists after a user restored a backup of the swarm folder whose raft log is empty. */
+/** A marker file that exists after a user restored the swarm folder from a backup with an empty raft log. */
 export const restoredMark = '/run/docker/swarm.restored';
 
 /** The note that the shell prints for a backup with an empty raft log. */
@@ -59,7 +59,9 @@ export const bootMark = '/run/systemd/booted';
 /** The file in which `docker-machine` and `multipass` keep their notes about a machine, as a URL query string. */
 export const notesFile = '/var/lib/systemd/machine-notes';
 
-/** A marker file for a new machine, whose home folders don't show the user's local folder after a login. */
+/**
+ * A marker file on a newly created machine. After a login there, the home folders don't show the user's local files.
+ */
 export const freshMark = '/var/lib/systemd/fresh';
 
 /** The file with a machine's name in its Vagrantfile. The project's `.vagrant` folder is left to the real Vagrant. */

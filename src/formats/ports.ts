@@ -7,7 +7,7 @@ export interface PortMapping {
   /** The container's port and protocol, such as `80/tcp`. */
   readonly port: string;
   readonly hostIP: string;
-  /** The host's port: empty if the engine chooses any, or a range such as `8000-8010` to choose from. */
+  /** The host's port, or a range such as `8000-8010` to choose from. Empty if the engine may choose any port. */
   readonly hostPort: string;
 }
 
@@ -109,7 +109,7 @@ export interface StackPorts {
   readonly ports: readonly {
     readonly mode: 'ingress';
     readonly target: number;
-    /** Absent if the swarm chooses the published port. */
+    /** The published port. Absent if the swarm chooses it. */
     readonly published?: number;
     readonly protocol: 'tcp' | 'udp' | 'sctp';
   }[];

@@ -3,7 +3,7 @@ import { DaemonError } from '../api/errors';
 export interface Reference {
   /** The familiar repository name, without the default domain and `library/`. */
   readonly repository: string;
-  /** Absent if the reference has only a digest. */
+  /** The image's tag. Absent if the reference has only a digest. */
   readonly tag?: string;
   /** The digest, as `sha256:<64 hex>`. */
   readonly digest?: string;

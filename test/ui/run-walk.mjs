@@ -1,10 +1,10 @@
-// Takes the steps of one walk, and prints their results at its end.
+// Runs the steps of one walk (a UI test), and prints their results at the end.
 import path from 'node:path';
 import { Workbench } from './workbench.mjs';
 
 class StepFailed extends Error {}
 
-/** A step that takes longer hangs: an answer that never comes must not hold up all others. */
+/** The timeout of a step in milliseconds, so that a hanging step doesn't block the other walks. */
 const patience = 5 * 60_000;
 
 function limited(promise, what) {
@@ -17,7 +17,10 @@ function limited(promise, what) {
 
 const seconds = (since) => `${((Date.now() - since) / 1000).toFixed(1)} s`;
 
-/** Takes one walk, in the window `given` or a new one. Gives the counts of its steps, and the window if `keeps` and none failed. */
+/**
+ * Runs one walk in the window `given`, or in a new window. Returns the numbers of passed and failed steps, and also the
+ * window if `keeps` is set and no step failed.
+ */
 export async function runWalk({ name, default: walk, options, Place = Workbench }, { given, keeps = false } = {}) {
   const began = Date.now();
   const lines = ['', name];

@@ -1,17 +1,20 @@
-// Runs the walks through the workbench: every test/ui/*.walk.mjs.
+// Runs the UI tests, which are called walks: every test/ui/*.walk.mjs.
 //   node test/ui/run.mjs [PART OF A FILE NAME...]
 // A walk exports `options` (see Workbench.open) and a default function that gets the workbench and `step`:
 //   export default async function walk(workbench, step) { await step('opens the trees', async () => {...}); }
-// scripts/test/suites.mjs names the walks of `npm test`.
-// `Place` is what it goes through, where that isn't the workbench.
-// A workbench takes longer to start than many walks take. So a walk may name another one in `follows`, and then gets the
-// window of that one, with a new swarm. Where that one isn't chosen, it follows the one before that. Where none is left, or
-// that one failed, it gets a server and a browser of its own.
-// Each step counts as a test. When one fails, a picture and the logs are kept in out/shots/<walk>/, and the rest of the
-// walk is left out, since steps build on each other.
-// Two walks go side by side, since most of their time is waiting; UI_LANES changes that. What a walk prints comes at its end.
-// A walk that fails beside another runs again alone, since a slow machine loses a key or a message now and then. If it passes
-// then, it counts as passed, and a line that starts with `flaky:` names it.
+// A walk that doesn't use the workbench exports another driver class as `Place`.
+// scripts/test/suites.mjs lists the walks that `npm test` runs.
+//
+// Starting a workbench takes longer than many walks do. A walk can therefore name another walk in `follows`, to reuse
+// that walk's window with a new swarm. If the named walk isn't selected, its own predecessor is used. If there is no
+// predecessor, or it failed, the walk gets its own server and browser.
+//
+// Each step counts as a test. When a step fails, a screenshot and the logs are kept in out/shots/<walk>/, and the rest
+// of the walk is skipped, because steps build on each other.
+//
+// Two walks run in parallel, because they mostly wait; UI_LANES sets that number. A walk prints its output when it ends.
+// A walk that fails in parallel is retried alone, because a slow machine sometimes loses a key press or a message. If
+// the retry passes, the walk counts as passed, and is reported in a line that starts with `flaky:`.
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -33,15 +36,16 @@ const found = await Promise.all(
 const walks = found.filter(({ name }) =>
   chosen.length > 0 ? chosen.some((part) => `${name}.walk.mjs`.includes(part)) : runsInSuite(suiteOfWalk(name)),
 );
-/** Returns the chosen walk whose window this one gets. */
+/** Returns the selected walk whose window the given walk reuses. */
 function predecessorOf({ follows }) {
   const named = found.find(({ name }) => name === follows);
   return !named || walks.includes(named) ? named : predecessorOf(named);
 }
-/** A walk with those that follow it. */
+/** Returns a walk and all walks that reuse its window, in order. */
 const routeOf = (walk) => [walk, ...walks.filter((next) => predecessorOf(next) === walk).flatMap(routeOf)];
 const sizeOf = (route) => route.reduce((total, { size }) => total + size, 0);
-// The longest files first: those take the most time, and no lane stands idle while the other one ends a long route.
+// Starts the largest walks first, as they take longest. Otherwise one lane would be idle while another finishes a long
+// walk.
 const waiting = walks
   .filter((walk) => !predecessorOf(walk))
   .map(routeOf)
@@ -64,7 +68,7 @@ await Promise.all(Array.from({ length: lanes }, lane));
 const flaky = [];
 for (const { walk, failedStep } of again) {
   console.log(`\nonce more, alone: ${walk.name}`);
-  // Another name keeps the pictures and logs of the failure.
+  // The retry has another name, so that it doesn't overwrite the screenshots and logs of the failure.
   const result = await runWalk({ ...walk, name: `${walk.name}-again` });
   results.push(result);
   if (result.failed === 0)

@@ -1,5 +1,5 @@
-// The workbench as a person meets it: one server with the packaged extension, one browser, and words for what is
-// done with them. Walks (`*.walk.mjs`) say what they do in these words; selectors of VS Code live only here.
+// Drives VS Code's workbench as a user would, with one server that has the packaged extension and one browser. The UI
+// tests (`*.walk.mjs`) call these methods, so that VS Code's CSS selectors appear only in this file.
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -9,19 +9,22 @@ import { until } from './until.mjs';
 
 const takesShots = process.env.UI_SHOTS !== '0';
 const MODIFIER = process.platform === 'darwin' ? 'Meta' : 'Control';
-/** A pattern for exactly this text, in which VS Code may have made blanks no-break spaces. */
+/** Returns a pattern that matches exactly this text, even if VS Code replaced its spaces with no-break spaces. */
 const exactly = (text) => new RegExp(`^${loosely(text)}$`);
 const loosely = (text) => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&').replace(/\s+/g, '\\s+');
 const pattern = (text) => (text instanceof RegExp ? text : new RegExp(loosely(text)));
 
-/** Names for `theme`: the default themes of the newest VS Code. */
+/** The values of the `theme` option, mapped to the default themes of the newest VS Code. */
 export const themes = {
   dark: 'Dark 2026',
   light: 'Light 2026',
   contrast: 'Default High Contrast',
 };
 
-/** The extensions of VS Code that walks meet. The others take seconds of each start; the host tests run beside them all. */
+/**
+ * VS Code's built-in extensions that the walks need. The others would add seconds to each start; only the host tests
+ * load them all.
+ */
 const builtIn = [
   ...['theme-defaults', 'theme-modern-icons', 'theme-seti'],
   ...['diff', 'docker', 'dotenv', 'json', 'log', 'markdown-basics', 'shellscript', 'yaml'],
@@ -35,9 +38,9 @@ export class Workbench {
   #shots = 0;
 
   /**
-   * Starts a server and a browser on a copy of a folder and waits for the workbench.
-   * - name: names the folder of screenshots
-   * - folder: what to open a copy of; examples/talk if left out
+   * Starts a server and a browser, opens a copy of a folder, and waits for the workbench.
+   * - name: the name of the screenshot folder
+   * - folder: the folder to copy and open; examples/talk by default
    * - theme: dark, light or contrast, or any theme by its name
    * - settings, locale, viewport, env: see startServer and startBrowser
    */
@@ -54,13 +57,13 @@ export class Workbench {
 
   constructor({ name, folder = path.join(repo, 'examples/talk'), theme = 'dark', settings = {}, ...rest }) {
     this.dataDir = fs.mkdtempSync(path.join(os.tmpdir(), 'ui-'));
-    /** The copy of the folder, which is what the workbench shows. */
+    /** The temporary copy of the folder, which the workbench opens. */
     this.folder = path.join(this.dataDir, path.basename(folder));
     this.#startShots(name);
     fs.cpSync(folder, this.folder, { recursive: true });
-    // On a busy machine, a page that takes the focus late would close a question.
+    // Quick inputs stay open without the focus, because on a busy machine a webview may take the focus late.
     const usual = { 'workbench.colorTheme': themes[theme] ?? theme, 'workbench.quickOpen.closeOnFocusLost': false };
-    // Each blink draws the window again.
+    // A blinking cursor would keep redrawing the window.
     const still = { 'editor.cursorBlinking': 'solid', 'editor.minimap.enabled': false };
     this.#start = { settings: { ...usual, ...still, ...settings }, builtIn, ...rest };
   }
@@ -72,7 +75,10 @@ export class Workbench {
     fs.mkdirSync(this.shotsDir, { recursive: true });
   }
 
-  /** Clears the window for another walk, which gets its theme, its size, its settings of Swarmscope and a new swarm. */
+  /**
+   * Resets the window for the next walk: applies that walk's theme, window size and Swarmscope settings, and starts a
+   * new swarm.
+   */
   async handOver({ name, theme = 'dark', viewport = usualViewport, settings = {} }) {
     this.#startShots(name);
     await this.page.setViewportSize(viewport);
@@ -88,7 +94,10 @@ export class Workbench {
     await this.clearNotifications();
   }
 
-  /** Saves all files and waits for that. Closing an editor before its save has finished opens a dialog, which blocks the palette. */
+  /**
+   * Saves all files and waits until they are saved. Closing an editor earlier would open a dialog that blocks the
+   * palette.
+   */
   async saveAll() {
     const dirty = this.page.locator('.tab.dirty');
     await this.until(async () => {
@@ -98,12 +107,15 @@ export class Workbench {
     }, 'all files to be saved');
   }
 
-  /** Changes the user's settings. The window doesn't watch their file, and reads it when it saves it. */
+  /**
+   * Changes the user's settings. VS Code doesn't watch the settings file here, so the file is saved in an editor to
+   * make VS Code reload it.
+   */
   async #set(entries) {
     const file = path.join(this.dataDir, 'data/User/settings.json');
     const before = JSON.parse(fs.readFileSync(file, 'utf8'));
     if (entries.every(([key, value]) => before[key] === value)) return;
-    const title = entries.join(' '); // shows that the window has read them
+    const title = entries.join(' '); // the new title shows that the settings were loaded
     fs.writeFileSync(file, JSON.stringify({ ...before, ...Object.fromEntries(entries), 'window.title': title }));
     await this.runCommand('Preferences: Open User Settings (JSON)');
     const editor = this.page.locator('.monaco-editor[data-uri$="/settings.json"]');
@@ -122,7 +134,7 @@ export class Workbench {
     const where = { dataDir: this.dataDir, extensionsDir };
     if (!fs.existsSync(extensionsDir)) await installVsix({ vsix: path.join(repo, 'out/swarmscope.vsix'), ...where });
     this.#server = await startServer({ ...where, ...rest });
-    this.#start.port = Number(this.#server.authority.split(':')[1]); // the same again after a restart
+    this.#start.port = Number(this.#server.authority.split(':')[1]); // reused after a restart
     this.#start.keepSettings = true;
     this.#browser ??= await startBrowser({ profileDir: path.join(this.dataDir, 'chromium'), viewport });
     this.page = this.#browser.page;
@@ -130,10 +142,10 @@ export class Workbench {
     await this.#ready();
   }
 
-  /** Waits until the opened folder is shown, whatever side bar view is in front. */
+  /** Waits until the workbench shows the opened folder, whichever side bar view is active. */
   async #ready() {
     await this.page.locator('.monaco-workbench .part.statusbar').waitFor();
-    // Without a graphics card, a bar that moves keeps a processor busy.
+    // Disables animations, because without a GPU a moving progress bar keeps a processor busy.
     await this.page.addStyleTag({
       content: '.progress-bit, .codicon::before, .codicon { animation: none !important }',
     });
@@ -141,15 +153,15 @@ export class Workbench {
     await this.page.locator('.sidebar .monaco-list-row, .sidebar .welcome-view').first().waitFor();
   }
 
-  /** Reloads the window, as `Developer: Reload Window` does; the extension host starts anew. */
+  /** Reloads the window as `Developer: Reload Window` does, which restarts the extension host. */
   async reload() {
     await this.page.reload({ waitUntil: 'commit' });
     await this.#ready();
   }
 
   /**
-   * Kills the server with everything in it, as a crash would, and starts it again on the same data; `meanwhile` is done
-   * while nothing runs.
+   * Kills the server and its child processes as in a crash, calls `meanwhile`, and restarts the server with the same
+   * data.
    */
   async restart(meanwhile = () => {}) {
     await this.#server.stop({ hard: true });
@@ -158,7 +170,9 @@ export class Workbench {
     await this.#open();
   }
 
-  /** Opens the same folder in a second window of the browser, and there a container; gives the window's page. */
+  /**
+   * Opens the same folder in a second browser window, selects a view container there, and returns that window's page.
+   */
   async secondWindow(container) {
     const page = await this.page.context().newPage();
     await page.goto(this.#server.url(this.folder), { waitUntil: 'commit' });
@@ -166,7 +180,7 @@ export class Workbench {
     return page;
   }
 
-  /** Changes the colours, and waits until they are seen. */
+  /** Switches the colour theme, and waits until it is applied. */
   async theme(name) {
     const title = { ...themes, contrast: 'Dark High Contrast' }[name];
     await this.runCommand('Preferences: Color Theme');
@@ -176,7 +190,7 @@ export class Workbench {
     await this.#inTheme(name).waitFor();
   }
 
-  /** Changes the colours for the next pictures alone. */
+  /** Switches the colour theme, but only if screenshots are enabled. */
   async themeOfShots(name) {
     if (takesShots) await this.theme(name);
   }
@@ -186,7 +200,7 @@ export class Workbench {
     return this.page.locator(`.monaco-workbench.${mark}`);
   }
 
-  /** The process of the extension host that serves the window. */
+  /** Returns the process ID of the window's extension host. */
   async extensionHost() {
     return this.until(() => {
       for (const name of fs.readdirSync('/proc').filter((entry) => /^\d+$/.test(entry))) {
@@ -195,7 +209,7 @@ export class Workbench {
           const [, parent] = /\) \w (\d+) /.exec(fs.readFileSync(`/proc/${name}/stat`, 'utf8')) ?? [];
           if (command.includes('--type=extensionHost') && Number(parent) === this.#server.pid) return Number(name);
         } catch {
-          // gone meanwhile
+          // The process has exited since /proc was listed.
         }
       }
       return undefined;
@@ -203,8 +217,8 @@ export class Workbench {
   }
 
   /**
-   * Kills the extension host alone, without a warning, and waits for the next one. `meanwhile` is done while none runs. The window
-   * stays, so this takes a third of the time of `restart`.
+   * Kills only the extension host, and waits for its replacement. Calls `meanwhile` while no extension host runs. The
+   * window stays open, so this takes a third of the time of `restart`.
    */
   async killExtensionHost(meanwhile = () => {}) {
     const old = await this.extensionHost();
@@ -213,7 +227,7 @@ export class Workbench {
     process.kill(old, 'SIGKILL');
     await this.until(() => !fs.existsSync(`/proc/${old}`), 'the end of the extension host');
     await this.page.locator('.statusbar-item', { hasText: /nodes/ }).first().waitFor({ state: 'detached' });
-    // VS Code starts it again by itself, and asks from the third time on.
+    // VS Code restarts the extension host automatically, but from the third crash on it asks first.
     const button = this.page.locator('.monaco-button', { hasText: 'Restart Remote Extension Host' });
     await this.until(async () => {
       if (await button.isVisible()) await button.click();
@@ -221,16 +235,16 @@ export class Workbench {
     }, 'the swarm of the next extension host');
   }
 
-  /** Processor time that the extension host has used so far, in milliseconds. */
+  /** Returns the processor time that the extension host has used so far, in milliseconds. */
   async extensionHostTime() {
     const stat = fs
       .readFileSync(`/proc/${await this.extensionHost()}/stat`, 'utf8')
       .replace(/^.*\) /, '')
       .split(' ');
-    return (Number(stat[11]) + Number(stat[12])) * 10; // clock ticks of a hundredth of a second
+    return (Number(stat[11]) + Number(stat[12])) * 10; // a clock tick is 10 ms
   }
 
-  /** Files of this run below the data folder whose path fits a pattern. */
+  /** Returns the files in the server's data folder whose paths match a pattern. */
   files(pattern) {
     return fs
       .readdirSync(path.join(this.dataDir, 'data'), { recursive: true })
@@ -238,7 +252,7 @@ export class Workbench {
       .map((file) => path.join(this.dataDir, 'data', file));
   }
 
-  /** Files in the home of this run whose path fits a pattern. */
+  /** Returns the files in the server's home folder whose paths match a pattern. */
   homeFiles(pattern) {
     const home = path.join(this.dataDir, 'home');
     if (!fs.existsSync(home)) return [];
@@ -246,7 +260,7 @@ export class Workbench {
     return files.filter((file) => pattern.test(file));
   }
 
-  /** The sockets of simulated nodes that the window has open. */
+  /** Returns the paths of the simulated nodes' sockets that the window has open. */
   sockets() {
     const base = path.join(this.dataDir, 'tmp');
     if (!fs.existsSync(base)) return [];
@@ -254,7 +268,7 @@ export class Workbench {
     return files.map((file) => path.join(base, file));
   }
 
-  /** Ends browser and server. The logs stay in the folder of screenshots when `keepLogs` is set. */
+  /** Closes the browser and stops the server. With `keepLogs`, copies the logs to the screenshot folder. */
   async close({ keepLogs = false } = {}) {
     await this.#browser?.ctx.close().catch(() => {});
     await this.#server?.stop();
@@ -263,7 +277,7 @@ export class Workbench {
     fs.rmSync(this.dataDir, { recursive: true, force: true });
   }
 
-  /** Takes a picture into out/shots/<walk>/<nn>-<name>.png. */
+  /** Saves a screenshot as out/shots/<walk>/<nn>-<name>.png. */
   async shot(name) {
     if (!takesShots) return;
     const number = String(++this.#shots).padStart(2, '0');
@@ -276,7 +290,7 @@ export class Workbench {
     for (const key of keys) await this.page.keyboard.press(key.replace('Mod', MODIFIER));
   }
 
-  /** Waits until `probe` gives something true, asking again and again, and gives that. */
+  /** Polls `probe` until it returns a truthy value, and returns that value. */
   until(probe, what, timeout) {
     return until(probe, what, timeout);
   }
@@ -293,12 +307,12 @@ export class Workbench {
     await this.page.locator('.sidebar .composite.title', { hasText: pattern(title) }).waitFor();
   }
 
-  /** The list inside a tree view, by the view's name. */
+  /** Returns the locator of a tree view's list, given the view's name. */
   tree(view) {
     return this.page.locator(`.monaco-list[aria-label="${view}"]`);
   }
 
-  /** The rows of a tree view that contain a text (all rows without one). */
+  /** Returns the rows of a tree view that contain `text`, or all rows if `text` is omitted. */
   rows(view, text) {
     const rows = this.tree(view).locator('.monaco-list-row');
     return text === undefined ? rows : rows.filter({ hasText: pattern(text) });
@@ -311,7 +325,7 @@ export class Workbench {
     return row;
   }
 
-  /** The texts of the rows that are on the screen: label, a blank, description, with single blanks. */
+  /** Returns the label and description of each rendered row of a tree view, with whitespace collapsed. */
   async rowTexts(view) {
     const texts = await this.rows(view).evaluateAll((rows) =>
       rows.map((row) => {
@@ -330,7 +344,7 @@ export class Workbench {
     });
   }
 
-  /** Opens a row so that its children show; does nothing if they do. */
+  /** Expands a tree row, unless it is already expanded. */
   async expand(view, text) {
     const row = await this.row(view, text);
     if ((await row.getAttribute('aria-expanded')) === 'false') await row.locator('.monaco-tl-twistie').click();
@@ -338,7 +352,7 @@ export class Workbench {
     return row;
   }
 
-  /** Clicks an action that shows at the end of a row while the pointer is on it. */
+  /** Hovers over a tree row, and clicks one of its inline actions. */
   async rowAction(view, text, action) {
     const row = await this.row(view, text);
     await row.hover();
@@ -351,13 +365,13 @@ export class Workbench {
     await this.menuItem(item);
   }
 
-  /** Chooses an item of the menu that is open. */
+  /** Chooses an item of the open menu. */
   async menuItem(item) {
     const label = this.page.locator('.monaco-menu .action-label', { hasText: exactly(item) }).first();
     await label.waitFor();
-    // A menu takes no click in the first moment after it opened, lest a person choose by accident.
+    // Retries the click, because a menu ignores clicks just after it opens, to prevent accidental choices.
     await this.until(async () => {
-      await label.click({ timeout: 1500 }).catch(() => {}); // on a busy machine it closes after this waited
+      await label.click({ timeout: 1500 }).catch(() => {}); // a click may work despite a timeout
       return label.waitFor({ state: 'hidden', timeout: 1500 }).then(
         () => true,
         () => false,
@@ -365,7 +379,7 @@ export class Workbench {
     }, `the menu with ${item} to close`);
   }
 
-  /** The entries of a row's context menu, from top to bottom. */
+  /** Returns the enabled items of a row's context menu, from top to bottom. */
   async menuOf(view, text) {
     await (await this.row(view, text)).click({ button: 'right' });
     const labels = this.page.locator('.monaco-menu .action-item:not(.disabled) .action-label:not(.separator)');
@@ -376,7 +390,7 @@ export class Workbench {
     return entries.map((entry) => entry.replace(/\s+/g, ' ').trim()).filter(Boolean);
   }
 
-  /** Rests the pointer on a row, and returns the hover's text and whether it is Markdown. */
+  /** Hovers over a row, and returns the tooltip's text and whether it is Markdown. */
   tooltip(view, text) {
     const hover = this.page.locator('.workbench-hover-container .monaco-hover:visible').first();
     const contents = hover.locator('.hover-contents').first();
@@ -386,7 +400,7 @@ export class Workbench {
       if (/^\s*(\S+\.\.\.)?\s*$/.test(shown)) return undefined;
       return { text: shown, markdown: (await contents.locator('strong, code, table').count()) > 0 };
     };
-    // VS Code drops a hover when it redraws the row, so the pointer may have to come again.
+    // Retries hovering, because VS Code closes the tooltip when it redraws the row.
     return this.until(async () => {
       const row = await this.row(view, text);
       await this.page.mouse.move(1, 1);
@@ -401,7 +415,7 @@ export class Workbench {
     await this.page.locator('.monaco-hover:visible a', { hasText: exactly(text) }).click();
   }
 
-  /** The labels of the rows that are fully in sight without scrolling. */
+  /** Returns the labels of the rows that are fully visible without scrolling. */
   async visibleLabels(view) {
     return this.tree(view).evaluate((list) => {
       const { top, bottom } = list.getBoundingClientRect();
@@ -413,7 +427,7 @@ export class Workbench {
     });
   }
 
-  /** The text that an empty view shows in place of its rows. */
+  /** Returns the welcome text that an empty view shows instead of rows. */
   async welcome(view) {
     const pane = this.page.locator('.pane', {
       has: this.page.locator('.pane-header .title', { hasText: exactly(view) }),
@@ -423,7 +437,7 @@ export class Workbench {
     return content.innerText();
   }
 
-  /** Clicks a button of the text that an empty view shows. */
+  /** Clicks a button in an empty view's welcome text. */
   async welcomeButton(view, button) {
     const pane = this.page.locator('.pane', {
       has: this.page.locator('.pane-header .title', { hasText: exactly(view) }),
@@ -431,7 +445,7 @@ export class Workbench {
     await pane.locator('.welcome-view-content .monaco-button', { hasText: exactly(button) }).click();
   }
 
-  /** Clicks an action in the title bar of a view, which is the container's when the view is alone in it. */
+  /** Clicks an action in a view's title bar. A view that is alone in its container uses the container's title bar. */
   async viewAction(view, action) {
     const pane = this.page.locator('.pane-header:visible', { hasText: pattern(view) }).first();
     const header = (await pane.count()) > 0 ? pane : this.page.locator('.sidebar .composite.title');
@@ -449,7 +463,7 @@ export class Workbench {
     return this.quick.locator('input.input').first();
   }
 
-  /** The row of the quick input with exactly this label, or one that fits a pattern. */
+  /** Returns the quick input's row whose label equals a string or matches a pattern. */
   quickRow(label) {
     const wanted = label instanceof RegExp ? label : exactly(label);
     const name = this.page.locator('.label-name', { hasText: wanted });
@@ -457,14 +471,14 @@ export class Workbench {
   }
 
   /**
-   * Opens a quick input by its key, types a text and goes on. Anything that takes the focus late (an output channel, a page that
-   * has just loaded) gets the key: then the input is opened again.
+   * Opens a quick input by its shortcut, types a text and calls `use`. Retries on failure, because an output channel or
+   * a newly loaded webview may take the focus and swallow the shortcut.
    */
   async #inQuickInput(key, text, use) {
     const options = { timeout: 5_000 };
     let isAgain = false;
     return this.until(async () => {
-      // An input that stayed open would keep its old list of files.
+      // Closes the quick input of the previous attempt, which would keep its stale list of files.
       if (isAgain && (await this.quick.count()) > 0) await this.quickInput.press('Escape', options);
       isAgain = true;
       await this.press(key);
@@ -473,7 +487,10 @@ export class Workbench {
     }, `the quick input of ${key}`);
   }
 
-  /** Runs a command by its title, without the search words in brackets at its end, and takes `row` from the list that it opens. */
+  /**
+   * Runs a command from the palette, and picks `row` in the list that the command opens. `title` omits the search
+   * keywords in parentheses at the end of the command's title.
+   */
   async runCommand(title, row) {
     await this.#inQuickInput('F1', `>${title}`, async (options) => {
       await this.quickRow(new RegExp(`^${loosely(title)}(\\s\\(.*\\))?$`)).click(options);
@@ -481,18 +498,18 @@ export class Workbench {
     });
   }
 
-  /** The titles of the commands that the palette offers for a text. */
+  /** Returns the titles of the commands that the palette offers for a search text. */
   async commands(text) {
     const titles = await this.#inQuickInput('F1', `>${text}`, async (options) => {
       await this.quick.locator('.monaco-list-row').first().waitFor(options);
-      // Below a translated title stands the English one as a detail.
+      // Skips the English title that the palette shows below a translated title.
       return this.quick.locator('.monaco-list-row :not(.quick-input-list-label-meta *).label-name').allInnerTexts();
     });
     await this.press('Escape');
     return titles.map((title) => title.replace(/\s+/g, ' ').trim());
   }
 
-  /** The number of commands that the palette offers for a text, also those below its edge. */
+  /** Returns the number of commands that the palette offers for a search text, including those scrolled out of view. */
   async commandCount(text) {
     const count = await this.#inQuickInput('F1', `>${text}`, async (options) => {
       await this.quickRow(pattern(text.trim())).waitFor(options);
@@ -502,21 +519,21 @@ export class Workbench {
     return Number(count);
   }
 
-  /** Waits for an input box or pick with this text in its title, prompt or placeholder. */
+  /** Waits for an input box or quick pick with this text in its title, prompt or placeholder. */
   async question(text, timeout) {
     const inText = this.quick.filter({ hasText: pattern(text) });
     const plain = text instanceof RegExp ? undefined : this.quick.locator(`input[placeholder*="${text}"]`);
     await (plain ? inText.or(plain) : inText).first().waitFor({ timeout });
   }
 
-  /** Answers an input box. */
+  /** Waits for an input box, types the answer and presses Enter. */
   async answer(question, text) {
     await this.question(question);
     await this.quickInput.fill(text);
     await this.press('Enter');
   }
 
-  /** Picks one entry, or several where several may be picked. */
+  /** Picks an item in a quick pick, or several items if the quick pick has checkboxes. */
   async pick(question, ...labels) {
     await this.question(question);
     const many = (await this.quick.locator('.quick-input-list .monaco-checkbox').count()) > 0;
@@ -527,7 +544,7 @@ export class Workbench {
     if (many) await this.press('Enter');
   }
 
-  /** Checks exactly these rows of a list where several can be picked, and accepts them. */
+  /** Checks exactly these rows of a multi-select quick pick, and accepts the selection. */
   async check(labels) {
     const rows = this.quick.locator('.quick-input-list .monaco-list-row');
     await rows.first().waitFor();
@@ -540,7 +557,7 @@ export class Workbench {
     await this.press('Enter');
   }
 
-  /** The entries of the pick that is open, with single blanks. */
+  /** Returns the items of the open quick pick, with whitespace collapsed. */
   async choices(question) {
     await this.question(question);
     await this.quick.locator('.monaco-list-row').first().waitFor();
@@ -563,14 +580,14 @@ export class Workbench {
     await toast.locator('.monaco-button', { hasText: exactly(button) }).click();
   }
 
-  /** The texts of all notifications on the screen. */
+  /** Returns the texts of all visible notifications. */
   async notifications() {
     return this.page.locator('.notification-toast .notification-list-item-message').allInnerTexts();
   }
 
   /** Closes all notifications. */
   async clearNotifications() {
-    // One that comes a moment later would stay for a quarter of a minute.
+    // Repeats the command, because a notification that arrives just after it would stay for 15 seconds.
     await this.until(async () => {
       await this.runCommand('Notifications: Clear All Notifications');
       await this.page.locator('.notification-toast').first().waitFor({ state: 'detached', timeout: 2_000 });
@@ -578,12 +595,12 @@ export class Workbench {
     }, 'the notifications to close');
   }
 
-  /** Waits for the modal dialog with this text; gives all of its text. */
+  /** Waits for the modal dialog that contains this text, and returns its whole text. */
   dialogText(text) {
     return this.page.locator('.monaco-dialog-box', { hasText: pattern(text) }).innerText();
   }
 
-  /** Presses a button of the modal dialog that asks about this text. */
+  /** Clicks a button of the modal dialog that contains this text. */
   async dialog(text, button) {
     const box = this.page.locator('.monaco-dialog-box', { hasText: pattern(text) });
     await box.waitFor();
@@ -609,12 +626,12 @@ export class Workbench {
       .waitFor(options);
   }
 
-  /** The editor that was used last. */
+  /** The editor in the active editor group. */
   get editor() {
     return this.page.locator('.editor-group-container.active .monaco-editor').first();
   }
 
-  /** The lines of the active editor that are on the screen, from top to bottom. */
+  /** Returns the active editor's visible lines, from top to bottom. */
   async lines() {
     const lines = await this.editor.locator('.view-line').evaluateAll((all) =>
       all
@@ -625,7 +642,7 @@ export class Workbench {
     return lines.map((line) => line.replaceAll('\u00a0', ' '));
   }
 
-  /** The code lenses of the active editor that are on the screen. */
+  /** Returns the texts of the active editor's visible code lenses. */
   async lenses() {
     return this.editor.locator('.codelens-decoration a').allInnerTexts();
   }
@@ -638,7 +655,7 @@ export class Workbench {
       .click();
   }
 
-  /** Puts the cursor at a line and column, both from 1. */
+  /** Moves the cursor to a line and column, both counted from 1. */
   async goTo(line, column = 1) {
     await this.#inQuickInput('Control+G', `:${line}:${column}`, async (options) => {
       await this.press('Enter');
@@ -646,13 +663,16 @@ export class Workbench {
     });
   }
 
-  /** Waits until the editor suggests this by itself, as after a key; gives the whole row. */
+  /**
+   * Waits until the editor offers this completion unprompted, as after typing. Returns the text of the completion's
+   * row.
+   */
   async suggested(name) {
     await this.#suggestion(name).waitFor();
     return this.#suggestion(name).innerText();
   }
 
-  /** Whether the editor suggests this now. */
+  /** Returns true if the editor currently offers this completion. */
   suggests(name) {
     return this.#suggestion(name).isVisible();
   }
@@ -662,7 +682,7 @@ export class Workbench {
     return rows.filter({ has: this.page.locator('.label-name', { hasText: exactly(name) }) }).first();
   }
 
-  /** The suggestions at the cursor. */
+  /** Triggers completion at the cursor, and returns the labels of the suggestions. */
   async suggestions() {
     await this.press('Control+Space');
     await this.page.locator('.suggest-widget.visible .monaco-list-row').first().waitFor();
@@ -672,11 +692,11 @@ export class Workbench {
 
   // --- Webviews, terminals, status bar
 
-  /** The document of the webview in which `selector` is visible: a frame of Playwright's. */
+  /** Waits for the webview in which `selector` is visible, and returns its Playwright frame. */
   async webview(selector = 'body') {
     const look = async () => {
       for (const frame of this.page.frames()) {
-        if (frame.parentFrame()?.parentFrame() !== this.page.mainFrame()) continue; // the inner of the two frames
+        if (frame.parentFrame()?.parentFrame() !== this.page.mainFrame()) continue; // webviews nest two frames
         const outer = await frame.parentFrame().frameElement();
         if (!(await outer.isVisible())) continue;
         if (await frame.locator(selector).first().isVisible()) return frame;
@@ -686,7 +706,7 @@ export class Workbench {
     return this.until(look, `a webview with ${selector}`);
   }
 
-  /** What the active terminal shows. */
+  /** Returns the visible text of the active terminal. */
   async terminalText() {
     const rows = await this.page.locator('.terminal-wrapper.active .xterm-rows > div').allInnerTexts();
     return rows
@@ -695,7 +715,7 @@ export class Workbench {
       .trimEnd();
   }
 
-  /** Waits until the active terminal shows a text; gives all that it shows. */
+  /** Waits until the active terminal shows a text, and returns all its visible text. */
   async terminalShows(text) {
     const wanted = pattern(text);
     return this.until(async () => {
@@ -707,7 +727,7 @@ export class Workbench {
   /** Types a line into the active terminal. */
   async terminalType(line, { enter = true } = {}) {
     const input = this.page.locator('.terminal-wrapper.active .xterm-helper-textarea');
-    // A palette that closes takes the focus once more.
+    // Retries until the terminal keeps the focus, because a closing palette takes the focus once more.
     await this.until(async () => {
       await input.focus();
       await new Promise((resolve) => setTimeout(resolve, 150));
@@ -724,12 +744,12 @@ export class Workbench {
     return item;
   }
 
-  /** The texts of the entries that Swarmscope has in the status bar. */
+  /** Returns the texts of Swarmscope's status bar items. */
   async ownStatusItems() {
     return this.page.locator('.statusbar .statusbar-item[id^="swarmscope."]:visible').allInnerTexts();
   }
 
-  /** Waits until the output in the panel shows a text; gives all that it shows. */
+  /** Waits until the Output panel shows a text, and returns all its visible text. */
   async outputShows(text) {
     return this.until(async () => {
       const shown = (await this.page.locator('.part.panel .view-line').allInnerTexts()).join('\n');
@@ -739,7 +759,7 @@ export class Workbench {
 
   // --- Accessibility
 
-  /** What axe-core finds wrong in a part of the workbench or, given a frame, in a webview's document. */
+  /** Returns the accessibility violations that axe-core finds in a part of the workbench, or in a webview's `frame`. */
   accessibility(selector = '.sidebar', frame = this.page.mainFrame()) {
     return findings(frame, selector);
   }

@@ -1,5 +1,5 @@
-// Makes src/simulation/engine/listeners/former/format-1.cjs.gz anew: the simulation as the first release had it, with its packages and its shell
-// library, and with what hands its state over. Nothing of today's code is needed to play a journal of format 1.
+// Rebuilds src/simulation/engine/listeners/former/format-1.cjs.gz: the first release's simulation, with its packages,
+// its shell library and the code that exports its state. It replays journals of format 1 without any current code.
 //   node scripts/build/former/format-1.mjs
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -10,7 +10,7 @@ import { gzipSync } from 'node:zlib';
 import esbuild from 'esbuild';
 import { npm, root } from '../../lib.mjs';
 
-/** The code of the first release (9b3321b), after its files got today's places. */
+/** The commit with the first release's code (9b3321b), just after its files were moved to other folders. */
 const commit = 'a4b0b18';
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'format-1-'));
 const git = (...args) => execFileSync('git', ['-C', folder, ...args], { stdio: 'inherit' });

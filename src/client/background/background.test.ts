@@ -66,7 +66,7 @@ describe('a simulation in another thread', () => {
     );
   });
 
-  it('a remote simulation sends each task once, and all lists share the frozen copy', async () => {
+  it('a remote simulation sends each task only once, and later task lists reuse the frozen copy', async () => {
     const { direct, client } = await open();
     await client.services.create(web(300));
     await direct.live.pacer.advanceTo(direct.cluster.sim.now + 60 * second);

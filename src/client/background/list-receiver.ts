@@ -23,7 +23,7 @@ export class ListReceiver {
       let next = 0;
       for (const number of part.numbers) {
         const batch = this.#batch(Math.floor(number / batchSize));
-        // All callers share the same object, so it is frozen.
+        // The cached item is frozen, because all callers share it.
         batch[number % batchSize] ??= deepFreeze(part.fresh[next++]!);
         list.push(batch[number % batchSize]);
       }

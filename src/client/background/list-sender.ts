@@ -34,8 +34,8 @@ interface BatchPosition {
 export class ListSender {
   readonly #lane: PartChannel;
   /**
-   * Each item stores its batch position under this private symbol. A WeakMap of some 100,000 items paused the garbage
-   * collector for seconds.
+   * The private symbol under which each item stores its batch position. A WeakMap isn't used, because with some 100,000
+   * items it caused garbage collection pauses of seconds.
    */
   readonly #place = Symbol('place');
   /** Tracks batches instead of items, because hundreds of thousands of items may be collected at once. */

@@ -32,7 +32,9 @@ export type ToSimulation =
       /** True if the response's JSON is wanted as bytes. */
       readonly bytes: boolean;
     }
-  /** `load` and `follow` take `lines`; `sleep` takes `milliseconds` of virtual time. */
+  /**
+   * A command for the whole simulation. `load` and `follow` take `lines`; `sleep` takes `milliseconds` of virtual time.
+   */
   | {
       readonly kind: 'do';
       readonly id: number;
@@ -54,7 +56,7 @@ export const batchSize = 256;
 /** A part of a list: either JSON text or the numbers of immutable items. */
 export type ListPart =
   | { readonly text: string }
-  /** `fresh` holds the items that are sent for the first time, in order. */
+  /** A part made of item numbers. `fresh` holds the items that are sent for the first time, in order. */
   | { readonly numbers: readonly number[]; readonly fresh: readonly object[] };
 
 export type FromSimulation =
@@ -76,7 +78,7 @@ export type FromSimulation =
       readonly bare?: boolean;
     }
   | { readonly kind: 'part'; readonly id: number; readonly part: ListPart }
-  /** The receiver may drop the items of these batches. */
+  /** Tells the receiver that it may drop the cached list items of these batches. */
   | { readonly kind: 'forget'; readonly batches: readonly number[] }
   /** The engine has started to read the client's input. */
   | { readonly kind: 'listen'; readonly id: number }
@@ -85,7 +87,7 @@ export type FromSimulation =
   | { readonly kind: 'done'; readonly id: number; readonly reading: ClockReading; readonly names: readonly string[] }
   /** The request failed. `node` is set if that node's engine is unreachable. */
   | { readonly kind: 'refused'; readonly id: number; readonly message: string; readonly node?: string }
-  /** `message` is the reason why the journal can't be written. An absent message means that writing works again. */
+  /** Reports why the journal can't be written. Without `message`, reports that writing works again. */
   | { readonly kind: 'trouble'; readonly message?: string }
   /**
    * The journal file was damaged, and was saved under the name in `aside`. `whole` is true if nothing could be read.

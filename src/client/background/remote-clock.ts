@@ -1,8 +1,8 @@
 import type { ClockReading } from './messages';
 
 /**
- * If the extrapolated time is ahead by up to this many wall milliseconds, the clock holds still. A larger lead counts
- * as a jump back in time.
+ * The most wall milliseconds by which the extrapolated clock may be ahead of the simulation and just wait for it. With
+ * a larger lead, the simulation counts as having jumped back in time.
  */
 const maxClockLead = 1_000;
 

@@ -143,7 +143,7 @@ export class RemoteSimulation implements HostedSimulation {
       this.#waiting.set(id, {
         ...(method !== 'GET' && { change: `${method} ${path}` }),
         answered: (answer) => {
-          // The abort listener stays, because the client may cancel a stream until it ends.
+          // For a stream, the abort listener stays registered, because the client may cancel the stream at any time.
           if (answer.stream) this.#waiting.delete(id);
           else settle();
           resolve(this.#response(answer));

@@ -21,7 +21,7 @@ function lane(milliseconds = 0) {
   return { writer, taken, send: (number: number) => writer.send({ kind: 'forget', batches: [number] }) };
 }
 
-it("the side channel's reader yields to the event loop between slow messages", async () => {
+it("the side channel's reader yields to the event loop between messages that are slow to handle", async () => {
   const { taken, send } = lane(2);
   for (let number = 0; number < 10; number++) send(number);
   const seen: number[] = [];

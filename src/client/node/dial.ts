@@ -5,7 +5,7 @@ import type { ParsedHost } from './endpoint';
 
 function requestTarget(to: ParsedHost): http.RequestOptions {
   if (to.kind === 'socket') return { socketPath: to.path };
-  // The docker command sends this placeholder host through SSH too. It is never resolved.
+  // A placeholder host name that is never resolved. The docker command sends the same name over SSH.
   if (to.kind === 'ssh') return { host: 'docker.example.com' };
   return { protocol: to.secure ? 'https:' : 'http:', host: to.host.replace(/^\[|\]$/g, ''), port: to.port };
 }
@@ -48,7 +48,7 @@ function fromResponse(response: http.IncomingMessage): DialResponse {
 /** Wraps a hijacked connection. `head` holds the bytes that arrived with the response headers. */
 function fromUpgrade(socket: Duplex, head: Buffer): DialResponse {
   if (head.length > 0) socket.unshift(head);
-  socket.on('error', () => {}); // the output stream reports the error
+  socket.on('error', () => {}); // Socket errors are ignored here, because the output stream reports them.
   return {
     status: 101,
     headers: {},

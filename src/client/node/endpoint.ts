@@ -67,7 +67,7 @@ export function parseHost({ host: text, tls }: EngineEndpoint): ParsedHost {
     return { kind: 'socket', path };
   }
   const [, scheme = '', rest = ''] = /^(tcp|http|https|ssh):\/\/(.+)$/.exec(host) ?? [];
-  // `URL` drops a scheme's default port, so the address is parsed with a scheme that has none.
+  // The address is parsed with a dummy scheme, because `URL` would drop a port that is the real scheme's default.
   const url = scheme === '' ? undefined : tryUrl(`x://${rest}`);
   if (!url?.hostname)
     throw new Error(`${redactedHost(host)}: give unix:///path/docker.sock, tcp://HOST:PORT or ssh://USER@HOST`);

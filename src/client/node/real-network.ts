@@ -84,7 +84,7 @@ export function ask(
     });
     asking.on('error', (error: NodeJS.ErrnoException) => {
       if (isConnected) end(toCurlFailure(error, request, isSecured));
-      // An unreachable result needs a `cause`, or else the client would wait for a simulated connection timeout.
+      // Sets a `cause` for an unreachable server. Without it, the client would wait for a simulated connection timeout.
       else
         end(
           error.code === 'ECONNREFUSED'

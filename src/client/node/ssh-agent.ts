@@ -30,8 +30,8 @@ function startSsh(program: string, args: readonly string[]): ChildProcessWithout
   // On Windows, the hidden console shields ssh from Ctrl-C.
   if (!outlivesSignals || process.platform === 'win32') return spawn(program, args, { windowsHide: true });
   if (!hasTerminal()) return spawn(program, args, { detached: true });
-  // ssh keeps the terminal, as a jump host or security key may prompt despite batch mode. It inherits the ignored
-  // signals.
+  // ssh keeps the terminal, because a jump host or security key may prompt even in batch mode. The wrapping shell
+  // ignores SIGINT and SIGHUP, and ssh inherits that.
   return spawn('/bin/sh', ['-c', `trap '' INT HUP; exec "$0" "$@"`, program, ...args]);
 }
 
@@ -78,14 +78,15 @@ class ProcessStream extends Duplex {
     child.stderr.setEncoding('utf8').on('data', (text: string) => {
       stderr = (stderr + text).slice(-maxStderrLength);
     });
-    // Messages from before the first answer, such as a jump host's banner, don't explain a later failure.
+    // Drops the stderr text from before the first response, such as a jump host's banner, as it can't explain a later
+    // failure.
     child.stdout.once('data', () => {
       stderr = '';
     });
     child.stdout.on('data', (chunk: Buffer) => {
       if (!this.push(chunk)) child.stdout.pause();
     });
-    child.stdin.on('error', () => {}); // the process's exit reports the error
+    child.stdin.on('error', () => {}); // Write errors are ignored here, because the process's exit reports the failure.
     child.on('error', (error) => this.destroy(new Error(`${program} cannot be run: ${error.message}`)));
     child.on('close', (code, signal) => {
       if (code === 0 || this.destroyed) this.push(null);
@@ -107,7 +108,7 @@ class ProcessStream extends Duplex {
 
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
     this.#child.kill();
-    // A ProxyCommand may outlive ssh and hold the pipes open.
+    // Closes the pipes explicitly, because a ProxyCommand may outlive ssh and hold them open.
     for (const pipe of this.#child.stdio) pipe?.destroy();
     done(error);
   }

@@ -62,7 +62,7 @@ it('the SSH pool opens up to three connections for slow requests, even after a c
   expect(logins()).toHaveLength(3);
 });
 
-it('the SSH pool keeps using its open connection when a second login fails, and tries no third', async () => {
+it('after a failed second login, the SSH pool keeps using its first connection and tries no more logins', async () => {
   const { transport, get, logins } = fakeSsh({ limit: 1 });
   const [answers, stream] = await Promise.all([
     Promise.all([get('/late'), get('/info')]),

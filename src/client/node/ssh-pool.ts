@@ -10,7 +10,10 @@ import { SshAgent } from './ssh-agent';
 const connections = 3;
 /** The milliseconds that a request waits for a busy connection before the pool opens another. */
 const patience = 500;
-/** The milliseconds for which the pool remembers a failure. Also the timeout of a login or a cancelled request. */
+/**
+ * The milliseconds for which the pool remembers a failed connection. Also the timeout for a login, and for finishing a
+ * cancelled request.
+ */
 const loginPause = 30_000;
 /** Unused connections close after this many milliseconds. */
 const idleTimeout = 60_000;
@@ -21,7 +24,10 @@ type Connections = Pick<Dialler, 'dial' | 'close'>;
 const isShort = ({ lasting, path }: DialRequest): boolean =>
   !lasting || (/\/tasks\/[^/]+\/logs\?.*\btail=\d/.test(path) && !/\bfollow=(?:1|true)/.test(path));
 
-/** The pool logs in with this request, so that a failed or slow login doesn't lose or delay a caller's request. */
+/**
+ * The request with which the pool opens a connection, so that a failed or slow login doesn't lose or delay a caller's
+ * request.
+ */
 const ping: DialRequest = { method: 'GET', path: '/_ping', headers: {}, hijack: false, lasting: false };
 
 interface QueuedRequest {
@@ -38,7 +44,7 @@ interface QueuedRequest {
 class SshPool {
   readonly #agent: SshAgent;
   readonly #queue = new Set<QueuedRequest>();
-  /** The number of connections that serve a short request. */
+  /** The number of connections that are currently serving a short request. */
   #busy = 0;
   /** The number of requests that have left the queue. */
   #started = 0;
@@ -98,8 +104,8 @@ class SshPool {
   }
 
   /**
-   * Starts queued requests on idle connections, and logs in if the others need a connection. `isOpen` counts as one
-   * more idle connection.
+   * Starts queued requests on idle connections, and opens another connection if the remaining requests need one. With
+   * `isOpen`, one request starts even without an idle connection.
    */
   #advance(isOpen = false): void {
     clearTimeout(this.#nextLook);

@@ -53,7 +53,7 @@ async function storedCredentials(server: string, place: DockerEnvironment): Prom
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT') return undefined;
-    // The JSON parser's own message would quote the file's content.
+    // The JSON parser's own message isn't used, because it would quote the file's content.
     throw new Error(`${file} can't be read: ${code ?? "it isn't a valid settings file"}`);
   }
   return helper ? askHelper(`docker-credential-${helper}`, server, place) : found;

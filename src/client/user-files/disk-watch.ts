@@ -23,7 +23,7 @@ export class DiskReader {
 
   async read(lab: LabClient, machine: string, shell: string): Promise<LabWrittenFiles & { isAnother: boolean }> {
     const mark = await lab.diskMark(machine, randomName()).catch((error: unknown) => {
-      // Engines of earlier releases lack this route.
+      // A 404 is ignored, because simulations of earlier Swarmscope releases lack this route.
       if (!isRefusal(error) || error.status !== 404) throw error;
       return undefined;
     });

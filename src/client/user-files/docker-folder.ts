@@ -116,7 +116,10 @@ export class DockerFolder {
     ]);
   }
 
-  /** Maps a path into the simulated folder. Returns undefined for other paths, and without a simulation. */
+  /**
+   * Maps a path in Docker's settings folders to the simulated folder. Returns undefined for other paths, or if no
+   * simulation is connected.
+   */
   #inside(path: string): string | undefined {
     if (!this.#options.simulation()) return undefined;
     const shown = this.#options.shown?.(path) ?? path;
@@ -131,7 +134,7 @@ export class DockerFolder {
     };
     const change = <Result>(path: string, act: (files: Files, path: string) => Result): Result => {
       const parent = normalizePath(`${path}/..`);
-      // A link outside the settings folder may point into the real settings.
+      // Refuses a change that would reach the user's real Docker settings through a link outside the settings folder.
       if (this.#inside(path) === undefined && this.#isReal(files, `${files.resolve(parent)}/${path.split('/').pop()}`))
         throw new Error("Docker's settings of this machine can't be changed from a simulation");
       return at(path, act);

@@ -23,8 +23,8 @@ export async function frozenCopies(members: readonly object[]): Promise<unknown[
 }
 
 /**
- * Copies values like a JSON round trip. Neighbours in a list share many objects, so the last copy of each field is
- * reused.
+ * Copies values like a JSON round trip. Reuses the last copy of each field, because adjacent list items share many
+ * objects.
  */
 class Copier {
   readonly #last = new Map<string, { readonly from: object; readonly to: unknown }>();

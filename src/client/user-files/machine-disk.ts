@@ -18,8 +18,8 @@ import { fileOf } from './user-files';
 const maxSyncedSize = 32 * 2 ** 20;
 
 /**
- * Matches files that, unless empty, describe one shell's processes. If they were shared, another shell would run the
- * same jobs again, or kill one of its own processes.
+ * Matches the files that describe one shell's processes, unless they are empty. They aren't shared, because another
+ * shell would run the same jobs again, or kill an unrelated process of its own.
  */
 const perShellFiles = /^\/(?:run\/systemd\/[^/]+\.(?:active|pid)$|var\/spool\/cron\/)/;
 
@@ -33,8 +33,8 @@ export class MachineDisk {
   readonly #homes = new Set<string>();
   #written: Record<string, LabFiles[string]> = {};
   /**
-   * Paths at which the machine has its own version, because a container wrote a file that differs from the user's or is
-   * new.
+   * The paths at which the machine has its own version of a file, because a container created the file or changed the
+   * user's.
    */
   readonly #claimed = new Set<string>();
   /** The user's folder whose files appear in the machine's home folders. */
@@ -59,8 +59,8 @@ export class MachineDisk {
   written(): LabFiles {
     for (const path of this.#unsentGrants) {
       const { kind, size, mode = 0, modified = 0 } = this.below.stat(path, true) ?? {};
-      // Only mounts copy file contents to the machine, so only folders and empty files are sent here. A file that is
-      // copied later gets the owner of its folder.
+      // Only folders and empty files are sent here, because file contents reach the machine only through mounts. A file
+      // that a mount copies later gets the owner of its folder.
       const isBare = !this.isClaimed(path) && (kind === 'folder' || (kind === 'file' && size === 0));
       const file =
         isBare && withWriteAccess({ mode, modified, ...this.#granted.get(path) }, kind === 'file' ? '' : undefined);
@@ -94,8 +94,8 @@ export class MachineDisk {
   }
 
   /**
-   * Drops all files, and returns a function that restores those that are unchanged in `all`, because only this shell
-   * knows their modes and its own crontab.
+   * Drops all files, and returns a function that restores those with the same content in `all`. They must be restored
+   * locally, because only this shell knows their modes and its own crontab.
    */
   #clear(all: LabFiles): () => void {
     const own = this.#own;
@@ -128,11 +128,12 @@ export class MachineDisk {
   }
 
   /**
-   * Applies the files that containers wrote. `isBelow` returns true if a change has already reached the user's files.
+   * Applies the files that containers wrote. `isBelow` returns true for a path whose change is already in the user's
+   * real files.
    */
   #applyFiles(files: LabFiles, isBelow?: (path: string) => boolean): void {
     for (const [path, file] of Object.entries(files)) {
-      // The machine sends this file again once it has received the appended lines.
+      // Skips a file with unsent appended lines. The machine reports the file again after it receives them.
       if (isAppended(this.#written[path])) continue;
       const { below } = this;
       const near = this.#localPath(path);
@@ -197,7 +198,7 @@ export class MachineDisk {
   /** Records an owner or mode that lets other users write to a real path, for the machine's copy of that path. */
   grant(path: string, { uid, gid, mode }: FileFacts): void {
     const [stat, before] = [this.below.stat(path), this.#granted.get(path)];
-    // An unchanged owner grants no new access.
+    // Only a changed owner or group is recorded, because an unchanged one grants no new access.
     const owner = { ...(uid && uid !== stat?.uid && { uid }), ...(gid && gid !== stat?.gid && { gid }) };
     const facts = { ...before, ...owner, ...(mode && { mode }) };
     if (!stat || !(before || withWriteAccess(facts)) || path.split('/').some((name) => skippedFolders.has(name)))
@@ -276,8 +277,8 @@ export class MachineDisk {
       return this.#isOwn(place) ? ask(own, place) : ask(below, this.#localPath(place));
     };
     /**
-     * Queues a written file for the machine. Files in volumes keep their owner and mode. Elsewhere these are sent only
-     * if they grant more access, because the machine doesn't know which user wrote the file.
+     * Queues a written file to be sent to the machine. Owner and mode are always sent for files in volumes. For other
+     * files they are sent only if they grant more access, because the machine doesn't know which user wrote the file.
      */
     const note = (path: string): void => {
       const { mode, uid, gid, modified } = own.stat(path)!;
@@ -310,7 +311,8 @@ export class MachineDisk {
         const place = own.resolve(path);
         const [old = '', untold] = [read(path), this.#written[place]];
         if (text !== '' && old.length + text.length > maxSyncedSize) throw new Error('No space left on device');
-        // The machine may lack the content of a file that exists only on the user's disk.
+        // Sends the change as an append only if the machine has the old content. It may lack a file that is only on the
+        // user's disk.
         const isKnown = untold === undefined && (old === '' || own.exists(place)) && !this.#oversized.has(place);
         write(path, old + text);
         if (isKnown || isAppended(untold))
@@ -368,7 +370,7 @@ export class MachineDisk {
   }
 }
 
-/** Returns a world-readable entry with this owner and mode, if they let users other than root write. */
+/** Returns a world-readable file or folder with this owner and mode, or undefined if they let only root write. */
 function withWriteAccess(
   { mode = 0, uid = 0, gid = 0, modified = 0 }: FileFacts,
   text?: string,
@@ -402,8 +404,8 @@ interface MachineDiskOptions {
 }
 
 /**
- * Combines the user's files with a machine's disk, which serves all other paths and the files that containers wrote.
- * Files created through the result aren't protected by `kept`.
+ * Combines the user's files with a simulated machine's disk. The disk serves the paths that aren't the user's, and the
+ * files that containers wrote. `kept` doesn't protect files that are created through the returned file system.
  */
 export function withMachineDisk(
   files: Files,
@@ -425,7 +427,10 @@ export function withMachineDisk(
     isInLogin && isOwn(path) && !isSimulated(path) && !/^\/dev\/(?:null|zero)$/.test(path);
   const firstMissing = (path: string): string =>
     files.exists(folderOf(path)) || folderOf(path) === '/' ? path : firstMissing(folderOf(path));
-  /** The machine's version of a real file keeps that file's mode. */
+  /**
+   * Performs a write. If that creates the machine's own version of a real file, the new version keeps the real file's
+   * mode.
+   */
   const writing = (path: string, appends: boolean, write: (where: Files) => void): void => {
     const real = isSpared(path) ? files.stat(path) : undefined;
     if (real?.kind === 'folder') throw new Error('Is a directory');
@@ -444,7 +449,9 @@ export function withMachineDisk(
     if (isOwn(path)) changed.set(path, appends && changed.get(path) !== false);
     return at(path);
   };
-  /** Returns the target of a user's link, if the target is a file of the machine. */
+  /**
+   * Returns the target of a symbolic link among the user's files, if that target is a file on the simulated machine.
+   */
   const behind = (path: string): string | undefined => {
     const link = isOwn(path) ? files.readLink(path) : undefined;
     const target = link && normalizePath(link, folderOf(path));
@@ -458,7 +465,8 @@ export function withMachineDisk(
   const all: Files = {
     read: (path) => following(path, (where, place) => where.read(place)),
     write: (path, text) => {
-      // Outside a login session, a write goes to the real file again.
+      // Outside a login session, drops the version that a login made on the machine, so that the write reaches the real
+      // file.
       if (!isInLogin && ofLogins.has(path) && isOwn(folderOf(path)) && !disk.isFolder(path) && !disk.readLink(path)) {
         for (const known of [ofLogins, removed]) known.delete(path);
         machine.release(path);

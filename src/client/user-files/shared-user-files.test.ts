@@ -72,7 +72,7 @@ const lab = () => new EngineClient(swarm.transportFor('swarm-1')).lab;
 
 const untouched = 'deleted:old. edited:old. log:old.its. out:(made:its.) theirs:its.';
 
-it("the user's edits reach mounts that an earlier client made, except in files that containers changed", async () => {
+it("the user's edits reach an earlier client's mounts, but don't overwrite files that containers changed", async () => {
   await begin();
   await reopen();
   await Promise.all([client().look(), client().look()]);
@@ -92,7 +92,7 @@ it("the user's edits reach mounts that an earlier client made, except in files t
   expect(onMachine()).toBe('edited:new. log:old.its. out:(made:its.) theirs:its.');
 });
 
-it("a later client's new container keeps containers' changes to files that the user hasn't written", async () => {
+it("a later client's mount keeps containers' changes to a file, unless the user has written it since", async () => {
   await begin();
   await reopen();
   real.write('/me/d/log', 'new\n');

@@ -9,9 +9,9 @@ import { routeOf, startedBy, TooManyFiles, touchesRunningContainer, UserFiles } 
 type Entry = readonly [path: string, file: LabFiles[string]];
 
 /**
- * Copies the user's files to a swarm that outlives its clients or has several clients. Changes below the first folder
- * also reach other clients' mounts. Files that a container has changed are skipped, because this client can't know
- * which change is newer.
+ * Copies the user's files to a swarm that outlives its clients or has several clients. Changes in the first of
+ * `folders` are also copied to the mounts that other clients created. Files that a container has changed are skipped,
+ * because this client can't know which change is newer.
  */
 export class SharedUserFiles extends UserFiles {
   readonly #ask: SendRequest;
@@ -45,8 +45,8 @@ export class SharedUserFiles extends UserFiles {
 
   override async before(method: string, path: string, body: unknown): Promise<void> {
     const route = routeOf(path);
-    // Syncs other clients' mounts first: the new container may make one of them this client's own, and must not see
-    // deleted files.
+    // Syncs other clients' mounts first, because the new container may mount the same source and must not see deleted
+    // files.
     if (route === '/containers/create') await this.#syncOtherMounts();
     await super.before(method, path, body);
     if (touchesRunningContainer(route) || startedBy(route)) await this.#syncOtherMounts(startedBy(route));
@@ -82,14 +82,14 @@ export class SharedUserFiles extends UserFiles {
   }
 
   async #syncOtherMounts(started?: string, isChosen = (_: string) => true): Promise<void> {
-    // Mount sources are restricted, because a swarm from another person may name any folder. Files that containers
-    // write back have no fingerprints.
+    // Syncs only sources in the first of `folders`, because a swarm from another person may mount any path. Sources
+    // with write-back are skipped, because files that containers write back have no fingerprints.
     const isWanted = (source: string): boolean =>
       isAtOrBelow(normalizePath(source), this.folders[0]!) &&
       !this.options.writeBack?.allows(source) &&
       (this.#knownSources.has(source) || !this.hasMounted(source)) &&
       !this.#tooLarge.has(source) &&
-      // A container keeps its mount after the source is removed.
+      // A deleted source is skipped, because a container keeps its mount after the source is removed.
       this.files.exists(source);
     const sources = await this.#read<string[]>(started ? `/mounts?with=${started}` : '/mounts');
     for (const source of sources?.filter(isChosen).filter(isWanted) ?? []) {

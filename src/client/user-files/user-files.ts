@@ -40,7 +40,8 @@ const largeFileSize = 50_000;
 /** Writes containers' changes back to the real files, where the user allows it. */
 export interface MountWriter {
   /**
-   * Called before a container mounts a source. Writes the pending changes, and records them and later ones in `copied`.
+   * Called before a container mounts `source`. Writes back the pending changes, and records all written changes in
+   * `copied`, now and later.
    */
   mounts(source: string, copied: Map<string, LabFile>): Promise<void>;
   allows(source: string): boolean;
@@ -220,7 +221,7 @@ export class UserFiles {
   }
 
   async #neededSources(route: string, body: unknown): Promise<readonly string[]> {
-    // A running container keeps its mount after the source is removed or renamed.
+    // Deleted sources are skipped, because a running container keeps its mount after the source is removed or renamed.
     if (touchesRunningContainer(route)) return [...this.#mounted].filter((source) => this.files.exists(source));
     if (route === '/containers/create')
       return sourcesOf((parsed(body) as { HostConfig?: Spec })?.HostConfig ?? {}, this.#volumes);
@@ -257,7 +258,8 @@ export class UserFiles {
     this.#mounted.delete(source);
     await this.#collect(source, found);
     this.#mounted.add(source);
-    // Removals are sent first, because the machine would follow an old link or a newly created one.
+    // Removals are sent before new files, because the machine would otherwise follow a link that was replaced or newly
+    // created.
     const isGone = ([path, old]: [string, LabFile]) =>
       isAtOrBelow(path, source) && (!found.has(path) || isLink(old) !== isLink(found.get(path)!));
     await this.#put([...this.#copied].filter(isGone).map(([path]) => [path, null]));
@@ -290,7 +292,10 @@ export class UserFiles {
     }
   }
 
-  /** Marks a file as appended to. If `isAppended` is unknown, new text after complete lines counts as an append. */
+  /**
+   * Marks a file as appended to if it only grew. If `isAppended` is undefined, this requires that the old text ended in
+   * a newline.
+   */
   #markAppend(path: string, file: LabFile, isAppended?: boolean): LabFiles[string] {
     const [old = '', text = ''] = [textOf(this.#copied.get(path)), textOf(file)];
     const hasGrown = (isAppended ?? old.endsWith('\n')) && text.length > old.length && text.startsWith(old);
@@ -339,7 +344,7 @@ export class UserFiles {
         found.set(path, true);
         const names = path === sharedFolder ? this.#sharedNames() : this.files.list(path);
         for (const name of names) if (!skippedFolders.has(name)) await visit(`${path}/${name}`);
-        // An empty `node_modules` signals that the packages are installed.
+        // Copies `node_modules` as an empty folder, which tells the simulation that the packages are installed.
         if (names.includes('node_modules')) found.set(`${path}/node_modules`, true);
       } else if (kind === 'file') {
         const mark = `${size} ${modified} ${mode}`;
@@ -348,11 +353,12 @@ export class UserFiles {
         const file = known ?? fileOf(this.files.read(path) ?? '', mode, this.#ageOf(modified));
         characters += typeof file === 'object' && !isLink(file) ? file.text.length : String(file).length;
         found.set(path, file);
-        // A file that was just written may change again without getting a new timestamp.
+        // Remembers a file as unchanged only if it isn't very recent, because it may change again without a new
+        // timestamp.
         const { now } = this.options;
         if (now ? modified < now() - timestampGranularity : size > largeFileSize) this.#signatures.set(path, mark);
       } else {
-        // A link that is dangling on the host may point to a folder of the simulated machine.
+        // Copies even a dangling link, because its target may exist on the simulated machine.
         const link = this.files.readLink(path);
         if (link !== undefined) found.set(path, { link });
       }

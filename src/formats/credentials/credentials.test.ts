@@ -120,11 +120,14 @@ const unescaped = [
   'sun,shine',
 ];
 
-it.each(unescaped)('redaction hides the whole password %s in a URL, and in a log the user name too', (password) => {
-  const text = 'no way to mysql://app:§@db/app, amqp://bob@corp:§@mq:5672/x?to=a@b or {"u":"redis://:§@c","m":"a@b"}';
-  expect(shownText(filled(text, password))).toBe(filled(text, '(hidden)'));
-  expect(shownOutput(filled(text, password))).toBe(text.replace(/(?:app|bob@corp|):§/g, '(hidden)'));
-});
+it.each(unescaped)(
+  'redaction hides the whole URL password %s, and log redaction also hides the user name',
+  (password) => {
+    const text = 'no way to mysql://app:§@db/app, amqp://bob@corp:§@mq:5672/x?to=a@b or {"u":"redis://:§@c","m":"a@b"}';
+    expect(shownText(filled(text, password))).toBe(filled(text, '(hidden)'));
+    expect(shownOutput(filled(text, password))).toBe(text.replace(/(?:app|bob@corp|):§/g, '(hidden)'));
+  },
+);
 
 it("log redaction hides a URL's user name even if it has no password", () => {
   expect(shownOutput('clone https://sesame@git/a')).toBe('clone https://(hidden)@git/a');

@@ -71,7 +71,7 @@ const lastSetting = /(?:\{[^}\n\0]{0,200}\}|(?:(?!["'`](?!\w))[^;\n\0])*)/y;
 
 /** Returns the pattern for the value at `start`, if the name at `index` is a setting of a connection string. */
 function settingForm(text: string, index: number, start: number): RegExp | undefined {
-  // The value of a shell variable or an option ends at a space, even if a semicolon follows later.
+  // Skips shell variables and options: their values end at a space, even if a semicolon follows later.
   if (/^(?!PWD=|PASSWORD=)[A-Z\d_]+=$|^-/.test(text.slice(index, start))) return undefined;
   const form = text[index - 1] === ',' ? separated[','] : separated[/[?&]/.test(text[index - 1] ?? '') ? '&' : ';'];
   form.lastIndex = start;
@@ -133,7 +133,7 @@ function* namedValues(text: string, known: CredentialContext): Generator<Span> {
   let end = 0;
   for (const { 0: all, 1: key, 2: sign = '', 3: flag, index } of text.matchAll(named)) {
     const name = key ?? flag!;
-    // Check the name alone first, so that a long text with many pairs is scanned only once.
+    // Checks the name before finding its value, so that a long text with many name-value pairs is scanned only once.
     if (index < end || !isCredentialOption(name, '?')) continue;
     const isWhole = all.endsWith('\0') || (text[index - 1] === '\0' && key?.startsWith('-'));
     const setting = sign.trim() === '=' ? settingForm(text, index, index + all.length) : undefined;

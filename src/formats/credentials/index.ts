@@ -174,7 +174,7 @@ export function knownFrom(specs: unknown, others = nothingKnown): CredentialCont
   };
   const names = namesIn(specs, new Set(others.names));
   hideInData(specs, note, { ...nothingKnown, names });
-  // A hidden variable may be a URL, whose password can appear alone.
+  // Also collects the password inside each hidden URL, because a log may print that password by itself.
   for (const value of [...found]) shownText(value, note);
   found.delete(hiddenValue);
   return { values: new Set([...found].flatMap(spellingsOf)), names };

@@ -6,19 +6,24 @@ import type { Span } from './span';
 /** Matches a URL's user name, and captures the line after its colon up to the next URL. */
 const afterUser = /:\/\/([^\s\0/:[]{0,200}):(?=((?:(?!:\/\/)[^\n\0]){1,500}))/g;
 
-/** Matches a port and a path in which `@` belongs to a package's scope, an image's digest or a query. */
+/**
+ * Matches a URL's port and path where an `@` doesn't end a password, but belongs to a package scope, an image digest or
+ * a query.
+ */
 const portAndPath = /^\d{1,5}(?:,|\/(?:[^\s@]*\/)?@|\/[^\s@]*(?:@sha256:|\?[\w-]+=))/;
 
 /** Matches text that marks the end of a URL's host, after which an `@` can't be the end of a password. */
 const afterAddress = /["'`](?![\w@])|[?&][\w-]+=|\/@|@sha256:|\.git@|:\d{1,5}\//;
 
-/** Returns the length of the password at the start of `rest`, or -1 if `user` is a host. */
+/**
+ * Returns the length of the password at the start of `rest`, or -1 if there is none, as when `user` is really a host.
+ */
 function passwordLength(user: string, rest: string): number {
   const mayBePort = /^(?:\d{1,5}\b|[${%])/.test(rest);
   if (portAndPath.test(rest) || (/^\d{1,5}\//.test(rest) && /^[^@]*\.[^@]*$|^localhost$/.test(user))) return -1;
   const first = (mayBePort ? /^(?:\d+ )?[^\s@]*@/ : /^(?! )[^\s@]*(?: +[^\s@]+){0,5} ?@/).exec(rest)?.[0].length;
   if (first === undefined) return -1;
-  // A bare word after the first `@` may still be part of the password, and so may the next word.
+  // The password may itself contain `@`, so the text after the first `@` is searched too, including the next word.
   const [tail] = /^(?:[\w-]* (?=[^\s@]+@))?\S*/.exec(rest.slice(first))!;
   return first + tail.split(afterAddress, 1)[0]!.lastIndexOf('@');
 }

@@ -77,7 +77,7 @@ function index(value: unknown, ...keys: unknown[]): unknown {
     at = withoutNil(at);
     if (!Array.isArray(at) && typeof at !== 'string') throw new Error(`can't index item of type ${typeName(at)}`);
     if (typeof key !== 'number') throw new Error(`cannot index slice/array with type ${typeName(key)}`);
-    // Go's own bounds check misses the first index past the end, so `reflect` reports that one.
+    // For an index equal to the length, Go's template code misses the error, so the message comes from `reflect`.
     if (key === at.length) throw new Error(`reflect: ${Array.isArray(at) ? 'slice' : 'string'} index out of range`);
     if (key < 0 || key > at.length) throw new Error(`index out of range: ${key}`);
     at = typeof at === 'string' ? new TextEncoder().encode(at)[key] : at[key];

@@ -107,7 +107,10 @@ export class GoNil extends GoValue {
   }
 }
 
-/** A pointer to a number, string or boolean. Only a plain action, `json` and typed parameters dereference it. */
+/**
+ * A pointer to a number, string or boolean. It is dereferenced only when printed by `{{.}}`, by `json`, or for a typed
+ * parameter.
+ */
 export class GoPointer extends GoValue {
   readonly isTrue = true;
 
@@ -255,7 +258,7 @@ export class GoObject extends GoValue {
   }
 }
 
-/** The key under which a typed map stores the value for missing keys. Other maps return undefined for them. */
+/** The key under which a typed map stores the value that it returns for missing keys. Other maps return undefined. */
 export const valueOfMissing = Symbol('value of missing keys');
 
 const listTypes = new WeakMap<readonly unknown[], string>();

@@ -148,7 +148,7 @@ describe('Go templates for --format', () => {
     expect(made('{{(index .Spec.Labels "zz").IPAddress}}', data)).toContain('nil data; no entry for key "IPAddress"');
   });
 
-  it('a template rejects a field name that is followed by - or a single }', () => {
+  it('a template reports a bad character in a field name with a hyphen or a single closing brace', () => {
     expect(made('{{.Networks.my-net.IPAddress}}', data)).toContain("bad character U+002D '-'");
     expect(made('{{.Names}', data)).toContain("bad character U+007D '}'");
   });

@@ -194,7 +194,7 @@ class Run {
       const called = first.kind === 'chain' ? this.#method(first, rest, dot, last) : [];
       if (called.length > 0) return called[0];
       if (first.kind === 'nil') this.#fail(first, first.source, 'nil is not a command');
-      // The error for a missing field takes precedence.
+      // Evaluates the field chain first, because Go reports a missing field before it complains about arguments.
       if (first.kind === 'chain') this.#operand(first, dot);
       const why =
         first.kind === 'chain' && first.fields.length > 0

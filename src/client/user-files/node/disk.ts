@@ -63,10 +63,12 @@ function denies(shown: string, bit: number): boolean {
   }
 }
 
-/** The native function is several times faster, but outside Linux it changes drives and the case of names. */
+/**
+ * Node's native `realpath` is several times faster, but outside Linux it changes drive letters and the case of names.
+ */
 const realPath = process.platform === 'linux' ? fs.realpathSync.native : fs.realpathSync;
 
-/** Larger files aren't read into the editor's memory at once. */
+/** The size in bytes of the largest file that is read into memory at once. */
 const maxReadSize = 256 * 1024 ** 2;
 
 /**
@@ -100,7 +102,7 @@ export const disk: Files = {
     return {
       kind,
       size: facts.size,
-      // Windows has no execute bits, so every folder can be entered and every script can be run.
+      // Windows has no execute bits, so all files and folders are reported as executable.
       mode: windows ? (facts.mode & 0o222) | 0o555 : facts.mode & 0o7777,
       uid: facts.uid,
       gid: facts.gid,

@@ -44,7 +44,8 @@ export function withVirtualTimes(files: Files, now: () => number): Files {
       const facts = files.stat(path);
       if (!facts) return;
       let moment: ClockPair = { here: facts.modified / 1_000, there: now() };
-      // The file system's clock ticks every few milliseconds, in which an hour of virtual time may pass.
+      // Gives the file a later real timestamp if it equals the previous write's. The file system's clock ticks only
+      // every few milliseconds, during which an hour of virtual time may pass.
       if (written && moment.here <= written.here && drift(written, moment) > driftTolerance) {
         moment = { here: written.here + 1, there: moment.there };
         keepFacts(files, path, { modified: moment.here * 1_000 });

@@ -15,8 +15,8 @@ const systemPatterns = String.raw`
 export const systemPath = new RegExp(`^/(?:${systemPatterns.trim().split(/\s+/).join('|')})(?:/|$)`);
 
 /**
- * Returns true if a path is in a package's folder, such as `/etc/nginx`: the machine has a program, documentation or
- * data with that folder's name.
+ * Returns true if a path is in an installed package's folder, such as `/etc/nginx`. A folder counts if the machine has
+ * a program, documentation or data of the same name.
  */
 export function belongsToPackage(files: Files, path: string): boolean {
   const [folder, name] = /^\/(?:etc|usr\/(?:lib|share))\/([^/]+)/.exec(path) ?? [];
@@ -47,8 +47,8 @@ const installed =
   /^\/(?:(?:etc|home|media|mnt|opt|srv|usr\/local|var(?:\/lib)?)\/|(?!(?:s?bin|dev|home|lib\d*|root|run|tmp|usr)(?:\/|$)))[^/]+/;
 
 /**
- * Returns true if a path belongs to software installed on the user's machine only. An entry that contains one of
- * `folders` doesn't count.
+ * Returns true if a path belongs to software that is installed on the user's real machine. An installation folder that
+ * contains one of `folders` doesn't count.
  */
 export function isInstalled(path: string, folders: readonly string[]): boolean {
   const entry = installed.exec(path)?.[0];

@@ -20,7 +20,7 @@ export interface TerminalFilesOptions {
   readonly env: Readonly<Record<string, string>>;
   /** The user's files while a simulation is connected: either with backups, or with changes kept in memory. */
   readonly guarded?: Files;
-  /** True to hide the user's files from the other machines. */
+  /** True to hide the user's files from the other simulated machines. */
   readonly isPrivate?: boolean;
   simulation(): LabClient | undefined;
   now(): number;
@@ -65,8 +65,8 @@ export function isUserPath(path: string, folders: readonly string[]): boolean {
 }
 
 /**
- * Returns a test for paths outside a script's folder. For a script in a home or temporary folder, all paths are
- * outside.
+ * Returns a function that tests whether a path is outside a script's folder. If the script is directly in a home or
+ * temporary folder, all paths count as outside.
  */
 function outsideOf(folder: string, homes: readonly string[]): (path: string) => boolean {
   const real = (path: string): string => disk.resolve(shownPath(path));
@@ -96,8 +96,8 @@ export function terminalFiles({
   const homes = [env.HOME, env.USERPROFILE, homeFolder()].filter((home) => home !== undefined && home !== '');
   const usual = homes.map((home) => `${shownPath(home!)}/.docker`);
   const named = env.DOCKER_CONFIG ? [shownPath(env.DOCKER_CONFIG)] : [];
-  // The user's real Docker contexts are listed, so that a script that uses one gets an explanation. Their keys aren't
-  // read.
+  // Copies the metadata of the user's real Docker contexts, so that a script that uses one gets a helpful error. Their
+  // TLS keys aren't read.
   const contexts = [...usual, ...named].flatMap((folder) => filesBelow(disk, folder, 'contexts/meta'));
   const earlier =
     before === undefined ? [] : ['config.json', 'contexts'].flatMap((path) => filesBelow(disk, before, path));
@@ -167,7 +167,8 @@ export function terminalFiles({
         const answer = await reader.read(simulation, machine, shell);
         const back = await writeBack?.();
         await back?.flush();
-        // The user may have changed a synced file after the machine got it, for example while the window was closed.
+        // Prefers the user's version of a synced file if it changed after the machine got it, for example while the
+        // editor was closed.
         const { prints = {} } = answer;
         const isNewer = (path: string) =>
           path in prints && isOwn(path) && !hasPrint(real, path, prints[path] ?? undefined);

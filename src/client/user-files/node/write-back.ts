@@ -138,8 +138,8 @@ export class WriteBack implements MountWriter {
   #writeAll(changes: readonly LabMountChange[], folders: readonly string[]): void {
     const kept = new Map<string, { readonly first: string; readonly others: number }>();
     /**
-     * The contents that weren't written to a real file. `any` is true if one of them isn't an imitated program's
-     * placeholder.
+     * The file contents that couldn't be written back. `any` is true if a change was lost that wasn't just an imitated
+     * program's placeholder.
      */
     const lost = { texts: new Set<string | undefined>(), any: false };
     for (const change of inSafeOrder(changes)) {
@@ -198,11 +198,12 @@ export class WriteBack implements MountWriter {
       return;
     }
     if (real.kind !== 'none' && real.kind !== after.kind) throw new NotWritten(reasons.kind);
-    // The simulation doesn't know the modes of the user's files, so a mode stays unless a container changes it.
+    // Keeps the real file's mode unless a container changed it, because the simulation doesn't know the modes of the
+    // user's files.
     const mode = (modeOf(before) === after.mode ? (modeOf(real) ?? after.mode) : after.mode) & 0o777;
     files.makeFolder(after.kind === 'folder' ? path : normalizePath('..', path));
     if (after.kind === 'file') replace(files, path, after.text, mode);
-    // The user must still be able to enter and empty the folder.
+    // Keeps the owner's permissions, so that the user can still enter and empty the folder.
     else files.change(path, { mode: mode | 0o700 });
   }
 }

@@ -51,7 +51,7 @@ const changes = {
   rename: (files, one, other) => files.rename!(at(one), at(other)),
 } satisfies Record<string, (files: Files, one: string, other: string) => unknown>;
 
-it('a restore undoes random changes, and the in-memory overlay shows the same changes as the disk', async () => {
+it('a restore undoes random file changes, which have the same effect in the memory overlay as on disk', async () => {
   const step = fc.tuple(fc.constantFrom(...(Object.keys(changes) as (keyof typeof changes)[])), name, name);
   const property = fc.asyncProperty(
     fc.array(step, { minLength: 4, maxLength: 16 }),
@@ -208,7 +208,7 @@ it('a second restore of a run is refused while the first is in progress', async 
   expect(treeOf(disk)).toEqual(first);
 });
 
-it('a restore writes through a hard link only where the run did', async () => {
+it("a restore changes a file's other hard links only if the script run had changed them", async () => {
   const [outer, other] = [at('../outer'), at('../other')];
   fs.linkSync(at('d/a'), outer);
   fs.linkSync(at('d/d/a'), other);
@@ -244,7 +244,7 @@ it('a restore keeps a version that the user saved during the run, even if the ru
   backup.end();
 });
 
-it("the backup refuses a change if it can't save the original, and refuses changes to saved originals", () => {
+it("a file change is refused if its original can't be backed up, or if it would alter a backup", () => {
   fs.writeFileSync(path.join(top, 'state'), '');
   const { files } = new Backup(at(), 'test');
   expect(() => files.write(at('a'), '')).toThrow("Can't keep the original");
@@ -258,7 +258,7 @@ it("the backup refuses a change if it can't save the original, and refuses chang
 it.each([
   ['age', (id: string) => fs.utimesSync(fileOfRun(id, ''), 0, Date.now() / 1_000 - retentionDays * 86_400 - 60)],
   ['size', (id: string) => fs.writeFileSync(fileOfRun(id, 'size'), `${maxBackupBytes}`)],
-])('the backup drops old runs that exceed the %s limit', (_, spoil) => {
+])('the backups of old script runs are deleted when they exceed the %s limit', (_, spoil) => {
   const run = (text: string) => {
     const backup = new Backup(at(), text);
     backup.files.write(at('a'), text);

@@ -133,7 +133,7 @@ class Restoration {
   #findReusable(): void {
     const unclaimed = new Set(this.#pending.keys());
     const pathByInode = new Map([...unclaimed].map((path) => [this.#present.get(path)!.inode, path]));
-    // Without recorded inodes, a file counts as written in place only if the run moved nothing.
+    // Older journals have no inodes. There, a file counts as written in place only if the run moved no file at all.
     const mayHaveMoved = this.run.changes.some((change) => change.after === absent.fingerprint && hasEffect(change));
     for (const change of this.#pending.values()) {
       const { path, before } = change;
