@@ -37,8 +37,8 @@ export interface StoredCluster {
   /** The current virtual time. */
   readonly t: Micros;
   /**
-   * The boot number: 1 plus the number of restores from a stored state. Each boot has its own random streams, so that
-   * no ID repeats.
+   * The boot number: 1 for a new cluster, plus 1 for each restore. Each boot has its own random streams, so that no ID
+   * repeats.
    */
   readonly boot: number;
   /** The number of machines ever created, and the number of swarms. */
@@ -53,8 +53,8 @@ export interface StoredCluster {
 }
 
 /**
- * The virtual time that a new swarm runs before the cluster's start time. By then all nodes have joined, but
- * docker_gwbridge doesn't exist yet.
+ * The virtual time for which a new swarm is simulated before the cluster's start time: long enough for all nodes to
+ * join, but not for docker_gwbridge to be created.
  */
 const settlingTime = second / 2;
 
@@ -80,7 +80,7 @@ export class Cluster {
   readonly fabric: NetworkFabric;
   readonly registry: Registry;
   readonly wire = new Wire();
-  /** The machines that run without their engines, and how each engine ended. */
+  /** The machines that still run although their engine has ended, and whether that engine was stopped or killed. */
   readonly #withoutEngine = new Map<string, 'stopped' | 'killed'>();
   readonly faults: Faults;
   /** The Docker client's settings inside the simulation (`/lab/docker`). */
@@ -115,8 +115,8 @@ export class Cluster {
   }
 
   /**
-   * Creates a cluster. With `stored`, it restores one without machines and swarms, which `restoreMachine` and `Swarm`
-   * then add. With `empty`, the caller creates the machines and swarms later.
+   * Creates a cluster. With `stored`, it restores a cluster that has no machines or swarms yet; `restoreMachine` and
+   * `Swarm` then add them. With `empty`, the caller creates the machines and swarms later.
    */
   constructor(config: ClusterConfig, stored?: StoredCluster, { empty = false }: { readonly empty?: boolean } = {}) {
     this.config = config;
@@ -143,7 +143,8 @@ export class Cluster {
     if (stored?.givenImages) this.registry.restoreGiven(stored.givenImages);
     this.faults = new Faults(this);
     this.wire.reachable = (from, to, networkID) => {
-      // A container on the target machine is about to get a request, which may change its state.
+      // Take the target machine's pending snapshots now, because the request to its container may change the machine's
+      // state.
       this.#engines.get(to)?.touch();
       return (
         this.#hasContainers(to) &&
@@ -502,7 +503,7 @@ export class Cluster {
     }
   }
 
-  /** Runs an init or join so that the machine gets its configured node ID. */
+  /** Runs a swarm init or join, and makes it give the machine its configured node ID. */
   #withNodeID({ nodeID }: Machine, act: () => void): void {
     if (nodeID === undefined) act();
     else this.sim.random.given.during({ known: { node: [nodeID] }, made: {} }, act);

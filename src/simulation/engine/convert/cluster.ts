@@ -2,7 +2,10 @@ import type { ClusterSpec } from '../../../api';
 import { defaultClusterSpec } from '../../swarm/ca';
 import { EngineError } from '../http';
 
-/** Always empty: the real engines that were recorded accept `TaskDefaults`, but don't pass them to the managers. */
+/**
+ * The cluster spec's `TaskDefaults`. It is always empty, because real engines were seen to accept the field without
+ * passing it to the managers.
+ */
 const noTaskDefaults: ClusterSpec['TaskDefaults'] = {};
 
 /**

@@ -13,16 +13,19 @@ export type DnsTransport = 'udp' | 'tcp';
 
 /** The environment in which one container's DNS resolver answers queries. */
 export interface WireContext {
-  /** Advances the clock to the present. Returns false if other work must run before any query is answered. */
+  /** Advances the clock to the present. Returns false if other work must run before a DNS query can be answered. */
   catchUp(): boolean;
   now(): Micros;
-  /** Returns true if an event, a request or a replaced cluster may have changed an answer since the last call. */
+  /**
+   * Returns true if a DNS answer may have changed since the last call, because an event ran, a request arrived or the
+   * cluster was replaced.
+   */
   changed(): boolean;
   /** Returns the container's sandbox, or undefined while the container isn't running. */
   sandbox(): Sandbox | undefined;
-  /** Restricts lookups to this network of the container. */
+  /** The container's network to which lookups are restricted, or undefined for all its networks. */
   readonly network: string | undefined;
-  /** Shuffles the answers. The simulation itself never draws from this random stream. */
+  /** The random stream that shuffles DNS answers. The simulation itself never draws from it. */
   readonly random: Random;
   /** Allocates memory for a reply. The memory need not be zeroed. */
   readonly allocate: (size: number) => Uint8Array;

@@ -57,7 +57,10 @@ function* overUdp(process: Process, messages: readonly Uint8Array[], ask: Ask): 
   }
 }
 
-/** Sends the pieces as a TCP stream. Each message is prefixed by its length, and pieces may split or join messages. */
+/**
+ * Sends chunks of bytes to the resolver as one TCP stream. Each DNS message is prefixed by its length, and a chunk may
+ * hold part of a message or several.
+ */
 function* overTcp(process: Process, pieces: readonly Uint8Array[], ask: Ask): Generator<Wait, void, void> {
   const { sim } = process;
   let sent: number[] = [];

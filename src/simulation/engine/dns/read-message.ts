@@ -4,9 +4,12 @@ export const headerSize = 12;
 
 /** The result of parsing an incoming DNS message. */
 export type ReadMessage =
-  /** The message gets no reply, because a reply would only invite abuse. */
+  /** A DNS message that gets no reply, because a reply would only invite abuse. */
   | { readonly kind: 'ignore' }
-  /** The message gets an error reply with this code, the header, and the question if it could be parsed. */
+  /**
+   * A DNS message that gets an error reply. The reply has this code, the header, and the question if it could be
+   * parsed.
+   */
   | { readonly kind: 'refuse'; readonly rcode: 'FORMERR' | 'NOTIMP'; readonly question: Question | undefined }
   | { readonly kind: 'question'; readonly question: Question; readonly edns: { readonly size: number } | undefined };
 
@@ -55,7 +58,10 @@ function formatError(question: Question | undefined): ReadMessage {
   return { kind: 'refuse', rcode: 'FORMERR', question };
 }
 
-/** Parses the question. A type or class that the message lacks counts as 0, and so does a half-present class. */
+/**
+ * Parses a DNS message's question. A missing type or class counts as 0, and so does a class that is cut off after one
+ * byte.
+ */
 function readQuestion(message: Uint8Array): { readonly question: Question; readonly end: number } | undefined {
   const name = readName(message, headerSize);
   if (!name) return undefined;

@@ -10,7 +10,7 @@ export interface RecordData {
   readonly head: Uint8Array;
   /** A trailing name that may be compressed. It is stored uncompressed. */
   readonly name: Uint8Array | undefined;
-  /** The names at the start of `head`. Engines since 28 compress them, and 20.10 doesn't. */
+  /** The domain names at the start of `head`. Docker 28 and later compress them in replies, and 20.10 doesn't. */
   readonly leading?: readonly Uint8Array[];
 }
 

@@ -11,7 +11,7 @@ it.each([
   [{ nodes: [{ cpus: 0 }] }, 'nodes'],
   [{ registry: 'other' }, 'registry'],
   [{ profile: 'toString' }, 'profile'],
-])('the check of a configuration with %j reports the invalid field as %s', (change, fault) => {
+])('invalidConfigField, for a configuration with %j, returns %s', (change, fault) => {
   expect(invalidConfigField({ ...defaultConfig, ...change } as typeof defaultConfig)).toBe(fault);
 });
 

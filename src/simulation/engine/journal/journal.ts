@@ -89,8 +89,8 @@ export class Journal {
   }
 
   /**
-   * Reserves an entry's place, and returns a function that writes the completed entry in the same tick. Nothing else
-   * may be appended in between.
+   * Reserves an entry's place in the journal, and returns a function that writes the completed entry. Call that
+   * function in the same tick, and append nothing in between.
    */
   begin(entry: JournalEntry): (whole: JournalEntry) => Promise<void> {
     const isTime = isTimeOnly(entry);
@@ -141,14 +141,14 @@ export class Journal {
   }
 
   /**
-   * Drops the lines before a state that the sink has stored, and continues from that state. Returns false and changes
-   * nothing while writes are pending.
+   * Drops the journal lines that precede a state which the sink has stored, and makes that state the starting point.
+   * While writes are pending, it returns false and changes nothing.
    */
   shorten(header: JournalHeader, origin: Origin): boolean {
     if (this.#trouble || this.#outdated || this.#storedCount < this.#lines.length) return false;
     const entries = this.#lines.slice(1 + origin.entries - this.#origin.entries);
-    // If no entries remain, the journal's last time is the state's. Otherwise it is unchanged, as a time-only entry may
-    // have replaced one from before the state.
+    // If no entries remain, the journal ends at the state's time. Otherwise keep its end time, because a time-only
+    // entry from before the state may have been replaced by a later one.
     this.continueFrom(header, origin, entries, entries.length > 0 ? this.#written : origin.t);
     return true;
   }

@@ -8,9 +8,9 @@ const delay = 50;
 const maxIdsPerLine = 2_000;
 
 /**
- * Journals the cluster's own decisions shortly after it makes them, since clients may have seen them: IDs, and the
- * nodes, addresses and ports of tasks and services. After a kill, objects newer than the last stored state get the same
- * values again.
+ * Journals the values that the cluster chooses by itself: IDs, and the nodes, addresses and ports of tasks and
+ * services. Clients may have seen them, so after the process is killed, objects newer than the last stored state must
+ * get the same values again. They are written shortly after they are chosen.
  */
 export class OwnIds {
   readonly #journal: Journal;

@@ -148,7 +148,8 @@ export class Player {
       ...(damage !== undefined && { damage }),
     };
     if (retiming.delay === 0) return played;
-    // The recorder has seen every retry, so the past must be recorded again from the retimed entries.
+    // Discard the timeline recorder, because it also saw the failed attempts of retried requests. The timeline is
+    // recorded again from the entries with their new times.
     const moved = retiming.entries.map((entry) => JSON.stringify(entry));
     return { ...played, entries: moved, end: end + retiming.delay, recorder: undefined, stale: true };
   }
@@ -197,7 +198,8 @@ export class Player {
     const replica = new Replica(origin, this.#environment, options);
     if (!lines.some((line) => /^\{"t":\d+,"(?:node|of|made)"/.test(line))) {
       await replica.begin();
-      // A large restored cluster has many events due at its start. Returning early lets it answer reads meanwhile.
+      // A large restored cluster has many events due at its start. Return before they have run, so that it can answer
+      // reads meanwhile.
       if (t === origin.t || replica.run.cluster.engines.some(({ asleep }) => asleep)) return replica;
     }
     const whole = Math.max(1, t - origin.t);

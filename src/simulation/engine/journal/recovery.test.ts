@@ -90,7 +90,7 @@ async function open(text = '', options: Partial<OpenSimulationOptions> = {}) {
 
 describe('a client that stays connected', () => {
   it.each(['checkpoint', 'store'] as const)(
-    'a connected psql client loses no acknowledged row after a %s and a crash',
+    'a connected psql client loses no acknowledged row if the process crashes after a call of %s()',
     async (step) => {
       const first = await open();
       await first.run('postgres');
@@ -132,7 +132,7 @@ describe('a replay with different timing', () => {
   it.each([
     ['DELETE', '/volumes/data'],
     ['POST', '/v1.41/volumes/prune'],
-  ])('a replay waits until the originally successful %s %s succeeds again', async (method, path) => {
+  ])('a replay retries %s %s until it succeeds, because it originally succeeded', async (method, path) => {
     const again = await open(moved(await removal(30, method, path), -30));
     expect(await again.volumes()).toEqual([]);
     await again.ask('POST', '/volumes/create', { Name: 'next' });

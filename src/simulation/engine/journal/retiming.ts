@@ -4,20 +4,26 @@ import type { EngineResponse } from '../http';
 import { prunedBy } from './entries';
 import type { JournalEntry, RequestEntry } from './format';
 
-/** The pauses between a request's retries double, and add up to 40 seconds. */
+/**
+ * The pauses between the retries of a replayed request. They start at `first`, double while below `last`, and add up to
+ * 40 seconds.
+ */
 const pauses = { first: 10 * millisecond, last: 21 * second };
-/** After this many requests could not be repeated, later ones get no retry, because they probably depend on those. */
+/**
+ * Once this many requests have failed in a replay, later requests aren't retried, because they probably depend on the
+ * failed ones.
+ */
 const mostLost = 3;
 /**
- * Matches requests that a replay doesn't retry: those for a running process, which no state stores, and those that lose
- * their contents when a swarm is shared.
+ * Matches requests that a replay doesn't retry. Some address a running process, which a stored state doesn't include.
+ * The others lose their contents when secrets are removed for sharing.
  */
 const transient = /\/(?:resize|attach|auth)(?:\?|$)|\/lab\//;
 
 /**
- * Keeps a replay consistent with the responses that clients got, although its timing differs in another release or when
- * commands in containers restart. A request that succeeded but now comes too early, such as `volume rm` after `service
- * rm`, is delayed with all later entries.
+ * Delays replayed requests until they succeed as they originally did. A replay's timing can differ in another release,
+ * or when commands in containers restart. A request that now comes too early, such as `volume rm` after `service rm`,
+ * is delayed together with all later entries.
  */
 export class Retiming {
   /** The entries with the times at which they were replayed. */

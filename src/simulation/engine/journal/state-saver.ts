@@ -12,7 +12,7 @@ import { TimeSlicer } from './time-slicer';
 
 /**
  * The minimum wall time between two saves of the state: `least` normally, and `soon` after a client's change, to
- * shorten the replay after a crash. After a slow save, the interval is its duration multiplied by `times`.
+ * shorten the replay after a crash. The interval is also at least `times` multiplied by the last save's duration.
  */
 const saveInterval = { least: 30 * second, soon: 2 * second, times: 50 };
 /** After this many journal entries of any kind since the last stored state, the next state is stored soon. */
@@ -21,13 +21,14 @@ const manyEntries = 400;
 const maxFinalSave = 1.5 * second;
 
 /**
- * Restoring a state ends exec and attach sessions, and a replay would drop their later input. So saving waits for open
- * sessions until the replay reaches one of these sizes.
+ * While an exec or attach session is open, saving the state is postponed until this many entries or events have passed
+ * since the last save. The reason is that restoring a state ends such sessions, so a replay would drop their later
+ * input.
  */
 const sessionReplayLimit = { entries: 20_000, events: 500_000 };
 /**
- * Input to an exec or attach session that is older than the last stored state triggers a new save after `pause` wall
- * milliseconds, unless saving takes longer than `longest`.
+ * If an exec or attach session began before the last stored state, its input triggers a new save after `pause` wall
+ * milliseconds. That save is skipped if the last one took longer than `longest`.
  */
 const afterInput = { pause: 20, longest: 0.5 * second };
 
@@ -94,8 +95,8 @@ export class StateSaver {
   }
 
   /**
-   * Stores a new state after client input that a replay would lose, because the input's request precedes the last
-   * state.
+   * Stores a new state after a client's input, if the client's request precedes the last stored state. A replay would
+   * otherwise lose that input.
    */
   async keepInput(run: ClusterRun, request: number, isCurrent: () => boolean): Promise<void> {
     if (this.#taken?.run !== run || request >= this.#taken.requests || this.#took > afterInput.longest) return;

@@ -30,7 +30,7 @@ describe('changing the endpoint mode of a service', () => {
     expect(await ask('web')).toEqual([await virtual(lab)]);
   });
 
-  it('DISC-53: if dnsrr and vip tasks overlap, the service name has no address until it is scaled to 0', async () => {
+  it('DISC-53: after a rolling update from dnsrr to vip, the service name has no address until it is scaled to 0 and back', async () => {
     const { lab, ask } = await place(3, 'dnsrr');
     await lab.change('web', (spec) => {
       spec.EndpointSpec.Mode = 'vip';

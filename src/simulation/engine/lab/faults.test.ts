@@ -46,13 +46,13 @@ describe('a node that loses its power or its engine', () => {
   );
 
   it.each([
-    // Each case lists whether the name resolves after half a second, whether task and machine answer pings, and the
-    // container's exit code.
+    // Each case gives the engine's end (undefined for a power cut) and the expected results: the name resolves after
+    // half a second, the task answers pings, the machine answers pings, and the container's exit code.
     [undefined, { known: true, task: false, machine: false, ended: 255 }],
     ['killed', { known: true, task: true, machine: true, ended: 0 }],
     ['stopped', { known: false, task: false, machine: true, ended: 0 }],
   ] as const)(
-    "DISC-63, DISC-90: a downed node's task has the expected DNS name, pings and exit code (engine %s)",
+    "DISC-63, DISC-90: a task's DNS name, pings and exit code depend on how its node goes down (engine %s)",
     async (engine, expected) => {
       const lab = await cluster();
       await lab.service('web', { Image: 'nginx' }, { networks: ['net'], task: onNode('swarm-2') });

@@ -102,14 +102,17 @@ export class Faults {
     this.refresh();
   }
 
-  /** Drops a machine's `node down` faults after the user has switched its power directly. */
+  /** Drops a machine's `node down` faults after the user has powered the machine on or off directly. */
   forgetDown(node: string): void {
     for (const fault of this.#faults.values()) {
       if (fault.kind === 'node down' && fault.node === node) this.#faults.delete(fault.id);
     }
   }
 
-  /** Drops the faults that a machine's own programs configured in its kernel, after the machine lost power. */
+  /**
+   * Drops the faults that came from a machine's own kernel settings, such as firewall rules, after the machine lost
+   * power.
+   */
   forgetOwnCuts(node: string): void {
     const own = this.list().filter((fault) => 'by' in fault && fault.node === node && !('lasts' in fault));
     for (const { id } of own) this.remove(id);
@@ -172,8 +175,8 @@ export class Faults {
   }
 
   /**
-   * Groups the nodes that can reach each other on a network plane: they are on the same side of every partition, and
-   * `ring` returns the same key label for them.
+   * Groups the nodes that can reach each other on a network plane. The nodes of a group are on the same side of every
+   * partition, and `ring` returns the same label for their network keys.
    */
   groups(plane: LabPlane, ring: (node: string) => string = () => ''): readonly (readonly string[])[] {
     const partitions = this.list().flatMap((fault) =>
@@ -208,8 +211,8 @@ export class Faults {
     const { fabric, registry, config, engines } = this.#cluster;
     const is = (kind: LabFault['kind']) => faults.some((fault) => fault.kind === kind);
     fabric.upstream.on = !is('upstream dns down');
-    // The `offline` mode imitates the recorded machines, which had no internet. Their DNS server's host stayed up, and
-    // refused queries at once.
+    // The `offline` mode imitates the real machines of the recordings, which had no internet access. The host of their
+    // DNS server was reachable, and refused queries at once.
     fabric.upstream.hasPublicServers = config.registry !== 'offline';
     fabric.upstream.isUnreachable = !fabric.upstream.on && config.registry !== 'offline';
     registry.down = is('registry down') || config.registry === 'offline' ? registryDown : undefined;

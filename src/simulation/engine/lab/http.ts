@@ -36,7 +36,7 @@ export function traceConnection(
 
 function withTroubles(request: () => LabHttpResponse): LabHttpResponse {
   const [response, all] = traced(request);
-  // If the swarm's own DNS returned the address, don't report it as a LAN address that a subnet hides.
+  // An address that the swarm's own DNS returned isn't a LAN address, so don't report it as hidden by a Docker subnet.
   const isOfSwarm = response.dns?.some(({ hop }) => hop === 'record');
   const isAsked = (trouble: Trouble) => trouble.kind === 'subnet-hides-address' && trouble.address === response.address;
   const troubles = isOfSwarm ? all.filter((trouble) => !isAsked(trouble)) : all;
@@ -95,7 +95,7 @@ function readRequest(
   if (raw !== undefined && typeof raw !== 'string') throw new EngineError(400, 'raw must be a string');
   if (headers !== undefined && (typeof headers !== 'object' || headers === null))
     throw new EngineError(400, 'headers must be an object of strings');
-  // Earlier releases sent the protocol as the method, and their journals still have it there.
+  // Fall back to the method, because journals of earlier releases have the database protocol in that field.
   const protocol = databaseProtocols.find((candidate) => candidate === (named ?? method?.toLowerCase()));
   if (named !== undefined && !protocol)
     throw new EngineError(400, `protocol must be one of ${databaseProtocols.join(', ')}`);

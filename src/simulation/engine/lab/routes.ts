@@ -100,7 +100,7 @@ function showNodes({ config, engines }: Cluster): LabNode[] {
 function showNode(engine: NodeEngine, isInitial: boolean): LabNode {
   const host = engine.cluster.clusterControl?.hosts.get(engine.name);
   const ended = engine.cluster.endOf(engine.name);
-  // An address belongs to the machine that has it, even if another machine advertises it.
+  // Count the advertised address as an additional address of this machine only if no other machine has it as its own.
   const isFurther =
     engine.swarmAddress !== engine.address &&
     !engine.cluster.engines.some(({ address }) => address === engine.swarmAddress);

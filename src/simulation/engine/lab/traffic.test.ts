@@ -63,7 +63,7 @@ it("DISC-116: a task cannot reach a service's virtual IP on the ingress network"
   expect(lines).toEqual(['28', '0']);
 });
 
-it("DISC-117: a task sees the load balancer, the client or a node's ingress address as the source", async () => {
+it("DISC-117: a task sees the load balancer's, the client's or an ingress address as source, depending on the route", async () => {
   const lines = await said(`echo 'server { listen 80; return 200 "= $remote_addr\\n"; }' | docker config create from -
     docker service create -q --name web --network net -p 80:80 --config src=from,target=/etc/nginx/conf.d/default.conf nginx
     inside 'curl -s web tasks.web'; curl -s swarm-1 swarm-2`);
@@ -95,7 +95,7 @@ it('DISC-114: a node without IPVS refuses virtual IPs and the routing mesh until
   expect(lines).toEqual(['7 direct1 7 web1 0', 'no-ipvs', '7 direct1 7 web1 0', 'web1 direct1 web1 web1 2']);
 });
 
-it('the iptables command that the probe suggests lets blocked ESP traffic through', async () => {
+it('an iptables ACCEPT rule for ESP restores traffic on an encrypted overlay after a fault has blocked it', async () => {
   const lines =
     await said(`docker network create -d overlay --attachable -o encrypted safe; docker network connect safe client
     docker service create -q --name vault --network safe --constraint node.hostname==swarm-2 nginx

@@ -151,7 +151,7 @@ it('Docker 29 refuses the old API version that Traefik uses before 3.6.1', async
   expect(lines).toEqual(['get 22', '1', 'get 0', '0', 'get 0', '0']);
 });
 
-it("after scaling down, a script gets a 502 from Traefik's stale task list, but tutorial commands do not", async () => {
+it("after scaling down, Traefik's stale task list gives a 502 in a #! script, but not in tutorial commands", async () => {
   const script = `docker network create -d overlay --attachable net
 docker service create -q --name web --network net --replicas 2 -l traefik.http.services.web.loadbalancer.server.port=80 nginx
 docker run -d -p 80:80 --network net -v /var/run/docker.sock:/var/run/docker.sock traefik --providers.swarm --providers.swarm.refreshSeconds=30

@@ -43,8 +43,8 @@ function servicesNamed({ engine, container }: FoundContainer, asked: string) {
 }
 
 /**
- * Finds the network problems behind a name that a container resolves. With `isRequest`, omits those that the following
- * HTTP request detects by itself.
+ * Finds the network problems that affect a container's access to a name. With `isRequest`, it omits the problems that
+ * the following HTTP request detects by itself.
  */
 export function nameTroubles(asker: FoundContainer, name: string, isResolved: boolean, isRequest = false): Trouble[] {
   const { engine, container } = asker;

@@ -35,8 +35,9 @@ export class ClusterRun {
   }
 
   /**
-   * Replays a journal entry at its time; the same entries produce the same bytes. `answered` receives a request's
-   * response, and `late` holds the IDs that it generated after waiting. Returns the response if it was synchronous.
+   * Replays a journal entry at its time. The same entries always produce the same state, byte for byte. `answered`
+   * receives a request's response, and `late` holds the IDs that the request generated after waiting. Returns the
+   * response if it was synchronous.
    */
   async replay(
     entry: JournalEntry,

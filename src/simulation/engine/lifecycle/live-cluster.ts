@@ -47,7 +47,10 @@ export type { LiveOptions };
 
 /** After a replay of this many entries, the state is stored at once. */
 const manyPlayed = 100;
-/** The number of events that a typical machine simulates in five seconds. */
+/**
+ * The default number of events after which a stored state becomes the journal's starting point. A typical machine
+ * replays them in five seconds.
+ */
 const defaultReplayLimit = 1_000_000;
 
 /**
@@ -223,7 +226,8 @@ export class LiveCluster implements ClusterControl {
       const at = request.headers?.[momentHeader];
       if (at !== undefined) return this.#readPast(at, node, request);
       const shows = isReadOnly(request);
-      // If the cluster was opened paused, its owner advances the clock explicitly, so requests may still wait for it.
+      // A read must not wait for a paused clock, unless the cluster was opened paused: its owner then advances the
+      // clock explicitly.
       const still = shows && this.pacer.paused && !this.#options.paused;
       const enter = () => this.#enter(node, still ? { ...request, still } : request);
       const { answer } = await (shows ? this.pacer.ask(enter) : this.pacer.enter(enter));
@@ -416,7 +420,8 @@ export class LiveCluster implements ClusterControl {
   async close(): Promise<void> {
     await this.resolvers.closeAll();
     const stop = () => this.pacer.close();
-    // A large cluster that is still catching up after opening has no changes, so closing needn't wait for it.
+    // Don't wait for a large cluster that is still catching up after it was opened, because it has accepted no changes
+    // yet.
     await (this.pacer.isBehind ? this.pacer.ask(stop) : this.pacer.enter(stop));
     this.#past?.close();
     this.#ownIds.stop();
@@ -474,8 +479,8 @@ export class LiveCluster implements ClusterControl {
   }
 
   /**
-   * Switches to reading the journal's starting state from the current journal file, because the archive file that it
-   * came from may be deleted.
+   * Makes the journal read its starting state from the current journal file. The archive file that the state came from
+   * may be deleted.
    */
   async #readFromSink(entries: readonly string[], written: Micros): Promise<void> {
     const there = await this.#options.sink?.read?.();
@@ -564,7 +569,7 @@ export class LiveCluster implements ClusterControl {
   }
 }
 
-/** Returns true if the journal that `sink` has stored is the source of these lines. */
+/** Returns true if these lines come from the journal that `sink` has stored. */
 async function sinkHolds(lines: Lines, sink: JournalSink | undefined): Promise<boolean> {
   const there = await sink?.read?.();
   return there !== undefined && (await firstTwoLines(there))[0] === (await firstTwoLines(lines))[0];

@@ -74,13 +74,13 @@ describe('Pacer', () => {
       return sim.now;
     });
     expect(order).toEqual(['event', 'request']);
-    // The lag exceeds what the pacer catches up on, so the time before the event is dropped.
+    // The clock lags by more than the pacer makes up, so it stops at the event's time and drops the rest of the lag.
     expect(at).toBe(1_001 * second);
     host.time += second;
     expect(await pacer.enter(() => sim.now)).toBe(1_002 * second);
   });
 
-  it('on a slow host, the pacer runs a request between two virtual times, without catching up first', async () => {
+  it('on a slow host, the pacer runs a request after the events of one virtual time, without fully catching up', async () => {
     const { sim, host, pacer } = setup();
     const order: number[] = [];
     // Schedules two events per millisecond, each of which takes five milliseconds.
@@ -121,7 +121,7 @@ describe('Pacer', () => {
     const ask = () => pacer.ask(() => sim.executed);
     const first = [ask(), ask(), ask()];
     await host.pass(0.5 * second);
-    // In a small cluster, all effects of one event have happened by then.
+    // A read first waits for 40 events, which in a small cluster covers all effects of one event.
     expect(await first[0]).toBeGreaterThanOrEqual(40);
     expect(await first[2]).toBeLessThan(60);
     const before = sim.executed;

@@ -20,13 +20,16 @@ const requestWaitLimit = 25 * millisecond;
 /** The longest time that a read waits for due events. */
 const readWaitLimit = 4 * millisecond;
 /**
- * After a change, reads wait for this many events however slow the host is, so that a client of a small cluster sees
- * the change's effects.
+ * The number of events that run between a change and the next read, however slow the host is, so that a client of a
+ * small cluster sees the change's effects.
  */
 const eventsBeforeRead = 40;
 /** The longest time for which consecutive reads may keep due events from running. */
 const longestStandstill = 4 * sliceTarget;
-/** The largest lag of virtual time that is caught up on. A larger one, as after the host slept, is dropped. */
+/**
+ * The maximum lag behind the wall clock that the virtual clock makes up. A larger lag, as after the host slept, is
+ * dropped.
+ */
 const mostLag = 2 * second;
 /** The host's longest timer delay, about 24 days. */
 const longestWait = 2 ** 31 - 1;
@@ -49,8 +52,8 @@ export class Pacer {
   #queue: Promise<void> = Promise.resolve();
   #waiting = 0;
   /**
-   * The virtual time that a restored cluster had reached before. The clock must reach it again before any change is
-   * accepted, however long that takes.
+   * The virtual time that a restored cluster had reached in its previous run. The clock must reach it again before any
+   * change is accepted, however long that takes.
    */
   #reached: Micros | undefined;
   /** The number of events that had run at the last `enter`. */
@@ -94,7 +97,7 @@ export class Pacer {
     this.#scheduleNext();
   }
 
-  /** Changes speed or pause from now on. */
+  /** Changes the clock's speed, or pauses or resumes it. */
   set(change: { readonly speed?: number; readonly paused?: boolean }): void {
     this.#anchor();
     if (change.speed !== undefined) this.#speed = change.speed;
@@ -122,8 +125,9 @@ export class Pacer {
   }
 
   /**
-   * Queues a read-only `act`. While the clock runs, `act` waits only briefly, and may run between two events with the
-   * same virtual time. If the clock is advanced explicitly, it waits for all of them, like other actions.
+   * Queues a read-only action. While the clock runs, the action waits only briefly for due events, and may run between
+   * two events with the same virtual time. While the clock is advanced explicitly, it waits for all due events, like
+   * other actions.
    */
   ask<T>(act: () => T): Promise<T> {
     const asked = this.#host.now();
@@ -159,7 +163,7 @@ export class Pacer {
     return true;
   }
 
-  /** Advances the clock to a virtual time that isn't in the past, regardless of speed and pause. */
+  /** Advances the clock to the given virtual time, regardless of speed and pause. The time must not be in the past. */
   advanceTo(time: Micros): Promise<void> {
     return this.#enqueue(async () => {
       await this.#advance(time);

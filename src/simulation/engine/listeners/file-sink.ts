@@ -38,13 +38,13 @@ export class FileSink implements JournalSink {
   /** The archive of the journal entries that stored states have replaced. */
   readonly past: PastFiles;
   /**
-   * The archive file for this run's entries that a state has replaced, and the journal offset at which the entries that
-   * aren't archived yet start.
+   * The archive file that holds this run's entries from before the stored state. `from` is the journal offset of the
+   * first entry that isn't archived yet.
    */
   #part: { readonly file: string; from: number } | undefined;
   /**
-   * This run's initial journal text, held back from the archive until the first request, and the journal offset at
-   * which its entries start.
+   * The journal's text at the start of this run, which isn't archived until the first request arrives. `from` is the
+   * journal offset of the run's first entry.
    */
   #unused: { readonly text: string; from: number } | undefined;
   readonly #path: string;
@@ -56,7 +56,7 @@ export class FileSink implements JournalSink {
   #waiting: string[] = [];
   /** True once unused blobs were deleted, which happens once per process. */
   #swept = false;
-  /** The lines written since the snapshot was taken for the state that is now being stored. */
+  /** While a state is being stored, the journal lines written since its snapshot was taken. */
   #since: string[] | undefined;
   #found: FileLines | undefined;
   /** The byte length of the file's complete lines. */

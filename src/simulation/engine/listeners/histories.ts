@@ -34,9 +34,9 @@ export async function rewrite(file: string, lines: readonly string[]): Promise<v
 const inContainerPaths = /\/(?:exec|attach|resize|wait)\b/;
 
 /**
- * Removes a journal's last change and all later entries, and returns the removed request. The original is saved as a
- * branch. `unanswered` lists changes without a response, such as `POST /networks/create`. If the last journaled change
- * isn't among them, they never reached the journal, and nothing is undone.
+ * Removes a journal's last change and all later entries, and returns the removed request. The original journal is saved
+ * as a branch. `unanswered` lists changes that got no response, such as `POST /networks/create`. If it lists any but
+ * not the journal's last change, they never reached the journal, and nothing is undone.
  */
 export async function undoLastChange(file: string, unanswered: readonly string[] = []): Promise<string | undefined> {
   let lines = (await readJournalFile(file)) ?? [];

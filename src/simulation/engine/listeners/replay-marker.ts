@@ -17,8 +17,8 @@ export const markerFileOf = (journal: string): string => `${journal}.opening`;
 const markOf = (entry: JournalEntry): string => `${entry.t} ${crc32(JSON.stringify(entry))}`.padEnd(32);
 
 /**
- * Returns true if an entry can start work. Resize and wait requests, which directly follow a program's start, don't
- * count.
+ * Returns true if a journal entry can start work that might freeze a replay. Resize and wait requests don't count,
+ * since they directly follow a program's start.
  */
 const startsWork = (entry: JournalEntry): boolean =>
   isRequest(entry)

@@ -14,7 +14,8 @@ export function refusalReason(headers: IncomingHttpHeaders): string | undefined 
   if (headers.origin !== undefined && headers.origin !== `http://${headers.host}`) return refusedPage;
   const site = headers['sec-fetch-site'];
   if (site !== undefined && site !== 'none') return refusedPage;
-  // Docker's client sends no host when it requests BuildKit. A browser always sends one, and can't request h2c.
+  // Accept an h2c upgrade without a Host header, which is how Docker's client requests BuildKit. A browser always sends
+  // a host, and can't request h2c.
   if (!headers.host && headers.upgrade === 'h2c') return undefined;
   if (!loopback.test(headers.host ?? '')) return `the host ${JSON.stringify(headers.host ?? '')} is not this machine`;
   return undefined;

@@ -140,7 +140,7 @@ describe('tasks on their nodes', () => {
     await lab.change('web', (spec) => {
       spec.Mode.Replicated.Replicas = 1;
     });
-    // Nothing happens for a second, because the agent cancelled its wait for the container's exit.
+    // The task stays in DNS for another second, because the agent cancelled its wait for the container's exit.
     await lab.run(0.9);
     expect(await lab.addresses(inside, 'tasks.web')).toHaveLength(2);
     await lab.run(1.1);

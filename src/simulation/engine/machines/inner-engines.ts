@@ -16,8 +16,8 @@ const isKept = (engine: NodeEngine): boolean =>
   engine.power === 'off' && engine.peek(({ disk }) => disk.files.exists(keptMark));
 
 /**
- * Returns true if a machine can change its address. Other nodes know a manager by its address, and a worker by its
- * certificate.
+ * Returns true if a machine can change its address. A manager of several nodes can't, because they know it by its
+ * address. A worker is known by its certificate.
  */
 const mayMove = ({ membership }: NodeEngine): boolean =>
   !membership?.swarm.isManager(membership.nodeID) || [...membership.swarm.store.all('node')].length < 2;
@@ -31,8 +31,8 @@ const networkContaining = ({ address }: NodeEngine, { networks }: Daemon): strin
   networks.list().find(({ subnets }) => subnets.some(({ subnet }) => overlaps(subnet, `${address}/32`)))?.id;
 
 /**
- * Returns true if a machine could belong to one of the daemon's containers. The daemon's own host name and the default
- * machine addresses rule that out.
+ * Returns true if a machine could be the inner machine of one of the daemon's containers. It can't if it has the
+ * daemon's own host name or a default machine address.
  */
 const mayBeWithin = ({ name, address }: NodeEngine, { hostname }: Daemon): boolean =>
   name !== hostname && !address.startsWith('192.168.99.');
@@ -53,8 +53,8 @@ function configure({ daemon: { disk } }: NodeEngine, { argv }: Container, settin
 /**
  * Manages engines inside containers, as in `docker:dind`. Each is a simulated machine with its container's name and
  * address, created by the first request to it. It runs while the container runs, and is cut off while the container is
- * paused or disconnected. A new container with the same name and volume gets the same machine; a manager of several
- * nodes also needs the same address.
+ * paused or disconnected. A new container with the same name and volume gets the same machine. If that machine manages
+ * several nodes, the container must also have the same address.
  */
 export class InnerEngines {
   readonly #followed = new WeakSet<Container>();
@@ -91,7 +91,7 @@ export class InnerEngines {
     if (!known) cluster.addMachine({ name: hostname, join: false, ...(address !== undefined && { address }) });
     else if (known.power === 'off') cluster.powerOn(hostname);
     const machine = cluster.machine(hostname);
-    // An outer machine that merely shares the container's name keeps its own folders.
+    // Show the container's mounts only on its own inner machine, not on an outer machine that merely has the same name.
     if (machine.address === address) showFolders(machine, container, daemon);
     if (!known) configure(machine, container, files.read(settingsFile));
     if (!this.#followed.has(container)) this.#follow(machine, container, daemon, sandbox?.endpoints[0]?.networkID);
@@ -106,12 +106,13 @@ export class InnerEngines {
       const { hostname, isUp, status } = container;
       const machine = cluster.engines.find((engine) => engine.name === hostname && mayBeWithin(engine, daemon));
       const network = machine && networkContaining(machine, daemon);
-      // A stopped container's network may be missing, because a node removes an overlay together with its last
-      // container.
+      // Accept a stopped container even if its network is missing, because a node removes an overlay together with its
+      // last container.
       if (!machine || !(network ?? (!isUp && machine.power === 'off'))) continue;
       showFolders(machine, container, daemon);
       this.#follow(machine, container, daemon, network);
-      // In swarms stored by earlier releases, a machine may have missed its container's exit or pause.
+      // Pause or stop the inner machine now if it missed its container's pause or exit, as happens in swarms that
+      // earlier releases stored.
       if (machine.power === 'on' && status !== 'running')
         cluster.sim.after(0, () => {
           if (container.status === 'paused') this.#cut(hostname, true);
@@ -148,7 +149,8 @@ export class InnerEngines {
       if (Type === 'network' && Actor.ID === network && Actor.Attributes.container === container.id)
         part('network', Action === 'disconnect' && container.isUp);
       if (Type !== 'container' || Actor.ID !== container.id) return;
-      // The machine may have been removed by the user, or by another container of the same name.
+      // Stop following the container if its inner machine was removed, by the user or by another container of the same
+      // name.
       if (!cluster.engines.some((engine) => engine.name === name)) {
         stop();
         this.#followed.delete(container);
@@ -171,8 +173,8 @@ export class InnerEngines {
   }
 
   /**
-   * Waits for the next container with a kept machine's name, and starts the machine with it. A machine is kept if a
-   * volume holds its data.
+   * Starts a kept inner machine as soon as another container with its name starts. A machine is kept after its
+   * container's removal if a volume holds its data.
    */
   #awaitNext({ name }: NodeEngine, daemon: Daemon): void {
     const stop = daemon.events.subscribe(({ Type, Action, Actor }) => {

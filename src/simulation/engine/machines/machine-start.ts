@@ -22,12 +22,12 @@ export function boot({ disk: { files }, sim }: Daemon): boolean {
 }
 
 /**
- * Removes an engine's objects if its data folder was emptied. Images in containerd's store go only with containerd's
- * folder.
+ * Removes an engine's objects if its data folder was emptied. Images in containerd's store are removed only if
+ * containerd's folder was emptied too.
  */
 export function forgetRemovedData(daemon: Daemon): void {
   const { containers, disk, events, images, networks, plugins, profile, volumes } = daemon;
-  // Keep the objects if the user made a copy beside the folder, which may be moved back.
+  // Keep the engine's objects if the user made a copy beside its data folder, since the copy may be moved back.
   if (hasDataRoot(disk.files) || disk.files.list('/var/lib').some((name) => /^docker[._-]/.test(name))) return;
   const [isEmpty, hasNoStore] = [disk.renew('/var/lib/docker'), disk.renew('/var/lib/containerd')];
   if (!isEmpty) return;

@@ -62,7 +62,7 @@ export class NodeEngine {
   #daemon: Daemon | undefined;
   /** The function that creates and restores the daemon of a stored machine, until it has been called. */
   #wake: (() => void) | undefined;
-  /** The lazy snapshots of the machine that aren't taken yet. */
+  /** The machine's snapshots that were requested, but are taken only on first use or before the next change. */
   #pendingSnapshots: (() => void)[] = [];
   #slowness = 1;
   #cut: boolean | undefined;
@@ -73,7 +73,8 @@ export class NodeEngine {
   /** True while the manager's state is locked (CTRL-50). */
   locked = false;
   /**
-   * The swarm's unlock key when this manager last stopped. A rotation doesn't reach a manager that is down (CTRL-52).
+   * The swarm's unlock key at the time when this manager last stopped. A key rotation doesn't reach a manager that is
+   * down (CTRL-52).
    */
   unlockKey: string | undefined;
   /** True if the engine started with an expired certificate, so that its swarm component doesn't run (CTRL-42). */
@@ -113,7 +114,7 @@ export class NodeEngine {
     return this.#daemon!;
   }
 
-  /** Reads from the daemon without marking the machine as changed. */
+  /** Reads from the daemon without taking the machine's pending snapshots, so `look` must change nothing. */
   peek<T>(look: (daemon: Daemon) => T): T {
     this.wake();
     return look(this.#daemon!);
@@ -171,7 +172,10 @@ export class NodeEngine {
     };
   }
 
-  /** Defers restoring the daemon: `wake` sets it on first access. `cut` is the stored `cutOff` state. */
+  /**
+   * Defers restoring a stored machine's daemon until its first access, which calls `wake`. `cut` is true if the node
+   * was cut off from the managers when it was stored.
+   */
   sleep(wake: () => void, cut: boolean): void {
     this.#wake = wake;
     this.#cut = cut;
@@ -271,8 +275,8 @@ export class NodeEngine {
   }
 
   /**
-   * Returns the managed swarm if its leader is reachable. Otherwise throws the errors of CTRL-5, CTRL-51 and
-   * CTRL-60…62.
+   * Returns the swarm that this node manages. Throws Docker's error if the node is locked, isn't a manager or can't
+   * reach the leader (CTRL-5, CTRL-51, CTRL-60…62).
    */
   manager(): Swarm {
     if (this.locked || this.expired) throw new EngineError(503, this.swarmError);
@@ -291,8 +295,8 @@ export class NodeEngine {
   }
 
   /**
-   * Converts an uncommitted write's error to a WaitingError, since a leader that can't write yet makes clients wait
-   * (CTRL-5). Other errors pass through.
+   * Converts the error of a write that raft didn't commit to a WaitingError, so that the client waits until the leader
+   * can write (CTRL-5). Returns other errors unchanged.
    */
   toWaitingError(error: unknown): unknown {
     const { membership } = this;
@@ -303,8 +307,8 @@ export class NodeEngine {
   }
 
   /**
-   * Returns the result of `look`. If this manager must wait for its leader, `look` runs when that wait succeeds or
-   * fails (CTRL-4).
+   * Calls `look` and returns its result. If this manager must wait for a leader, the call is delayed until that wait
+   * ends, with or without success (CTRL-4).
    */
   afterWaiting<T>(look: () => T): T | Promise<T> {
     const { membership, managedSwarm: swarm } = this;
@@ -344,7 +348,7 @@ export class NodeEngine {
   /** Subscribes to the engine's events and, on a manager, the swarm's. Returns a function that unsubscribes. */
   subscribeEvents(listener: (event: EventMessage) => void): () => void {
     const stop = this.daemon.events.follow(listener);
-    // Check on each event, because the node may become a manager later, or of another swarm.
+    // Check the node's role on each event, because it may later become a manager, or manage another swarm.
     const ofSwarms = (swarm: Swarm, event: EventMessage) => {
       if (this.managedSwarm === swarm) listener(event);
     };

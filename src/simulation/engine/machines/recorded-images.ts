@@ -2,7 +2,7 @@ import type { ImageDefinition } from '../../daemon';
 import type { Micros } from '../../runtime';
 import { minute, timestamp } from '../../runtime';
 
-/** The images that the recorded engines had, in the order in which they were imported. */
+/** The images that the real engines had when their behaviour was recorded, in the order in which they were imported. */
 export const recordedImageNames: readonly string[] = [
   'busybox',
   'alpine',
@@ -18,8 +18,9 @@ const before = 5 * minute;
 const each = 791_794;
 
 /**
- * Defines the recorded engines' images. All hold the same small system, which serves a page on port 80, logs that, and
- * exits on SIGTERM. They replace the catalogue's images when no registry is reachable.
+ * Defines the images that the real engines had when their behaviour was recorded. All hold the same small system, which
+ * serves a page on port 80, logs that, and exits on SIGTERM. They replace the catalogue's images when no registry is
+ * reachable.
  */
 export const recordedImages = (start: Micros): readonly ImageDefinition[] =>
   recordedImageNames.map((name, index) => ({

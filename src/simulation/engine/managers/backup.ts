@@ -86,7 +86,10 @@ function attempt(work: () => unknown): void {
   }
 }
 
-/** Restores the nodes' labels and availability. A new swarm lists the other nodes as workers that are down. */
+/**
+ * Restores the nodes' labels and availability from a backup. In a newly created swarm, the backup's other nodes are
+ * added as workers that are down.
+ */
 function restoreNodes({ store }: Swarm, { node: nodes, own }: Backup, nodeID: string): void {
   const isNew = !store.get('node', own);
   store.update((tx) => {
@@ -129,7 +132,8 @@ function restoreObjects({ store, control }: Swarm, backup: Backup): readonly str
   make(backup.network, (spec, id) => control.createNetwork(spec, true, id));
   make(backup.secret, control.createSecret);
   make(backup.config, control.createConfig);
-  // A restored job would count old tasks with its service ID, so those tasks are removed.
+  // Remove the old tasks of a restored job, which would otherwise count them as its own because they have its service
+  // ID.
   const jobs = backup.service.filter(
     ({ ID, Spec }) => !ids.has(ID) && (Spec.Mode?.ReplicatedJob ?? Spec.Mode?.GlobalJob),
   );

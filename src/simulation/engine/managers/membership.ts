@@ -84,8 +84,8 @@ export class MembershipManager {
     checkDataPathPort(request);
     checkFreePort(request, engine);
     const swarm = new Swarm(engine.cluster);
-    // A request that omits the address pools gets the default pool in its spec. The docker command sends an empty list
-    // instead.
+    // If the request omits the address pools, the swarm's spec gets the default pool. The docker command doesn't omit
+    // them, but sends an empty list.
     const chosen = pools
       ? { DefaultAddrPool: pools }
       : { DefaultAddrPool: defaultAddressPool, SubnetSize: defaultSubnetSize };
@@ -249,7 +249,8 @@ export class MembershipManager {
     const isKnown =
       /^[\d.]+$|:/.test(name) || cluster.engines.some((engine) => [engine.name, engine.hostname].includes(name));
     const host = isKnown ? name : this.#resolved(name);
-    // On every VirtualBox machine, the NAT address leads to the machine itself.
+    // Dialling the NAT address reaches no other machine, because on every VirtualBox machine it leads to the machine
+    // itself.
     if (host === natAddress && this.#engine.machine.hasNat) return undefined;
     const isOwn = (engine: NodeEngine) =>
       [engine.address, engine.name, engine.hostname].includes(host) || engine.hasExtraAddress(host);
@@ -274,7 +275,7 @@ function joinOptions({ dispatcher, store }: Swarm, nodeID: string, engine: NodeE
   return {
     dispatcher,
     nodeID,
-    // A worker may restart with another address.
+    // The address is read on each use, because a worker may restart with another one.
     get address() {
       return engine.swarmAddress;
     },

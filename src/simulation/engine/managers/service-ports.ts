@@ -17,8 +17,9 @@ function programOf({ Spec }: StoredService): string {
 const escaped = (text: string) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
 /**
- * Returns true if a swarm's services mention a port of a service: in the service's own labels, for a proxy; beside its
- * name in their settings (`http://shop:3000`); or by publishing the port for the same program.
+ * Returns true if the swarm's services mention a port of the given service. The port may appear in that service's
+ * labels, as for a proxy, or after its name in a service's settings (`http://shop:3000`). It also counts if a service
+ * that runs the same program publishes it.
  */
 export function namesPort(store: Store, serviceID: string, port: number): boolean {
   const service = store.get('service', serviceID);

@@ -25,7 +25,7 @@ export const listensEverywhere = ({ ListenAddr = '' }: InitRequest): boolean =>
 
 /**
  * Throws if a manager with several addresses advertises an IPv6 address that isn't its own. Any IPv4 address passes,
- * since a tutorial may use that of its author's machine.
+ * since a tutorial may use the address of its author's machine.
  */
 export function checkOwnAddress(request: InitRequest, { machine }: NodeEngine): void {
   const [host] = parseHostPort(request.AdvertiseAddr ?? '');

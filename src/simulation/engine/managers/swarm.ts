@@ -135,8 +135,8 @@ export class Swarm {
   }
 
   /**
-   * Resumes a stored swarm, once its store has its objects. The leader's loops start with the next events, so that
-   * their work isn't visible before time advances.
+   * Resumes a stored swarm after its objects were put into the store. The leader's control loops start only with the
+   * next events, so that they change nothing before time advances.
    */
   restore({ index, raft, dispatcher, certificates, hadLeader, events }: StoredSwarm): void {
     this.store.index = index;
@@ -247,7 +247,7 @@ export class Swarm {
     for (const engine of members) {
       const { nodeID } = engine.membership!;
       const reaches = ({ name }: NodeEngine) => this.#cluster.faults.reaches(name, engine.name, 'control');
-      // Other managers forward a node's messages to the leader.
+      // A node also reaches the leader through any other manager of the majority, which forwards its messages.
       const cable = leader === undefined || reaches(leader) || (majority.has(leader) && [...majority].some(reaches));
       const through = works(engine) && cable;
       this.#certificates.setReachable(nodeID, through && this.raft.hasQuorum);
@@ -288,7 +288,8 @@ export class Swarm {
       const random = this.random.stream([...this.store.all('task')].map(({ ID }) => ID).join());
       this.#orchestrators = createOrchestrators({ ...this.#orchestration, random });
       for (const loop of loops()) {
-        // Don't enforce constraints at once: a stuck update's old tasks may violate the new ones and still run.
+        // Don't enforce placement constraints at once: the old tasks of a stuck update may violate the new constraints,
+        // and must keep running.
         if (loop instanceof ConstraintEnforcer) loop.watch();
         else loop.start(true);
       }
@@ -326,7 +327,8 @@ export class Swarm {
   }
 
   /**
-   * Returns true if a task's status is over a second old. A node gets its address sooner, unless the network is full.
+   * Returns true if a task's status hasn't changed for over a second. Its node gets a load balancer address sooner than
+   * that, unless the network is full.
    */
   #isStuck({ Status }: StoredTask): boolean {
     return this.#cluster.sim.now - parseTimestamp(Status.Timestamp) > second;

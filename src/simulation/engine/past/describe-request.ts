@@ -22,7 +22,10 @@ const verbs = new Set(['create', 'prune']);
 const minorRequests =
   /^PATCH \/lab\/docker$|^POST \/(lab\/(dns|http)|(containers|exec)\/\{id\}\/(resize|wait|attach)|containers\/\{id\}\/exec|images\/create|auth)$/;
 
-/** Describes a request for the timeline: its route, and its object under the name that it had before the request. */
+/**
+ * Describes a request for the timeline: its route, and the object that it acts on. The object has the name from before
+ * the request.
+ */
 export function describeRequest(cluster: Cluster, entry: RequestEntry): Pick<LabEvent, 'action' | 'object' | 'detail'> {
   const { path } = splitPath(entry.path);
   const parts = path.split('/').slice(1);

@@ -15,7 +15,7 @@ export class EntryTimes {
     this.#first = first;
   }
 
-  /** Returns the numbers of entries before a time, and up to and including it. */
+  /** Returns two counts: the journal entries before a time, and the entries up to and including that time. */
   entriesAt(time: Micros): readonly [before: number, upTo: number] {
     this.#times.length = Math.min(this.#times.length, Math.max(0, this.#lines.length - 2));
     while (this.#times.length < this.#lines.length - 1) this.#times.push(timeOf(this.#lines[this.#times.length + 1]!));

@@ -134,7 +134,7 @@ export class History {
     };
   }
 
-  /** Queries the timeline. `rest` is awaited periodically, since there may be many events. */
+  /** Queries the timeline. It periodically awaits `rest` to yield to the event loop, since there may be many events. */
   async timeline(
     query: TimelineQuery,
     read: Micros,
@@ -176,7 +176,10 @@ export class History {
     return { total, events: chosen.reverse().map(toLabEvent), density };
   }
 
-  /** Returns a service's history by ID, or the latest with a name. Returns undefined if there never was one. */
+  /**
+   * Returns the history of the service with this ID, or of the latest service with this name. Returns undefined if no
+   * such service ever existed.
+   */
   service(term: string): Omit<LabServicePast, 'read'> | undefined {
     const life = this.#services.get(term) ?? [...this.#services.values()].findLast(({ name }) => name === term);
     if (!life) return undefined;
@@ -241,7 +244,7 @@ export class History {
     }
   }
 
-  /** Records a node's plain containers, starting with the first container request to that node. */
+  /** Starts recording the events of a node's standalone containers, at the first container request to that node. */
   #listen(node: string): void {
     if (this.#listened.has(node)) return;
     this.#listened.add(node);

@@ -3,7 +3,7 @@ import { MemoryBudget } from './memory-budget';
 
 const MB = 2 ** 20;
 
-it('beside 100,000 tasks on 1,000 nodes, one replica of the past fits in 3 GiB and none in 1.5 GiB', () => {
+it('with 100,000 tasks on 1,000 nodes, a 3 GiB heap fits one copy of the cluster for the past, and 1.5 GiB none', () => {
   const size = () => 105_000;
   const remembered = 700_000;
   const room = (memory?: number) => new MemoryBudget({ size, memory });
@@ -13,7 +13,7 @@ it('beside 100,000 tasks on 1,000 nodes, one replica of the past fits in 3 GiB a
   expect(room().clusters(0)).toBe(1);
 });
 
-it('the memory budget allows many replicas of a small cluster, but limits how much history it keeps', () => {
+it('the memory budget allows many copies of a small cluster, but limits how much history it keeps', () => {
   const room = new MemoryBudget({ size: () => 90, memory: 3_072 * MB });
   expect(room.replicas(0, 1)).toBe(48);
   expect([room.keeps(10_000), room.keeps(100_000)]).toEqual([true, false]);

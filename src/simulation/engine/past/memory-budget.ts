@@ -2,15 +2,21 @@
 const usualMemory = 3 * 2 ** 30;
 /** The usable share of the heap. The rest is left for garbage. */
 const usable = 0.75;
-/** The bytes that all replicas of the cluster may take together, unless a single one needs more. */
+/** The bytes that all replayed copies of the cluster may take together, unless a single copy needs more. */
 const replicaBytes = 2 ** 29;
-/** The maximum number of replicas, however small they are. */
+/** The maximum number of cluster replicas (replayed copies of the cluster), however small they are. */
 const mostReplicas = 48;
-/** The estimated bytes of an object, including its state on its node and in the networks, and of a recorded change. */
+/**
+ * The estimated sizes in bytes of one swarm object and of one recorded change. An object's size includes its state on
+ * its node and in the networks.
+ */
 const sizes = { object: 8_000, change: 400 };
-/** The number of recorded changes that are kept even if no client reads the past: a base, plus some per object. */
+/**
+ * The number of recorded changes that are kept even if no client reads the past: `always`, plus `each` for every
+ * object.
+ */
 const keptUnread = { always: 20_000, each: 16 };
-/** The number of objects from which a replay is so slow that the recorded history is always kept. */
+/** A cluster with at least this many objects replays so slowly that its recorded history is always kept. */
 const large = 10_000;
 
 export interface MemoryBudgetOptions {
@@ -28,14 +34,20 @@ export class MemoryBudget {
     this.#options = options;
   }
 
-  /** Returns how many clusters fit beside the live one, which has `remembered` recorded changes. */
+  /**
+   * Returns how many copies of the cluster fit into memory beside the live one. `remembered` is the number of its
+   * recorded changes.
+   */
   clusters(remembered: number): number {
     const { size, memory = usualMemory } = this.#options;
     const present = size() * sizes.object + remembered * sizes.change;
     return Math.floor((memory * usable - present) / this.#clusterSize());
   }
 
-  /** Returns the maximum number of replicas in the pool. `others` clusters are in use elsewhere. */
+  /**
+   * Returns the maximum number of cluster replicas in the pool. `others` is the number of copies that are in use
+   * elsewhere.
+   */
   replicas(remembered: number, others: number): number {
     const most = Math.min(mostReplicas, Math.floor(replicaBytes / this.#clusterSize()));
     return Math.max(1, Math.min(most, this.clusters(remembered) - others));

@@ -6,7 +6,7 @@ import type { ClusterControl } from '../lab/cluster-control';
 import type { HostTimers, Pacer } from '../lifecycle/pacer';
 import type { BlobReader } from '../state/state';
 
-/** Controls a replica of a past moment. Its clock can be read, and all changes are refused. */
+/** Controls a copy of the cluster that shows a past moment. Its clock can be read, and all changes are refused. */
 export class PastClusterControl implements ClusterControl {
   readonly #present: ClusterControl;
   readonly #now: () => Micros;

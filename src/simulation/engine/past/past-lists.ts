@@ -16,8 +16,9 @@ function isStoreQuery(asked: string): boolean {
 }
 
 /**
- * Answers lists of nodes, services and tasks for any moment without a replay, by running the normal routes on the
- * store's recorded state. The managers' raft status is the latest known one, so clients follow up with a full read.
+ * Lists the nodes, services and tasks of any past moment without a replay, by running the normal routes on the store's
+ * recorded state. The managers' raft status in these lists is the latest known one, so clients follow up with a read
+ * from a replay.
  */
 export class PastLists {
   #cluster: Cluster;
@@ -79,8 +80,8 @@ export class PastLists {
   }
 
   /**
-   * Returns an engine's response at a position, or undefined if that needs a replica. `rest` is awaited periodically,
-   * since large clusters have many objects.
+   * Returns an engine's response at a journal position, or undefined if that needs a replay. It periodically awaits
+   * `rest` to yield to the event loop, since large clusters have many objects.
    */
   async answer(
     place: Place,

@@ -98,7 +98,7 @@ describe('reading the past', () => {
     await ask('GET', '/lab/timeline');
     for (const moment of [...moments].reverse().concat(moments)) {
       expect(await picture(at(moment)), moment).toBe(pictures.get(moment));
-      // The fast response from the recorded lists must equal the replica's response.
+      // The fast response from the recorded lists must equal the response of a full replay.
       for (const path of lists) {
         const look = await ask('GET', path, undefined, at(moment));
         const pastLists = await ask('GET', path, undefined, { ...at(moment), [glanceHeader]: '1' });
@@ -212,7 +212,7 @@ describe('reading the past', () => {
     await run(10);
     const old = await picture();
     const names = async () => ((await ask('GET', '/services')).json as Service[]).map(({ Spec }) => Spec.Name);
-    // Read that moment first, so that the fork reuses the replica.
+    // Read that moment first, so that the fork reuses the replayed copy of the cluster.
     expect((await ask('GET', '/services', undefined, at(fork))).json).toHaveLength(1);
     const { status, json } = await ask('POST', '/lab/fork', { to: fork });
     expect([status, json.now]).toEqual([201, fork]);
@@ -256,8 +256,8 @@ describe('the timeline', () => {
     await run(60);
     await ask('POST', '/lab/faults', { kind: 'node down', node: 'swarm-2' });
     await run(60);
-    // This request waits until the history has been read. The event list doesn't wait, so on a busy machine it could be
-    // incomplete.
+    // Request a service's past first, which waits until the whole history is read. The event list doesn't wait, so on a
+    // busy machine it could be incomplete.
     await ask('GET', '/lab/timeline/services/web');
     const { json } = (await ask('GET', '/lab/timeline?limit=1000&parts=10')) as { json: LabTimeline };
     const texts = json.events.map(({ kind, action, object, cause, refused }) =>
@@ -297,7 +297,7 @@ describe('the timeline', () => {
     void ask('POST', '/containers/c1/start').then(({ status }) => {
       started = status;
     });
-    // The request enters only after some turns of the event loop.
+    // Advance the clock repeatedly, because the cluster handles the request only after some turns of the event loop.
     while (started === undefined) await run(1);
     expect(started).toBe(204);
     await run(10);

@@ -25,7 +25,10 @@ import type { Recorder } from './recorder';
 import { Replica } from './replica';
 import { ReplicaPool } from './replica-pool';
 
-/** The wall milliseconds without a read after which the replicas and the recorded history are released. */
+/**
+ * The wall milliseconds without a read of the past after which the cluster replicas and the recorded history are
+ * released.
+ */
 const idleTimeout = 3 * (minute / 1_000);
 const tooLarge =
   'there is no memory for a second cluster of this size, which an earlier moment needs: only nodes, services and tasks can be shown there. A smaller cluster shows everything';
@@ -57,19 +60,20 @@ export interface PastOptions extends MemoryBudgetOptions {
 }
 
 /**
- * Answers reads of a cluster's past by replaying the journal into private replicas. One follows the present and records
- * events; others wait at requested moments, or at prepared positions near any moment. It costs nothing before the first
- * read, and is released after a while without reads.
+ * Answers reads of a cluster's past by replaying the journal into replicas, which are private copies of the cluster.
+ * One replica follows the present and records events. Others wait at requested moments, or are spread over the history
+ * so that one is near any moment. Nothing is built before the first read, and everything is released after a while
+ * without reads.
  */
 export class Past {
   readonly #options: Omit<PastOptions, 'recorder'>;
   readonly #times: EntryTimes;
   readonly #pool: ReplicaPool;
   readonly #room: MemoryBudget;
-  /** The recorder that observes the live cluster directly, so that no replica needs to follow it. */
+  /** The recorder that observes the live cluster directly, so that no replayed copy needs to follow the present. */
   #recorder: Recorder | undefined;
   #follower: Replica | undefined;
-  /** The history recorded so far. It outlives its replica if that is dropped to free memory. */
+  /** The history recorded so far. It is kept even if the cluster replica that recorded it is dropped to free memory. */
   #history: { readonly history: History; read: Micros } | undefined;
   #reading: Promise<unknown> | undefined;
   #recorderLoaded: Promise<void> | undefined;
@@ -157,8 +161,8 @@ export class Past {
   }
 
   /**
-   * Hands over a replica at a moment, so that the cluster can continue from there. `remember` returns the recording of
-   * the time before that moment, if any; after that call, this object must not be used.
+   * Hands over a cluster replica that is at a past moment, so that the live cluster can continue from there. The
+   * result's `remember` returns the recording up to that moment, if any. After calling it, don't use this `Past` again.
    */
   async take(moment: Moment): Promise<{
     readonly run: ClusterRun;
@@ -195,7 +199,7 @@ export class Past {
     return { run, entries: place.entries, remember, chapter };
   }
 
-  /** Resolves once replicas are prepared near every moment. For benchmarks. */
+  /** Resolves once a cluster replica is prepared near every moment. For benchmarks. */
   async prepared(): Promise<void> {
     await this.#read();
     this.#pool.wanted = true;
@@ -237,7 +241,7 @@ export class Past {
     this.#earlier = undefined;
   }
 
-  /** The entry times and replicas of the current journal. */
+  /** The entry times and cluster replicas of the current journal. */
   get #present(): ReplayTrack {
     return { times: this.#times, pool: this.#pool };
   }
@@ -267,7 +271,9 @@ export class Past {
     return new Replica(origin, environment, { collects, begun });
   }
 
-  /** Converts a moment to a position, which includes all requests before its time and none after it. */
+  /**
+   * Converts a moment to a journal position, which includes all requests before the moment's time and none after it.
+   */
   #place({ t, entries }: Moment): Place {
     const { now, config } = this.#options;
     const time = Math.min(Math.max(t, config.start), now());
@@ -280,7 +286,7 @@ export class Past {
     return { status: 200, headers: {}, json: clock };
   }
 
-  /** Moves a replica to a position and calls `use` before it can move on. Calls are serialized. */
+  /** Moves a cluster replica to a journal position, and holds it there while `use` runs. Calls are serialized. */
   #withReplica<T>(
     place: Place,
     signal: AbortSignal | undefined,
@@ -293,7 +299,7 @@ export class Past {
       if (signal?.aborted) return undefined;
       pool.most = this.#room.replicas(this.#remembered, this.#recorder ? 0 : 1);
       if (this.#room.clusters(this.#remembered) < 2) this.#follower = undefined;
-      // There is only enough memory for the replicas of one journal, so drop those of the other.
+      // There is only enough memory for the cluster replicas of one journal, so drop those of the other journal.
       if (pool === this.#pool) this.#earlier = undefined;
       else this.#pool.clear({ all: false });
       const replica = await pool.bring(place, () => !signal?.aborted, options);
@@ -374,7 +380,7 @@ export class Past {
     await follower.goTo(place, lines, () => {
       const { history } = follower.recorder!;
       this.#pool.milestone(follower);
-      // Keep the previously recorded history until the new replica has replayed past its end.
+      // Keep the previously recorded history until the new cluster replica has replayed beyond that history's end.
       const { t } = follower.place;
       if (!known || known.history === history || t > known.read) this.#history = { history, read: t };
       return !this.#closed;
@@ -383,7 +389,7 @@ export class Past {
     this.#pool.milestone(follower);
   }
 
-  /** Schedules the idle work: prepares replicas, and releases everything after a while. */
+  /** Schedules the idle work: prepares cluster replicas, and releases everything after a while. */
   #scheduleIdleWork(): void {
     this.#forget?.();
     if (this.#closed) return;
@@ -410,13 +416,13 @@ export class Past {
   }
 }
 
-/** The times of a journal's entries, and the replicas positioned among them. */
+/** The times of a journal's entries, and the cluster replicas that wait at positions in that journal. */
 interface ReplayTrack {
   readonly times: EntryTimes;
   readonly pool: ReplicaPool;
 }
 
-/** Converts a moment to a position, which includes all entries before its time and none after it. */
+/** Converts a moment to a journal position, which includes all entries before the moment's time and none after it. */
 function placeIn(times: EntryTimes, t: Micros, entries: number | undefined): Place {
   const [least, most] = times.entriesAt(t);
   return { t, entries: Math.min(Math.max(entries ?? most, least), most) };

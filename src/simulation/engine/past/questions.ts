@@ -8,7 +8,10 @@ export function isReadOnly({ method, path }: Pick<EngineRequest, 'method' | 'pat
   return (method === 'GET' || method === 'HEAD') && !/\/attach\/ws(?:\?|$)/.test(path);
 }
 
-/** Returns true if a request is a query, which may draw random numbers but is still allowed on a read-only cluster. */
+/**
+ * Returns true if a request is allowed on a read-only cluster: a read, or a simulated DNS or HTTP request, although
+ * that may draw random numbers.
+ */
 export function isQuestion(request: Pick<EngineRequest, 'method' | 'path'>): boolean {
   const { method, path } = request;
   return isReadOnly(request) || (method === 'POST' && /^(\/v[\d.]+)?\/lab\/(dns|http)$/.test(path));

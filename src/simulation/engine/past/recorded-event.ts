@@ -12,7 +12,10 @@ export interface EventSubject {
   readonly detail?: boolean;
 }
 
-/** A recorded timeline event. Most are task states, whose shared fields are stored once, in the task's history. */
+/**
+ * A recorded timeline event. Most events are state changes of tasks; a task's own details are stored only once, in its
+ * history.
+ */
 export interface RecordedEvent extends Step {
   readonly id: number;
   readonly entries: number;

@@ -48,7 +48,7 @@ it('the replica pool keeps a replica near every journal position, even after rep
     await settle();
     expect(Math.max(...pool.gaps), `after ${share}`).toBeLessThan(1.6 * gap);
   }
-  // A user who steps back usually continues, so replicas wait just before the viewed position, one per step.
+  // A user who steps back usually continues, so cluster replicas wait just before the viewed position, one per step.
   const played = () => made.reduce((sum, { work }) => sum + work, 0);
   const back = async (share: number) => {
     const before = played();

@@ -5,39 +5,39 @@ import type { Milestone } from './recorder';
 import type { Replica } from './replica';
 
 /**
- * The number of simulation events between two prepared replicas: about a tenth of a second of replay on a typical
- * machine.
+ * The number of simulation events between two prepared cluster replicas: about a tenth of a second of replay on a
+ * typical machine.
  */
 const usualGap = 20_000;
-/** The maximum number of replicas that are prepared just before the moment that the user is viewing. */
+/** The maximum number of cluster replicas that are prepared just before the moment that the user is viewing. */
 const mostBefore = 4;
 
-/** A range of journal positions in which the pool should keep a replica. */
+/** A range of journal positions in which the pool should keep a cluster replica. */
 interface Slot extends Milestone {
   readonly until: number;
 }
 
 /**
- * A pool of cluster replicas at positions in a history. Replicas can't be copied and only move forward, so one that
- * leaves its position is replaced by its predecessor, and so on back to the journal's start. Every position thus has a
- * replica nearby.
+ * A pool of replicas: copies of the cluster that wait at positions in its history. A replica can't be cloned and only
+ * moves forward. When one leaves its position, the preceding one advances to fill it, and so on back to the journal's
+ * start. Every position thus has a replica nearby.
  */
 export class ReplicaPool {
-  /** The maximum number of replicas. */
+  /** The maximum number of cluster replicas in the pool. */
   most = 1;
   readonly #lines: readonly string[];
   readonly #make: () => Replica;
   readonly #gap: number;
-  /** The replicas, ordered by the number of events that they have run. */
+  /** The cluster replicas, ordered by the number of simulation events that they have run. */
   #replicas: Replica[] = [];
-  /** The most recently requested replica, which stays at its position. */
+  /** The cluster replica that served the latest read. It stays at its position. */
   #view: Replica | undefined;
   /**
-   * The number of events by which the last read stepped back, if it was a small step. The next read may step back as
-   * far.
+   * The expected size of the user's next step back in time, in simulation events. It equals the last step back, if that
+   * was small.
    */
   #step: number;
-  /** True once the past was read, so that preparing replicas is worthwhile. */
+  /** True once the past was read, so that preparing cluster replicas is worthwhile. */
   wanted = false;
   readonly #milestones: Milestone[] = [];
   #way: { readonly replica: Replica; readonly from: number; readonly to: number } | undefined;
@@ -49,21 +49,24 @@ export class ReplicaPool {
     this.#step = gap / 16;
   }
 
-  /** The numbers of events between the journal's start, the usable replicas and the journal's end. For tests. */
+  /**
+   * The gaps between consecutive usable cluster replicas, in simulation events, including the gaps to the journal's
+   * start and end. For tests.
+   */
   get gaps(): readonly number[] {
     const works = this.#replicas.filter(({ spoiled }) => !spoiled).map(({ work }) => work);
     const places = [0, ...works, this.#milestones.at(-1)?.work ?? 0].sort((a, b) => a - b);
     return places.slice(1).map((work, index) => work - places[index]!);
   }
 
-  /** The replay progress, from 0 to 1, of the replica that a caller waits for. Undefined if no caller waits. */
+  /** The replay progress, from 0 to 1, of the cluster replica that a caller waits for. Undefined if no caller waits. */
   get way(): number | undefined {
     if (!this.#way) return undefined;
     const { replica, from, to } = this.#way;
     return to > from ? Math.min(1, (replica.work - from) / (to - from)) : 1;
   }
 
-  /** Returns the known journal positions that have at most this many simulation events before them. */
+  /** Returns the known journal positions that a replay reaches within `work` simulation events. */
   milestonesUpTo(work: number): readonly Milestone[] {
     return this.#milestones.filter((milestone) => milestone.work <= work);
   }
@@ -75,8 +78,8 @@ export class ReplicaPool {
   }
 
   /**
-   * Returns a replica at a position, and advances the nearest one if needed. Returns undefined if `mayGoOn` stops it.
-   * `clean` excludes replicas that handled a request that isn't in the journal.
+   * Returns a cluster replica at a journal position, advancing the nearest one if needed. Returns undefined if
+   * `mayGoOn` returns false on the way. `clean` excludes replicas that handled a request that isn't in the journal.
    */
   async bring(
     place: Place,
@@ -102,8 +105,8 @@ export class ReplicaPool {
   }
 
   /**
-   * Prepares one missing replica, preferring positions just before the moment that the user is viewing. Returns false
-   * if none is missing.
+   * Prepares one missing cluster replica, preferring positions just before the moment that the user is viewing. Returns
+   * false if none is missing.
    */
   async tend(mayGoOn: () => boolean): Promise<boolean> {
     if (!this.wanted) return false;
@@ -116,7 +119,8 @@ export class ReplicaPool {
     const kept = new Set([...holders, ...before.map((slot) => this.#holder(slot)), this.#view]);
     const below = (candidate: Replica) =>
       candidate !== this.#view && candidate.work < hole.work && candidate.reaches(hole.place);
-    // Prefer a spare replica. Otherwise move the preceding one, whose position is refilled in a later step.
+    // Fill the empty position with a spare cluster replica if possible. Otherwise advance the preceding replica, whose
+    // own position is refilled later.
     const spare = this.#replicas.findLast((candidate) => below(candidate) && !kept.has(candidate));
     const next = this.#replicas.findLast((candidate) => below(candidate));
     const donor = spare && (!nearest || spare === next) ? spare : next;
@@ -131,7 +135,7 @@ export class ReplicaPool {
     if (this.#view === replica) this.#view = undefined;
   }
 
-  /** Drops the replicas and, with `all`, also the recorded event counts of journal positions. */
+  /** Drops the cluster replicas and, with `all`, also the recorded event counts of journal positions. */
   clear({ all }: { readonly all: boolean }): void {
     this.#replicas = [];
     this.#view = undefined;
@@ -145,7 +149,9 @@ export class ReplicaPool {
     );
   }
 
-  /** Returns evenly spaced journal positions for replicas. `others` is the number of replicas needed elsewhere. */
+  /**
+   * Returns evenly spaced journal positions for cluster replicas. `others` is the number of replicas needed elsewhere.
+   */
   #evenly(others: number): readonly Slot[] {
     const total = this.#milestones.at(-1)?.work ?? 0;
     const count = Math.min(this.most - 2 - others, Math.floor(total / this.#gap));
@@ -158,8 +164,8 @@ export class ReplicaPool {
   }
 
   /**
-   * Returns positions for replicas just before the moment that the user is viewing, nearest first. A user who steps
-   * back usually does so again, and each step uses up a replica.
+   * Returns positions for cluster replicas just before the moment that the user is viewing, nearest first. A user who
+   * steps back usually does so again, and each step uses up a replica.
    */
   #beforeView(): readonly Slot[] {
     const slots: Slot[] = [];
@@ -185,7 +191,8 @@ export class ReplicaPool {
   }
 
   /**
-   * Creates a replica at the journal's start. If the pool is full, it evicts another, preferably one outside `kept`.
+   * Creates a cluster replica at the journal's start. If the pool is full, it evicts another, preferably one outside
+   * `kept`.
    */
   #fresh(kept: ReadonlySet<Replica | undefined> = new Set()): Replica {
     while (this.#replicas.length >= this.most) {
@@ -198,7 +205,7 @@ export class ReplicaPool {
   }
 
   /**
-   * Returns the index of the replica to evict: one that can no longer advance, or else the one closest to its
+   * Returns the index of the cluster replica to evict: one that can no longer advance, or else the one closest to its
    * predecessor.
    */
   #leastUseful(): number {

@@ -11,7 +11,7 @@ import { Replica } from './replica';
 
 const environment = { host: nodeTimers, apiServer: new ApiServer(allRoutes()), blobs: new MemoryBlobs() };
 
-it('DNS queries to a replica do not affect its state at later moments', async () => {
+it('DNS queries to a replayed copy of the cluster do not affect its state at later moments', async () => {
   const live = await LiveCluster.create({ config: defaultConfig, host: nodeTimers, paused: true });
   const post = (path: string, body: unknown) => live.request('swarm-1', { method: 'POST', path, body });
   await post('/networks/create', { Name: 'net', Driver: 'overlay' });

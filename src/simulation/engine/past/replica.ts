@@ -18,13 +18,16 @@ const slice = 6 * millisecond;
 export class Replica {
   #run: ClusterRun | undefined;
   recorder: Recorder | undefined;
-  /** True if a request outside the journal changed the replica. It still shows its moment, but must not advance. */
+  /**
+   * True if a request outside the journal changed this copy of the cluster. It still shows its moment, but must not
+   * advance.
+   */
   spoiled = false;
   /** A function that undoes the random draws of DNS queries, which aren't in the journal. */
   #undoQueries: (() => void) | undefined;
   #asked = false;
   #entries: number;
-  /** The span of virtual time that takes about `stretch` events. */
+  /** The estimated span of virtual time in which `stretch` simulation events occur. */
   #pace: Micros = 10 * second;
   readonly #origin: Origin;
   readonly #environment: ClusterEnvironment;
@@ -59,7 +62,7 @@ export class Replica {
     return this.#run?.cluster.sim.executed ?? 0;
   }
 
-  /** True if no request outside the journal has left any trace on the replica. */
+  /** True if this copy of the cluster has handled no DNS query and no change from outside the journal. */
   get clean(): boolean {
     return !this.spoiled && !this.#asked;
   }
@@ -72,7 +75,7 @@ export class Replica {
     this.#undoQueries ??= this.run.cluster.fabric.checkpointDnsRandom();
   }
 
-  /** Returns true if the replica can advance to a position. */
+  /** Returns true if this copy of the cluster can advance to a journal position. */
   reaches(wanted: Place): boolean {
     const { t, entries } = this.place;
     return !this.spoiled && entries <= wanted.entries && t <= wanted.t;
@@ -170,7 +173,7 @@ export class Replica {
 }
 
 export interface ReplicaOptions {
-  /** If true, the replica records the timeline while it replays. */
+  /** If true, the timeline is recorded during the replay. */
   readonly collects?: boolean;
   readonly retiming?: Retiming;
   /** Called with each entry before it is replayed. */

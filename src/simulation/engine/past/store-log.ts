@@ -9,7 +9,10 @@ import { comesBefore } from './moment';
 const kinds = ['node', 'service', 'task', 'network', 'secret', 'config', 'cluster', 'volume'] as const;
 /** The minimum number of changes between two snapshots. In a large store it is a quarter of the object count. */
 const stride = 4_096;
-/** The number of changes kept: a base, plus some per object. The oldest are dropped with their snapshot. */
+/**
+ * The number of store changes that the log keeps: `always`, plus `each` for every object. The oldest are dropped with
+ * their snapshot.
+ */
 const most = { always: 100 * stride, each: 16 };
 /** The number of objects added to a store before yielding to the event loop. */
 const objectsPerSlice = 4_000;
@@ -40,7 +43,7 @@ interface RebuiltStore {
 
 /**
  * Records a store's contents at every position of its history. Store objects are immutable, so it keeps references to
- * them, with periodic snapshots. Any state outside the store needs a replica.
+ * them, with periodic snapshots. Any state outside the store needs a replay.
  */
 export class StoreLog {
   #sim: Simulation;
@@ -111,8 +114,8 @@ export class StoreLog {
   }
 
   /**
-   * Calls `use` with the store as it was at a position; the store is valid only during the call. Returns undefined for
-   * a position before the log. `rest` is awaited periodically.
+   * Calls `use` with the store as it was at a journal position; the store is valid only during the call. Returns
+   * undefined if the position precedes the log. It periodically awaits `rest` to yield to the event loop.
    */
   readAt<T>(place: Place, rest: () => Promise<void>, use: (store: Store) => T): Promise<T | undefined> {
     const seen = this.#turn.then(async () => {

@@ -47,7 +47,10 @@ export class TaskHistories {
     return this.#lives.get(id);
   }
 
-  /** Drops the task states that `kept` rejects, so that another history can continue after the remaining ones. */
+  /**
+   * Drops the recorded task states for which `kept` returns false, so that another history can continue after the
+   * remaining ones.
+   */
   cut(kept: (step: Step) => boolean): void {
     this.#latest.clear();
     this.#ended.clear();
@@ -71,8 +74,8 @@ export class TaskHistories {
   }
 
   /**
-   * Records a task's current state. `reached` is true for a new state, which the caller must add to `states`. `stops`
-   * is the cause if the task must now stop.
+   * Records a task's current state. In the result, `reached` is true if the state is new, and the caller must then add
+   * it to `states`. `stops` is the cause if the task must now stop.
    */
   note(
     now: Micros,

@@ -77,8 +77,8 @@ export class TimelineStore {
       this.#fresh = false;
       const size = await this.#files.note(this.#inSlices(timelineWriter.lines()), fresh);
       if (fresh) this.#begun = size;
-      // A large swarm's snapshot alone can fill a file, so a file grows to four times its first size before the next
-      // one starts.
+      // Start the next timeline file only once this one is four times its initial size, because a large swarm's
+      // snapshot alone can fill a file.
       if (size <= Math.max(this.#files.enough, 4 * this.#begun) || timelineWriter !== this.#writer) return;
       this.#fresh = true;
       timelineWriter.restart();

@@ -55,7 +55,7 @@ export const sharedFields: ReadonlySet<string> = new Set(['Spec', 'Endpoint', 'S
 /** Lists that are written as diffs, because they are long and change often: a node's addresses, one per network. */
 const longLists: ReadonlySet<string> = new Set(['Attachments']);
 
-/** This many buffered notes and changes trigger a write, to limit memory. */
+/** The number of buffered timeline entries and changes that triggers a write, to limit memory. */
 const mostKept = 20_000;
 
 /** A snapshot of all of a swarm's objects. There may be very many, so they are serialized later. */
@@ -74,7 +74,7 @@ export class TimelineWriter {
   readonly #listened = new Set<string>();
   readonly #stops: (() => void)[] = [];
   #notes: Note[] = [];
-  /** The number of buffered timeline notes, counting each change in them. */
+  /** The number of buffered timeline entries, counting each store change in them. */
   #kept = 0;
   #numbers = new WeakMap<object, number>();
   #last = 0;
@@ -150,7 +150,10 @@ export class TimelineWriter {
     yield* this.#written(notes);
   }
 
-  /** Returns the pending timeline lines without consuming them. Their shared values get temporary numbers. */
+  /**
+   * Returns the pending timeline lines without consuming them. Values that several objects share get temporary
+   * reference numbers.
+   */
   peek(): string[] {
     const before = this.#last;
     const numbers = this.#numbers;

@@ -29,7 +29,7 @@ function externalCA({ Protocol = '', URL = '', Options, CACert = '' }: ExternalC
   return { Protocol: Protocol.toLowerCase(), URL, ...compact({ Options: mapOrNothing(Options) }), CACert };
 }
 
-/** Projects the cluster for `GET /info`, without join tokens (API-80). */
+/** Converts the swarm's cluster object to its form in `GET /info`, without join tokens (API-80). */
 export function projectClusterInfo(cluster: StoredCluster): ClusterInfo {
   return {
     ID: cluster.ID,
@@ -67,7 +67,7 @@ export const unknownCluster = {
   DataPathPort: 0,
 } as unknown as ClusterInfo;
 
-/** Projects the cluster for `GET /swarm` (ORCH-9). */
+/** Converts the swarm's cluster object to its form in `GET /swarm` (ORCH-9). */
 export function projectSwarm(cluster: StoredCluster): Swarm {
   return { ...projectClusterInfo(cluster), JoinTokens: cluster.JoinTokens };
 }

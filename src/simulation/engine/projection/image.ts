@@ -77,7 +77,8 @@ function usersOf({ containers }: Daemon, image: LocalImage): readonly Container[
 }
 
 /**
- * Lists an image's manifests: that of the node's platform, and for a registry's image the unavailable other platforms.
+ * Lists an image's manifests: the one for the node's platform and, if the image is from a registry, those for other
+ * platforms, which are marked unavailable.
  */
 function manifests(daemon: Daemon, image: LocalImage) {
   const { definition, commit } = image;
@@ -111,7 +112,7 @@ function containerdFields(daemon: Daemon, image: LocalImage, version: ApiVersion
   };
 }
 
-/** Projects an entry of `GET /images/json` (API-63). `sharedSize` is -1 unless it was requested. */
+/** Converts an image to an entry of `GET /images/json` (API-63). `sharedSize` is -1 unless it was requested. */
 export function imageSummary(
   daemon: Daemon,
   image: LocalImage,
@@ -160,7 +161,7 @@ function graphDriver(image: LocalImage, { containerdStore }: Daemon['profile'], 
   };
 }
 
-/** Projects an image for `GET /images/{name}/json` (API-63). Since API 1.52, empty fields are omitted. */
+/** Converts an image to its form in `GET /images/{name}/json` (API-63). Since API 1.52, empty fields are omitted. */
 export function imageInspect(daemon: Daemon, image: LocalImage, version: ApiVersion, withManifests: boolean): object {
   const { profile } = daemon;
   const { definition, commit } = image;

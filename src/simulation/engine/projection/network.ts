@@ -4,7 +4,7 @@ import { once } from '../../runtime/once';
 import type { StoredNetwork } from '../../swarm/objects';
 import { compact, mapOrNothing } from './omit';
 
-/** Projects a swarm network as it appears inside tasks (ORCH-8). */
+/** Converts a swarm network to the form in which the API shows it inside tasks (ORCH-8). */
 export function projectSwarmNetwork(network: SwarmNetwork): SwarmNetwork {
   const { Spec } = network;
   return {
@@ -46,7 +46,7 @@ function ipv4(profile: Profile, EnableIPv4 = true): Pick<NetworkResource, 'Enabl
 
 const managerNetworks = once((profile: Profile) => once((network: StoredNetwork) => managerNetwork(network, profile)));
 
-/** Projects a swarm network for `GET /networks` on a manager where no task uses it (API-36). */
+/** Converts a swarm network to its form in `GET /networks` on a manager where no task uses it (API-36). */
 export function projectManagerNetwork(network: StoredNetwork, profile: Profile): NetworkResource {
   return managerNetworks(profile)(network);
 }
@@ -85,7 +85,7 @@ function managerNetwork(network: StoredNetwork, profile: Profile): NetworkResour
   };
 }
 
-/** Projects a node's local network for `GET /networks` (API-36). Only inspect passes `containers`. */
+/** Converts a node's local network to its form in `GET /networks` (API-36). Only inspect passes `containers`. */
 export function projectLocalNetwork(
   network: LocalNetwork,
   profile: Profile,

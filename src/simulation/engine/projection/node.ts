@@ -17,7 +17,7 @@ const describedWith = once((TLSInfo: TLSInfo) =>
   once((description: StoredNode['Description']) => ({ ...description, TLSInfo })),
 );
 
-/** Projects a node for `GET /nodes` (ORCH-2). `manager` is its raft status (CTRL-31). */
+/** Converts a node to its form in `GET /nodes` (ORCH-2). `manager` is its raft status (CTRL-31). */
 export function projectNode(node: StoredNode, manager: ManagerStatus | undefined, tls?: TLSInfo): Node {
   return {
     ID: node.ID,

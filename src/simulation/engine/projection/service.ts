@@ -16,7 +16,7 @@ import { taskSpec } from './task-spec';
 const specOf = once(projectServiceSpec);
 const endpointOf = once(endpoint);
 
-/** Projects a service for `GET /services` (ORCH-3), without the managers' internal fields. */
+/** Converts a service to its form in `GET /services` (ORCH-3), without the managers' internal fields. */
 export function projectService(service: StoredService, status?: ServiceStatus): Service {
   return {
     ID: service.ID,
@@ -50,7 +50,7 @@ function projectServiceSpec(spec: ServiceSpec): ServiceSpec {
   );
 }
 
-/** The default mode is replicated, with one replica. */
+/** Converts a service's mode to its API form. The default is replicated, with one replica. */
 function mode(given: ServiceMode | undefined): ServiceMode {
   if (given?.Global) return { Global: {} };
   if (given?.GlobalJob) return { GlobalJob: {} };
@@ -95,8 +95,8 @@ export function projectPort(port: PortConfig): PortConfig {
 }
 
 /**
- * Projects a service's endpoint. Its spec stays empty until the allocator has had work to do for the service, and has
- * copied the spec.
+ * Converts a service's endpoint to its API form. `Spec` stays empty until the allocator copies it from the service,
+ * which happens only if there is something to allocate.
  */
 function endpoint(given: Endpoint | undefined): Endpoint {
   return {

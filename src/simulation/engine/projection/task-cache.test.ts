@@ -5,7 +5,7 @@ import { taskProjectionCache } from './task-cache';
 let lab: Lab;
 afterEach(() => lab.live.close());
 
-it('the task cache projects each version of a task once, and drops removed tasks', async () => {
+it('the task cache converts each version of a task to its API form once, and drops removed tasks', async () => {
   lab = await Lab.create();
   const web = await lab.service('web', {}, { replicas: 3 });
   const { store } = lab.live.cluster.engines[0]!.membership!.swarm;

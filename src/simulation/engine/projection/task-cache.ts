@@ -17,7 +17,7 @@ class TaskProjectionCache {
     this.#store = store;
   }
 
-  /** Projects tasks for clients. The tasks must be the store's current versions. */
+  /** Converts tasks to their API form. The tasks must be the store's current versions. */
   project(tasks: readonly StoredTask[], volumes: boolean): readonly Task[] {
     this.#compact();
     return tasks.map((task) => {

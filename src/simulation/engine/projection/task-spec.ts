@@ -59,7 +59,10 @@ function restartPolicy({ Condition, Delay, MaxAttempts, Window }: RestartPolicy)
   );
 }
 
-/** Projects a service's task template or a task's spec for the API. The caller adds `Runtime` where the engine shows it. */
+/**
+ * Converts a service's task template or a task's spec to its API form. The caller adds `Runtime` where the engine shows
+ * it.
+ */
 export function taskSpec(spec: TaskSpec): TaskSpec {
   return compactAll<Omit<TaskSpec, 'Runtime'>>(
     {

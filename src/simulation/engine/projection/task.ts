@@ -9,7 +9,10 @@ import { taskSpec } from './task-spec';
 const specOf = once(taskSpec);
 const networkOf = once(projectSwarmNetwork);
 
-/** Projects a task for `GET /tasks` (ORCH-6). With `volumes`, the `Volumes` field is included even when it is null. */
+/**
+ * Converts a task to its form in `GET /tasks` (ORCH-6). With `volumes`, the `Volumes` field is included even when it is
+ * null.
+ */
 export function projectTask(task: StoredTask, volumes: boolean): Task {
   const { Status } = task;
   const ports = Status.PortStatus?.Ports?.map(projectPort);

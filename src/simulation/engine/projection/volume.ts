@@ -2,7 +2,7 @@ import type { ClusterVolumeSpec, SwarmVolume } from '../../../api';
 import type { StoredVolume } from '../../swarm/objects';
 import { compact } from './omit';
 
-/** Projects a cluster volume for `GET /volumes` (API 1.42 and later). */
+/** Converts a cluster volume to its form in `GET /volumes` (API 1.42 and later). */
 export function projectVolume(volume: StoredVolume): SwarmVolume {
   const { Spec } = volume;
   const info = volume.Info && compact(volume.Info);

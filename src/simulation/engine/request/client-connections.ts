@@ -23,8 +23,8 @@ export class ClientConnections {
   }
 
   /**
-   * Forwards a client's later input and its disconnect. Returns a wrapper for the response that delays output until
-   * `say` has stored the preceding input, so that the client never sees a result that a crash would undo.
+   * Forwards a client's later input and its disconnect to `say`. Returns a function that wraps the response: its output
+   * is delayed until the preceding input is journaled, so that the client never sees a result that a crash would undo.
    */
   listen(request: EngineRequest, say: SendInput): (answer: EngineResponse) => EngineResponse {
     let waiting: Promise<unknown> | undefined;

@@ -94,7 +94,8 @@ export class RequestRunner {
   }
 
   /**
-   * Returns the connection of an open request, and marks its machine as changed, since input may change the machine.
+   * Returns the connection of an open request. It first takes the machine's pending snapshots, since the client's input
+   * may change the machine.
    */
   line(number: number): ClientConnection | undefined {
     const open = this.#open.get(number);

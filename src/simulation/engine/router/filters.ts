@@ -29,7 +29,7 @@ export function parseFilters(query: URLSearchParams, { oldWords }: Profile, stat
   if (older) return new Map(Object.entries(older).map(([key, values]) => [key, values ?? []]));
   try {
     const found = decodeGo(parsed, sets) as Record<string, Record<string, boolean> | null> | null;
-    // A filter value applies whether it maps to true or to false.
+    // In the form `{"k":{"v":true}}`, the filter value `v` applies whether it maps to true or to false.
     return new Map(Object.entries(found ?? {}).map(([key, values]) => [key, Object.keys(values ?? {})]));
   } catch (error) {
     throw refuse((error as Error).message);

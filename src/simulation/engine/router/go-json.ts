@@ -95,7 +95,7 @@ class Decoder {
     if (Array.isArray(value) && value.every((member) => member === null || typeof member === 'string')) {
       return value.map((member) => member ?? '');
     }
-    // Go's string-or-list type has its own unmarshaller, to whose errors Go 1.27 adds no path.
+    // Omit the field's path for Go 1.27, which adds none to the errors of the string-or-list type's own unmarshaller.
     return this.#mismatch(value, { kind: 'string', name: 'string' }, this.wholePaths ? undefined : place);
   }
 
@@ -131,7 +131,7 @@ class Decoder {
   }
 
   #mismatch(value: unknown, type: GoType, place: FieldLocation | undefined, what = kindOf(value), why = ''): undefined {
-    // Go treats a number at the end of the path as a list index.
+    // Go's error omits "Go struct field" if the path ends in a number, which it treats as a list index.
     const field = /^\d+$/.test(place?.path.at(-1) ?? '') ? '' : 'Go struct field ';
     const where = place ? `${field}${place.struct}.${place.path.join('.')}` : 'Go value';
     this.fault ??= `json: cannot unmarshal ${what} into ${where} of type ${type.name}${why}`;

@@ -13,7 +13,7 @@ export type GoType =
 interface GoFields {
   readonly exact: ReadonlyMap<string, GoType>;
   readonly folded: ReadonlyMap<string, string>;
-  /** The embedded structs that lead to each field, if errors name them. */
+  /** For each field, the embedded structs on the way to it. Filled only if error messages name those structs. */
   readonly through: ReadonlyMap<string, readonly string[]>;
 }
 

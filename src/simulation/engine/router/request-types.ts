@@ -90,7 +90,8 @@ const requestTypes = {
 };
 
 /**
- * Renames the types that newer engines moved or replaced. Those engines no longer accept a single string as a command.
+ * Renames the Go types that newer engines moved or replaced. With the new types, a command can no longer be a single
+ * string.
  */
 const withNewTypeNames = (type: string) =>
   type.replaceAll('strslice.StrSlice', '[]string').replaceAll('nat.Port', 'network.Port');

@@ -28,7 +28,7 @@ function emitAccessEvents({ engine: { daemon } }: ContainerContext, container: C
   emitVolumeEvents(container, 'unmount', events, 'emitQuestion');
 }
 
-/** Returns the requested container and path. The missing space in the error message is Docker's own. */
+/** Returns the container and path that an archive request names. Its error message lacks a space, as Docker's does. */
 function copyTarget({ engine, params, query }: ContainerContext) {
   const { daemon } = engine;
   const reference = params.id ?? '';
@@ -103,7 +103,7 @@ export const archiveRoutes: readonly Route<ContainerEngine>[] = [
       const { daemon } = engine;
       const container = containerNamed(engine, params.id);
       const changes = changesOf(ownLayerOf(container, daemon.containers.filesOf(container)), container.definition);
-      // The mount point of the init binary appears once the container has started.
+      // With `--init`, the changes include the mount point of the init binary once the container has started.
       if (container.hostConfig.Init && container.startedAt > 0)
         changes.push({ Path: '/sbin', Kind: 0 }, { Path: '/sbin/docker-init', Kind: 1 });
       return jsonAnswer(changes.length > 0 ? changes : null);

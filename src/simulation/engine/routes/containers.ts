@@ -147,7 +147,8 @@ function wait(context: ContainerContext): EngineResponse {
         if (said) return;
         said = true;
         const text = answer();
-        // The response is delayed until attached clients have the last output, since clients read both at once.
+        // Delay the wait response until attached clients have the container's last output, since clients read both at
+        // the same time.
         const due = container.finishedAt + outputDrainDelay;
         if (due <= sim.now) say(text);
         else sim.after(due - sim.now, () => say(text));
@@ -250,8 +251,8 @@ export const containerRoutes: Route<ContainerEngine>[] = [
     return jsonAnswer({ Warnings: null });
   }),
   route('POST', '/containers/{id}/start', true, (context) => {
-    // Some clients send `{}` or `null` as the body, which is allowed. API 1.24 removed support for a configuration
-    // there.
+    // Since API 1.24, a start request can't have a configuration in its body. The `{}` or `null` that some clients send
+    // is still allowed.
     if ((bodyText(context.request.body)?.length ?? 0) > 7 && atLeast(context.apiVersion, 24))
       throw new DaemonError(
         'invalid',

@@ -31,7 +31,7 @@ it('docker image prune reclaims a shared layer only when its last image is remov
     lab.must('POST', `/images/prune?filters=${encodeURIComponent(JSON.stringify({ dangling: [dangling] }))}`);
   expect((await prune('1')).SpaceReclaimed).toBe(0);
   const { Id } = await lab.must('POST', '/containers/create', { Image: 'alpine' });
-  // All images of the recorded engines share one layer, which stays until the last image is removed.
+  // All images of the offline mode share one layer, which stays until the last image is removed.
   expect(await prune('0')).toMatchObject({
     SpaceReclaimed: 0,
     ImagesDeleted: expect.arrayContaining([{ Untagged: 'nginx:latest' }]),

@@ -205,7 +205,7 @@ describe('Docker Engine 29', () => {
     expect(await subnetOf('half', 'overlay', '0.0.0.0/25')).toMatch(/^10\.0\.\d+\.0\/25$/);
   });
 
-  it('API-35: since API 1.52, an unallocated swarm network hides others from lookup by name, as in Docker', async () => {
+  it('API-35: since API 1.52, an unallocated swarm network makes lookups of others by name fail, as in Docker', async () => {
     const id = await lab.network('seen');
     await lab.run(1);
     const { Subnet } = (await ask('GET /networks/seen')).json.IPAM.Config[0];

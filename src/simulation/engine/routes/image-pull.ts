@@ -62,7 +62,8 @@ export function pull(context: ContainerContext): EngineResponse | Promise<Engine
           const layer = shortLayer(result.image.id);
           begin();
           const { size } = result.image.definition;
-          // Without a terminal, clients omit the messages that have a progress bar.
+          // Give the "Extracting" message a full progress bar, because clients without a terminal omit messages that
+          // have one.
           const whole = { progressDetail: { current: size, total: size }, progress: bar(size, size) };
           if (result.fresh)
             for (const status of ['Verifying Checksum', 'Download complete', 'Extracting', 'Pull complete'])

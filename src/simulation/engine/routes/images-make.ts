@@ -208,7 +208,7 @@ function load(context: ContainerContext): EngineResponse {
     daemon.images.add(definition, tags, id);
     return said.map((stream) => ({ stream }));
   });
-  // If the last image has no name, the IDs of all images are printed.
+  // If the last loaded image has no name, the response lists the IDs of all loaded images.
   const ids = loaded.map(({ id }) => `Loaded image ID: ${id}\n`).join('');
   return jsonLinesResponse(...named, ...(loaded.at(-1)?.tags.length === 0 ? [{ stream: ids }] : []));
 }

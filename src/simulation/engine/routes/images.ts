@@ -175,7 +175,7 @@ function distribution({ engine: { daemon }, params }: ContainerContext): EngineR
   });
 }
 
-/** Rewrites the registry's connection error for a search, which goes to another host and fails in the same way. */
+/** Adapts the registry's connection error to an image search, which contacts another host but fails in the same way. */
 function searchDown(why: string, term: string): string {
   return why
     .replace('https://registry-1.docker.io/v2/', `https://index.docker.io/v1/search?q=${encodeURIComponent(term)}&n=25`)

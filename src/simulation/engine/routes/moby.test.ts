@@ -87,7 +87,7 @@ describe("behaviour that Moby's integration tests expect", () => {
     expect((await lab.ask('GET', `/containers/${Id}/json`)).status).toBe(404);
   });
 
-  it('a config is its own tmpfs mount at any path, and /networks/ with a trailing slash lists networks', async () => {
+  it('a config at any path is a separate tmpfs mount, and GET /networks/ works with its trailing slash', async () => {
     lab = await Lab.create({ profile: '28', registry: 'offline' });
     const { ID: ConfigID } = await lab.must('POST', '/configs/create', { Name: 'site', Data: 'eA==' });
     const File = { Name: '/site.conf', UID: '0', GID: '0', Mode: 0o444 };

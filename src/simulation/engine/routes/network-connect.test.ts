@@ -20,7 +20,7 @@ describe('incompatible networks', () => {
 });
 
 describe('subnets of bridges', () => {
-  it("ALLOC-13: docker_gwbridge's subnet is reserved from the start, and a refused bridge uses one up (recorded)", async () => {
+  it("ALLOC-13: docker_gwbridge's subnet is reserved from the start, and a refused bridge still consumes a subnet (recorded)", async () => {
     const lab = await Lab.create({ profile: '20.10', registry: 'any' });
     const create = (Name: string) =>
       lab.ask('POST', '/networks/create', { Name, Options: { 'com.docker.network.bridge.name': 'mine' } });

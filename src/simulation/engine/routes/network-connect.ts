@@ -122,7 +122,8 @@ function disconnect({ engine, params, json }: RouteContext<NodeEngine>) {
     // Removes a stale endpoint that an unclean shutdown left without a container.
     const { Id } = findNetwork(engine, params.id!);
     if (engine.network.cleanStale(Id, name)) return done;
-    // A manager also knows networks that its own engine doesn't have.
+    // Report the network as missing, not the endpoint, if only the managers know it and this node's engine doesn't have
+    // it.
     const missing = engine.network.list().some(({ id }) => id === Id) ? `endpoint ${name}` : `network ${params.id}`;
     if (name !== '') throw new EngineError(404, `${missing} not found`);
   }

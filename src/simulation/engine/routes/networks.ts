@@ -82,8 +82,8 @@ function list({ engine, query }: RouteContext<NodeEngine>) {
   const found: NetworkResource[] = [];
   const seen = new Set<string>();
   for (const network of swarmNetworks(engine)) {
-    // The managers match exact names and ID prefixes. The engine's own list matches substrings of both, and adds the
-    // networks that the managers didn't return.
+    // For the filters `name` and `id`, the managers match exact names and ID prefixes. The engine's own list, below,
+    // matches substrings, and adds the networks that the managers didn't return.
     const given =
       summarizesNetworks ||
       (anyOf(filters, 'name', (name) => network.Name.toLowerCase() === name.toLowerCase()) &&
@@ -117,8 +117,8 @@ function fits(engine: NodeEngine, filters: FilterArgs, network: NetworkResource)
 }
 
 /**
- * Returns true if a network isn't built in and no local container uses it. Engines before 29 filter before they look at
- * containers, so there every network that isn't built in is dangling.
+ * Returns true if a network isn't built in and no local container uses it. Engines before 29 apply the filter before
+ * they look at containers, so they treat every network that isn't built in as dangling.
  */
 function isDangling(engine: NodeEngine, network: NetworkResource): boolean {
   if (builtIn.has(network.Name)) return false;
@@ -142,9 +142,9 @@ function inspect({ engine, params, query, apiVersion }: RouteContext<NodeEngine>
 }
 
 /**
- * Returns the address usage of a network's subnets: the managers' count for the whole swarm, or this node's own count
- * for a full ID, on a worker, or as a fallback. Returns undefined if the network must be reported as not found: a
- * lookup by name requests the state of all networks, and fails silently if one is unallocated.
+ * Returns the address usage of a network's subnets, normally the managers' count for the whole swarm. It uses this
+ * node's own count for a lookup by full ID, on a worker, or as a fallback. Returns undefined if the network must be
+ * reported as not found, because Docker's lookup by name fails silently while any swarm network is unallocated.
  */
 function subnetsOf(engine: NodeEngine, { Id, Scope }: NetworkResource, term: string, scope: string) {
   const own = engine.network.findNetwork(Id) ? engine.network.usage(Id) : undefined;
@@ -333,7 +333,7 @@ function remove({ engine, params }: RouteContext<NodeEngine>) {
   const network = findOnly(engine, params.id!);
   if (network.Scope === 'swarm') {
     const { store, control } = engine.manager();
-    // This node may still have a network that the swarm has already removed.
+    // Report "not found" if the swarm has already removed the network, although this node still has it.
     if (!store.get('network', network.Id)) throw new EngineError(500, `network ${network.Id} not found`);
     control.removeNetwork(network.Id);
   } else if (builtIn.has(network.Name)) {

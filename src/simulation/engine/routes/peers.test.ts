@@ -81,7 +81,7 @@ describe('behaviour that the test suites of other Docker clients expect', () => 
       expect(hostname).toBe(`${Id.slice(0, 12)}\n`);
       expect(conf).toContain(`nameserver ${server}\n`);
       expect(hosts).toContain('127.0.0.1\tlocalhost\n');
-      // The container's own line in /etc/hosts depends on having a network with DNS names (recorded).
+      // The container has its own line in /etc/hosts only if it is on a network with DNS names (recorded).
       if (line) expect(hosts).toMatch(line);
       else expect(hosts).not.toContain(Id.slice(0, 12));
     }

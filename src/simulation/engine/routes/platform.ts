@@ -26,8 +26,8 @@ export const aliases: Readonly<Record<string, readonly [architecture: string, va
 };
 
 /**
- * Returns the architecture of a requested platform other than the machine's, if the image was built for it. The machine
- * emulates that architecture.
+ * Takes a platform other than the machine's, and returns its architecture if the image was built for it. The machine
+ * then emulates that architecture.
  */
 export function variantFor(
   platform: string,

@@ -33,7 +33,8 @@ export const serviceLogRoutes: readonly NodeRoute[] = [
       () => {
         const all = [...swarm.store.tasksOfService(service.ID).values()];
         if (isTrue(context.query.get('follow'))) return all;
-        // A manager queries only the nodes of tasks that have run. Each such node also answers for its starting tasks.
+        // A manager requests logs only from nodes where a task has run. Those nodes also send the logs of tasks that
+        // are still starting.
         const hasRun = ({ Status }: StoredTask) => compareTaskStates(Status.State, 'running') >= 0;
         const asked = new Set(all.filter(hasRun).map(({ NodeID }) => NodeID));
         return all.filter((task) => hasRun(task) || (task.NodeID && asked.has(task.NodeID)));

@@ -35,7 +35,8 @@ export const systemRoutes: readonly NodeRoute[] = [
   ),
   reads('GET', '/info', ({ engine, apiVersion }) => engine.afterWaiting(() => ok(systemInfo(engine, apiVersion)))),
   reads('GET', '/events', events),
-  // A login is journaled, because at a registry in the swarm it advances the load balancer and appears in the log.
+  // A login is journaled because it can change state: at a registry inside the swarm, it advances the load balancer and
+  // appears in the registry's log.
   writes('POST', '/auth', logIn),
   ...pluginRoutes,
   ...buildRoutes,
@@ -51,7 +52,7 @@ function experimental(): never {
 
 /**
  * Logs in to a registry. A registry in the cluster checks the account. Others accept any account, except that Docker
- * Hub rejects impossible credentials.
+ * Hub rejects an empty user name or a too short password.
  */
 function logIn(context: RouteContext<NodeEngine>): EngineResponse {
   const { engine } = context;

@@ -7,8 +7,8 @@ import { describe, expect, it } from 'vitest';
 const source = path.resolve(import.meta.dirname, '../..');
 
 /**
- * The fields of each class: first those in `state` and `restore`, then those that are injected, derived, or recreated
- * as after an engine restart.
+ * The fields of each class, in two lists. The first has the fields that `state` and `restore` store. The second has
+ * those that are injected, derived, or recreated as after an engine restart.
  */
 const classes: Readonly<Record<string, readonly [stored: string, others: string]>> = {
   'engine/cluster.ts Cluster': [
@@ -34,7 +34,7 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
   'swarm/ca/certificates.ts Certificates': ['#held', '#context'],
   'swarm/dispatcher/dispatcher.ts Dispatcher': [
     '#sessions #unreachable #down #unknown #unknownTimer',
-    // Agents report again any status that the dispatcher hadn't stored.
+    // Pending status updates aren't stored, because the agents report them again.
     '#context #awaited #rateLimit #taskUpdates #nodeUpdates #batch #watch',
   ],
   'swarm/dispatcher/assignment-stream.ts AssignmentStream': [
@@ -73,7 +73,8 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
     '#pushed #mode catalogue #manifests #byDigest down assumes slowness failures',
   ],
   'daemon/volumes/volume-store.ts VolumeStore': ['#volumes', 'drivers clock random events disk marksAnonymous'],
-  // Repeating events restart with the health checks, and queries aren't part of the history.
+  // Repeating events aren't stored because they restart with the health checks, and query events because they aren't
+  // part of the history.
   'daemon/events/event-log.ts EventLog': [
     '#ring #first',
     '#sim #listeners #queryEvents #repeating #followers #deliveredUntil #timer',

@@ -21,7 +21,7 @@ async function create(lab: Lab, name: string, Image: string, HostConfig: object)
 }
 
 it.each([undefined, 0])(
-  "after a restore, Docker-in-Docker engines still follow their containers' state (most %s)",
+  "after a restore, Docker-in-Docker engines still follow their containers' state (eager restore limit: %s)",
   async (most) => {
     const lab = await Lab.create({ nodes: 1, init: false });
     const live = lab.live.cluster;

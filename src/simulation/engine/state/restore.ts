@@ -132,8 +132,9 @@ export class Restorer {
   }
 
   /**
-   * Finishes the cluster after the last record, in steps that yield roughly how many records they processed. If the
-   * machines have more than `most` records, those are restored in the first events, or on first use.
+   * Completes the restored cluster after its last record. Each step yields roughly the number of records that it
+   * processed. If the machines have more than `most` records, they are restored later: in the first events, or on first
+   * use.
    */
   *finish(most: number): Generator<number, Cluster> {
     const cluster = this.#known;
@@ -196,7 +197,7 @@ export class Restorer {
     }
   }
 
-  /** Resolves the values that a task shares with others. */
+  /** Replaces a stored task's reference numbers with the values that it shares with other tasks. */
   #task(task: { -readonly [K in keyof StoredTask]: StoredTask[K] }): StoredTask {
     const { Spec, Endpoint, ServiceAnnotations, LogDriver, NetworksAttachments } = task;
     task.Spec = this.#shared.value(Spec);

@@ -19,7 +19,8 @@ export function salvage(records: readonly StateRecord[], blobs: BlobWriter): rea
   const [head] = all<StoredCluster>('head');
   if (!head || all('network').length + all('machine').length === 0) return [];
   const containers = new Set(all<StoredContainer>('container').map(({ Id }) => Id));
-  // A node without a session registers again, and then reports the tasks for which it has no container.
+  // Drop the sessions of nodes that lost containers. Such a node registers again, and then reports the tasks for which
+  // it has no container.
   const incomplete = new Set<unknown>();
   for (const { Status, NodeID } of all<StoredTask>('task'))
     if (Status.State === 'running' && !containers.has(Status.ContainerStatus?.ContainerID ?? ''))
@@ -57,8 +58,8 @@ export function salvage(records: readonly StateRecord[], blobs: BlobWriter): rea
 }
 
 /**
- * Returns records of empty machines, to replace those that the state's first record lists but whose own records are
- * lost.
+ * Returns records of empty machines, which replace the machines whose records were lost. The state's first record lists
+ * all machines.
  */
 function emptyMachines(
   { config, fabric }: StoredCluster,

@@ -59,8 +59,8 @@ export interface ClusterSnapshot {
   readonly cluster: StoredCluster;
   readonly swarms: readonly SwarmSnapshot[];
   /**
-   * Each function returns a machine's snapshot, which is taken at the call, or earlier if the machine is about to
-   * change.
+   * One function per machine, which returns the machine's snapshot. The snapshot is taken at the call, or earlier if
+   * the machine is about to change.
    */
   readonly machines: readonly (() => MachineSnapshot)[];
 }
@@ -136,7 +136,10 @@ function followsFrom(task: StoredTask, { task: plan, updated, mounts, name }: Co
   return !updated && mounts.length === 0 && !plan?.files && plan?.unreadable === undefined && name === taskName(task);
 }
 
-/** Returns the tasks of a node's agent whose state differs from the default that `usualTask` derives. */
+/**
+ * Returns the tasks that must be stored for a node's agent, because their state differs from the default that
+ * `usualTask` derives.
+ */
 function agentTasks(daemon: Daemon, taskOf: (id: string) => StoredTask | undefined): StoredAgentTask[] {
   const tasks: StoredAgentTask[] = [];
   for (const { task, status, container, state } of daemon.agent.tasks.values()) {
@@ -148,7 +151,10 @@ function agentTasks(daemon: Daemon, taskOf: (id: string) => StoredTask | undefin
   return tasks;
 }
 
-/** Returns the agent's default state for a task that has a container and whose status the managers know. */
+/**
+ * Returns the default state that a node's agent has for a task, if the task has a container and the managers know its
+ * status.
+ */
 export function usualTask(ID: string, { State }: TaskStatus, ContainerID: string, isUp: boolean): StoredAgentTask {
   return { ID, ContainerID, ...(!isTerminal(State) && { UsesNetworks: true }), ...(isUp && { Started: true }) };
 }

@@ -85,7 +85,7 @@ describe('a stored cluster', () => {
     expect(nodes.map(({ Description }) => Description.Hostname).sort()).toEqual(['swarm-1', 'worker']);
   });
 
-  it("a restored cluster keeps a machine's NAT interface, and a waiting server keeps retrying", async () => {
+  it("a restored cluster keeps a machine's NAT interface, and a server that waits for its database keeps retrying", async () => {
     const lab = await Lab.create({ nodes: [{ hasNat: true }] });
     await lab.service('worker', { Image: 'dockersamples/examplevotingapp_worker' });
     await lab.run(60);

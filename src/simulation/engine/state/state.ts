@@ -63,7 +63,8 @@ export function takeState(cluster: Cluster): TakenState {
 }
 
 /**
- * The number of records processed between two pauses: while adding them, and while restoring them, which is more work.
+ * The number of records processed between two pauses: `taken` while they are added, and `looked` while they are
+ * restored, which is more work.
  */
 const recordsPerSlice = { taken: 500, looked: 50 };
 

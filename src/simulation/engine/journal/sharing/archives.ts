@@ -24,8 +24,8 @@ export const redactArchive = (left: Redactor, body: Uint8Array, folder: string):
   rewritten(extractArchive(body) ?? [], ({ name }, text) => redactFile(left, normalizePath(`${folder}/${name}`), text));
 
 /**
- * Removes from a build context its secrets and the files that its Dockerfile doesn't use. `triggers` maps earlier
- * images to their ONBUILD instructions, and receives those of this image.
+ * Removes the secrets from a build context, and the files that its Dockerfile doesn't use. `triggers` maps earlier
+ * images to their ONBUILD instructions; this image's are added to it.
  */
 export function redactBuildContext(
   left: Redactor,

@@ -10,7 +10,8 @@ const isComputed = (value: string): boolean => /^\$\w+$|^`|\$[{(]/.test(value);
 /** Removes the passwords from a variable's value. */
 export function redactValue(left: Redactor, name: string, value: string): string {
   if (/^left-out-\d+$/.test(value)) return left.secret(value);
-  // A word such as `Hello` is removed from its variable, but stays in programs and pages.
+  // A harmless word such as `Hello` is redacted in the variable itself, but not where it appears in programs and web
+  // pages.
   if (!isNamedCredential(name, value) && (isNaming(name, value) || /^[A-Z][A-Za-z]{0,6}$/.test(value)))
     left.name(value);
   return runnableValue(name, value, left.hide);

@@ -11,8 +11,8 @@ const commonPasswords =
 const passwordPrefix = /(?:(?:^|\s)-p|--[\w-]*pass(?:word)?[= ]|(?:PASS(?:WORD)?|_PWD)=)["']?$/;
 
 /**
- * Matches strings too unusual to be a state, address or path. The swarm's own tokens and keys are excluded, because it
- * needs them.
+ * Matches strings that are too unusual to be a state name, an address or a path. Join tokens and unlock keys don't
+ * match, because the shared swarm needs them.
  */
 const rare = /^(?!SWM(?:TKN|KEY)-|\d{4}-\d\d-)(?=.*[a-zA-Z]{2})(?=.+[^a-z./:_ -]).{8}/s;
 
@@ -55,13 +55,14 @@ export class Redactor {
     return text.replace(secret, standIn);
   }
 
-  /** Replaces a credential, except the swarm's own tokens and keys, which it needs. */
+  /**
+   * Replaces a credential with a placeholder. Join tokens and unlock keys stay, because the shared swarm needs them.
+   */
   readonly hide: Hide = (credential, isInUrl) =>
     /^SWM(?:TKN|KEY)-/.test(credential) ? credential : this.secret(isInUrl ? percentDecoded(credential) : credential);
 
   /**
-   * Registers a name. A password that is part of the name isn't replaced there, because the swarm would break without
-   * the name.
+   * Registers a name that must stay intact even if it contains a password, because the swarm would break without it.
    */
   name(text: string): void {
     if (this.#names.has(text)) return;

@@ -57,7 +57,10 @@ class Cleaner {
   readonly #redactor = new Redactor();
   readonly #configs = new Set<unknown>();
   readonly #triggers = new Map<string, readonly string[]>();
-  /** The machines' files, and the paths of those that containers mount as secrets. */
+  /**
+   * The paths and texts of the machines' files. The next field holds the paths of the files that containers mount as
+   * secrets.
+   */
   readonly #files: (readonly [path: string, text: string])[] = [];
   readonly #secretFiles = new Set<unknown>();
   #isClosed = false;
@@ -83,7 +86,8 @@ class Cleaner {
     if (record.kind === 'config') this.#configs.add(record.ID);
     const { ID, name, onBuild } = (record.value ?? record) as { ID?: string; name?: string; onBuild?: string[] };
     if (name && onBuild) this.#triggers.set(name, onBuild);
-    // Nodes and stopped containers may still have a secret that the swarm has removed.
+    // Treat a mounted file as a secret unless it is a known config, because nodes and stopped containers may still have
+    // a secret that the swarm has removed.
     const change = (text: string, field: Field): string => {
       if (field.name === 'content' && field.above.startsWith('/'))
         return this.#configs.has(field.owner.id) ? left.within(text) : left.secret(text);
@@ -95,7 +99,7 @@ class Cleaner {
       const shown = change(text, field);
       return shown === text ? digest : this.#put(bytesOf(shown));
     };
-    // The attributes of a container's events include its labels.
+    // Redact the attributes of a container's event like labels, because they include the container's labels.
     const isLabels = record.kind === 'shared' && Object.hasOwn(Object(record.value), 'image');
     const value = isLabels && shownMember({ Labels: record.value }, 'Labels', left.hide);
     const cleaned = mapFields(left, value ? { ...record, value } : record, change, apart) as object;
@@ -166,7 +170,7 @@ class Cleaner {
   #body(path: string, query: URLSearchParams, body: Uint8Array): Uint8Array {
     if (path === '/build') return redactBuildContext(this.#redactor, body, query, this.#triggers);
     if (path.endsWith('/archive')) return redactArchive(this.#redactor, body, query.get('path') ?? '');
-    // An image archive stays unchanged, because its digests must match its files.
+    // Leave an image archive unredacted, because its digests must match its files.
     if (path.startsWith('/images/')) return body;
     const text = contentOf(body);
     const json = parsed(text);

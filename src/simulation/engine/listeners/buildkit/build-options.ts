@@ -54,8 +54,8 @@ export function optionsOf(frontend: string, options: Options): Options {
 }
 
 /**
- * Returns the options that have a prefix, without it. They are sorted, because an image's ID must not depend on their
- * order.
+ * Returns the options whose names start with a prefix, with the prefix removed. They are sorted, because an image's ID
+ * must not depend on their order.
  */
 export const withPrefix = (options: Options, prefix: string): Record<string, string> =>
   Object.fromEntries(

@@ -51,7 +51,7 @@ export class ClientSession {
   async texts(folder: string, names: readonly string[]): Promise<(string | undefined)[]> {
     const entries = await this.#copy(folder, 'followpaths', names);
     return names.map((name) => {
-      // The client sends a symbolic link together with its target.
+      // Follow symbolic links among the fetched entries, since the client sends each link together with its target.
       let path = posix.normalize(name);
       for (let hops = 0; hops < 40; hops++) {
         const entry = entries.find((candidate) => candidate.name === path);

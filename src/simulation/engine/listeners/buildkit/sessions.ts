@@ -54,7 +54,10 @@ export class Sessions {
     }
   }
 
-  /** Returns a session for the build that `signal` ends. Throws if the session doesn't arrive in time. */
+  /**
+   * Returns the BuildKit session with an ID, for use by one build; `signal` aborts when that build ends. Throws if the
+   * session doesn't arrive in time.
+   */
   async get(id: string, signal: AbortSignal): Promise<ClientSession> {
     if (!this.#open.has(id))
       await once(this.#arrivals, `session ${id}`, { signal: AbortSignal.timeout(sessionTimeout) }).catch(() => {});

@@ -20,8 +20,8 @@ export interface Sources {
   /** The Dockerfile's name in the archive. */
   readonly dockerfile: string;
   /**
-   * Fetches the build context. With `isShown`, used if the Dockerfile copies from the context, the transfer is shown as
-   * a step.
+   * Fetches the build context. With `isShown`, the transfer is shown as a build step; callers set it if the Dockerfile
+   * copies from the context.
    */
   archive(isShown: boolean, secrets?: Secrets): Promise<Uint8Array | LazyBytes>;
 }
@@ -53,7 +53,7 @@ export async function sourcesOf(
   const read = async (step: string, folder: string, names: readonly string[]) => {
     status.begin(`[internal] load ${step}`);
     const texts = await (await sessionFor(folder)).texts(folder, names);
-    // An empty folder's listing counts as two bytes.
+    // Report at least two bytes, which is the size of an empty folder's listing.
     status.note(`transferring ${folder}:`, Math.max(Buffer.byteLength(texts.join('')), 2));
     status.end();
     return texts;

@@ -8,8 +8,8 @@ import type { FormerOpener } from '../../journal/former';
 export type FrozenModule = (module: { exports: unknown }, exports: unknown, require: (name: string) => unknown) => void;
 
 /**
- * The loader for the earlier release's simulation in a browser, which the editor or the web page sets. Node finds the
- * module by itself.
+ * In a browser, the editor or the web page sets `load` to a function that loads the earlier release's simulation. Node
+ * finds that module by itself.
  */
 export const packed: { load?: () => FrozenModule | Promise<FrozenModule> } = {};
 
@@ -22,8 +22,9 @@ interface Frozen {
 }
 
 /**
- * Creates the opener for journals of format 1. They hold only requests, whose IDs depend on the code of that time, so
- * the frozen simulation replays them and exports its state. It is loaded only for such files.
+ * Creates the function that opens journals of format 1. Such journals hold only requests, and the IDs that they
+ * generate depend on the code of that release. So a frozen copy of that release's simulation replays them and exports
+ * its state. The copy is loaded only for such files.
  */
 export const formerOpener =
   (load: () => FrozenModule | Promise<FrozenModule>, require: (name: string) => unknown): FormerOpener =>

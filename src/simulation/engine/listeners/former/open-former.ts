@@ -9,7 +9,7 @@ import { formerOpener } from './frozen';
 const name = 'format-1.cjs.gz';
 
 function load(): FrozenModule {
-  // The frozen module is in this file's folder, or in its subfolder `former`.
+  // The earlier release's packed simulation is in this file's folder, or in its subfolder `former`.
   const file =
     [name, path.join('former', name)].map((candidate) => path.join(__dirname, candidate)).find(fs.existsSync) ?? name;
   const source = gunzipSync(fs.readFileSync(file)).toString('utf8');

@@ -78,7 +78,7 @@ it.skipIf(!calls)(
       slow: () => {},
     });
     await expect.poll(() => got).toEqual(['one', 'three']);
-    // The buffer slots must be intact again, for both long and short messages.
+    // After the failed send, the buffer slots must still work for both long and short messages.
     const long = 'y'.repeat(60_000);
     await say(long);
     await say('four');
