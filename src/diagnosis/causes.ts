@@ -438,7 +438,7 @@ const observed = {
     () => say('The swarm has no ingress network, so Docker refuses services that publish a port on the routing mesh.'),
     say('Create it again, unless you publish all ports in host mode.'),
   ),
-  // Each known engine bug defines its own texts, beside the list of affected releases.
+  // The message and the fix come from the engine bug's own entry in `rules/engine-faults.ts`.
   'engine-fault': entry(
     (fault: { message(networks: string): Message; fix: Message }, networks: string) => fault.message(networks),
     ({ fix }) => fix,

@@ -47,7 +47,7 @@ export function diagnose(swarm: Observation, counts?: (service: Service) => bool
   const services = (swarm.services ?? [])
     .filter((service) => !service.Spec.Labels?.[probeLabel] && (counts?.(service) ?? true))
     .sort((a, b) => compareNatural(a.Spec.Name, b.Spec.Name));
-  // The engine's task list omits plugin tasks.
+  // Skip plugin services, because the engine's task list omits their tasks.
   const judged = swarm.tasks ? services.filter(({ Spec }) => !Spec.TaskTemplate.PluginSpec) : [];
   const ids = new Set(services.map(({ ID }) => ID));
   const findings = mergeByCause([

@@ -1,4 +1,4 @@
-// Infers why a task ended: on purpose, by its health check, or with its node.
+// Infers why a task ended: it was meant to end, its health check failed, or its node restarted.
 import type { Service, Task, TaskSpec } from '../api';
 import { groupBy } from '../formats/collections';
 import { once } from '../simulation/runtime/once';
@@ -73,7 +73,7 @@ export function repeatsOnPurpose(service: Service, task: Task, current: Task): b
   if (!restarts(task) || (State !== 'complete' && State !== 'failed')) return false;
   const command = commandOf(task);
   const hasTimeout = timeoutCommand.test(command);
-  // GNU `timeout` exits with 124, and BusyBox's with the signal that it sends.
+  // A time limit shows as exit code 124 with GNU's `timeout`, and as 143 (SIGTERM) with BusyBox's.
   if (State === 'failed') return hasTimeout && !publishesPorts(service) && /exit \((124|143)\)$/.test(Err);
   if (hasTimeout || limitOption.test(command)) return true;
   const delay = restartDelayOf(task);
@@ -81,14 +81,14 @@ export function repeatsOnPurpose(service: Service, task: Task, current: Task): b
   if (outlivedHealthCheck(task, delay))
     return !publishesPorts(service) && (current.Status.State === 'running' || ran > healthCheckTimes(task)!.latest);
   if (publishesPorts(service)) return delay >= minute / 2 || ran > 5 * minute;
-  // A service's first task may have spent most of its lifetime pulling the image.
+  // A service's first task may have spent its time pulling the image, so it must run longer to count as periodic.
   const isFirst = Date.parse(task.CreatedAt) - Date.parse(service.CreatedAt) < 500;
   return delay > defaultRestartDelay || ran >= (isFirst && !/\bsleep\b/.test(command) ? minute : 10_000);
 }
 
 /**
- * True if a task looks like periodic work only because of its duration, which may have been spent pulling the image.
- * That applies to the first task on a node since a recent deployment. `tasks` are the tasks of its slot.
+ * True if a task that seems to do periodic work may instead have spent its time pulling the image: it is its slot's
+ * first task on its node, soon after a deployment. `tasks` are the tasks of that slot.
  */
 export function mayHavePulled(service: Service, task: Task, tasks: readonly Task[]): boolean {
   const command = commandOf(task);

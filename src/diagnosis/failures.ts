@@ -12,7 +12,7 @@ import type { ServiceView } from './slots';
 
 export type End = 'rejected' | 'unhealthy' | 'crashed' | 'completed' | 'pruned';
 
-/** The error that a deployment wait assigns to a task that was pruned from the task list before the wait saw it end. */
+/** The error text for a task that the swarm pruned from its history before a deployment wait could see how it ended. */
 export const prunedError = 'ended, and the swarm no longer lists it';
 
 export interface Failures {
@@ -73,7 +73,7 @@ export function evidenceOf(task: Task, swarm: Observation): Message[] {
   const log = swarm.logs?.get(task.ID);
   const line = log && errorLine(log);
   const { State, Err } = task.Status;
-  // Looking for credentials is slow, and the engine's fixed texts have none.
+  // The engine's fixed error texts hold no credentials, so they skip the slow redaction.
   const isFixed = !Err || /^task: non-zero exit \(\d+\)$/.test(Err);
   const end = say(
     'Task {0} on {1}: {2}',

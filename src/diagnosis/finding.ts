@@ -30,7 +30,10 @@ export interface Finding<Code extends string = string> {
   readonly services?: readonly string[] | undefined;
   /** ID of the task whose log shows the cause. */
   readonly task?: string | undefined;
-  /** The request that shows a broken connection in the DNS panel. `from` is a service's name. */
+  /**
+   * The request with which the editor's DNS panel demonstrates a broken connection. `from` is the client service's
+   * name.
+   */
   readonly question?: { readonly from: string; readonly name: string; readonly port?: number | undefined } | undefined;
   /** The key by which findings with the same cause are merged, such as the ID of a node or network. */
   readonly cause?: string | undefined;

@@ -6,7 +6,10 @@ import { byID } from './observation';
 
 const namesBySwarm = new WeakMap<Observation, Set<string>>();
 
-/** Returns the values to hide in a task's output, and the swarm's names, which may be shown. */
+/**
+ * Returns the context for redacting a task's output: the values to hide, and the names of swarm objects, which may
+ * stay.
+ */
 export function knownOf(task: Task, swarm: Observation): CredentialContext {
   const names = namesBySwarm.get(swarm) ?? namesIn([swarm.nodes, swarm.services, swarm.networks]);
   namesBySwarm.set(swarm, names);

@@ -4,7 +4,9 @@ import { shortList } from './finding';
 
 const textOf = ({ OS, Architecture }: Platform): string => [OS, architecture(Architecture)].filter(Boolean).join('/');
 
-/** Returns the platforms of a task's image, as the registry listed them. Attestations are listed as `unknown`. */
+/**
+ * Returns the platforms that the registry listed for a task's image, except build attestations, whose OS is `unknown`.
+ */
 export const imagePlatforms = ({ Spec }: Task): string[] =>
   (Spec.Placement?.Platforms ?? []).filter(({ OS }) => OS !== 'unknown').map(textOf);
 

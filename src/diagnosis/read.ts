@@ -104,7 +104,8 @@ export async function read(
   const logs = new Map<string, readonly string[]>();
   const trustRoot = cluster?.TLSInfo?.TrustRoot ?? self?.Cluster?.TLSInfo?.TrustRoot;
   const now = time || latestChange([...(nodes ?? []), ...(tasks ?? [])]);
-  // An engine recreates its default bridge at each start.
+  // The default bridge's creation time is the engine's start time, because an engine recreates that bridge at each
+  // start.
   const started = listed?.find(({ Name }) => Name === 'bridge')?.Created;
   const swarm: Observation = { now, started, self, trustRoot, nodes, services, tasks, networks, logs, unread };
   const crashed = (services ?? [])

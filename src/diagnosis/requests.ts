@@ -42,7 +42,10 @@ export async function forEachConcurrently<T>(items: readonly T[], work: (item: T
   );
 }
 
-/** Returns the last lines of a task's log. A whole service's log would hang if one of its nodes is silent. */
+/**
+ * Returns the last lines of one task's log. A request for the whole service's log would hang if one node didn't
+ * respond.
+ */
 export async function rawLogOf(client: EngineClient, task: Task, tail: number, signal: AbortSignal): Promise<string[]> {
   const lines: string[] = [];
   for await (const { text } of logLines(

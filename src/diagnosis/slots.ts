@@ -98,7 +98,10 @@ function wantedBy(service: Service, slots: readonly Slot[], { nodes = [] }: Obse
   );
 }
 
-/** True if a task matches the spec. A new placement alone replaces no task that still fits (ORCH-80). */
+/**
+ * True if a task matches the spec, ignoring placement: a changed placement replaces no task whose node still suits it
+ * (ORCH-80).
+ */
 export const hasSpec = ({ Spec }: Task, spec: TaskSpec): boolean =>
   sameSpec(
     { ...Spec, Placement: spec.Placement, Runtime: spec.Runtime, Networks: spec.Networks ?? Spec.Networks },
@@ -121,7 +124,8 @@ function failuresOf(service: Service, current: Task, tasks: readonly Task[], swa
   const ends: Task[] = [];
   for (const task of tasks.slice(tasks.indexOf(current) + (isLive(current) ? 1 : 0))) {
     const { State, Err } = task.Status;
-    // An evicted task hasn't failed, but an eviction soon after its start doesn't prove that the failures have stopped.
+    // Evictions don't count as failures. One that comes soon after a task's start doesn't end a series of failures
+    // either.
     const isEvicted = !['failed', 'rejected', 'complete'].includes(State) || Err?.includes('no longer meets');
     if (
       isEvicted &&

@@ -82,7 +82,7 @@ export function stateOf(
     completed: slots.length - open.length,
     wanted,
   };
-  // The engine's task list omits plugin tasks.
+  // A plugin service's state is unknown, because the engine's task list omits its tasks.
   if (!tasks || service.Spec.TaskTemplate.PluginSpec)
     return { ...counts, kind: 'unknown', findings: [], reason: say("its tasks couldn't be read") };
   const findings = findingsOf(view);
@@ -102,7 +102,8 @@ export function stateOf(
   const idle = idleTime(view);
   const { Delay = 0, Monitor = 0 } = service.Spec.UpdateConfig ?? {};
   const pause = (Delay + Monitor) / 1e6;
-  // An update has no status in its first moment, nor after the same spec was sent again (ORCH-83).
+  // Outdated tasks also indicate an update, because `UpdateStatus` is absent at its very start, and after the same spec
+  // is sent again (ORCH-83).
   const isOutdated = ({ current }: Slot) => !hasSpec(current, service.Spec.TaskTemplate);
   const updates =
     isUpdating(service) ||

@@ -10,7 +10,7 @@ import { attachmentsOf, isDown, isJob, tasksByService } from './observation';
 import { heardNetworks } from './records';
 import { stateOf } from './state';
 
-/** Lists the checks of the services and their swarm that the data which was read doesn't allow. */
+/** Lists the checks of the services and their swarm that couldn't be made with the available data. */
 export function uncheckedOf(swarm: Observation, services: readonly Service[]): Message[] {
   const open = [...groupBy(swarm.unread ?? [], ({ why }) => english(why)).values()].map((group) =>
     say(

@@ -1,4 +1,4 @@
-// Restores the tasks that a short task history removes during a wait.
+// Remembers the tasks that the engine prunes during a deployment wait when the task history limit is low.
 import type { Task } from '../api';
 import { isTerminal } from '../api';
 import { groupBy } from '../formats/collections';

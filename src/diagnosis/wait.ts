@@ -43,7 +43,7 @@ export interface WaitOptions {
   readonly followsRollback?: boolean;
   /** If true, a paused update doesn't fail at once, but only after its tasks have shown whether it could be resumed. */
   readonly followsPause?: boolean;
-  /** If true, a one-shot service counts only when it has completed. */
+  /** If true, a one-shot service counts as successful only when it has completed. */
   readonly awaitsOneShots?: boolean;
   readonly judge?: typeof stateOf;
 }
@@ -103,7 +103,8 @@ export class DeploymentWatch {
     }
     const restarted = followed.filter(({ hasNewTask }) => hasNewTask).length;
     const failures = followed.flatMap((entry) => {
-      // A paused update fails the wait in any case, so wait longer only if a possible dependency has restarted.
+      // With a paused update the wait fails anyway, so it is prolonged only if another service, a possible dependency,
+      // has a new task.
       const hasOthers = entry.pause ? restarted > Number(entry.hasNewTask) : services.length > 1;
       const own = entry.state.kind === 'sick' ? (byService.get(entry.service.ID) ?? []) : [];
       return (

@@ -31,7 +31,7 @@ export function pathFindings(
 ): Finding[] {
   const ways = plan.nodes.flatMap((from, row) =>
     plan.nodes.flatMap((to, column) => {
-      // A node that has no DNS record of a task can't reply to that task either.
+      // If the answering node can't resolve the sender's name, it can't reply either, so blame the name lookup.
       const cell = cells[column]![row] === 'name' ? 'name' : cells[row]![column]!;
       if (from === to || cell === 'unknown') return [];
       const ofEncryption = agreeOnEncryption(from, to) ? 'esp' : 'engines';
@@ -134,7 +134,7 @@ export function balancerFindings({ nodes }: ProbePlan, { cells, virtualIP, mesh 
   return [
     ...finding((at) => virtualIP[at] === 'refused', noIpvs),
     ...finding((at) => loses(virtualIP[at], at), lostAtVirtualIP),
-    // The routing mesh uses the same balancer as a virtual IP.
+    // Report the routing mesh only on nodes whose virtual IP works, because both use the same load balancer.
     ...finding(
       (at) =>
         virtualIP[at] !== 'refused' &&

@@ -151,7 +151,7 @@ export async function probe(client: EngineClient, plan: ProbePlan, options: Prob
 
 /** Creates the probe's objects, and returns the ID of its service. */
 async function deploy(run: TemporaryRun, { name, nodes, network, published }: ProbePlan): Promise<string> {
-  // A name resolves on the first network that has it, so the service gets an alias on each.
+  // A name resolves only on the first network that has it, so the service gets a different alias on each network.
   const targets = [
     { variable: 'SERVICE', Target: network?.Id ?? (await run.createNetwork()), alias: `${name}-net` },
     ...(isEncrypted(network) ? [{ variable: 'PLAIN', Target: await run.createNetwork(), alias: `${name}-plain` }] : []),

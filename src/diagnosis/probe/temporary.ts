@@ -126,7 +126,8 @@ export class TemporaryRun {
     }
     if (this.#tried.has('network')) {
       for (const { Id, Name } of await networks.list(filters)) if (Name === this.name) await networks.remove(Id);
-      // The manager lists the network until its own container there has stopped.
+      // Wait until the network is gone: the manager still lists it until the probe's container on the manager has
+      // stopped.
       for (let look = 0; look < 30 && (await networks.list(filters)).length > 0; look++) await this.#wait(500);
     }
   }

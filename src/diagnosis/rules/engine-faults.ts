@@ -91,7 +91,7 @@ export function engineFaults({ nodes = [], networks = [], tasks = [] }: Observat
     return (NetworksAttachments ?? []).map(({ Network }) => ({ node, service: ServiceID, network: Network.ID }));
   });
   const usesOf = groupBy(uses, ({ network }) => network);
-  // Every node takes part in the routing mesh.
+  // If the ingress network is in use, every live node counts as being on it, because all take part in the routing mesh.
   const nodesOn = ({ Id, Ingress }: NetworkResource): Node[] =>
     Ingress && usesOf.has(Id)
       ? nodes.filter((node) => !isDown(node) && versionOf(node))

@@ -23,7 +23,7 @@ export function gossip(swarm: Observation): Finding[] {
       !restarted.includes(node) &&
       node.Status.State === 'ready' &&
       node.ManagerStatus?.Reachability !== 'unreachable' &&
-      // A node that has just come up may not have joined the gossip yet.
+      // Skip a node that has just come up, because it may not have joined the gossip yet.
       (since(swarm, node.UpdatedAt) > 35_000 ||
         tasksByNode(swarm)
           .get(node.ID)
@@ -92,7 +92,8 @@ function absentPeers(nodes: readonly Node[], swarm: Observation): Set<Node> {
       ?.Peers?.map(({ IP }) => IP),
   );
   const addresses = new Set((swarm.nodes ?? []).flatMap(addressesOf));
-  // A worker can advertise a different address from the one that the managers see, so an unknown peer may be any node.
+  // Blame no node if a gossip peer has an unknown address: a worker can advertise a different address from the one that
+  // the managers see.
   if (peers.size === 0 || [...peers].some((peer) => !addresses.has(peer))) return new Set();
   return new Set(nodes.filter((node) => !addressesOf(node).some((address) => peers.has(address))));
 }

@@ -14,7 +14,7 @@ export function managerCount({ nodes = [] }: Observation): Finding[] {
       severity: managers.length === 1 ? 'note' : 'warning',
       subject: theSwarm,
       evidence: [say('Managers: {0}', shortList(managers.map(hostnameOf).sort()))],
-      // A swarm with two managers is worse off than one with a single manager.
+      // A single manager needs two more, because a swarm with two managers is worse off than a swarm with one.
       command: managers.length === 1 ? 'docker node promote NODE OTHER' : 'docker node promote NODE',
     },
   ];

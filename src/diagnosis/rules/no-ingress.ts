@@ -4,7 +4,10 @@ import type { Finding } from '../finding';
 import { shortList } from '../finding';
 import type { Observation } from '../observation';
 
-/** Finds a removed ingress network. A leaderless manager lists no swarm networks either, but it also lists no nodes. */
+/**
+ * Finds a removed ingress network. Needs the node list, to rule out a leaderless manager, which lists neither swarm
+ * networks nor nodes.
+ */
 export function noIngress({ networks, nodes, services }: Observation): Finding[] {
   if (!networks || !nodes || !services || networks.some(({ Ingress }) => Ingress)) return [];
   const publishing = services.filter(({ Spec }) =>

@@ -60,7 +60,7 @@ function findingOf(node: Node, swarm: Observation): Finding {
       command: `docker node rm ${node.ID}`,
     };
   }
-  // A drained node was probably switched off on purpose.
+  // A drained node that is down gets only a note, because it was probably switched off on purpose.
   return {
     ...common,
     services,

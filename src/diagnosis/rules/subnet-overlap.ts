@@ -6,7 +6,9 @@ import type { Observation } from '../observation';
 import { addressesOf } from '../observation';
 import { replacementOf, servicesOn, subnetsOf } from '../subnets';
 
-/** Finds overlay subnets that cover addresses of the nodes. Other drivers, such as macvlan, do that on purpose. */
+/**
+ * Finds overlay subnets that contain a node's address. Skips other drivers, such as macvlan, which do that on purpose.
+ */
 export function subnetOverlap(swarm: Observation): Finding[] {
   const addresses = (swarm.nodes ?? []).flatMap((node) =>
     addressesOf(node).map((text) => ({ label: `${hostnameOf(node)} ${text}`, address: parseAddress(text) })),

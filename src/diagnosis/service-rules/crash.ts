@@ -86,7 +86,10 @@ function overlapOf(last: Task, { service, slots, swarm }: ServiceView): Message[
     : [];
 }
 
-/** Explains a program that the kernel can't run. The swarm knows an image's platform only if it asked the registry. */
+/**
+ * Returns the fix for a program that the node's kernel can't run. The image's platform is known only if the registry
+ * was queried.
+ */
 function platformFix(task: Task, node: Node): Message {
   const platforms = imagePlatforms(task);
   return platforms.length > 0

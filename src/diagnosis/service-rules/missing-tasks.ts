@@ -78,7 +78,7 @@ export const runsNowhere: ServiceRule = (view) => {
   const unmet = constraints.find((constraint) => !nodes.some((node) => meets([constraint], node))) ?? constraints[0]!;
   return {
     ...cause,
-    // A platform constraint is only a note, because stacks often include one agent for each platform.
+    // An unmet platform constraint gets only a note, because stacks often include one agent for each platform.
     severity:
       isJob(service) || constraints.some((constraint) => constraint.includes('node.platform.')) ? 'note' : 'warning',
     reason: say('no node meets {0}', constraints.join(', ')),

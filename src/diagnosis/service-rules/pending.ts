@@ -21,7 +21,7 @@ type Obstacle = Pick<Symptom, 'reason'> & Partial<Pick<Symptom, 'fix' | 'command
 
 /** Finds tasks for which the scheduler has no node. */
 export const pending: ServiceRule = (view) => {
-  // A stopping task will release its port and its reservation for the next task.
+  // Don't report a slot whose old task is still stopping, because that task will free its port and its reservation.
   const isHandingOver = ({ tasks }: Slot) =>
     tasks.some(
       (task) => task.Status.State === 'running' && !isLive(task) && !isDown(byID(view.swarm.nodes, task.NodeID)),

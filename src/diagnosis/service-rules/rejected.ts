@@ -69,7 +69,8 @@ export const rejected: ServiceRule = (view) => {
   const isCommand = /exec: .*(not found|no such file)/.test(error);
   return {
     ...common,
-    // A node needs its own address on each network, so a full subnet may be the cause.
+    // Attribute "missing network attachments" to a full subnet, if there is one: a node needs its own address on each
+    // network.
     cause: (error.includes('missing network attachments') && fullNetworkOf(view.service, view.swarm)?.Id) || error,
     ...causeOf('start-failed', name, nodes),
     reason: isPort ? say('host port in use') : isCommand ? say('no such command') : say("can't start"),
@@ -100,7 +101,8 @@ function missingImage(task: Task, nodes: string, view: ServiceView): Omit<Sympto
     fix: sentences(fix, say('A pull on {0} shows the real error.', nodes)),
     command: `docker pull ${quoted(image)}`,
   });
-  // The docker command adds the platforms only when the registry knows the image.
+  // A spec without platforms suggests that the registry didn't find the image, because the docker command adds them
+  // from its answer.
   if (started.length === 0 && !task.Spec.Placement?.Platforms?.length)
     return { ...usual, ...pull(say('Check that the registry answers, and that it has this digest.')) };
   const running = nodesOf(

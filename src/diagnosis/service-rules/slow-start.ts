@@ -38,7 +38,7 @@ export const slowStart: ServiceRule = ({ name, slots, swarm }) => {
     ...causeOf('start-stalled', node, name, State, minutes),
     severity: age(task) > allowanceOf(task).error ? 'error' : 'warning',
     reason: hours < 2 ? say('{0} for {1} minutes', State, minutes) : say('{0} for {1} hours', State, hours),
-    // A task is "starting" until its health check passes.
+    // Show the health check as evidence, because a task stays "starting" until that check passes.
     ...(State === 'starting'
       ? {
           evidence: [checkOf(task), ...evidenceOf(task, swarm)],

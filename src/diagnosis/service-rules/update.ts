@@ -36,7 +36,8 @@ export function withUpdate(view: ServiceView, symptoms: readonly Symptom[]): rea
 }
 
 /**
- * True if a one-shot service has completed. The swarm pauses its update when the task ends, although the work is done.
+ * True if a one-shot service has completed. The swarm pauses the service's update when the task ends, although the work
+ * is done.
  */
 const hasCompleted = ({ service, slots }: ServiceView): boolean =>
   slots.length > 0 &&
@@ -151,7 +152,7 @@ function stuck(view: ServiceView, symptom: Symptom): Symptom {
     reason: say('update stuck: {0}', [symptom.reason]),
     ...(waitsForOld &&
       service.UpdateStatus?.State === 'updating' &&
-      // Changing the update order alone leaves the waiting task pending.
+      // Advise a rollback or `--force`, because changing the update order alone leaves the waiting task pending.
       (sharesDataInUpdates(service) || stackOf(service) !== undefined
         ? {
             fix: say(
@@ -167,7 +168,10 @@ function stuck(view: ServiceView, symptom: Symptom): Symptom {
   };
 }
 
-/** Reports that the service runs an older version than was deployed. A manual rollback keeps `PreviousSpec`. */
+/**
+ * Reports that a rollback left the service on an older version. A manual rollback, which keeps `PreviousSpec`, gets
+ * only a note.
+ */
 function rolledBack({ service, name, slots, swarm }: ServiceView): Symptom {
   const { State, Message = '' } = service.UpdateStatus!;
   const [failed] = slots

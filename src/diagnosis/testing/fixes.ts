@@ -67,7 +67,7 @@ export async function take(swarm: Swarm, steps: readonly Step[]): Promise<void> 
 export const onManager = { placement: { constraints: ['node.hostname==swarm-1'] } };
 export const deploy = (stack: string, file: object) =>
   `docker stack deploy -d -c - ${stack} <<'END'\n${JSON.stringify(file)}\nEND`;
-/** A site behind a proxy, with a file in its volume. */
+/** The test steps that deploy a website behind a proxy, with a file in its volume. */
 export const site: readonly Step[] = [
   'docker network create -d overlay --subnet 10.9.0.0/24 edge',
   deploy('site', {
@@ -101,7 +101,10 @@ export const site: readonly Step[] = [
   'docker exec $(docker ps -qf name=site_web) sh -c "echo precious > /usr/share/nginx/html/index.html"',
 ];
 
-/** Returns each service's digest, mounts and membership in the proxy's network. */
+/**
+ * Returns the settings that a fix must preserve: each service's image digest, its mounts, and whether it is on the
+ * proxy's network.
+ */
 export async function belongings({ client }: Swarm) {
   const { Id } = await client.networks.inspect('edge');
   return Object.fromEntries(

@@ -9,7 +9,7 @@ export const image = (Image: string): TaskSpec => ({ ContainerSpec: { Image } })
 export const restart = (Condition: 'none' | 'on-failure' | 'any', delay = 5): TaskSpec => ({
   RestartPolicy: { Condition, Delay: delay * 1e9 },
 });
-/** A health check that can stop a task after 24 seconds at the earliest. */
+/** A task spec whose health check can stop the task after 24 seconds at the earliest. */
 export const checked: TaskSpec = {
   ContainerSpec: { Image: 'app:2', Healthcheck: { Test: ['CMD', 'probe'], Interval: 10e9 } },
 };

@@ -6,7 +6,10 @@ import type { Report } from './report';
 import type { StackView } from './stack-view';
 import { valueAt } from './stack-view';
 
-/** Common names of base stack files. A file can be an override of any name that is earlier in this list. */
+/**
+ * Common names of base stack files. A file with one of these names can override a file whose name is earlier in the
+ * list.
+ */
 const usualBases = ['base', 'compose', 'docker-compose', 'docker-stack', 'stack'];
 
 /**
@@ -25,7 +28,7 @@ export async function baseFileOf(
     (service) => /override/i.test(stem) || !(has(service, 'image') || has(service, 'extends')),
   );
   if (partial.length === 0) return undefined;
-  // A service with `build` is complete for Compose, so only the file's name can point to a base file.
+  // Compose accepts a service with only `build`, so then look for a base file only under a prefix of this file's name.
   const rank = partial.every((service) => has(service, 'build')) ? 0 : usualBases.indexOf(stem);
   const prefixes = [...stem.matchAll(/[._-]/g)].map(({ index }) => stem.slice(0, index)).reverse();
   const stems = new Set([

@@ -164,7 +164,9 @@ export function* checkStacksInSteps(
   return [...new Map(found.map((finding) => [keyOf(finding), finding])).values()];
 }
 
-/** Returns the profile of the cluster's newest engine, since a task fails there if that engine refuses it. */
+/**
+ * Returns the profile of the cluster's newest engine, because a task that this engine refuses would fail on its node.
+ */
 function newestProfileOf(cluster: ClusterView | undefined): ProfileName {
   const versions = (cluster?.nodes ?? []).flatMap(({ Description }) => Description?.Engine?.EngineVersion || []);
   const names = versions.map(profileFor);

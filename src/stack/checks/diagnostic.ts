@@ -23,7 +23,9 @@ export interface Fix {
   readonly edits: readonly TextEdit[];
   /** The file to edit, if it may differ from the diagnostic's file. */
   readonly file?: string;
-  /** True if the message recommends a better remedy that an edit can't apply. */
+  /**
+   * True if this fix isn't the preferred one, because the message recommends a better remedy that no edit can apply.
+   */
   readonly isSecondChoice?: boolean;
 }
 

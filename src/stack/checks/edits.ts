@@ -39,7 +39,7 @@ export function removal(document: SourceDocument, path: Path): TextEdit[] {
   const start = key?.start ?? value.start;
   const end = skipSpaceBefore(text, Math.max(value.end, key?.end ?? 0));
   if (isInBrackets(document, path)) {
-    // Also deletes one adjacent comma.
+    // In a flow collection, delete one adjacent comma together with the entry.
     const after = /^\s*,\s*/.exec(text.slice(end));
     const comma = skipSpaceBefore(text, start) - 1;
     if (after) return [{ start, end: end + after[0].length, text: '' }];

@@ -25,8 +25,8 @@ export function groupDiagnostics(found: readonly Diagnostic[]): MergedDiagnostic
 }
 
 /**
- * The codes for which findings with different message values stay separate: two unknown keys don't merge, whereas two
- * missing files do.
+ * The diagnostic codes whose findings merge only if their message values are equal: two different unknown keys stay
+ * separate, whereas two missing files merge.
  */
 const quotingReason: ReadonlySet<string> = new Set<PageCode>([
   'yaml-syntax',
@@ -79,7 +79,7 @@ function placeOf({ subject, message, file }: Diagnostic, first: Diagnostic): str
 function fixForAll(fix: Fix, all: readonly Diagnostic[]): Fix[] {
   const title = english(fix.title);
   const same = all.flatMap(({ fixes }) => fixes.filter((other) => english(other.title) === title));
-  // Findings share an edit when they need the same declaration, or come from one anchor.
+  // Drop duplicate edits, which occur when findings need the same declaration or come from one YAML anchor.
   const distinct = new Map(same.flatMap(({ edits }) => edits).map((edit) => [JSON.stringify(edit), edit]));
   const edits = [...distinct.values()].sort((a, b) => a.start - b.start);
   const touch = edits.some((edit, index) => index > 0 && edit.start <= edits[index - 1]!.end);

@@ -94,7 +94,7 @@ export function withoutFalseDifferences(stored: ServiceSpec, wanted: ServiceSpec
   const TaskTemplate = { ...stored.TaskTemplate };
   const ContainerSpec = { ...container };
   if (!asked.Image?.includes('@')) ContainerSpec.Image = container.Image?.replace(/@.*/, '');
-  // "Run It Here" sets CreateMountpoint, which no stack file can set.
+  // Ignore `CreateMountpoint`: the editor's command "Run It Here" sets it, but no stack file can.
   ContainerSpec.Mounts = container.Mounts?.map((mount, at) =>
     mount.BindOptions?.CreateMountpoint && !asked.Mounts?.[at]?.BindOptions?.CreateMountpoint
       ? { ...mount, BindOptions: { ...mount.BindOptions, CreateMountpoint: false } }

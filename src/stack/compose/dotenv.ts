@@ -94,8 +94,8 @@ function read(text: string, lookup: Lookup, result: Record<string, string>, unse
     return found;
   };
   /**
-   * The line on which the last quoted value ended. If that value lacked its closing quote, the rest of this line
-   * belongs to another value.
+   * The line on which the last quoted value ended. If that value lacked its closing quote, the rest of this line is
+   * really a part of another value.
    */
   let quotedUntil = 0;
   while (at < source.length) {

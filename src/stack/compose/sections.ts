@@ -127,8 +127,8 @@ function resolveBindSource(mount: ComposeMount, index: number, path: Path, conte
   const home = mount.source.startsWith('~') ? (context.lookup('HOME') ?? context.lookup('USERPROFILE')) : undefined;
   const source = home === undefined ? mount.source : mount.source.replace('~', home);
   const whole = absolute(context.folder, source);
-  // Drop the Windows drive for Linux nodes. An absolute path written in the file is kept, and fails on the node as in
-  // Docker.
+  // Drop the Windows drive from a resolved relative path, for Linux nodes. A path that the file writes as absolute
+  // keeps its drive, and fails on the node as in Docker.
   const isForLinux = !isAbsolute(mount.source) && mount.target?.startsWith('/');
   return { ...mount, source: isForLinux ? withoutDrive(whole) : whole };
 }

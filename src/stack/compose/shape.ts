@@ -243,7 +243,10 @@ function isBefore(a: readonly string[], b: readonly string[]): boolean {
   return a.length < b.length;
 }
 
-/** Parses the digits from `start` on. If either key has a zero there, the preceding digits count too. */
+/**
+ * Parses a key's digits from `start` on, for sorting. If either of the compared keys has a zero there, the preceding
+ * digits count too.
+ */
 function numberAt(chars: readonly string[], start: number, other: string): { value: number; end: number } {
   let value = 0;
   if (chars[start] === '0' || other === '0') {

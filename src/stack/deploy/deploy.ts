@@ -32,8 +32,8 @@ export interface DeployOptions {
   /** Removes the stack's services that are missing from the file. */
   readonly prune?: boolean;
   /**
-   * If true, nodes create missing bind mount folders; Docker has no such option. If `false`, services that were
-   * deployed with the option keep it, so that their tasks aren't replaced.
+   * If true, nodes create missing bind mount folders; Docker has no such option. If explicitly false, a service that
+   * already creates them keeps doing so, so that its tasks aren't replaced.
    */
   readonly createsFolders?: boolean;
   /** The policy for querying the registry for an image's digest. */
@@ -223,7 +223,7 @@ class Deployment {
     const { resolveImage = 'always', registryAuth } = this.options;
     this.host.out(`Creating service ${given.Name}\n`);
     const auth = registryAuth?.(given.TaskTemplate.ContainerSpec?.Image ?? '');
-    // Like Docker, don't print warnings for new services.
+    // Like Docker, don't print the registry lookup's warning for a new service.
     const spec =
       (await this.options.finish?.(given)) ??
       (resolveImage === 'never' ? withTag(given) : (await pinImage(this.client, given, auth)).spec);

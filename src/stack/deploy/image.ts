@@ -44,7 +44,7 @@ export async function pinImage(client: EngineClient, given: ServiceSpec, registr
 /** Adds the digest and platforms of a registry's response to a spec. */
 export function withDigest(spec: ServiceSpec, { Descriptor, Platforms }: DistributionInspect): ServiceSpec {
   const platforms = (Platforms ?? []).map(({ architecture = '', os = '' }) => {
-    // Nodes report ARM with a variant (armv7l), so plain "arm" would match no node.
+    // Omit the architecture "arm", which would match no node: nodes report it with a variant, such as armv7l.
     const Architecture = architecture.toLowerCase() === 'arm' ? '' : architecture;
     return { ...(Architecture ? { Architecture } : {}), ...(os ? { OS: os } : {}) };
   });

@@ -19,7 +19,7 @@ export function hints({ view }: StackSymbols, cluster?: LiveCluster): Hint[] {
   };
   const endOf = (path: Path) => {
     const { key, value } = view.sourceOf(path).document.locate(path);
-    // The hint follows a mapping's key, or a scalar's value.
+    // Place the hint after the key of a mapping, or after the value of a scalar.
     return typeof view.at(path) === 'object' && key ? { end: key.end + 1 } : value;
   };
   for (const name of Object.keys(view.config.networks)) {

@@ -49,20 +49,23 @@ const places: [string, string[]][] = [
   [`${web}  swarm-^\n    user: me\n`, []],
 ];
 
-it.each(places)('the cursor in %j gets the snippets for that position, and each passes check', (marked, expected) => {
-  expect(prefixes(marked)).toEqual(expected);
-  for (const snippet of offered(marked)) {
-    const text = inserted(marked, snippet);
-    const stack = loadStack({ files: [{ name: 'stack.yml', text }], folder: '/', env: {}, keepUnset: true });
-    const found = checkStacks([{ stack }]).filter(({ severity }) => severity === 'error' || severity === 'warning');
-    expect
-      .soft(
-        found.map(({ message }) => english(message)),
-        text,
-      )
-      .toEqual([]);
-  }
-});
+it.each(places)(
+  'the right snippets are offered at the cursor in %j, and each yields a file that passes check',
+  (marked, expected) => {
+    expect(prefixes(marked)).toEqual(expected);
+    for (const snippet of offered(marked)) {
+      const text = inserted(marked, snippet);
+      const stack = loadStack({ files: [{ name: 'stack.yml', text }], folder: '/', env: {}, keepUnset: true });
+      const found = checkStacks([{ stack }]).filter(({ severity }) => severity === 'error' || severity === 'warning');
+      expect
+        .soft(
+          found.map(({ message }) => english(message)),
+          text,
+        )
+        .toEqual([]);
+    }
+  },
+);
 
 it('the cursor positions in these tests cover every snippet', () => {
   const all = snippetList(() => []).map(({ prefix }) => prefix.slice(6));

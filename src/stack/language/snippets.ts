@@ -25,8 +25,8 @@ const composeKey = /^(version|name|include|services|networks|volumes|secrets|con
 const mapping = (value: unknown): Mapping => (typeof value === 'object' && value !== null ? (value as Mapping) : {});
 
 /**
- * Returns the snippets that fit at an offset. A file that isn't a stack yet gets them only after their prefix is typed,
- * and only if it is empty or a Compose file. An empty file gets the whole-stack snippet without the prefix.
+ * Returns the snippets that can be inserted at an offset. A file that isn't a stack yet must be empty or a Compose
+ * file, and gets them only after "sw" is typed. An empty file always gets the whole-stack snippet.
  */
 export function stackSnippets(text: string, offset: number, isStack: boolean): PlacedSnippet[] {
   const cursor = cursorAt(text, offset);

@@ -111,7 +111,7 @@ function errorReason({ message }: Error): string {
 async function infoOfManager(client: EngineClient): Promise<SystemInfo> {
   const { label } = client.transport;
   const info = await client.system.info().catch((error: Error) => {
-    // A transport's error for an unreachable engine already includes the address.
+    // Add the engine's address to the message, unless the transport's error already includes it.
     const why = errorReason(error);
     const said = why.includes(label) ? why : `${label}: ${why}`;
     throw new Error(said, { cause: error });

@@ -3,7 +3,7 @@ import { COLLECTION_STYLE, EVENT_ID, getScalarValue, parseEvents, SCALAR_STYLE }
 import type { Entry, Node, Scalar } from './nodes';
 import type { Range } from './values';
 
-// The constants are cached, because the library exports each one through a getter.
+// Copy js-yaml's event constants once, because the library exports each one through a getter.
 const { ALIAS, DOCUMENT, MAPPING, POP, SCALAR, SEQUENCE } = EVENT_ID;
 const { DOUBLE_QUOTED, PLAIN, SINGLE_QUOTED } = SCALAR_STYLE;
 

@@ -87,7 +87,7 @@ function* parseWith(lexer: Lexer, text: string): Generator<void, Parsed> {
   // Only a file's first document is read.
   const [document] = new Composer(options).compose(tokens, true, text.length);
   const { contents, errors: all } = document as Document;
-  // libyaml allows a comment directly after a quote or bracket.
+  // Ignore the `yaml` package's error for a comment directly after a quote or bracket, which libyaml allows.
   const errors = all.filter(({ message }) => !message.startsWith('Comments must be separated'));
   // An unclosed quote is reported at its opening position.
   for (const error of errors) if (/quote/.test(error.message)) error.pos = [quote, quote + 1];

@@ -27,6 +27,9 @@ export function newMap<T = YamlValue>(): Record<string, T> {
   return new (Bare as unknown as new () => object)() as Record<string, T>;
 }
 
-/** V8 handles objects from a constructor several times faster than those from `Object.create(null)`. */
+/**
+ * The constructor of objects without inherited members. V8 handles these several times faster than
+ * `Object.create(null)`.
+ */
 function Bare() {}
 Bare.prototype = Object.create(null);

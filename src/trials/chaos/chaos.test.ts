@@ -49,7 +49,7 @@ describe('chaos runs, which inject random faults', () => {
     },
   );
 
-  it("a chaos run reports a service that crashes by itself as ill, and doesn't blame the faults", async () => {
+  it("a chaos run reports a service that crashes by itself as already failing, and doesn't blame the faults", async () => {
     const [web, api] = [
       'web: {image: nginx}',
       'api: {image: busybox, command: [sh, -c, "sleep 2; exit 3"], deploy: {mode: global}}',

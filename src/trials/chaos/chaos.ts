@@ -108,7 +108,7 @@ export async function runChaos(
   const heal = async (until: number): Promise<void> => {
     for (const entry of active.filter((fault) => fault.until <= until)) {
       active.splice(active.indexOf(entry), 1);
-      // The fault's target may be gone by now.
+      // Ignore errors, because the fault's target may be gone by now.
       await client.lab.removeFault(entry.id).catch(() => {});
       faults[entry.index] = { ...faults[entry.index]!, until: now() };
     }
@@ -197,7 +197,7 @@ async function restart(trial: TrialCluster, random: Random): Promise<string | un
   if (services.length === 0) return undefined;
   const { service, state } = random.pick(services);
   const { ID, Version, Spec } = service;
-  // The swarm pauses the update of a service whose tasks end.
+  // Skip jobs and other services whose tasks complete, because the swarm would pause their update.
   if (state.completed > 0 || Spec.Mode?.ReplicatedJob || Spec.Mode?.GlobalJob) return undefined;
   const { TaskTemplate } = Spec;
   const next: ServiceSpec = {

@@ -68,8 +68,8 @@ async function probeSourcesOf(client: EngineClient): Promise<ProbeSources> {
     client.lab.faults(),
   ]);
   const names = new Map(services.map(({ ID, Spec }) => [ID, Spec.Name]));
-  // A task that managers list as running may have died with its machine. A task's container name ends with the task's
-  // ID.
+  // Check the containers too, because a task that is listed as running may have died with its machine. A container's
+  // name ends with its task's ID.
   const up = new Set(containers.filter(({ state }) => state === 'running').map(({ name }) => name.split('.').at(-1)));
   const off = new Set(machines.filter(({ power }) => power === 'off').map(({ ID }) => ID));
   const running = tasks.filter(({ ID, NodeID }) => up.has(ID) && !off.has(NodeID));

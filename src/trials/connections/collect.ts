@@ -103,7 +103,8 @@ function referencesOf(service: Service, names: SwarmNames, earlier: SwarmNames |
       const { in: text, host, start, certainty, scheme } = reference;
       const owners = names.meant(service, host);
       const isOwn = isOwnHost(host) || (owners.length === 1 && owners[0] === service);
-      // A password with a slash ends a URL's authority early, and its parts look like a host and a port.
+      // Skip a match before an `@`: in a URL whose password has a slash, the user and password look like a host and a
+      // port.
       if (isOwn || /^[^\s,;@]*@/.test(text.text.slice(start))) return [];
       const isDoubtful =
         certainty === 'likely' ||
@@ -133,7 +134,7 @@ function portOf(
   const sibling = key.replace(/(?:host(?:name)?|addr(?:ess)?|server|ur[il])$/i, (word) =>
     word === word.toLowerCase() ? 'port' : 'PORT',
   );
-  // A variable named just PORT holds the service's own port.
+  // Ignore a variable named just PORT, which holds the service's own port.
   const given = sibling !== key && sibling.length > 'port'.length ? variables.get(sibling) : undefined;
   const number = port ?? Number(given ?? (Object.hasOwn(schemePorts, scheme) && schemePorts[scheme]));
   return Number.isInteger(number) && number > 0 && number < 65_536 ? number : undefined;

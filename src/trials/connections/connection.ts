@@ -29,7 +29,7 @@ export interface ConnectionQuestion {
 
 export interface Outcome {
   readonly result: Result;
-  /** The kind of cause: one of `lab trace`, a code of `check`, `no-task`, `no-way-out`, `stale-alias` or `proxy-error`. */
+  /** The cause's code: a code of `lab trace` or `check`, or `no-task`, `no-way-out`, `stale-alias` or `proxy-error`. */
   readonly code?: string | undefined;
   /** The cause of a failure, the reason for "not checked", or a note about a working connection. */
   readonly cause?: Message;

@@ -62,7 +62,8 @@ export function surelyListens(container: Container, port: number): boolean {
   if (container.listeners?.has(port)) return true;
   const verdicts = sitesOf(container).map((site) => site.listens?.(port));
   if (verdicts.includes(true)) return true;
-  // The image's description lists the usual ports, even if a setting has replaced them.
+  // Check the configured ports too, because the image's description lists its default ports even if a setting replaces
+  // them.
   const configured = configuredPorts(container, true);
   if (isAssumed(container) || (configured.length > 0 && !configured.includes(port))) return false;
   return !container.mounts.some(({ target }) => isSetting(target)) && !hasSettingsFile(container);
@@ -85,8 +86,8 @@ export function portsInsteadOf(container: Container, port: number): number[] {
   const number = `(?<!\\d)${port}(?!\\d)`;
   if (new RegExp(number).test(settings)) return [];
   if (!isImitatedExactly(container)) {
-    // The imitated server may overlook a setting that has the port, a port range or a variable, or that is in an
-    // imported file.
+    // The imitated server may have missed the port, so search the settings for its number, a port range, a variable or
+    // an imported file.
     const setting = new RegExp(
       `(?:listen|bind|port|addr|admin|socket)[^\\n;]*(?:${number}|\\$|\\d-\\d)|^\\s*import\\s+\\S*[/*.]`,
       'im',

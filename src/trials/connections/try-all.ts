@@ -109,8 +109,8 @@ export async function tryBeforeChange(
     return (await tryAll(now, scope, known)).map((tried) => {
       const { service, code, leadsTo = [] } = tried;
       let before = isAssumed(tried) ? 'not checked' : results.get(keyOf(tried))?.result;
-      // The earlier attempt may be unchecked only because the server was still starting. If nothing changed, it would
-      // have failed too.
+      // Before the change, a connection may be "not checked" only because its server was still starting. If neither end
+      // has changed, count it as already failing.
       const wasSame = before === 'not checked' && code === 'port-not-served' && !isAssumed(tried);
       if (wasSame && [service, ...leadsTo].every(isUnchanged)) before = 'fails';
       return before ? { ...tried, before } : tried;

@@ -102,8 +102,8 @@ function sharedName(copy: CopyView, client: Service, host: string, leadsTo: read
   const theirs = copy.networksOf(services[0]!);
   const network = copy.networksOf(client).find((own) => theirs.includes(own))?.Spec.Name ?? '';
   const shared = failsBy({ kind: 'ambiguous-name', name: bareName(host), network, services: leadsTo });
-  // Two stacks usually share a short name by accident. An alias that several services were given on purpose balances
-  // the requests.
+  // A short name that two stacks share is usually an accident, and fails. An alias that several services were given on
+  // purpose works, and balances the requests.
   const isAccident =
     new Set(services.map(stackOf)).size > 1 && leadsTo.some((name) => name.endsWith(`_${bareName(host)}`));
   return isAccident ? shared : { ...works, cause: shared.cause };
@@ -152,8 +152,8 @@ function withoutOwner(copy: CopyView, task: RunningTask, host: string): Outcome 
     const fix = theirs ? say('Put both on one network. {0} is on {1}.', Name, theirs) : say('Put both on one network.');
     return { ...fails('no-shared-network', cause, fix), leadsTo: [Name] };
   }
-  // Names such as `tasks.db` or `shop_db` exist only inside a swarm, but may belong to another stack that wasn't
-  // copied.
+  // A name such as `tasks.db` or `shop_db` exists only inside a swarm. Report it as missing only if no other stack,
+  // which may not have been copied, can be on these networks.
   const isAlone = stack !== undefined && networks.every(({ Spec }) => Spec.Labels?.[stackLabel] === stack);
   if (former.length === 0 && !(isAlone && (/^tasks\./i.test(host) || name.startsWith(`${stack}_`)))) return unknown;
   const cause = say('No service on the networks of {0} has the name {1}.', task.service, host);
@@ -188,7 +188,8 @@ function stopped(service: Service): Outcome {
 
 function wayOut(copy: CopyView, { service, engine, container }: RunningTask, host: string): Outcome {
   if (traceConnection(engine, container, outsideAddress, 0).cause !== 'unrouted') return worksInPart;
-  // The client may reach the internet through a web proxy, and a host name that Traefik routes is meant for browsers.
+  // Don't report a failure if the client may use a web proxy, or if Traefik routes the host name, which is then meant
+  // for browsers.
   const hasProxy = container.given.Env?.some((pair) => /^(?:https?|all)_proxy=./i.test(pair));
   if (hasProxy || isAddress(host) || copy.names.isRouted(host)) return maybeUnused(service, host);
   return fails(

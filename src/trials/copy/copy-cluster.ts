@@ -114,7 +114,7 @@ function networkRequest(network: NetworkResource) {
     Driver,
     Internal,
     Attachable,
-    // The engine assigns VXLAN IDs itself.
+    // Omit the VXLAN IDs, which the engine assigns itself.
     Options: Object.fromEntries(Object.entries(Options ?? {}).filter(([key]) => !key.endsWith('vxlanid_list'))),
     Labels,
     ...(IPAM.Config && IPAM.Config.length > 0 ? { IPAM: { Driver: IPAM.Driver, Config: IPAM.Config } } : {}),
@@ -139,7 +139,7 @@ function withTrialIDs(
     TaskTemplate: {
       ...Spec.TaskTemplate,
       ContainerSpec: {
-        // A cluster description may list only names and ports, without images.
+        // Use a placeholder image, because a cluster description may list only names and ports.
         Image: 'unknown',
         ...container,
         ...(Secrets && {

@@ -77,8 +77,8 @@ it("a swarm's copy can be loaded into a simulation, which then runs its nodes an
 });
 
 it('a saved copy of a swarm keeps a paused update, and the same tasks run and fail as in the original', async () => {
-  // Only the original swarm gets this image catalogue. By its default catalogue, the copy would expect the first image
-  // to exit at once and the second to work.
+  // Only the original swarm gets this image catalogue. With the default catalogue, the copy would expect `postgres` to
+  // exit at once and `acme/db` to work.
   const images = `images:
   - {name: postgres, command: [serve]}
   - {name: acme/db, command: [serve], behaviour: {runsFor: 1s, exitCode: 3}}`;

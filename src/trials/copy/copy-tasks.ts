@@ -38,7 +38,7 @@ export async function copyTasks(trial: TrialCluster, view: ClusterView, translat
   const byService = new Map(services.map(({ ID }) => [ID, [] as Task[]]));
   for (const task of tasks) byService.get(task.ServiceID ?? '')?.push(task);
   const drafts: Draft[] = [];
-  /** Tasks that were restarted too recently to prove that they stay up. */
+  /** The tasks that were restarted too recently to show whether they stay up. */
   const unproven = new Set<string>();
   store.update((tx) => {
     for (const original of services) {

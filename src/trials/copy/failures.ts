@@ -85,7 +85,8 @@ export function failuresOf(service: Service, tasks: readonly ObservedTask[], now
 function outcomeOf({ Spec, Status: { State, Err = '', ContainerStatus } }: Task): Outcome {
   if (State === 'rejected') return { Kind: 'rejected', Err };
   const hasExited = State === 'complete' || /^task: non-zero exit \(\d+\)$/.test(Err);
-  // A program with a health check that exits early never reaches the state `running`.
+  // Predict a plain exit only without a health check: with one, a task that exits early never reaches the state
+  // `running`.
   const isChecked = Spec.ContainerSpec?.Healthcheck?.Test?.[0]?.startsWith('CMD');
   if (hasExited && !isChecked) return { Kind: 'exits', ExitCode: ContainerStatus?.ExitCode ?? 1 };
   return { Kind: 'failed', Err: Err || 'the container ends or is unhealthy, as in the swarm' };
@@ -105,7 +106,7 @@ export function impliedFailures(
   const state = UpdateStatus?.State ?? '';
   const isPaused = state.endsWith('paused');
   if (isJob(service) || /updating|started/.test(state)) return [];
-  // A run-once service also has empty slots after it succeeds.
+  // Infer no failure for a run-once service, whose slots are also empty after it succeeds.
   const isServer = Spec.EndpointSpec?.Ports?.length || (isPaused && tasks.length > 0);
   if (mayComplete(service) && !isServer) return [];
   const current = tasks.filter((task) => sameSpec(task.Spec.ContainerSpec, Spec.TaskTemplate.ContainerSpec));

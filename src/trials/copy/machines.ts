@@ -41,7 +41,7 @@ export function machinesOf(
         const address = take(addressOf(node));
         const name = take(hostname) ?? `${hostname}-${ID.slice(0, 5)}`;
         const folders = [...mounted.get(ID)!].map((folder) => folder.replace(hostnameTemplate, name));
-        // Installed plugins have a tag; built-in drivers don't.
+        // Recognize installed plugins by their tag, which built-in drivers lack.
         const plugins = Description?.Engine?.Plugins?.filter(
           ({ Type, Name }) => Name?.includes(':') || (Type === 'Volume' && Name !== 'local'),
         );
@@ -50,7 +50,7 @@ export function machinesOf(
           ...(folders.length > 0 && { folders }),
           ...(plugins?.length ? { plugins } : {}),
           name,
-          // A hand-written description uses hostnames as node IDs.
+          // Don't copy a node ID that is just the hostname, as in a hand-written cluster description.
           ...(ID === hostname ? {} : { nodeID: ID }),
           ...(address ? { address } : {}),
           ...(architecture ? { architecture } : {}),

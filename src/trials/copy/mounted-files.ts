@@ -14,7 +14,7 @@ export type MountedFiles = ReadonlyMap<string, LabFiles>;
 /** Reads the local files that a stack's services mount. Skips folders that are empty or hold only hidden files. */
 export function mountedFiles(config: ComposeConfig, disk?: Files): MountedFiles {
   const found = new Map<string, LabFiles>();
-  // Every node has /tmp, but not the files of a project that is stored under /tmp.
+  // Include paths deep under /tmp: every node has /tmp, but not the files of a project that is stored there.
   const paths = [...nonSystemFolders(config), ...foldersOf(config).filter((path) => /^\/tmp\/[^/]+\/./.test(path))];
   for (const path of disk ? paths : []) {
     const contents = path.startsWith('/') && contentsOf(disk!, path);

@@ -43,7 +43,10 @@ export async function statesOf(trial: TrialCluster, counts: ServiceNameFilter = 
   return judged.sort((a, b) => compareNatural(a.service.Spec.Name, b.service.Spec.Name));
 }
 
-/** True if all tasks are in place, however new. A paused update counts if every slot has a task. */
+/**
+ * True if a service has all its tasks, however recently they started. With a paused update, every slot must have a
+ * running task.
+ */
 export const isAtRest = ({ kind, isVerifying, findings, running, wanted }: ServiceState): boolean =>
   kind === 'well' ||
   kind === 'unknown' ||

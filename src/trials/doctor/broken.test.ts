@@ -26,7 +26,7 @@ const reportOn = async ({ client }: TestSwarm, more = {}) =>
 const db = { network: 'back' };
 
 describe("broken connections in the doctor's report", () => {
-  it("doctor reports a broken connection as one warning with its DNS query, and omits check's note", async () => {
+  it('doctor reports a broken connection once, with its DNS query, and drops the duplicate from check', async () => {
     const { findings } = await reportOn(await swarmWith({ db, api: client('front') }));
     expect(findings).toMatchObject([{ question: { from: 'api', name: 'db', port: 80 } }]);
     expect(troubles(findings)).toEqual([

@@ -24,7 +24,7 @@ export function withBroken(
   const reported = new Set(findings.flatMap(({ code, services = [] }) => services.map((id) => `${code} ${id}`)));
   const isReported = (connection: TriedConnection) => {
     const servers = (connection.leadsTo ?? []).flatMap((name) => byName.get(name) ?? []);
-    // A server that should run and doesn't already has its own finding.
+    // If the server has replicas but no running task, another finding already reports that.
     if (connection.code === 'no-task') return servers.some((server) => replicasOf(server) > 0);
     return codesOf(connection).some((code) => servers.some(({ ID }) => reported.has(`${code} ${ID}`)));
   };
@@ -71,7 +71,8 @@ export function withoutShown(risks: readonly Risk[], connections: readonly Tried
     connections.filter(({ result }) => result === 'fails'),
     ({ service }) => service,
   );
-  // The copy contains all stacks, so it may resolve a name that `check` reports as unknown.
+  // A broken connection also covers check's `unknown-name` for the same host, which the copy may resolve because it
+  // contains all stacks.
   const shows = (connection: TriedConnection, { code, message }: Risk) =>
     connection.kind === 'reference'
       ? [...codesOf(connection), 'unknown-name'].includes(code) && english(message).includes(connection.host)

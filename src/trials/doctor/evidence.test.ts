@@ -130,7 +130,7 @@ describe("the doctor's advice when a service has used up its restart attempts", 
     task: { RestartPolicy: { Delay: 1e9, MaxAttempts } },
   });
 
-  it('doctor advises --force after the last restart attempt, and blames only a server that started later', async () => {
+  it('doctor advises --force once restarts are used up, and blames a dependency only if it started later', async () => {
     const swarm = await testSwarm();
     await swarm.network('back');
     await swarm.create('early', client(2));

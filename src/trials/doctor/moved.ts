@@ -62,13 +62,16 @@ export function movedFromData(swarm: ExaminedSwarm, services: readonly Service[]
 /** Returns the names of the local volumes that a service writes to, and whose data a new task needs. */
 function dataVolumes({ Spec }: Service, swarm: ExaminedSwarm): string[] {
   const holdsData = (mount: Mount) => mount.Type === 'volume' && !mount.ReadOnly && isLocalVolume(mount, swarm);
-  // A volume whose name contains a task or node template is meant to change when the task moves.
+  // Skip a volume whose name contains a task or node template, because it is meant to change when the task moves.
   return dataMountsOf(Spec.TaskTemplate)
     .filter(holdsData)
     .flatMap(({ Source }) => (Source && !/\.(Task\.(ID|Name)|Node\.)/.test(Source) ? Source : []));
 }
 
-/** Compares nodes by name, because a node that joins again keeps its disk. */
+/**
+ * Returns a slot's move away from the node with its data, if any. Compares nodes by name, because a node that rejoins
+ * keeps its disk.
+ */
 function moveOf({ current, tasks }: Slot, volumes: readonly string[], { slots, swarm }: ServiceView): Move | undefined {
   const nodeOf = (task: Task) => nodeNameOf(swarm, task);
   const mounted = ({ Spec }: Task) =>
@@ -76,7 +79,7 @@ function moveOf({ current, tasks }: Slot, volumes: readonly string[], { slots, s
   const started = tasks.filter(
     (task) => task.Status.ContainerStatus?.ContainerID && byID(swarm.nodes, task.NodeID) && mounted(task).length > 0,
   );
-  // A task that crashed at its start has left no data.
+  // Skip tasks that crashed at their start, because they have left no data.
   const from = started.findLast(
     (task) => task.Status.State !== 'failed' || lifeOf(task) > 10_000 + restartDelayOf(task),
   );

@@ -17,8 +17,8 @@ import { shortName } from '../../stack/convert/namespace';
 import { exportConfig, stackText } from '../../stack/export/export-stack';
 
 /**
- * The codes of `check` that the doctor skips: they concern a file's syntax or deployment, or the running tasks show
- * their outcome.
+ * The codes of `check` that the doctor skips, because they concern a file's syntax or deployment, or because the
+ * running tasks already show whether the problem is real.
  */
 const settled = new Set(
   `yaml-syntax bad-version refused-key compose-only-key newer-key unknown-key bad-value bad-name bad-variable unset-variable old-form

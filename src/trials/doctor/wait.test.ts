@@ -140,7 +140,7 @@ describe("waiting for a stack's deployment", () => {
     });
   });
 
-  it('waitForStack survives a lost connection, and sends no more requests for more services', async () => {
+  it('waitForStack survives a lost connection, and sends at most four requests per poll for eight services', async () => {
     const swarm = await testSwarm();
     for (const name of 'abcdefgh') await swarm.create(name, { Labels });
     let [isLost, requests] = [false, 0];

@@ -107,7 +107,7 @@ export async function completeStack(
     if (absent.has(path) || !(await unreadable(path))) continue;
     absent.add(path);
     const services = variables.get(path);
-    // The engine rejects empty secrets and configs.
+    // A missing secret or config gets placeholder text, because the engine rejects empty ones.
     const lines = services?.flatMap((service) => requiredLines(service)) ?? [assumedText];
     if (fillsAll || (fillsGaps && (services || guessed.has(path)))) examples.set(path, [...new Set(lines)].join('\n'));
   }

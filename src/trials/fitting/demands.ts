@@ -77,7 +77,7 @@ export function reservedBy({ services }: ComposeConfig): Reserved {
   for (const service of Object.values(services)) {
     const tasks = tasksOf(service);
     const each = reservedByTask(service);
-    // The engine rejects a CPU limit above the machine's CPU count.
+    // CPU limits count too, because the engine rejects a limit above the machine's CPU count.
     const ownLimit = Number(service.deploy?.resources?.limits?.cpus) || 0;
     if (isPossible({ cpus: ownLimit, memory: 0 })) limit = Math.max(limit, ownLimit);
     if (!isPossible(each)) continue;

@@ -309,7 +309,7 @@ secrets: {key: {external: true}}
 describe('planning with an image from the catalogue', () => {
   const password = 'environment: {POSTGRES_PASSWORD: x, MYSQL_ROOT_PASSWORD: x}';
 
-  it('plan assumes that an unknown script exists in an application image, but not in a language image', async () => {
+  it("plan assumes that an unknown script exists in an application's image, but not in the python image", async () => {
     const settled = async (text: string) => (await plan(`services: {web: {${text}}}\n`)).settledAt !== undefined;
     expect(await settled('image: nextcloud, entrypoint: /cron.sh')).toBe(true);
     const misspelt = await plan('services: {web: {image: nextcloud, entrypoint: /entrypiont.sh}}\n');

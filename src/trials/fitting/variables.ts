@@ -33,7 +33,7 @@ export function openVariables(files: readonly YamlValue[], lookup: Lookup): Open
     else if (isMap(value)) for (const [key, item] of Object.entries(value)) look(item, [...path, key]);
     const [section, , key, name] = path;
     if (section === 'services' && key === 'environment' && path.length === 4) {
-      // An `environment` entry without a value takes it from the shell.
+      // An `environment` entry without a value also uses a variable, because it takes its value from the shell.
       const item = typeof value === 'string' ? value : '';
       const alone = typeof name === 'number' ? item : value === null ? String(name) : '';
       if (/^\w+$/.test(alone) && lookup(alone) === undefined) note(alone, false, { path, before: '', after: '' });

@@ -111,7 +111,7 @@ export async function forecast({
     // A rollback that the user asked for isn't a failure.
     const judged = requests.some(isRollback) ? all.map((rollout) => ({ ...rollout, updates: [] })) : all;
     const { failures } = await outcomeOf(trial, isAffected, judged, pending);
-    // A program that exits only in the copy may just be imitated incompletely.
+    // An exit that was seen only in the copy is uncertain, because the program may be imitated incompletely.
     const unsure = failures.filter(({ end }) => end && !end.isProven);
     const isSure = ({ service }: { service: string }) => !unsure.some((failure) => failure.service === service);
     const jobs = new Set(cluster.services?.filter(isJob).map(({ Spec }) => Spec.Name));

@@ -38,7 +38,8 @@ export async function sendToCopy(
     if (Id) ids.set(createdID(index), Id);
     if (answer.status < 400) continue;
     const refusal = refusalOf(request, answer.status, answer.body);
-    // The copy lacks some objects, such as a node's own macvlan networks, so "not found" proves nothing.
+    // Throw instead of reporting "not found" as a refusal, because the copy lacks some objects, such as a node's own
+    // macvlan networks.
     if (answer.status === 404 && refusals.length === 0) throw refusal;
     refusals.push(messageOf(refusal).replace(/\b[a-z0-9]{25}\b/g, (id) => nameOf(trial, id)));
   }
@@ -73,7 +74,8 @@ async function prepare(trial: TrialCluster, client: EngineClient, request: Write
   if (kind === 'volumes' && id) await client.volumes.create(id);
   for (const spec of kind === 'services' ? [request.body as ServiceSpec | undefined, service?.PreviousSpec] : [])
     trial.provideImage(spec?.TaskTemplate.ContainerSpec?.Image ?? '');
-  // If the simulation was wrong about the service's current containers, don't trust it for the new ones either.
+  // If the copy had to override the simulated outcome of the service's current containers, override it for the new ones
+  // too.
   if (service?.Precedents)
     trial.changePrecedents(service.Spec.Name, (known) => [
       ...known,

@@ -38,8 +38,8 @@ export async function watchConnections(
   words: (message: Message) => string,
 ): Promise<() => Promise<PlannedConnections>> {
   const variables = new Map(cluster?.services?.map(({ Spec }) => [Spec.Name, Spec.TaskTemplate.ContainerSpec?.Env]));
-  // The copy takes a variable that the snapshot hides from the stack files, so the host that the service uses now is
-  // unknown.
+  // If the snapshot hides a variable, the copy uses the stack files' value, so the host that the real service uses now
+  // is unknown.
   const isHidden = ({ service, declaredAt, host }: Connection) =>
     variables
       .get(service)

@@ -86,8 +86,8 @@ export async function deploy(
     return spec;
   };
   const silent = () => {};
-  // Docker deploys services in random order, so try the worst order, in which a port that moves to another service is
-  // still in use.
+  // Docker deploys services in random order, so try the worst: the service that takes over a port goes first, while the
+  // port is still in use.
   const { services } = loaded.config;
   const taker = movedPorts(options)[0]?.to;
   const refusal = await deployStack(

@@ -146,7 +146,7 @@ describe("plan's verdict agrees with its details", () => {
     }
   });
 
-  it('plan fails on a file error that stops a task, and words its verdict differently for other errors', async () => {
+  it('plan fails if an error in the file stops a task, and says that tasks would start despite other errors', async () => {
     const cluster = await swarmWith(web());
     const stopped = await plan(
       web({ healthcheck: { test: ['CMD', 'cat /data/ready'] }, volumes: ['/srv/x:/data'] }),
@@ -236,7 +236,7 @@ describe('deployments that plan expects the engine to refuse', () => {
     expect(isSound(await plan(web(changed), saved))).toBe(true);
   });
 
-  it('plan warns that the engine may refuse a port moved between services, and always refuses a swap', async () => {
+  it('plan warns that moving a port to another service may be refused, and that swapping ports always is', async () => {
     const cluster = await swarmWith(ports(['80:80'], ['81:80']));
     const moved = await plan(ports([], ['80:80']), cluster);
     expect(planText(moved)).toMatch(

@@ -162,7 +162,7 @@ describe('plan lists a changed setting as a risk only if the change can break th
     expect(doubts(`image: "api:1", ${settings}`, `image: "api:2", ${settings}`)).toBe('');
   });
 
-  it('plan trusts the unchanged settings of a job, but not those of a server without tasks', () => {
+  it("plan lists no risk for a job's unchanged settings, but does for a server without running tasks", () => {
     const settings = 'command: migrate, cap_add: [KILL]';
     const job = `${settings}, deploy: {mode: replicated-job}`;
     expect(doubts(job, job, { on: [] })).toBe('');

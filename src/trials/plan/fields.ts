@@ -45,7 +45,9 @@ interface Dependency<T> extends Partial<Risk<T>> {
   readonly parts: (value: T) => readonly (string | Part)[];
   /** Matches the simulation's error for this setting. The error is ignored if a real task runs with the setting. */
   readonly error?: RegExp;
-  /** The container setting that the copy skips if a real task has disproved `error`. */
+  /**
+   * The container setting that the copy ignores if a real task runs with it, and so disproves the simulation's `error`.
+   */
   readonly waives?: NodeSetting;
 }
 
@@ -155,7 +157,7 @@ const containerFields: Table<ContainerSpec> = {
       mounts.flatMap(({ Type, Source = '', VolumeOptions: { DriverConfig: driver } = {} }): (string | Part)[] => {
         if (Type === 'bind') return universalPath.test(Source) ? [] : [`the path ${Source}`];
         const options = sorted(driver?.Options);
-        // Every node can make a plain local volume, or one in memory.
+        // A plain local or tmpfs volume needs no check, because every node can create it.
         if ((driver?.Name || 'local') === 'local' && (options.length === 0 || driver?.Options?.type === 'tmpfs'))
           return [];
         return [{ text: `the volume ${Source} with its driver and options`, details: [driver?.Name, options] }];

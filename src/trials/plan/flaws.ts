@@ -55,7 +55,8 @@ export function newErrors(
   const errors = (all: readonly Diagnostic[]) =>
     groupBy(
       all.filter(({ severity }) => severity === 'error'),
-      // The spec of a running service has no `container_name`, so `check` reports a use of that name as unknown.
+      // Treat `ignored-name` as `unknown-name`, which is what the running stack gets, because its specs have no
+      // `container_name`.
       ({ code, subject }) => `${code === 'ignored-name' ? 'unknown-name' : code} ${subject}`,
     );
   const now = errors(found);
@@ -106,7 +107,8 @@ export function withFlaws(
   const brokenConnections = tried.brokenConnections?.map((broken) => {
     const same = [broken.service, ...(broken.leadsTo ?? [])]
       .flatMap((service) => byService.get(service) ?? [])
-      // A finding about the server, not the client, explains the connection only if it is about a shared name.
+      // Match the client's findings. A finding about the server explains the connection only if its code is
+      // `shared-name`.
       .filter((flaw) => reports(flaw, broken) && (serviceOf(flaw) === broken.service || flaw.code === 'shared-name'));
     for (const flaw of same) causes.add(flaw);
     return same[0] ? { ...broken, place: `${same[0].file}:${lineOf(same[0])}` } : broken;

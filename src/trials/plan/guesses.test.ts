@@ -146,7 +146,7 @@ describe("deciding whether a simulated health check's failure is certain", () =>
   });
 });
 
-it('isSameGuess compares the service, the kind and the waived setting', () => {
+it('isSameGuess treats guesses as equal only if their service, kind and waived setting match', () => {
   const first = { service: 'a', kind: 'starts', waives: 'Ulimits' } as const;
   const others = [{}, { service: 'b' }, { kind: 'runs' }, { waives: 'Sysctls' }] as const;
   expect(others.map((other) => isSameGuess(first, { ...first, ...other }))).toEqual([true, false, false, false]);

@@ -118,7 +118,8 @@ function isImitated(container: ContainerSpec, exitCode: number | undefined, erro
     .replace(/^\S*sh -c |'[^']*'|"[^"]*"|\d?>&\d/g, '')
     .split(/[;|&]+/)
     .flatMap((command) => /[^\s/]+(?=\s|$)/.exec(command) ?? []);
-  // An imitated server listens on the right port, but doesn't support TLS.
+  // A refused connection is a real failure, because an imitated server listens on the right port, unless TLS is
+  // involved, which it lacks.
   if (!programs.every((program) => exactCommands.test(program)))
     return !/connection refused/i.test(error) || /tls|ssl/i.test(JSON.stringify(container));
   if (!programs.some((program) => /^(curl|wget|nc)$/.test(program))) return false;

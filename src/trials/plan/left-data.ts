@@ -88,7 +88,7 @@ function* moved(
 ): Generator<LeftData> {
   const holders = cluster.nodes?.filter(({ ID }) => tasks.some(({ NodeID }) => NodeID === ID)) ?? [];
   const nodes = nodesFor(wanted, cluster);
-  // A paused node keeps its tasks but accepts no new tasks.
+  // Find the current nodes that can't take the new tasks, such as a paused node, which only keeps its old tasks.
   const left = holders.filter((node) => !nodes.includes(node));
   const from = shortList((left.length > 0 ? left : holders).map(hostnameOf).sort());
   const isGlobal = wanted.Mode?.Global !== undefined;
@@ -104,7 +104,7 @@ function* moved(
     yield { ...found, message };
     return;
   }
-  // A volume whose name has a task template belongs to a single slot.
+  // A volume whose name has a task template belongs to a single slot, so any second eligible node is a risk.
   if (nodes.length <= (volume.includes('{{.Task') ? 1 : holders.length)) return;
   const message = say(
     '{0} may start on another node, with an empty volume: {1} stays behind on {2}. A placement constraint keeps it there.',

@@ -62,7 +62,7 @@ export async function lostNames(trial: TrialCluster, before: KnownNames, stack: 
       after.includes(network) ? gone.get(network)! : [...before.on.get(network)!],
     );
     for (const name of new Set(missed)) {
-      // The name may still resolve on another network, or belong to another object.
+      // Skip the service's own names, and names that still exist on another of its networks.
       if (own.has(name) || after.some((network) => now.on.get(network)?.has(name))) continue;
       if (!(await resolves(trial, running.get(from)!.ID, name))) lost.push({ from, name });
     }

@@ -9,7 +9,7 @@ const fewServices = 100;
 
 /** Drops the services of a large swarm that can't affect a stack, on its present networks or its future ones. */
 export function neighbourhood(cluster: ClusterView, config: ComposeConfig, stack: string): ClusterView {
-  // A service with the stack's prefix may cause a name conflict.
+  // Also keep any service with the stack's prefix, because it may cause a name conflict.
   const isOwn = ({ Spec }: Service) =>
     Spec.Labels?.[stackLabel] === stack || Spec.Name.startsWith(scopedName(stack, ''));
   const present = cluster.services?.filter(isOwn).flatMap(({ Spec }) => Spec.TaskTemplate.Networks ?? []) ?? [];

@@ -65,7 +65,7 @@ export async function waitFor(
   const unseen = own.filter(goesOn);
   await trial.pass(longest, () => stop.aborted || !unseen.some(goesOn));
   const restedAt = await settle(trial, deployTimeout + longest, stop, isOwn);
-  // The tasks of a removed service may still be stopping.
+  // Wait for the tasks of removed services, which may still be stopping.
   const leaving = trial
     .all('task')
     .filter((task) => task.DesiredState === 'remove' && isOwn(task.ServiceAnnotations.Name));
@@ -132,7 +132,8 @@ export async function outcomeOf(
       end,
     });
   }
-  // The trial stops early when a service fails, so other unfinished updates may only have lacked time.
+  // Report unfinished updates only if nothing failed: the trial stops early at a failure, so they may just have lacked
+  // time.
   return { failures: failures.length > 0 ? failures : unfinished, warnings };
 }
 

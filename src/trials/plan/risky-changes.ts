@@ -3,7 +3,7 @@
 import type { ConfigReference, ContainerSpec, HealthConfig, Mount, SecretReference } from '../../api';
 import { formatDuration } from '../../formats/duration';
 
-/** A setting that the new tasks have to work with, or to work without. */
+/** A setting that an update adds (`with`) or removes (`without`), and that may break the new tasks. */
 export interface RiskyChange {
   readonly with?: string;
   readonly without?: string;
@@ -84,8 +84,8 @@ export const mentions = ({ Env = [], Command = [], Args = [] }: ContainerSpec, w
   [...Env, ...Command, ...Args].some((text) => text.split(/[^\w./-]+/).includes(word));
 
 /**
- * True if the new spec mounts nothing at a path any more, unless the program's settings named that path and no longer
- * do.
+ * True if the new spec no longer mounts anything at a path. False if the update also removes the path from the
+ * program's variables and command.
  */
 function isLost(path: string, after: ContainerSpec, before: ContainerSpec): boolean {
   // A mount of a parent folder or of a file inside may supply the same files.
@@ -123,7 +123,7 @@ export const mountChanges: Change<readonly Mount[]> = (old, now = [], after, bef
   old.flatMap(({ Type, Source, Target = '', ReadOnly }): RiskyChange[] => {
     if (/^\/etc\/(localtime|timezone)$/.test(Target)) return [];
     const next = now.find((mount) => mount.Target === Target);
-    // A socket still accepts requests through a read-only mount.
+    // Making a socket's mount read-only is no risk, because the socket still accepts requests.
     if (next) return next.ReadOnly && !ReadOnly && !Target.endsWith('.sock') ? [{ with: `${Target} read-only` }] : [];
     const isNeeded = Type === 'bind' || after.ReadOnly || (Source && now.some((mount) => mount.Source === Source));
     return isNeeded && isLost(Target.replace(/(?<=.)\/$/, ''), after, before) ? [{ without: Target }] : [];

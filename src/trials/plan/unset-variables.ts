@@ -59,7 +59,7 @@ function emptiedVariables({ sources, config }: LoadedStack, env: Environment): U
         fallback || Object.hasOwn(env, name) ? [] : { name, path, text },
       ),
     );
-  // An `environment` entry without a value takes it from the shell.
+  // An `environment` entry without a value also uses a variable, because it takes its value from the shell.
   const alone = Object.entries(config.services).flatMap(([service, { environment = {} }]) =>
     Object.entries(environment).flatMap(([name, value]) =>
       value === null ? { name, path: ['services', service, 'environment', name], text: '' } : [],

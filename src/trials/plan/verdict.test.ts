@@ -86,7 +86,7 @@ describe('the verdict of a plan', () => {
     }
   });
 
-  it('DISC-110: plan notes that open connections outlast the start of an outage if the old task stops slowly', async () => {
+  it('DISC-110: plan notes that open connections survive into an outage if the old task stops slowly', async () => {
     const slow = { image: 'alpine', command: ['sleep', '9d'], stop_grace_period: '30s' };
     const textOf = async (before: object) =>
       planText(await plan(web({ ...before, environment: { A: '1' } }), await swarmAfter(web(before))));
@@ -109,7 +109,7 @@ describe('the verdict of a plan', () => {
     expect(long).toContain(found.doubts.at(-1));
   });
 
-  it('plan predicts that a job runs again, and that manually set limits cause a task replacement', async () => {
+  it('plan predicts that a job runs again, and that tasks are replaced if their limits were set by hand', async () => {
     const job = web({ command: 'true', deploy: { mode: 'replicated-job' } });
     const again = await plan(job, await swarmAfter(job));
     const failed = web({ command: 'false', deploy: { mode: 'replicated-job' } });
@@ -167,7 +167,7 @@ describe('the verdict of a plan', () => {
     expect([hasChanges(silent), silent.doubts]).toEqual([false, [expect.stringMatching(/acme\/web:1.*no route/)]]);
   });
 
-  it('plan fails a host port that a container on the manager uses, and lists it as unchecked if unknown', async () => {
+  it('plan fails if a container on the manager holds a host port, and lists unknown ports as unchecked', async () => {
     const cluster = await swarmAfter(web());
     const manager = { ...cluster.manager!, ports: [{ container: 'held', port: 80, protocol: 'tcp' }] };
     expect(isSound(await plan(web(hostPort), { ...cluster, manager }))).toBe(false);

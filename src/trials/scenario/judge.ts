@@ -176,7 +176,7 @@ async function judgeRequest(trial: JudgeTarget, { from, url, status, fails, idle
       ...(asker ? { from: asker.ID } : {}),
       ...(idle && { kept: { idle: idle / 1_000 } }),
     });
-    // A database answers without an HTTP status.
+    // Ignore the status of an answer that isn't HTTP, such as a database's.
     const got = answer.raw === undefined ? answer.status : undefined;
     const isAnswered = answer.outcome === 'answer';
     const where = from === undefined ? '' : `from ${from}, `;

@@ -6,7 +6,10 @@ import type { TrialCluster } from '../copy/trial-cluster';
 import { findService, needsTasks, steadyTasks } from './judge';
 import type { Expectation } from './scenario';
 
-/** True if a task that was running has crashed since. A task that can't be restarted only has to survive its start. */
+/**
+ * True if a task that was running has crashed since. With the restart condition `none`, only a crash soon after the
+ * start counts.
+ */
 function hasEndedEarly(service: Service, before: Task, task: Task | undefined): boolean {
   if (!task || repeatsOnPurpose(service, task, before)) return false;
   if (task.Status.State === 'complete') return restarts(task) && !isJob(service);

@@ -59,7 +59,10 @@ export interface RunOptions {
 const defaultStepTimeout = 10 * 60_000;
 /** The polling interval in milliseconds for DNS answers and HTTP responses, which change without an event. */
 const pollInterval = 250;
-/** The milliseconds for which tasks are watched after a test's last expectation, when no later step can be delayed. */
+/**
+ * The longest time, in milliseconds, for which a test's last step watches its tasks stay up. It is long because no
+ * later step is delayed.
+ */
 const lastingAtEnd = 30_000;
 
 /** Runs one test on a new cluster, deterministically. A failing test doesn't throw. */

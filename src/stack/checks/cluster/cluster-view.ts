@@ -26,7 +26,7 @@ export interface ClusterView {
   /** The volumes of the queried manager. */
   readonly volumes?: readonly VolumeSummary[];
   readonly manager?: ManagerView;
-  /** The ranges from which new overlay networks get subnets of this size. */
+  /** The address ranges from which new overlay networks get their subnets, and the size of each subnet. */
   readonly addressPool?: { readonly ranges: readonly string[]; readonly size: number };
   /** Fingerprints of the configs' contents by config name, for snapshots that omit the contents. */
   readonly fingerprints?: Readonly<Record<string, string>>;

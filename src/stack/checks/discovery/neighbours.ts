@@ -35,7 +35,7 @@ export class Neighbours {
 
   /** Returns true if a service outside the stack may have this name. */
   mayResolve(view: StackView, networks: readonly string[], host: string): boolean {
-    // Without the cluster's services, any name may exist on a shared network.
+    // If the cluster's services are unknown, any name may exist on a shared network.
     if (!this.cluster?.services) return sharedNetworks(view, networks).length > 0;
     return this.isKnown(view, networks, host);
   }

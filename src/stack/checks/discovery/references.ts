@@ -56,7 +56,10 @@ export function referencesIn(text: ServiceText, names: KnownNames): Reference[] 
   return [...found.values()];
 }
 
-/** Every address except a bare word matches this pattern, so most texts need no further search. */
+/**
+ * Matches a sign of an address, such as a colon or `tasks.`. A text without one can hold only a bare host name, so most
+ * need no further search.
+ */
 const addressSigns = /[:='"]|tasks\./i;
 
 /** Finds addresses by their form: in URLs, before a port, and in settings. */

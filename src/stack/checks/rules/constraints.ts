@@ -50,7 +50,7 @@ export function checkPreferences(view: StackView, report: Report): void {
       if (spread === '' || prefixes.some((prefix) => lower.startsWith(prefix))) continue;
       const path = ['services', name, 'deploy', 'placement', 'preferences', index, 'spread'];
       const label = `node.labels.${spread.replace(/^(node\.)?(labels?\.)?/, '')}`;
-      // A built-in key such as `node.id` is harmless, because tasks are spread over nodes anyway.
+      // Spreading over a built-in key such as `node.id` is harmless, because tasks are spread over nodes anyway.
       const isHarmless = keys.includes(lower);
       const message = say(
         'Spreading over "{0}" has no effect. Use a node label, such as {1}.',

@@ -29,7 +29,7 @@ function filesOf({ config, folder }: Pick<LoadedStack, 'config' | 'folder'>): Re
   }
   for (const section of ['secrets', 'configs'] as const) {
     for (const [name, { file, external, driver }] of Object.entries(config[section])) {
-      // A secret or config without a `file` has the stack's folder as its path.
+      // Skip a secret or config without a `file`: the loader sets its path to the stack's folder.
       if (file && file !== folder && !external && !driver)
         found.push({ file, name: undefined, path: [section, name, 'file'] });
     }
@@ -107,7 +107,7 @@ function checkEnvFile(view: StackView, report: Report, path: Path, file: string,
   }
   const { environment = {} } = view.config.services[String(path[1])]!;
   const quoted = variables.filter(
-    // The service's own `environment` may override the quoted value.
+    // Skip a quoted value that the service's own `environment` overrides.
     ([key, value]) => /^(["']).*\1$/.test(value ?? '') && value!.length > 1 && (environment[key] ?? value) === value,
   );
   if (quoted.length === 0) return;

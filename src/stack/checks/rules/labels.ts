@@ -47,7 +47,7 @@ export function checkLabelPlaces(view: StackView, report: Report, neighbours: Ne
   for (const [name, { labels = {}, deploy }] of view.services) {
     const own = Object.keys(labels).find((key) => key.startsWith('com.df.') || key.startsWith('traefik.'));
     if (!own || Object.keys(deploy?.labels ?? {}).some((key) => key.startsWith(own.split('.')[0]!))) continue;
-    // A Traefik outside swarm mode may read container labels, even those of swarm tasks.
+    // Allow container labels if a Traefik outside swarm mode may read them, which works even for swarm tasks.
     if (!own.startsWith('com.df.') && (readsContainers || (!follows && !deploy))) continue;
     const severity = own.startsWith('com.df.') || follows ? 'warning' : 'information';
     const message = say(

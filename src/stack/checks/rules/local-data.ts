@@ -144,7 +144,7 @@ export const sharedFolder =
 
 function isLocal(view: StackView, placed: LocatedMount): boolean {
   const { type, source = '', target = '' } = placed.mount;
-  // A templated source gives each task its own volume.
+  // A source with a template doesn't count as local data, because it gives each task its own volume.
   if (source === '' || target === '' || source.includes('{{') || source.includes(unsetText)) return false;
   if (type === 'bind') return isRelativeBind(placed) || (!perNodePaths.test(source) && !sharedFolder.test(source));
   const volume = view.config.volumes[source];

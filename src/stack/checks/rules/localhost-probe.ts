@@ -25,7 +25,7 @@ const onlyIPv4 = /\b(?:bind|address|addr)[\s=:"']+(?:127\.|tcp4)|\bListen \d+\.|
  * Reports health checks in which Alpine's wget requests `localhost`: it connects to `::1` and tries no other address.
  */
 export function checkLocalhostProbes(view: StackView, report: Report, engine: Profile, contents: FileContents): void {
-  // On older engines, a container's loopback interface has no IPv6 address.
+  // Skip older engines, on which a container's loopback interface has no IPv6 address.
   if (!engine.checksNetworks) return;
   for (const [name, service] of view.services) {
     const { test = [], disable } = service.healthcheck ?? {};

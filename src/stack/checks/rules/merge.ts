@@ -43,7 +43,10 @@ export function checkMerge(merged: StackView, report: Report): void {
 const protocolOf = ({ protocol }: ComposePort): string => protocol || 'tcp';
 const portText = (port: ComposePort): string => `${port.published || port.target}/${protocolOf(port)}`;
 
-/** Reports dropped ports. The merge keeps one port per published number, and only one port without a number. */
+/**
+ * Reports the ports that merging the files drops. The merge keeps one port per published number, and only one port
+ * without a number.
+ */
 function checkPorts({ merged, own, later, warn }: Layer, name: string): void {
   const portsOf = ({ config }: StackView) => config.services[name]?.ports ?? [];
   const keyOf = (port: ComposePort) => `${Boolean(port.published)} ${portText(port)}`;
@@ -153,7 +156,7 @@ function checkDeclarations({ merged, own, earlier, warn }: Layer): void {
       if (!before || merged.config[section][key] !== object) continue;
       const entries = own.entryNames(path);
       const differs = (entry: string) => own.at([...path, entry]) !== before.at([...path, entry]);
-      // `overlay` and `local` are also the default drivers.
+      // Adding or dropping the driver `overlay` or `local` changes nothing, because these are the defaults.
       const isDefault = (view: StackView, entry: string) =>
         entry === 'driver' && /^(?:overlay|local)$/.test(String(view.at([...path, entry])));
       const isNew = (entry: string) =>

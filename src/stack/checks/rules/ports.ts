@@ -126,8 +126,8 @@ export function checkTargetPorts(view: StackView, report: Report): void {
   const known = view.services.filter(([, service]) => service.ports && usualPorts(service));
   for (const { service: name, path, target, protocol } of publishedPorts(view, known)) {
     const service = view.config.services[name]!;
-    // These keys may add settings that the file doesn't show. `ports` and `expose` are ignored, since they don't prove
-    // that the image listens.
+    // Skip a service with `build`, `entrypoint` or `env_file`, which may add settings that the file doesn't show.
+    // Ignore `ports` and `expose`, which don't prove that the image listens.
     const isPlain = ['build', 'entrypoint', 'env_file'].every((key) => !view.has(['services', name, key]));
     if (protocol !== 'tcp' || !isPlain || typeof target !== 'number') continue;
     const served = isServed({ ...service, ports: [], expose: [] }, target);

@@ -32,7 +32,7 @@ function checkEntryPoints(
   for (const { key, text, path, offset } of labels) {
     if (!entryPointLabel.test(key)) continue;
     for (const { 0: name, index } of text.matchAll(/[^\s,]+/g)) {
-      // The dashboard has its own entry point, `traefik`.
+      // The entry point `traefik` needs no flag, because it is built in for the dashboard.
       if (['traefik', ...known].includes(name.toLowerCase()) || name.includes(unsetText)) continue;
       const all = [...new Set(known)].join(', ');
       const message = say(

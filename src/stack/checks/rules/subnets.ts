@@ -52,7 +52,7 @@ export function checkSubnets(view: StackView, report: Report, cluster: ClusterVi
 function runningSubnets(view: StackView, cluster: ClusterView): Subnet[] {
   const own = new Set(Object.keys(view.config.networks));
   return cluster.networks!.flatMap((network) => {
-    // Skips the stack's own networks from an earlier deployment.
+    // Skip the stack's own networks from an earlier deployment.
     const isOwn = [...own].some((name) => view.networkName(name) === network.Name || network.Name.endsWith(`_${name}`));
     if (network.Scope !== 'swarm' || isOwn) return [];
     return (network.IPAM?.Config ?? []).flatMap(({ Subnet: text = '' }): Subnet[] => {

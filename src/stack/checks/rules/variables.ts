@@ -123,7 +123,8 @@ function checkDollars(view: StackView, report: Report, text: string, path: Path)
     report.add(view, path, 'warning', 'nested-default', message, { range: place(start, end + 1) });
   }
   if (text.search(passwordHash) >= 0) return;
-  // A dollar sign that starts no variable is an error, unless a variable follows it.
+  // Docker silently drops a stray dollar sign if a variable follows it. Otherwise the sign is an error, so it needs no
+  // warning.
   const last = uses.at(-1)?.start ?? -1;
   for (const { index } of text.matchAll(/(?<!\$)(?:\$\$)*(?<bare>\$)(?![$_a-z{])/gi)) {
     const at = text.indexOf('$', index + (/^\$*/.exec(text.slice(index))![0].length - 1));

@@ -100,8 +100,7 @@ export const discoveryCases = {
       fine: `${services('a: {image: x, networks: [n], environment: {DB: "Server=c.org;Database=b"}}', 'b: {image: x}')}networks: {n: {}}`,
     },
     {
-      // Another stack on the shared network may have a service with this name, but that is unlikely to be the intended
-      // target.
+      // Another stack on the shared network may also have a service `b`, but `a` most likely means its own stack's `b`.
       bad: `${services('a: {image: x, networks: [n], environment: {DB_HOST: b}}', 'b: {image: x}')}networks: {n: {external: true}}`,
       marks: 'b',
       fine: `${services('a: {image: x, networks: [n], environment: {DB_HOST: c}}', 'b: {image: x}')}networks: {n: {external: true}}`,
