@@ -29,8 +29,8 @@ export interface App {
   /** Fires just before the editor connects to a real cluster or leaves one. */
   readonly onWillSwitch: vscode.Event<void>;
   /**
-   * Opens the cluster and subscribes to it. Returns the same promise until Start Over. With `again`, retries a failed
-   * start.
+   * Opens the cluster and subscribes to it. Returns the same promise until the user runs *Start Over*. With `again`,
+   * retries a failed start.
    */
   start(again?: boolean): Promise<void>;
   /** Replaces the simulation with a new one, built from the current settings. */

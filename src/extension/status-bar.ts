@@ -24,7 +24,7 @@ export function setStatusPart(key: string, part: StatusPart | undefined): void {
   redraw();
 }
 
-/** Returns the entries that the parts add to the status bar item's menu. */
+/** Returns a status bar menu entry for each temporary state, such as a running update. */
 export const statusActions = () =>
   [...parts.values()].map(({ icon, command: { title, command, arguments: given = [] } }) => ({
     label: `$(${icon}) ${title}`,

@@ -3,9 +3,9 @@ import { fromBase64, toBase64 } from '../simulation/runtime/base64';
 
 /** Encodes a swarm in a URL fragment: `#swarm=…`, with `&at=…` for an earlier moment. */
 
-/** The longest fragment that is generated, since other programs truncate longer links. */
+/** The length limit of a share link's URL fragment, because other programs truncate longer links. */
 const maxLinkLength = 30_000;
-/** The limit for a decompressed fragment, in bytes: a small input can expand hugely. */
+/** The size limit of a decompressed URL fragment, in bytes, because a small input can expand hugely. */
 const maxBytes = 4 * 2 ** 20;
 
 export interface LinkedSwarm {

@@ -63,7 +63,7 @@ export type FromWorker =
     }
   | { readonly kind: 'nodes'; readonly names: readonly string[] }
   | { readonly kind: 'output'; readonly node: string; readonly text: string }
-  /** The command behind a view's button. The page shows the terminal, then returns this message to the worker. */
+  /** The command that a view's button runs. The page shows the terminal, then sends this message back to the worker. */
   | { readonly kind: 'command'; readonly node: string; readonly text: string; readonly enter: boolean }
   /** A swarm to share: as a file, and as a URL fragment if it is small enough. */
   | { readonly kind: 'shared'; readonly link?: string; readonly file: string }

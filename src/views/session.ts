@@ -52,8 +52,8 @@ export interface ClientOptions {
 export type Opener = (options: OpenOptions) => Promise<OpenCluster>;
 
 /**
- * Holds the cluster that all views show: the simulation, opened on demand and reopened on a restart, or a connected
- * real swarm. The simulation keeps running behind a real swarm.
+ * Holds the cluster that all views show: a connected real swarm, or the simulation, which is opened on demand and
+ * reopened on a restart. The simulation keeps running while a real swarm is shown.
  */
 export class Session {
   readonly #opener: Opener;
@@ -66,7 +66,7 @@ export class Session {
   #moment: string | undefined;
   /** Aborts pending requests for the displayed past moment when the user goes to another time. */
   #momentAbort = new AbortController();
-  /** True to request only those object lists of a past moment that are available at once. */
+  /** True to request only a past moment's object lists, which are available before its full state has loaded. */
   listsOnly = false;
 
   constructor(opener: Opener) {
@@ -247,8 +247,8 @@ const isOfNoManager = (response: TransportResponse): boolean => swarmIn(response
 const isUnlocked = (response: TransportResponse): boolean => swarmIn(response)?.LocalNodeState !== 'locked';
 
 /**
- * The transport to the session's cluster. Without a fixed node, it skips powered-off nodes: any other node can answer
- * for the simulation, and any other manager for the swarm.
+ * The transport to the session's cluster. Unless it is bound to one node, it skips powered-off nodes: any other node
+ * can answer requests about the simulation itself, and any other manager those about the swarm.
  */
 class SessionTransport implements Transport {
   readonly #session: Session;
@@ -279,7 +279,7 @@ class SessionTransport implements Transport {
     if (path === '/info' && this.#current !== undefined && isOfNoManager(response)) {
       const cluster = await this.#session.open(this.#simulated);
       const other = (isUseless: typeof noManager) => this.#tryOtherNodes(cluster, this.#current, whole, isUseless);
-      // Without an active manager, prefer a locked manager's answer, which shows the reason.
+      // If no manager is active, prefer a locked manager's response, because it shows that the swarm is locked.
       return (await other(isOfNoManager)) ?? (isUnlocked(response) ? await other(isUnlocked) : undefined) ?? response;
     }
     if (path.startsWith('/lab/') && method !== 'GET' && path !== '/lab/dns' && path !== '/lab/http') {

@@ -17,7 +17,8 @@ export function createViewContext(session: Session, labChanged: (path: string) =
   const client = session.client();
   const model = new ClusterModel(client);
   session.onLabChange = (path) => {
-    // The simulation's terminals keep running while a real swarm is shown, and mustn't refresh its model.
+    // Don't refresh a real swarm's model for changes by the simulation's terminals, which keep running while that swarm
+    // is shown.
     if (model.state === 'running' && !model.simulated) return labChanged(path);
     if (/^\/lab\/(fork|rewind|reset|journal|branches)/.test(path)) void model.reload().catch(() => model.touchAll());
     else model.touchAll();

@@ -8,7 +8,10 @@ export interface DailyAlias {
   readonly about: string;
   /** The alias's command, in Bash syntax. */
   readonly text: string;
-  /** The alias's function body for each shell in which translating the argument syntax isn't enough. */
+  /**
+   * Hand-written function bodies, for shells in which the Bash command needs more changes than the syntax of its
+   * arguments.
+   */
   readonly bodies?: Readonly<Partial<Record<Shell, string>>>;
 }
 

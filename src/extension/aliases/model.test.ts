@@ -33,7 +33,7 @@ describe('TALK-23: the shell aliases from the talk', () => {
     expect(inBash(text, 'drit box sh')).toBe('docker exec -it box sh');
   });
 
-  it("the talk's original drmai alias passes a whole table to docker rmi, and ours has a warning comment", () => {
+  it('the original drmai alias passes a whole table to docker rmi, and our version has a warning comment', () => {
     expect(inBash(talkAliases[0]!.talk, 'drmai')).toBe('docker rmi REPOSITORY TAG nginx latest');
     expect(aliasText(['drmai'], 'bash')).toContain('# Keep the -q: docker images -a alone');
   });

@@ -3,14 +3,17 @@ import type { Shell } from '../../terminal/aliases/shells';
 import { aliasLine, functionLine } from '../../terminal/aliases/shells';
 import { dailyAliases } from './daily';
 
-/** The shell aliases from the talk (TALK-23) and other everyday aliases, as data and as text for four shells. */
+/**
+ * The shell aliases from the talk that `examples/talk` follows (TALK-23), and other everyday aliases, as data and as
+ * text for four shells.
+ */
 
 export type { Shell } from '../../terminal/aliases/shells';
 export { shells } from '../../terminal/aliases/shells';
 
 export interface TalkAlias {
   readonly name: string;
-  /** The alias's original definition from the talk, for a POSIX shell. */
+  /** The alias's original POSIX shell definition, from the talk that `examples/talk` follows. */
   readonly talk: string;
   readonly text: string;
 }
@@ -36,14 +39,16 @@ export const talkAliases: readonly TalkAlias[] = [
 export const suggestedAliases = (): Readonly<Record<string, string>> =>
   Object.fromEntries([...dailyAliases(), ...talkAliases].map(({ name, text }) => [name, text]));
 
-/** Returns a shell comment that explains the mistake in an alias from the talk, if it has one. */
+/** Returns a shell comment that warns against dropping `-q` if the alias's original definition lacks it, or else ''. */
 function commentOf({ talk }: TalkAlias): string {
   const mistake = mistakeIn(talk);
   if (!mistake) return '';
   return `# Keep the -q: ${mistake.list} alone prints a table, and ${mistake.command} gets words like REPOSITORY and latest.\n`;
 }
 
-/** Returns the lines for a shell's startup file. The user's aliases take precedence over the talk's. */
+/**
+ * Returns the alias definitions for a shell's startup file. The user's aliases take precedence over the built-in ones.
+ */
 export function aliasText(names: readonly string[], shell: Shell, own: Readonly<Record<string, string>> = {}): string {
   const mine = Object.entries(own).filter(([name]) => names.includes(name));
   const talks = talkAliases.filter(({ name }) => names.includes(name) && !Object.hasOwn(own, name));

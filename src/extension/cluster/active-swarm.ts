@@ -27,7 +27,7 @@ export class ActiveSwarm {
   readonly #options: ActiveSwarmOptions;
   readonly #names = new ConnectionNames();
   #started: Promise<void> | undefined;
-  /** Set while the last window's connection is being restored. The simulation isn't opened meanwhile. */
+  /** Set while a reloaded window reconnects to its real swarm. The simulation isn't opened meanwhile. */
   #resuming: Promise<void> | undefined;
   #real: string | undefined;
   #place: RealTarget | undefined;
@@ -147,7 +147,10 @@ export class ActiveSwarm {
     await this.#switchTo(cluster, { real: name });
   }
 
-  /** Activates the last window's real swarm, read only, even if it doesn't respond. `start` then subscribes to it. */
+  /**
+   * Reconnects, read only, to the real swarm from before the window was reloaded, even if that swarm doesn't respond.
+   * `start` then subscribes to it.
+   */
   resume(finding: Promise<RealTarget>): Promise<void> {
     const resumed = finding.then(async (place) => {
       const access = { readOnly: true };

@@ -181,7 +181,9 @@ async function change(client: EngineClient, random: Random): Promise<void> {
 }
 
 describe('after random changes to a swarm, the views match freshly built views within a second', () => {
-  /** The last number limits the model's requests over the whole history, to catch constant polling. */
+  /**
+   * The last number in each case is the limit on the model's requests during the test, which catches constant polling.
+   */
   const cases = [
     ['a simulation', 3, 110],
     ['a simulation', 5, 110],

@@ -108,7 +108,7 @@ describe("the editor's session with a cluster", () => {
     expect(opened).toEqual([false, true]);
   });
 
-  it('a session that followed another window reopens as the owner, and reports a changed journal', async () => {
+  it("a session that mirrored another window's swarm can reopen it as the owner, and notifies the views", async () => {
     const log: string[] = [];
     let changed: (anew: boolean) => void = () => {};
     const session = new Session(async () => {

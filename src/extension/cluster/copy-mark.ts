@@ -3,8 +3,8 @@ import type { App } from '../app';
 const key = 'swarmscope.copyOf';
 
 /**
- * Records which real swarm the simulation was copied from. The record holds only while the simulation has the copy's
- * first node.
+ * Records which real swarm the simulation was copied from. The record stores a node's ID, and is ignored once the
+ * simulation no longer has that node.
  */
 export const copiedFrom = {
   remember: (app: App, name: string, node: string) => app.context.workspaceState.update(key, { name, node }),

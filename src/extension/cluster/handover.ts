@@ -25,9 +25,9 @@ const files = (journal: string) => ({
 });
 
 /**
- * Locks a journal for this window, or returns undefined if the window that owns it is in use. An idle window hands the
- * journal over on request. With `force` any window does, and an unresponsive one loses the lock, so that its later
- * writes are ignored.
+ * Locks a journal for this window. An idle window that owns the journal hands it over; if the owner is in use, returns
+ * undefined. With `force`, even an owner in use hands it over, and an unresponsive owner loses the lock, so that its
+ * later writes are ignored.
  */
 export async function takeJournal(journal: string, force: boolean, lost: () => void): Promise<HeldLock | undefined> {
   const { lock: place, wanted, used } = files(journal);

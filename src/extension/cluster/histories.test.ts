@@ -50,7 +50,7 @@ it('undoing the last change restores the earlier state, and keeps the full journ
   expect(await new BranchFiles(file).read(kept!.id)).toEqual(whole);
 });
 
-it("undoes an unanswered request only if it is the journal's last change", async () => {
+it("after a crash, an unanswered request is undone only if it is the journal's last change", async () => {
   await visit((client) => client.configs.create(config('first')));
   await undoLastChange(file, ['POST /services/create']);
   expect((await visit()).names).toEqual(['first']);

@@ -24,7 +24,7 @@ export async function readNewLines(
   const isReplaced = ino !== before.inode || size < before.length;
   const from = isReplaced ? 0 : before.length;
   const text = size > from ? await textOf(file, from, size) : '';
-  // The text after the last newline is still being written.
+  // Drop the text after the last newline, because that line is still being written.
   const whole = text.slice(0, text.lastIndexOf('\n') + 1);
   const lines = whole.split('\n').slice(0, -1);
   const read = {

@@ -13,8 +13,8 @@ const CHOICES = 'swarmscope.loginChoices';
 const hasRegistry = (image: string): boolean => isImageReference(image) && !/^(sha256:)?[a-f\d]{64}$/.test(image);
 
 /**
- * The caller's options for sending registry logins. A program is never prompted: by default it sends the logins that
- * the user has allowed.
+ * The options for sending registry logins. If a program calls the command, no prompt appears, and by default only the
+ * logins that the user has already allowed are sent.
  */
 export interface Sender {
   readonly isProgram: boolean;

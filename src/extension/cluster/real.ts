@@ -29,8 +29,8 @@ export function withAccess(transport: Transport, access: Access): Transport {
 }
 
 /**
- * Limits `curl` and `wget` to GET and HEAD while the access is read only, because any address may lead to an engine of
- * the swarm.
+ * Limits `curl` and `wget` to GET and HEAD on a read-only connection, because any URL could be one of the swarm's
+ * engines.
  */
 export const networkWithAccess =
   (label: string, access: Access): RealNetwork =>
@@ -61,8 +61,8 @@ export async function openReal(
 }
 
 /**
- * Hides `/lab`. A connected cluster counts as a plain engine even if it is a simulation: the editor doesn't control its
- * time or machines, and can lose it like any other.
+ * Hides the simulation's `/lab` endpoints. A cluster that the editor connects to is treated as a plain engine even if
+ * it is simulated: the editor doesn't control its clock or machines, and the connection can break.
  */
 export function withoutLab(transport: Transport): Transport {
   const isLab = (path: string) => /^\/lab(\/|\?|$)/.test(path);

@@ -9,8 +9,8 @@ export function fileErrorText(error: Error): string {
 }
 
 /**
- * Returns a listener that reports a journal write error and offers remedies. It gets undefined once writing works
- * again.
+ * Returns a listener that reports a journal write error and offers remedies. The listener is called with undefined once
+ * writing works again.
  */
 export function saveErrorHandler(log: vscode.LogOutputChannel, simulation: () => HostedSimulation | undefined) {
   let current: Error | undefined;

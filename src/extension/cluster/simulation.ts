@@ -261,7 +261,10 @@ interface JournalClaim {
   readonly release?: HeldLock;
 }
 
-/** Locks the journal for this window. Only one window may write it; if another does, a new cluster stays in memory. */
+/**
+ * Locks the journal for this window. Only one window may write it, so if another holds the lock, a new cluster exists
+ * only in memory.
+ */
 async function claim(
   { context, log }: OpenerHost,
   fresh: boolean,

@@ -192,7 +192,7 @@ async function loadLibrary(extension: vscode.Uri): Promise<void> {
 
 const unpacked = (bytes: Uint8Array): string => new TextDecoder().decode(gunzipSync(bytes));
 
-/** Loads the frozen simulation that opens files of early releases. */
+/** Loads the old, frozen version of the simulation that is needed to open files of early releases. */
 async function loadFormer(extension: vscode.Uri): Promise<FrozenModule> {
   const bytes = await vscode.workspace.fs.readFile(vscode.Uri.joinPath(extension, 'dist', 'format-1.cjs.gz'));
   return new Function('module', 'exports', 'require', unpacked(bytes)) as FrozenModule;

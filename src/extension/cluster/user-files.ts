@@ -15,8 +15,8 @@ export const machineOfFiles = 'swarm-1';
 const slice = 8_000;
 
 /**
- * Copies the user's files in these folders to `machine` when a container or service mounts them. A restarted swarm has
- * no copies yet. `writeBackOf` returns a swarm's writer to the real files.
+ * Copies the user's files in `folders` to the simulated `machine` when a container or service mounts them. A restarted
+ * swarm gets fresh copies. `writeBackOf` returns the object that writes a swarm's changes back to the real files.
  */
 export function userFilesFor(
   { session }: App,
@@ -39,7 +39,8 @@ export function userFilesFor(
     session.client(machine, { present: true, simulated: true }).transport.request({ method, path, body });
   const current = async (): Promise<UserFiles> => {
     const swarm = await session.simulation();
-    // In a browser the shell's files vanish with the window, and their copies on the machine must outlive them.
+    // Don't set `isShared` in a browser: the shell's files vanish with the window, and the machine's copies must
+    // survive that.
     const files =
       copied.get(swarm) ??
       userFiles(folders, ask, { machine, rest, isShared: hasMachine, writeBack: writeBackOf?.(swarm) });

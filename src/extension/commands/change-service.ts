@@ -63,7 +63,10 @@ export async function scaleService(
     });
     return count;
   };
-  /** The undo offer replaces the progress when scaling ends, so that one notification shows at a time. */
+  /**
+   * Builds the Undo offer. It replaces the progress notification when scaling ends, so that only one notification is
+   * visible.
+   */
   const undoOf = (count: number): Undo => ({
     text: `${object.name} scaled to ${count}`,
     async run() {

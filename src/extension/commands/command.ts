@@ -71,7 +71,10 @@ export class CommandInput {
     return { question, button, isProgram: this.form !== undefined };
   }
 
-  /** Builds the confirmation prompt for a removal, which is shown for the simulation too. */
+  /**
+   * Builds the confirmation prompt for a removal. Unlike other changes, a removal needs confirmation in the simulation
+   * too.
+   */
   askingToRemove(question: string, warning: string): Confirmation {
     return { ...this.asking(question, t('Remove')), warning };
   }

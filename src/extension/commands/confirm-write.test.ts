@@ -211,7 +211,7 @@ it('a command called by a program writes to a real swarm without a forecast', as
   expect(await eventsOf(() => editor.handlers.get('createNetwork')!({ name: 'own' }), false)).toEqual(['write']);
 });
 
-it("a finding's button opens the node label form with the suggested label added", async () => {
+it("a diagnosis's fix button opens the node label form with the suggested label added", async () => {
   const fill = vi.fn((labels: string[]) => labels);
   Object.assign(editor, { name: 'swarm-2', fill });
   await eventsOf(() => editor.handlers.get('applyRemedy')!({ remedy: 'editNodeLabels', entries: ['zone=a'] }), false);

@@ -74,7 +74,7 @@ async function nodeOf(name: string): Promise<string> {
 }
 const idOf = async ({ services }: EngineClient, name: string) => (await services.inspect(name)).ID;
 
-it("the forecast warns that promoting a worker-only database's node leaves its data behind", async () => {
+it('the forecast warns that promoting the node of a database limited to workers leaves its data behind', async () => {
   await open([service('db', 1, volume, 'node.role == worker')]);
   const home = await nodeOf('db');
   const other = await dialog(node(home === 'swarm-2' ? 'swarm-3' : 'swarm-2', { Role: 'manager' }));
@@ -120,7 +120,7 @@ it('the forecast describes scaling to 0, scaling down and a new password, and hi
   expect(text).not.toContain('hunter');
 });
 
-it("a restart's forecast warns of a lost volume unless pinned, and of an outage unless start-first", async () => {
+it("a restart's forecast warns of lost data for an unpinned volume, and of downtime without start-first", async () => {
   const first = { ...service('first', 1), UpdateConfig: { Parallelism: 1, Order: 'start-first' } } as const;
   await open([service('free', 1, volume), service('pinned', 1, volume, 'node.hostname == swarm-2'), first]);
   expect(await dialog(update('free', forced))).toMatch(
@@ -130,7 +130,7 @@ it("a restart's forecast warns of a lost volume unless pinned, and of an outage 
   expect(await dialog(update('first', forced))).toContain('No service goes down.');
 });
 
-it('the forecast runs an update with long delays to its end, and reports one that finds no node', async () => {
+it('the forecast runs an update with long delays to its end, and reports an update that no node can run', async () => {
   await open([{ ...service('web', 2), UpdateConfig: { Parallelism: 1, Delay: 90e9, Monitor: 300e9 } }]);
   expect(await dialog(update('web', forced))).toContain('No service goes down.\nweb gets new tasks');
   const nowhere = update('web', (spec) => ({
@@ -140,7 +140,7 @@ it('the forecast runs an update with long delays to its end, and reports one tha
   expect(await dialog(nowhere)).toMatch(/no node meets.*web: running tasks 2 → 1/s);
 });
 
-it("the forecast shows an outage if a service's only node is drained, unlabelled or removed, not paused", async () => {
+it("the forecast shows downtime for draining, unlabelling or removing a service's only node, not for pausing", async () => {
   await open([
     service('web', 3),
     service('db', 1, volume, 'node.labels.disk == ssd'),
@@ -165,7 +165,7 @@ it('the forecast warns that a stopped service leaves its data behind only if it 
   expect(await dialog(node('swarm-2', { Availability: 'active' }))).toMatch(/0 → 1.*No data stays behind/s);
 });
 
-it("a demotion's forecast counts the remaining managers, and shows that the last one is refused", async () => {
+it('the forecast for demoting a manager counts the remaining ones, and shows a refusal for the last one', async () => {
   await open([service('web', 1)], { nodes: 4, managers: 4 });
   expect(await dialog(node('swarm-2', { Role: 'worker' }))).toMatch(
     /managers: 4 → 3\nThe swarm keeps its quorum[^\n]*\n\n/,
@@ -200,7 +200,7 @@ it("a forecast's requests can use objects that earlier ones create, and can remo
   expect(text).not.toContain('refused');
 });
 
-it('the forecast reports a broken connection if a server leaves its network or is removed, not restarted', async () => {
+it('the forecast reports a broken connection for a removed or detached server, but not for a restarted one', async () => {
   await open([]);
   const { Id } = await swarm.client.networks.create({ Name: 'back', Driver: 'overlay' });
   const on =
@@ -239,7 +239,7 @@ it("a deployment's forecast shows the outage, lost data and broken connection of
   expect(await text(false)).toMatch(/No setting changes.*No service goes down\.\n\nNo data stays behind/s);
 });
 
-it('the forecast says "Not checked" if a program fails only in the copy, and reports real failures', async () => {
+it('the forecast says "Not checked" if a program fails only in the simulated copy, but reports real failures', async () => {
   await open([service('web', 1), service('bad', 1, { Image: 'acme/broken' })]);
   const text = await dialog(update('web', contain({ Image: 'postgres' })));
   expect(text).toContain('Not checked:\nwhether web keeps running');

@@ -64,7 +64,10 @@ export async function editNodeLabels(app: App, input: CommandInput): Promise<Don
   const object = await target(app, 'node', input);
   if (!object) return undefined;
   const before = pairsOf((await client.nodes.inspect(object.id)).Spec.Labels);
-  /** Keeps the labels that other clients changed in the meantime. */
+  /**
+   * Returns a write that applies only the user's label edits, and keeps the labels that other clients changed in the
+   * meantime.
+   */
   const change =
     (from: readonly string[], to: readonly string[]): Write<Done> =>
     async (engine) => {

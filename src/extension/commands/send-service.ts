@@ -61,8 +61,8 @@ export async function sendService(
 }
 
 /**
- * Returns the service version to send with an update. Every rollout step raises the version, so this is the current
- * one, unless another client changed the spec: then it is the old one, which the engine refuses.
+ * Returns the service version to send with an update. This is normally the current version, because every rollout step
+ * raises it. If another client has changed the spec, returns the old version, so that the engine refuses the update.
  */
 async function versionOf(client: EngineClient, before: Service): Promise<number> {
   const now = await client.services.inspect(before.ID);

@@ -226,7 +226,9 @@ export function createQuestions(app: App) {
       : t('The swarm has no network yet, so other services won’t find this one by its name.');
   };
   let accepted: (Choice & { readonly text: string }) | undefined;
-  /** The options that the user had typed when they opened the settings menu, as a spec in JSON. */
+  /**
+   * The flags that the user had typed before opening the settings menu, as a JSON service spec without name and image.
+   */
   let flags: string | undefined;
   let missing: readonly string[] = [];
   /** Returns the networks that the user typed and that must be created before the service. */

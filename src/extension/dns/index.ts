@@ -5,7 +5,10 @@ import { readQuestion } from '../../views/dns/protocol';
 import type { App } from '../app';
 import { DnsPanel } from './panel';
 
-/** Reads a tree item's argument, which has its task's container or its service's name, or a connection's question. */
+/**
+ * Parses the argument of the DNS command: a tree row with a container ID or a service name, or the query for a
+ * connection between services.
+ */
 function readTarget(value: unknown): OpenTarget {
   const { containerID, serviceName, connection } = isRecord(value) ? value : {};
   const { from, name, port } = isRecord(connection) ? connection : {};

@@ -54,7 +54,7 @@ export class DnsPanel implements vscode.WebviewViewProvider, vscode.Disposable {
         vscode.commands.executeCommand(`swarmscope.${command}`, { webview: DnsPanel.viewType, row }),
     });
     this.#disposables = [
-      // During an outage, don't notify the host, so that a DNS watch sends no further requests.
+      // During an outage, don't report changes to `DnsHost`, so that a watched name causes no further requests.
       { dispose: app.model.onDidChange(() => app.model.connection.outage || this.host.changed()) },
       app.onDidChangeLab((path) => this.host.changed(path)),
       app.onWillSwitch(() => {

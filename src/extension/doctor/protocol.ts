@@ -29,7 +29,7 @@ export interface PageTable {
 export interface Page {
   readonly title: string;
   readonly buttons: readonly Button[];
-  /** The current step, or the error that ended it. */
+  /** The current step of the diagnosis, or the error that ended the diagnosis. */
   readonly status: string;
   readonly hasFailed: boolean;
   /** The reason why the report is outdated; empty while it is current. */

@@ -88,7 +88,8 @@ export class DoctorTab implements Tab {
       this.#hasSeenOutage = this.app.model.connection.outage !== undefined;
       const { client, real } = this.app;
       const swarm = await readForReport(client, { signal });
-      // A simulation's full state includes its faults and files, but is slow to load for a large swarm.
+      // Load the full state, with faults and files, only for a small simulation, because it is slow to load for a large
+      // one.
       const isSmall = real === undefined && swarm.tasks !== undefined && swarm.tasks.length <= maxExactTasks;
       const state = isSmall ? await client.lab.state() : undefined;
       return { swarm, diagnosis: await trials.run('fullReport', { swarm, state, host: timers, signal }) };
@@ -153,7 +154,10 @@ export class DoctorTab implements Tab {
     return agrees && !signal.aborted ? this.app.withOwnConnection((own) => probe(own, plan, options)) : undefined;
   }
 
-  /** True if a network probe is allowed. A simulation is probed in a copy, so it may be read only. */
+  /**
+   * True if a network probe is allowed. A real swarm must be writable. A simulation needn't be, because the probe runs
+   * on a copy.
+   */
   get #mayProbe(): boolean {
     return this.app.real === undefined || !this.app.readOnly;
   }

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 
-/** Under `npm start`, shows the Swarmscope views, and the folder's README unless editors are open. */
+/** If `npm start` launched the editor, shows the Swarmscope views. Also opens the folder's README if no tab is open. */
 export async function openFirstLook(): Promise<void> {
   if (!process.env.SWARMSCOPE_FIRST_LOOK) return;
   await vscode.commands.executeCommand('workbench.view.extension.swarmscope');

@@ -14,8 +14,8 @@ import { nextSteps, offerSteps } from './next-steps';
 import { registerStepLenses } from './step-lenses';
 
 /**
- * The clock's speed while an example starts. It applies from `after` to `until`, in wall-clock milliseconds. Most tasks
- * have started before that.
+ * The faster clock speed for an example that is slow to start. It applies from `after` to `until` wall-clock
+ * milliseconds after the start. Most tasks are running before `after`.
  */
 const speedUp = { speed: 5, after: 2_000, until: 8_000 };
 

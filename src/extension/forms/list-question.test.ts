@@ -31,7 +31,7 @@ it('a list question adds a typed entry or replaces the one with its name, and re
   ).toEqual(['disk=ssd', 'zone=a b']);
 });
 
-it("a finding's Edit Node Labels button takes its labels and node from the suggested command", () => {
+it("a diagnosis's Edit Node Labels button takes its labels and node from the suggested command", () => {
   expect(remediesOf({ command: "docker node update --label-add 'zone=a b' NODE" })).toEqual([
     { command: 'editNodeLabels', label: 'Edit Node Labels…', entries: ['zone=a b'] },
   ]);

@@ -11,8 +11,8 @@ import type { TypedService } from './typed-service';
 export type Choice = TypedService & { readonly wantsMore?: boolean };
 
 /**
- * Returns the rows of *Create Service* for the typed text, with rows that apply known fixes. *More…* is always second:
- * the editor reports a click by index, and the list may have been refilled by then.
+ * Returns the rows of *Create Service* for the typed text, including suggested fixes. *More…* is always the second row,
+ * because the editor reports a click by index and the rows may change before the click arrives.
  */
 export function choiceItems(choices: readonly TypedService[], networkHint: (spec: ServiceSpec) => string): PickItem[] {
   const [first, ...others] = choices.flatMap(withFixes).map(({ hint, ...choice }) => ({

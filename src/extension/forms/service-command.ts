@@ -234,8 +234,8 @@ export function updateCommand(before: ServiceSpec, after: ServiceSpec, networkNa
     return [[name, defaults.find(([names]) => names.test(name))?.[1] ?? '']];
   });
   if (before.TaskTemplate.ForceUpdate !== after.TaskTemplate.ForceUpdate) flags.push(['force', true]);
-  // The `docker` command doesn't add a port that the service had, even if the same command removes it, so that takes a
-  // second command.
+  // Re-adding a port needs a second command: `docker` ignores `--publish-add` for an existing port, even if the same
+  // command removes it.
   const again = flags.filter(([name, port]) => name === 'publish-add' && [old.publish].flat().includes(port));
   const steps = again.length > 0 ? [flags.filter((flag) => !again.includes(flag)), again] : [flags];
   return chainCommands(steps.map((some) => dockerCommand('service update', some, before.Name)));

@@ -20,8 +20,8 @@ export interface TypedService {
 const command = /^\s*(?:[$#>]\s+)?(?:sudo\s+)?(?:docker\s+)?service\s+create(?:\s|$)/;
 
 /**
- * Parses `web nginx --replicas 5`, which joins `network` unless it names another, or a pasted `docker service create`,
- * which is taken literally. Rejects if the text describes no service.
+ * Parses the short form `web nginx --replicas 5`, or a pasted `docker service create` command. Only the short form uses
+ * `network` as its default network. Rejects if the text describes no service.
  */
 export async function typedServices(
   text: string,
@@ -75,7 +75,8 @@ function withoutShell(text: string): string {
   const refuse = (part: string): never => {
     throw new Error(t('A form can’t evaluate {0}. Write the value, or run the command in the Swarm terminal.', part));
   };
-  // In double quotes, a shell keeps a backslash before most characters.
+  // Inside double quotes, a shell keeps a backslash before most characters, so double that backslash. Refuse
+  // expansions.
   const inQuotes = (part: string) =>
     /^\\[$`"\\]/.test(part) ? part : part.startsWith('\\') ? `\\${part}` : refuse(part);
   return text.replace(

@@ -48,7 +48,8 @@ export class ActiveLesson implements vscode.Disposable {
     const { branch } = await app.client.lab.loadJournal(lessonJournal(lesson, Date.now() * 1_000), { keep: true });
     await app.model.reload();
     if (app.model.clock?.paused) await vscode.commands.executeCommand('swarmscope.resumeTime');
-    // After several lessons in a row, the user returns to their own swarm, not to the previous lesson's.
+    // Keep the branch saved by an earlier lesson, so that after several lessons in a row the user returns to their own
+    // swarm.
     await this.#save({ uri: uri.toString(), done: 0, branch: before ?? branch });
     this.#follow(lesson, 0);
   }

@@ -49,7 +49,8 @@ export function registerLessons(app: App): void {
       opens: false,
       async run(_, input) {
         const started = start(app, activeLesson, input);
-        // A link or button passes an argument, as a program does, but show the error because a user clicked it.
+        // Show the error to a user who clicked a link or button, although their argument makes the call look like a
+        // program's.
         return input.text('lesson') === undefined
           ? started.catch((error: unknown) => showError(app.log, error))
           : started;
@@ -125,7 +126,10 @@ async function offerNext(app: App, title: string, branch: string | undefined): P
 const cellOf = ({ form }: CommandInput): vscode.NotebookCell | undefined =>
   form && 'notebook' in form && 'document' in form ? (form as unknown as vscode.NotebookCell) : undefined;
 
-/** Runs a step's cells. If their text differs from the step's commands, it writes those into the cell first. */
+/**
+ * Runs the cells of a lesson step. If their text differs from the step's commands, first writes the commands into the
+ * clicked cell.
+ */
 async function doStep(activeLesson: ActiveLesson, input: CommandInput): Promise<void> {
   const cell = cellOf(input);
   const at = cell && stepOf(cell);

@@ -14,8 +14,8 @@ export interface Command {
    */
   readonly palette?: string | false;
   /**
-   * The state that the command changes. `swarm` disables it while the swarm is read only, as in a second window or a
-   * file. `time` disables it for another window's swarm, except in that swarm's past.
+   * The state that the command changes. With `swarm`, the command is disabled while the swarm is read only, as in a
+   * second window or a file. With `time`, it is disabled while the editor shows the present of another window's swarm.
    */
   readonly changes?: 'swarm' | 'time';
   /** The shortcut's key after Ctrl+K (Cmd+K on a Mac). VS Code leaves few of these free. */

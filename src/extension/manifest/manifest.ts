@@ -97,8 +97,9 @@ export function manifest() {
       { language: lessonLanguage, scopeName: 'source.shell.lesson', path: './syntaxes/lesson.json' },
       { scopeName: 'swarmscope.templates.injection', path: './syntaxes/templates.json', injectTo: ['source.yaml'] },
     ],
-    // The snippets serve Insert Snippet and key bindings. They have no `prefix`, which keeps them out of completion.
-    // The editor filters its list only by path, so `exclude` names the usual Kubernetes paths.
+    // These snippets are for Insert Snippet and key bindings. They have no `prefix`, which keeps them out of
+    // completion. The editor can filter snippets only by path, so `exclude` in `stack.json` lists the usual Kubernetes
+    // paths.
     snippets: [
       { language: 'yaml', path: './media/snippets/stack.json' },
       { language: 'dockercompose', path: './media/snippets/stack.json' },

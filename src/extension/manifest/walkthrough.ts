@@ -12,7 +12,7 @@ interface Step {
     readonly with?: string;
   };
   readonly alt: Text;
-  /** The events of which any one completes the step. */
+  /** The completion events. Any one of them marks the walkthrough step as done. */
   readonly done: readonly `${'onCommand' | 'onContext'}:${string}`[];
   readonly when?: string;
 }

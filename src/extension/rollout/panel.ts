@@ -45,7 +45,7 @@ export class RolloutPanel implements vscode.Disposable {
   #view: View = 'plan';
   #ready = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
-  /** The start times of the updates that the page offers. `#earlier` is set while it shows an older one. */
+  /** The start times of the updates that the page lists. `#earlier` is set while the page shows an older update. */
   #starts: readonly string[] = [];
   #earlier: string | undefined;
   #readOnly = false;
@@ -216,8 +216,8 @@ export class RolloutPanel implements vscode.Disposable {
   }
 
   /**
-   * Tries a change on a simulated copy of the swarm. A later request for the same side of the comparison cancels this
-   * one.
+   * Tries a change on a simulated copy of the swarm. The page can compare two configurations, and a later request for
+   * the same one cancels this trial.
    */
   async #runTrial({ side, asked, knobs, fails }: Extract<FromPage, { readonly knobs: Knobs }>): Promise<void> {
     const service = this.#currentService;

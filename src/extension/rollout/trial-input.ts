@@ -5,8 +5,8 @@ import type { App } from '../app';
 import { profileOf } from '../cluster/profile';
 
 /**
- * The update preview omits the other services if they have more tasks than this, because it must respond while the user
- * edits a setting.
+ * The update preview ignores the swarm's other services if they have more tasks than this, so that it stays fast while
+ * the user edits a setting.
  */
 const maxOtherTasks = 500;
 

@@ -121,7 +121,8 @@ it('a completion in a script replaces the partly typed word', async () => {
 it('scripts get no completions or hovers for other programs, or for an unknown docker option', async () => {
   expect(await offered('ls -|')).toEqual([]);
   expect(await offered('echo do|')).toEqual([]);
-  // Options of subcommands are listed only as hints, and `docker` itself has none with this prefix.
+  // Nothing is completed: `docker` itself has no option with this prefix, and its subcommands' options appear only as
+  // hints.
   expect(await offered('docker --att|')).toEqual([]);
   expect(await hover('grep --col|or x')).toBeUndefined();
 });

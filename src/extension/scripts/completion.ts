@@ -12,7 +12,7 @@ const dockerPrograms = /^docker(-compose|-machine)?$/;
 /** The number of lines to search backwards for the start of a shell command. */
 const maxCommandLines = 100;
 
-/** Returns the text before a position that may contain its command. */
+/** Returns the lines before a position, far enough back to include the start of a multi-line shell command. */
 function textBefore(document: vscode.TextDocument, position: vscode.Position): string {
   const start = new vscode.Position(Math.max(0, position.line - maxCommandLines), 0);
   return document.getText(new vscode.Range(start, position));

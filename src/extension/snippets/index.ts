@@ -20,7 +20,7 @@ function inStackFile(document: vscode.TextDocument, position: vscode.Position, i
   return found.map(({ prefix, detail, body, range, declaration, isIndented }) => {
     const item = snippetItem(prefix, say(detail), body, rangeOf(document, range));
     item.keepWhitespace = isIndented;
-    // This snippet is offered only in a file without services, where it ranks above the format's keys.
+    // Rank the `swarm-stack` snippet above the Compose keys. It is offered only in a file without services.
     if (prefix === 'swarm-stack') Object.assign(item, { sortText: '!', preselect: true });
     if (declaration)
       item.additionalTextEdits = [vscode.TextEdit.insert(document.positionAt(declaration.offset), declaration.text)];
@@ -28,7 +28,10 @@ function inStackFile(document: vscode.TextDocument, position: vscode.Position, i
   });
 }
 
-/** Offers the shell snippets at the start of a command, if the script uses `docker` or the user types their prefix. */
+/**
+ * Offers the shell snippets at the start of a command, if the script uses `docker` or the typed word starts with
+ * "dock".
+ */
 function inScript(document: vscode.TextDocument, position: vscode.Position) {
   const before = document.lineAt(position).text.slice(0, position.character);
   const typed = /(?:^|[;&|(]|\b(?:sudo|then|else|do) )\s*([a-z][\w-]*|)$/.exec(before.slice(-200))?.[1];

@@ -25,7 +25,10 @@ export const currentSwarm = ({ real, realLabel = real }: App): SwarmIdentity =>
 
 export interface Variables {
   readonly source: VariableSource;
-  /** The merged variables. The variables file overrides typed values, and both override the editor's environment. */
+  /**
+   * The merged variables. The variables file overrides the values that the user typed, and both override the editor's
+   * environment.
+   */
   readonly env: Environment;
   /** The label of the variables' source, such as `Variables: prod.env`. */
   readonly title: string;

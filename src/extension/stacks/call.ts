@@ -17,8 +17,8 @@ export interface StackCall {
 }
 
 /**
- * Parses a stack command's argument. Links on pages pass fields like programs do, and set `asks` to mark a user's
- * click.
+ * Parses a stack command's argument. A link in a webview passes the same fields as a program, plus `asks` to mark the
+ * call as a user's click.
  */
 export function readCall(argument: unknown): StackCall {
   if (argument instanceof vscode.Uri) return { file: argument, isProgram: false };

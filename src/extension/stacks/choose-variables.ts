@@ -88,8 +88,9 @@ async function enterValues(
 export const isSecretName = (name: string): boolean => /pass|pwd?\b|secret|token|key/i.test(name);
 
 /**
- * Returns the variables for deploying to a real swarm, after prompting about unset ones. A variable with a default
- * counts only if `defaultedIn` finds that it replaces a running value. Returns undefined if the user cancels.
+ * Returns the variables for deploying to a real swarm, after prompting for unset ones. Prompts for a variable with a
+ * default only if `defaultedIn` finds that the default would replace a deployed value. Returns undefined if the user
+ * cancels.
  */
 export async function settleVariables(
   store: StackVariables,

@@ -262,7 +262,7 @@ it('an example is reported as ready as soon as its tasks run, without the verifi
   await vi.waitFor(() => expect(ready).toHaveBeenCalled(), 5_000);
 });
 
-it("an open form or example doesn't change the real swarm after the editor connects to it", async () => {
+it('a form or example step opened for the simulation sends nothing to a real swarm connected later', async () => {
   editor.files.set(
     '/here/shop.yml',
     'services: {web: {image: nginx, secrets: [late]}}\nsecrets: {late: {external: true}}',

@@ -16,8 +16,8 @@ import { stackNamePattern } from './run-form/protocol';
 const fileName = /(stack|compose|swarm)[^/\\]*\.ya?ml$/i;
 
 /**
- * Returns a command's stack file: its argument, the active editor's file, or the user's pick. If a page such as a plan
- * or the topology is in front, it takes the stack file beside that.
+ * Returns a command's stack file: its argument, the active editor's file, or the user's pick. If the active tab isn't a
+ * text editor, such as a plan or the topology, uses the only visible stack file.
  */
 export async function chooseFile(documents: StackDocuments, call: StackCall): Promise<vscode.Uri | undefined> {
   if (call.file) return call.file;

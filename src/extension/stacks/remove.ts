@@ -78,8 +78,8 @@ async function stackOfFile(documents: StackDocuments, call: StackCall): Promise<
 }
 
 /**
- * Offers to deploy the stack again if its file is known. Undo isn't possible, because a swarm never returns a secret's
- * content.
+ * Offers to deploy a removed stack again if its file is known. A real Undo isn't possible, because secrets can't be
+ * read back from a swarm.
  */
 async function offerAgain(documents: StackDocuments, stack: string): Promise<void> {
   const file = documents.names.fileOf(stack);

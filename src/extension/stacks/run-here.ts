@@ -18,9 +18,9 @@ import { removeWithRetry } from './restore';
 import { askInForm } from './run-form/panel';
 
 /**
- * *Run It Here*: deploys a stack file to the simulated swarm, and adds everything that the file expects. One form shows
- * the stack's name and the missing parts, with an example for each variable. For a running stack, it asks only about
- * new ones.
+ * *Run It Here*: deploys a stack file to the simulated swarm, and first supplies whatever the file needs but lacks. One
+ * form shows the stack's name and the missing items, with an example for each variable. For a running stack, the form
+ * shows only newly missing items.
  */
 export async function runHere(app: App, documents: StackDocuments, call: StackCall): Promise<DeployResult | undefined> {
   if (app.real !== undefined)
@@ -40,7 +40,8 @@ export async function runHere(app: App, documents: StackDocuments, call: StackCa
   let lacking = await missingPrerequisites(client, complete.loaded.config, stack);
   let values = Object.fromEntries(complete.gaps.variables.map(({ name, example }) => [name, example]));
   if (!call.isProgram) {
-    // The user may change values typed earlier, unless the variables file overrides them.
+    // Treat the values that the user typed earlier as unset, so that the form offers them again, unless the variables
+    // file overrides them.
     const untyped = Object.fromEntries(Object.entries(env).filter(([name, value]) => source.values[name] !== value));
     const { variables, files } = (again ? complete : await loadCompleted(file, untyped, true)).gaps;
     const form = {

@@ -102,7 +102,8 @@ async function privateFolder(): Promise<string> {
     ...(runtime ? [path.join(runtime, 'swarmscope')] : []),
     ...[os.tmpdir(), '/tmp'].map((folder) => path.join(folder, `swarmscope-${uid}`)),
   ];
-  // Reserve 40 bytes for the key's ten characters, the window's number and the node's name.
+  // Reserve 40 bytes of the socket's path for the workspace's ten-character key, the window's number and the node's
+  // name.
   const fits = candidates.filter((folder) => Buffer.byteLength(folder) + 40 <= longestSocketPath);
   let refusal = new Error('no folder has a path that is short enough for a socket');
   for (const folder of fits) {

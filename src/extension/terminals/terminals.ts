@@ -15,7 +15,7 @@ const ASKED = 'swarmscope.terminals.asked';
 interface State {
   /** The node that new terminals use; undefined unless the user chose one. */
   readonly node?: string;
-  /** The nodes whose sockets open terminals or a Docker context may be using. */
+  /** The nodes whose sockets may be in use by an open terminal or a Docker context. */
   readonly open: readonly string[];
 }
 

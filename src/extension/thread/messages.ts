@@ -39,7 +39,10 @@ export type FromTrials =
   | { readonly kind: 'done'; readonly id: number; readonly value: unknown }
   | { readonly kind: 'failed'; readonly id: number; readonly message: string };
 
-/** The depth to which arguments are searched for functions. They occur only in options, never in stacks or clusters. */
+/**
+ * The depth to which arguments are searched for functions. A shallow search suffices: only options contain functions,
+ * never stacks or clusters.
+ */
 const maxDepth = 3;
 
 /** Removes the values that can't be copied from the arguments. `found` holds them, in the order of the stubs. */

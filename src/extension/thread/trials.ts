@@ -5,8 +5,8 @@ import { extractStubs } from './messages';
 import type { Trials } from './trial-functions';
 
 /**
- * The time for which an idle thread waits for the next trial, in milliseconds. A user who edits one setting usually
- * edits another.
+ * The milliseconds for which an idle thread waits for the next trial. It stays alive because users often try several
+ * settings in a row.
  */
 const idleTimeout = 30_000;
 

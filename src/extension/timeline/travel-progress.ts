@@ -12,8 +12,8 @@ const progressDelay = 2_000;
 const pollInterval = 500;
 
 /**
- * Shows progress for slow time travel in a large cluster: loading the rest of a moment, which the user may cancel, and
- * switching to another history.
+ * Shows progress when time travel is slow in a large cluster: while a past state loads, which the user may cancel, and
+ * while the simulation switches to another history.
  */
 export function showTravelProgress({ travel, client }: Pick<App, 'travel' | 'client'>): vscode.Disposable {
   let isShowing = false;

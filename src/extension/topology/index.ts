@@ -5,7 +5,7 @@ import { registerAll } from '../commands/command';
 import { oneTab } from '../ui/one-tab';
 import { TopologyPanel } from './panel';
 
-/** The longest wait for a topology that opens beside a file, in wall-clock milliseconds. */
+/** The longest wait for the topology tab to load when it opens beside a file, in wall-clock milliseconds. */
 const showTimeout = 3_000;
 
 export function registerTopology(app: App): void {

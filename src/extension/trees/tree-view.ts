@@ -14,8 +14,8 @@ import { remedyButtons, remedyCommand } from '../commands/remedies';
 /** The shortest interval between two refreshes of a tree, in milliseconds. */
 const refreshInterval = 120;
 /**
- * The longest wait for VS Code to fetch the last refresh, in milliseconds. It handles refreshes in sequence, so later
- * changes are merged here meanwhile.
+ * The longest wait for VS Code to fetch the rows of the previous refresh, in milliseconds. VS Code handles refreshes
+ * one by one, so changes during the wait are merged into one refresh.
  */
 const fetchTimeout = 1_000;
 /** The number of attempts to select a row, and the milliseconds between them. VS Code batches changes for 200 ms. */

@@ -9,8 +9,8 @@ import { notify } from './notify';
 import { notifyWithUndo } from './undo';
 
 /**
- * The time to wait for an unhealthy service, in cluster milliseconds. It is shorter for a user, who can still see the
- * state in the service's row.
+ * The time to wait for an unhealthy service to recover, in milliseconds of the cluster's clock. It is shorter for a
+ * user than for a program, because the user can keep watching the service's row.
  */
 const sickTimeouts = { person: 10_000, program: 120_000 };
 

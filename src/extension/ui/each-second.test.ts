@@ -3,7 +3,7 @@ import { eachSecond } from './each-second';
 
 afterEach(() => void vi.useRealTimers());
 
-it('eachSecond calls back at once, then at most once a second, and never drops the last change', () => {
+it('the eachSecond throttle calls back at once, then at most once a second, and never drops the last change', () => {
   vi.useFakeTimers();
   const began = Date.now();
   const calls: number[] = [];

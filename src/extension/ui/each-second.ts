@@ -2,8 +2,8 @@
 const interval = 1_000;
 
 /**
- * Throttles `run` to once a second; the first call is immediate. VS Code requests code lenses and inlay hints only
- * after a pause in change events, so constant events would leave stale texts on screen.
+ * Throttles `run` to once a second; the first call is immediate. VS Code refreshes code lenses and inlay hints only
+ * after change events pause, so without throttling they would stay stale.
  */
 export function eachSecond(run: () => void): () => void {
   let ran = 0;

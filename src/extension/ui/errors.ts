@@ -7,7 +7,10 @@ import { notifySimulationEnded } from './simulation-ended';
 
 let isReal = (): boolean => false;
 
-/** Sets the check for a real swarm, on which advice for the simulation doesn't apply. Called once at activation. */
+/**
+ * Sets the function that says whether a real swarm is shown, so that errors there omit advice meant for the simulation.
+ * Called once at activation.
+ */
 export function setIsReal(real: () => boolean): void {
   isReal = real;
 }

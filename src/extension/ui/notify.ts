@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { plainText } from '../../views/model/markdown';
 
-/** The time after which the editor hides a notification, except an error with buttons, in milliseconds. */
+/** The milliseconds after which the editor hides a notification. Errors with buttons are never hidden. */
 const hideTime = 20_000;
 /** The shortest time for which a warning or an error stays visible, in milliseconds. */
 const minReadingTime = 4_000;

@@ -75,8 +75,8 @@ export interface MenuQuestion<S> extends Question<S> {
   /** Returns the questions that an item opens. An empty list finishes the menu. */
   readonly choose: (value: string, state: S) => readonly WizardQuestion<S>[];
   /**
-   * Returns the question that handles typed text which matches no menu item. The question's title labels the row for
-   * that text.
+   * Returns the question that handles typed text if no menu item matches it. The menu shows the question's title as an
+   * extra row.
    */
   readonly typed?: (state: S) => Pick<InputQuestion<S>, 'title' | 'check' | 'write'>;
 }

@@ -17,7 +17,8 @@ let port: MessagePort | undefined;
 let state: unknown;
 
 window.addEventListener('message', (event) => {
-  // Only the worker's messages, re-dispatched below without a source, reach the view.
+  // Block every message from another window. The view gets only the worker's messages, which are re-dispatched below
+  // without a source.
   if (event.source === null) return;
   event.stopImmediatePropagation();
   const [given] = event.ports;

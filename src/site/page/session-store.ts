@@ -2,7 +2,7 @@
 
 const key = 'swarmscope.swarm';
 
-/** Stores the journal with the current URL fragment, since another link means another swarm. */
+/** Stores the journal together with the current URL fragment, so that it isn't restored for a link to another swarm. */
 export function write(journal: string): void {
   try {
     sessionStorage.setItem(key, JSON.stringify({ link: location.hash, journal }));

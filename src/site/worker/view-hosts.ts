@@ -22,7 +22,7 @@ export interface ViewHostsOptions {
   readonly failed: (error: unknown) => void;
 }
 
-/** The hosts of the topology, the DNS panel and the timeline. */
+/** The back ends of the topology, the DNS panel and the timeline. */
 export class ViewHosts {
   readonly #options: ViewHostsOptions;
   readonly dns: DnsHost;
@@ -66,7 +66,7 @@ export class ViewHosts {
     }
   }
 
-  /** Creates the DNS host. Its fixes type their commands in a terminal. */
+  /** Creates the DNS panel's back end. Its fix buttons type their commands into a terminal. */
   #openDns(): DnsHost {
     const { shown, type } = this.#options;
     const memory = new Map<string, unknown>();

@@ -26,12 +26,13 @@ export interface FollowOptions<Shown> {
 }
 
 /**
- * Keeps a DNS answer current. Repeats the full query only when a plain lookup shows a change, because the query may
- * send a request or fill a client's cache.
+ * Keeps a DNS answer current. Polls with a plain lookup and repeats the full query only after a change, because the
+ * full query may send an HTTP request or fill a client's cache.
  */
 export function followAnswer(answer: Answer, caches: ClientCaches, how: FollowOptions<Answer>): Follower {
   const { question } = answer;
-  // A plain lookup ignores ports and caches, so only some fields of its first result can be compared with the answer.
+  // If the query has a port or a client cache, which a plain lookup ignores, compare only these fields of the first
+  // lookup with the answer.
   const parts = question.port === undefined && question.cache === 'none' ? undefined : ['targets', 'behind', 'address'];
   let seen: string | undefined;
   const serviceIn = ({ directory }: AskOptions) => directory.state.services.get(answer.service ?? '');
@@ -99,8 +100,8 @@ function goneText(container: string, { directory }: AskOptions): string {
 }
 
 /**
- * Calls `renew` whenever a `NameWatch` polls, so that changes delayed by gossip are seen too. `renew` returns the
- * reason if it fails.
+ * Calls `renew` whenever a `NameWatch` polls, so that changes delayed by gossip are seen too. If `renew` can't update
+ * the result, it returns the reason.
  */
 function follow<Shown>(
   question: Question,

@@ -25,7 +25,7 @@ const historyKey = 'swarmscope.dns.history';
 const askerKey = 'swarmscope.dns.asker';
 const historyLength = 50;
 
-/** The services that the editor or the site provides to the DNS panel. */
+/** The functions and state that the editor or the website provides to the DNS panel. */
 export interface DnsEnvironment {
   readonly visible: boolean;
   readonly readOnly: boolean;
@@ -35,7 +35,10 @@ export interface DnsEnvironment {
   readonly real?: RealSwarm;
   start(): Promise<void>;
   post(message: ToPage): void;
-  /** Passes a command to the user, to run in a terminal of `node`. */
+  /**
+   * Offers the user a command to run on `node`. The editor copies it to the clipboard, and the website types it into a
+   * terminal.
+   */
   copy(command: string, node?: string): Promise<void>;
   /** Connects a service to a network. Returns false if the user declines. */
   connect(service: RowObject, network: RowObject): Promise<boolean>;
@@ -242,7 +245,7 @@ export class DnsHost {
     return answer;
   }
 
-  /** Looks up a service's name, alias or tasks from a task that shares a network with it. */
+  /** Looks up a service's name, alias or `tasks.` name from a task that shares a network with the service. */
   async #askNear(name: string, options: AskOptions): Promise<void> {
     const { directory } = options;
     const wanted = name.replace(/^tasks\./, '');
@@ -262,7 +265,7 @@ export class DnsHost {
       });
   }
 
-  /** Runs a query from a container: for its service's name, or else for its own name. */
+  /** Makes a container look up its service's name, or its own name if it has no service. */
   async #askFrom(container: string, options: AskOptions): Promise<void> {
     // A tree row identifies a task by its container ID, but a query on a real swarm needs the task ID.
     const task = options.directory.state.tasks
@@ -285,7 +288,7 @@ export class DnsHost {
 
   async #fill({ from, name: host, port, path, type }: Question): Promise<void> {
     if (from !== '') await this.#remember(from);
-    // An address is always a reverse lookup, so it doesn't change the form's type.
+    // Leave the form's record type alone for an IP address, which always gets a reverse lookup.
     const name = formatQueryInput({ host, port, path });
     this.#pending.push({ kind: 'fill', from, name, type: isAddress(host) ? undefined : type });
   }
@@ -393,7 +396,10 @@ export class DnsHost {
     if (this.#environment.real && answer?.asker && !this.#everywhere) this.#startWatch(answer.question, answer.asker);
   }
 
-  /** Copies a `dig` command: for the container's open resolver, or else with `docker exec`. */
+  /**
+   * Copies a `dig` command. It queries the container's resolver directly if that is exposed on this computer, and
+   * otherwise uses `docker exec`.
+   */
   async #copyDig(question: Question): Promise<void> {
     const open = (await this.#openResolvers()).find(({ answering }) => answering?.id === question.from);
     if (open) return this.#environment.copy(digCommand(open.address, question));

@@ -92,7 +92,7 @@ export interface NodeAnswer {
   readonly asker: string;
   readonly answer: string;
   readonly learned: string;
-  /** True if most nodes got another answer. */
+  /** True if this row's answer differs from the most common one. */
   readonly differs: boolean;
   /** True if the answer has changed since the user asked. */
   readonly isChanged?: boolean;
@@ -146,7 +146,10 @@ export interface Answer {
   readonly question: Question;
   /** The name of the container that sent the query; empty if there was none. */
   readonly asker: string;
-  /** The ID of the service whose row started the query. Any task that shares a network with it may repeat the query. */
+  /**
+   * The ID of the service whose tree row the query was started from. Any task that shares a network with that service
+   * may repeat the query.
+   */
   readonly service?: string;
   /** The wall time of the answer, in milliseconds. Earlier releases didn't store it. */
   readonly answeredAt?: number;

@@ -25,7 +25,10 @@ import type { Answer, AnswerTable, Asker, NodeAnswer, Question } from './protoco
 
 type Lab = EngineClient['lab'];
 
-/** The source of the DNS panel's answers: a simulation, or a simulated copy of a real swarm, which has no `http`. */
+/**
+ * The source of the DNS panel's answers: a simulation, or a simulated copy of a real swarm. The copy has no `http`
+ * method.
+ */
 export type Resolver = Pick<Lab, 'containers' | 'dns' | 'lookUp'> &
   Partial<Pick<Lab, 'http'>> & {
     clock(): Promise<{ readonly now: string; readonly paused: boolean; readonly speed: number }>;
@@ -119,7 +122,7 @@ export async function askDns(
   };
 }
 
-/** Returns the answer for a service that shares no network with a running task. */
+/** Builds the answer that says that no running task shares a network with a service, so none can look it up. */
 export function answerWithoutAsker(question: Question, service: Service, directory: Directory): Answer {
   const sentence = t('No running task shares a network with {0}, so none can look it up.', service.Spec.Name);
   const cause = whyNoTask(service, directory);

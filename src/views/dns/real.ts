@@ -15,7 +15,10 @@ import { replyOf } from './queries';
 /** The DNS panel's access to a real swarm. */
 export interface RealSwarm {
   readonly name: string;
-  /** Answers queries from a fresh copy of the swarm, which is only read. A task that isn't running gets no answer. */
+  /**
+   * Predicts DNS answers on a fresh simulated copy, without writing to the real swarm. A query from a task that isn't
+   * running gets undefined.
+   */
   expect(questions: readonly DnsQuestion[], signal?: AbortSignal): Promise<(LabDnsResponse | undefined)[]>;
   /** Runs a query on the real swarm. Returns undefined if the user declines. */
   ask(question: DnsQuestion, signal?: AbortSignal): Promise<RealAnswer | undefined>;

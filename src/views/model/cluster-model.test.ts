@@ -68,7 +68,7 @@ describe('the cluster model', () => {
     expect(lists.every((request) => request.includes('id-web') && !request.includes('id-db'))).toBe(true);
   });
 
-  it('the cluster model ignores changes while it shows the past, and catches up in the present', async () => {
+  it('the cluster model ignores changes while it shows the past, and catches up on returning to the present', async () => {
     const { clock } = cluster;
     cluster.clock = { ...clock!, present: clock!.now };
     await model.refresh();

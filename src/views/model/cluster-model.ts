@@ -17,7 +17,7 @@ import { hasAny, StaleSet } from './stale-set';
 import { TaskListing } from './task-listing';
 import { WaitReasons } from './wait-reasons';
 
-/** Limits the polls for docker_gwbridge, which some engines never create, as on Windows. */
+/** The most polls for the network docker_gwbridge, which some engines, such as those on Windows, never create. */
 const maxBridgePolls = 10;
 
 export type ModelState = 'stopped' | 'starting' | 'running' | 'failed';
@@ -67,7 +67,7 @@ export class ClusterModel {
   /** True if the live cluster changed while the views showed the past. */
   #missed = false;
   #refreshing: Promise<void> | undefined;
-  /** Resolves `start`. Called once everything but a large cluster's tasks is loaded, or an outage is detected. */
+  /** Resolves `start`'s promise, on an outage or once the objects are loaded. A large cluster's tasks may follow. */
   #opened = (): void => {};
   #abort: AbortController | undefined;
   #streams: AbortController | undefined;
@@ -220,9 +220,7 @@ export class ClusterModel {
     });
   }
 
-  /**
-   * Discards all objects and lists them again, since in another history the same ID and version may be another object.
-   */
+  /** Discards and relists all objects, because another history may reuse an ID and version for a different object. */
   async reload(): Promise<void> {
     this.#clear();
     await this.refresh();
@@ -492,8 +490,8 @@ export class ClusterModel {
   }
 
   /**
-   * Tracks changed services. On a real swarm they are polled until stable, because task counts and tasks are listed at
-   * different times.
+   * Records changed services. On a real swarm, they are polled until they stop changing, because their task counts and
+   * their tasks come from separate requests.
    */
   #trackChanges(changed: ReadonlySet<string>, looked: ReadonlySet<string> | 'all'): void {
     if (this.#clock) {

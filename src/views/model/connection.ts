@@ -19,7 +19,10 @@ export type Connection =
   | { readonly kind: 'old'; readonly outage: Outage; readonly since: number }
   | { readonly kind: 'unread'; readonly outage?: Outage };
 
-/** Delays in wall milliseconds. A hanging manager is noticed after `silence` plus `patience` at most. */
+/**
+ * The delays of the connection check, in wall-clock milliseconds. A hanging manager is noticed after at most `silence`
+ * plus `patience`.
+ */
 const delays = {
   /**
    * The time without an answer from the manager after which a probe is sent. It is longer than the model's slowest
@@ -35,8 +38,8 @@ const delays = {
 };
 
 /**
- * Returns the growing pause before a retry, in wall milliseconds. Each retry may be an SSH login, and `ufw limit ssh`
- * allows five in 30 seconds.
+ * Returns the pause before a retry, in wall-clock milliseconds. It grows because each retry may be an SSH login, and
+ * `ufw limit ssh` allows only five in 30 seconds.
  */
 export const retryPause = (failures: number): number => Math.min(3_000 * 2 ** failures, 20_000);
 
@@ -107,8 +110,8 @@ interface WatchListener {
 export class ConnectionWatch {
   #state: Connection = { kind: 'unread' };
   /**
-   * The time of the manager's last answer. Undefined for a simulation, which reports every change and so is current
-   * until a listing fails.
+   * The time of the manager's last answer. Undefined for a simulation: it reports every change, so its data counts as
+   * current until a request fails.
    */
   #confirmedAt: number | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;

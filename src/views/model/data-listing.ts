@@ -22,7 +22,7 @@ export class DataListing {
   #objects: readonly DataObject[] = [];
   #timer: ReturnType<typeof setTimeout> | undefined;
   #begun = 0;
-  /** The sequence number up to which listings are outdated, and their results are ignored. */
+  /** The sequence number of the newest outdated listing. Results with this or a lower number are ignored. */
   #taken = 0;
 
   constructor(

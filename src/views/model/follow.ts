@@ -11,15 +11,15 @@ import { describe } from './rows/rows';
 
 /** The docker command's polling interval (API-110), in wall milliseconds. */
 const pollInterval = 200;
-/** Waiting for services ends if no further task starts running for this long, in cluster milliseconds. */
+/** The wait for services ends if no new task starts running for this many milliseconds of the cluster's clock. */
 const stallTimeout = 10 * 60_000;
 
 export interface FollowOptions {
   /** True to stop when all tasks first run, without the verification period. */
   readonly untilRunning?: boolean;
   /**
-   * The time for which the remaining services may stay unhealthy, in cluster milliseconds, since one may be waiting for
-   * another.
+   * The time for which unhealthy services may recover before the wait fails, in milliseconds of the cluster's clock.
+   * One service may just be waiting for another.
    */
   readonly sickTimeout: number;
   readonly signal?: AbortSignal;

@@ -57,7 +57,10 @@ export class Health {
   readonly #due = new Set<string>();
   readonly #unsettled = new Set<string>();
   #timer: ReturnType<typeof setTimeout> | undefined;
-  /** A cache of the resources that pending tasks lack, by service, node and reservation. Each change clears it. */
+  /**
+   * A cache of the resources that pending tasks lack, by service, node and reservation. Any change in the cluster
+   * clears it.
+   */
   #room: { readonly swarm: Observation; readonly texts: Map<string, string | undefined> } | undefined;
 
   constructor(

@@ -15,8 +15,8 @@ export const refreshDelays = {
   /** The polling interval for a settled real swarm. */
   idle: 15_000,
   /**
-   * The retry delay after the first broken stream or refused listing. `reconnect` is the delay after later failures on
-   * a simulation.
+   * The retry delay after a stream breaks or a list request is refused for the first time. On a simulation, later
+   * failures use `reconnect`.
    */
   again: 250,
   reconnect: 1_000,

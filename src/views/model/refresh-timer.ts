@@ -1,4 +1,7 @@
-/** The timer of the next refresh. The earliest request wins. Times are in wall milliseconds. */
+/**
+ * The timer of the model's next refresh. Of several scheduled times, the earliest wins. Times are in wall-clock
+ * milliseconds.
+ */
 export class RefreshTimer {
   readonly #refresh: () => void;
   #timer: ReturnType<typeof setTimeout> | undefined;

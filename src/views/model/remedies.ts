@@ -18,8 +18,8 @@ export function remediesOf(
   { code, command = '', task, mayRollBack }: Partial<Pick<Finding, 'code' | 'command' | 'task' | 'mayRollBack'>>,
   service?: Service,
 ): Remedy[] {
-  // For a stack's service, the finding suggests `swarmscope plan`. Treat that as an update, since the forms change the
-  // service directly.
+  // For a service in a stack, the diagnosis suggests `swarmscope plan`. Treat that like `docker service update`,
+  // because the editor's forms change the service directly.
   const update = service && /^(?:docker service update|swarmscope plan) (.*)/.exec(command)?.[1];
   const isRollback =
     service?.PreviousSpec !== undefined && (mayRollBack || command.startsWith('docker service rollback '));

@@ -10,7 +10,7 @@ export class StaleSet {
   services: StaleIds = new Set();
   /** The IDs of the services whose tasks may have changed. */
   tasks: StaleIds = new Set();
-  /** The IDs of polled services. They are listed again only if their tasks differ. */
+  /** The IDs of the services whose tasks are polled. Such a service is listed again only if its tasks have changed. */
   readonly watched = new Set<string>();
   /** The nodes that had events, whose tasks may have changed. */
   readonly #changedNodes = new Set<string>();

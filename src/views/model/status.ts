@@ -4,8 +4,8 @@ import { outageTexts } from './connection';
 import { t } from './l10n';
 
 /**
- * Returns the status bar's text: the cluster and its clock. `real` names a real swarm, which must stand out. A `guest`
- * shows another window's cluster, and doesn't control its clock.
+ * Returns the status bar's text: the cluster and its clock. `real` is the name of a real swarm, which must stand out.
+ * `guest` is true if another window owns the cluster and controls its clock.
  */
 export function statusText(model: ClusterModel, real?: string, guest = false, copy?: string): string {
   if (real !== undefined) return `$(warning) ${t('REAL: {0}', real)} · ${outageText(model) ?? realText(model)}`;

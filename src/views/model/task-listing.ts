@@ -80,7 +80,8 @@ export class TaskListing {
   }
 
   /**
-   * Lists the tasks of services. The engine refuses a filter by a removed service (API-22), so it then lists all tasks.
+   * Lists the tasks of some services. If the engine refuses the filter, as it does for a removed service (API-22),
+   * lists all tasks and filters them here.
    */
   async tasksOf(services: Set<string> | 'all'): Promise<readonly Task[]> {
     if (services === 'all') return this.#client.tasks.list();

@@ -16,7 +16,7 @@ const refreshDelay = 250;
 
 const milliseconds = (time: string): number => parseTimestamp(time) / 1_000;
 
-/** The host of the timeline's webview: an editor panel, or a part of the website. */
+/** The environment that displays the timeline's webview: an editor panel, or a part of the website. */
 export interface TimelineEnvironment {
   readonly visible: boolean;
   /** True if another window owns the cluster. */

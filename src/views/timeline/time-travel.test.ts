@@ -184,7 +184,7 @@ describe('a past moment whose details load slowly', () => {
     ]);
   });
 
-  it('a loading moment keeps its lists if the user stops the load, and can be left at once', async () => {
+  it('stopping the load of a past moment keeps its object lists, and the user can leave a loading moment', async () => {
     await go(moment);
     travel.stopLoading('enough');
     await vi.advanceTimersByTimeAsync(0);

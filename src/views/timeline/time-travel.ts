@@ -6,12 +6,12 @@ import type { Session } from '../session';
 
 /** The wall milliseconds between two frames during playback of the past. */
 const frameInterval = 250;
-/** The speed that "as fast as possible" means during playback, where changes should stay visible. */
+/** The playback speed for "as fast as possible". It is limited so that the user can still see the changes. */
 const maxPlaybackSpeed = 600;
 
 /**
- * The time to wait for a past moment's full state, in wall milliseconds. After that, the object lists count as shown,
- * and the rest loads in the background.
+ * The time to wait for a past moment's full state, in wall-clock milliseconds. After that, the views show only the
+ * object lists, and the rest loads in the background.
  */
 const loadTimeout = 1_000;
 
@@ -142,7 +142,7 @@ export class TimeTravel {
     }
   }
 
-  /** Shows those object lists of a past moment that are available at once. */
+  /** Shows a past moment's object lists, which are available before its full state has loaded. */
   async #showLists(moment: string): Promise<void> {
     if (!readMoment(moment)) throw new Error(`${moment} isn't a valid RFC 3339 time`);
     this.#options.session.moment = moment;

@@ -7,8 +7,8 @@ import type { Keys } from './model/keys';
 import type { ToPage } from './protocol';
 
 /**
- * Sends changed standalone containers to the topology's webview. An engine lists only the connected node's. They are
- * sent before the tasks, so that they count as part of the initial load.
+ * Sends changed standalone containers to the topology's webview. Only the connected node's containers are known. They
+ * are sent before the tasks, so that they count as part of the initial load.
  */
 export class ContainerFeed {
   readonly #model: Pick<ClusterModel, 'objects' | 'nodeName'>;

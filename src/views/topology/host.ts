@@ -14,7 +14,7 @@ import { rowOf } from './object-rows';
 import type { Action, Drop, EmptyState, FromPage, ToPage } from './protocol';
 import { pageStrings } from './strings';
 
-/** The number of objects per message, which takes two or three milliseconds to pack. */
+/** The number of objects per message to the webview. Packing that many takes two or three milliseconds. */
 const objectsPerMessage = 800;
 /** The limit on unacknowledged messages to the webview. It is enough for the first diagram of most clusters. */
 const maxInFlight = 5;
@@ -28,11 +28,11 @@ export const dropCommands: Readonly<Record<Drop, string>> = {
   drain: 'drainNode',
 };
 
-/** The host of the topology's webview: an editor tab, or a part of the website. */
+/** The environment that displays the topology's webview: an editor tab, or a part of the website. */
 export interface TopologyEnvironment {
   readonly visible: boolean;
   post(message: ToPage): void;
-  /** Adapts the details pane's actions to the editor or the website. */
+  /** Returns the actions that the details pane should offer in this environment, the editor or the website. */
   offer(actions: readonly Action[]): readonly Action[];
   /** The services' colours, as saved in the last session. */
   readonly colorSchemes: unknown;

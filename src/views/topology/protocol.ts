@@ -40,7 +40,10 @@ export interface Stop {
   readonly detail: string;
   readonly outcome: 'step' | 'hit' | 'miss';
   readonly keys: readonly number[];
-  /** The network on whose line the stop's services are drawn: -1 for their published ports, and 0 for any. */
+  /**
+   * The place where this step's services are drawn: a network's key, -1 for the row of published ports, or 0 for
+   * anywhere.
+   */
   readonly on: number;
 }
 
@@ -79,7 +82,10 @@ export type ToPage =
     }
   /** `tasks` is packed by `packTasks`. */
   | { readonly kind: 'tasks'; readonly tasks: Int32Array; readonly gone: Int32Array; readonly more: boolean }
-  /** Another moment is shown. Unless `played` is true, its differences aren't announced as events. */
+  /**
+   * Says that the views now show another point in time. The differences are announced as events only during playback
+   * (`played`).
+   */
   | { readonly kind: 'moment'; readonly played: boolean }
   /** The cause of an outage and the data's age. The text is empty while the data is current. */
   | { readonly kind: 'outage'; readonly text: string; readonly action?: Action }

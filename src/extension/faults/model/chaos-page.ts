@@ -67,7 +67,10 @@ export function chaosPage(report: ChaosResult): string {
   ].join('\n');
 }
 
-/** Summarizes the DNS and HTTP probes that worked before the chaos run. If there are none, it doesn't claim success. */
+/**
+ * Summarizes how the DNS and HTTP probes that worked before the chaos run fared during it. Without probes, says that
+ * nothing was tested.
+ */
 function probeSummary(probes: readonly Probe[]): string {
   const failed = probes.filter((probe) => probe.failed > 0).length;
   if (probes.length === 0)

@@ -35,7 +35,7 @@ describe("comparing the nodes' network databases", () => {
     expect(page([node('swarm-1', [entry('3', 1)]), node('swarm-2', [entry('3', 2)])])).toContain('✓ All nodes agree.');
   });
 
-  it("the comparison flags an entry that is deleted or missing on a node, unless it isn't on that network", () => {
+  it("a NetworkDB entry that a node deleted or lacks is flagged, unless the node isn't on that network", () => {
     const known = [entry('3', 1), entry('4', 1)];
     const [network] = compare([
       node('swarm-1', [...known, entry('5', 1)]),
@@ -51,7 +51,7 @@ describe("comparing the nodes' network databases", () => {
     ]);
   });
 
-  it('DISC-86: the NetworkDB page shows when entries were learned, deleted and expire, and dead nodes', () => {
+  it("DISC-86: the NetworkDB page shows dead nodes, and each entry's learning, deletion and expiry times", () => {
     const text = page([
       node('swarm-1', [entry('4', 1)]),
       node('swarm-2', [tombstone], [{ node: 'swarm-1', since: start + 30e6 }]),

@@ -57,7 +57,10 @@ export interface RolloutChart {
   readonly rows: readonly Row[];
   readonly end: number;
   readonly live: boolean;
-  /** The number of running tasks from each time on. `before` is the number before the update. */
+  /**
+   * The number of running tasks over time, as pairs of a time and the new count. `before` is the count before the
+   * update.
+   */
   readonly running: readonly (readonly [at: number, count: number])[];
   readonly before: number;
   readonly lowest: number;

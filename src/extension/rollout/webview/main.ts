@@ -75,7 +75,7 @@ function compare(on: boolean): void {
   }
 }
 
-/** Lays out the visible sides and updates the toolbar. */
+/** Lays out the updates that are shown side by side, and updates the toolbar. */
 function arrange(): void {
   const sides = shown();
   for (const [index, side] of plans.entries()) side.title(plans.length > 1 ? say(index === 0 ? 'sideA' : 'sideB') : '');

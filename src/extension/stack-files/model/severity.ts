@@ -4,8 +4,9 @@ import type { Diagnostic } from '../../../stack/checks';
 const refused = new Set(['port-conflict', 'fixed-contents']);
 
 /**
- * Returns a finding's severity in the editor. A note is a hint, which stays out of the Problems panel. A finding about
- * the simulated cluster is only information, as the file may be for another one, unless the deployment would fail.
+ * Returns a finding's severity in the editor. Information becomes a hint, which stays out of the Problems panel. A
+ * finding about the simulated cluster becomes information, because the file may be meant for another cluster, unless
+ * the deployment would fail.
  */
 export function severityOf(
   { isAboutCluster, severity, code }: Diagnostic,

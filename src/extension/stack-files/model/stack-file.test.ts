@@ -31,7 +31,7 @@ describe('recognizing a stack file', () => {
     ['localstack.yml', '', false],
     ['compose.full-stack.yml', '', false],
     ['stack.yml', '\napiVersion: v1', false],
-  ])('the file %s with %j is a stack file: %s', (name, more, isOne) => {
+  ])('checking whether the file %s with the extra text %j is a stack file returns %s', (name, more, isOne) => {
     expect(isStackFile(name, `services:\n  web:\n    image: x\n    ${more}\n`)).toBe(isOne);
   });
 
@@ -41,7 +41,7 @@ describe('recognizing a stack file', () => {
   });
 });
 
-it('on the simulation a port conflict is an error, an unmet constraint information, an ignored key a hint', () => {
+it('on the simulation, a port conflict is an error, an unmet constraint is info, an ignored key is a hint', () => {
   const text =
     'services: {web: {image: nginx, restart: always, ports: ["8080:80"], deploy: {placement: {constraints: [node.labels.a == b]}}}}';
   const cluster = readCluster('{nodes: [{name: a, role: manager}], services: [{name: other, ports: ["8080:80"]}]}');

@@ -26,7 +26,7 @@ const isKubernetes = (text: string): boolean => /^apiVersion[ \t]*:/m.test(text)
 export function isStackFile(name: string, source: string): boolean {
   const text = source.replace(/(?:^|[ \t])#.*/gm, '');
   const has = (pattern: RegExp) => pattern.test(text);
-  // Rule out Kubernetes by its header, and CI files by their `services` being a list.
+  // Rule out Kubernetes files by their header, and CI files because their `services` is a list.
   if (!has(/^["']?services["']?[ \t]*:(?!\s*[-[])/m) || isKubernetes(text)) return false;
   const deploys = has(key('deploy'));
   if (/^(?:docker-)?stack\b|swarm/i.test(name) || /\bdocker stack deploy\b/.test(source)) return true;

@@ -5,8 +5,8 @@ import type { YamlValue } from '../../../stack/yaml/values';
 import { isMap } from '../../../stack/yaml/values';
 
 /**
- * Returns a function that rates how likely a stack was deployed from a file, by their services and by the file's name.
- * 0 means that the file is another stack's, or no stack file.
+ * Returns a function that rates how likely it is that a stack was deployed from a file, judging by the services and the
+ * file's name. 0 means that the file belongs to another stack, or isn't a stack file.
  */
 export function fileRating(
   stack: string,

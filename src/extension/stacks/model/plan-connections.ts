@@ -5,8 +5,8 @@ import { t } from '../../../views/model/l10n';
 import { htmlText, list, section } from './html';
 
 /**
- * Renders a plan's connections: those that would fail, those that fail already, and the others folded below their count.
- * `ask` returns the link to the DNS panel, if that panel shows the plan's swarm.
+ * Renders a plan's connections between services: those that would break, those that are already broken, and the rest in
+ * a collapsed section. `ask` returns a link to the DNS panel, and is set only if that panel shows the plan's swarm.
  */
 export function connectionParts(plan: Plan, ask?: (question: ConnectionQuestion) => string): string[] {
   const { connections = [], connectionNotes = [] } = plan;

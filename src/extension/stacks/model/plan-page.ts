@@ -37,7 +37,7 @@ export interface PageOptions {
   readonly time?: string;
   /** True if the editor can't notice changes of the plan's swarm. */
   readonly isUnwatched?: boolean;
-  /** Returns the link that asks the DNS panel. Absent if that panel shows another swarm than the plan's. */
+  /** Returns a link that runs a query in the DNS panel. Absent unless that panel shows the plan's swarm. */
   readonly ask?: (question: ConnectionQuestion) => string;
   readonly link: (
     command: 'deployStack' | 'planStack' | 'choosePlanCluster' | 'choosePlanVariables' | 'openStackFile',

@@ -20,7 +20,10 @@ const tabsOf = (uri: vscode.Uri): vscode.Tab[] =>
     .flatMap(({ tabs }) => tabs)
     .filter(({ input }) => input instanceof vscode.TabInputText && String(input.uri) === String(uri));
 
-/** Implements `nano` and `vi` with an editor tab. The shell saves the file, as it may be on a simulated machine. */
+/**
+ * Implements `nano` and `vi` with an editor tab. Saving goes through the shell, because the file may be on a simulated
+ * machine.
+ */
 export const editInTab: Edit = async (file, signal) => {
   const uri = vscode.Uri.from({ scheme: SCHEME, path: file.path, query: `${Date.now()}-${++count}` });
   edited.set(uri.query, { file, content: file.content, mtime: Date.now() });

@@ -43,8 +43,8 @@ function mountsOf(app: App, machine: string, folder: string | undefined) {
 }
 
 /**
- * Gives a shell the real files and one swarm's engines: the real swarm named `real`, or else the simulation. Containers
- * may change real files only if a terminal passes its `folder`.
+ * Connects a shell to the user's real files and to one swarm: the real swarm named `real`, or else the simulation.
+ * Containers may change real files only if `folder` is given.
  */
 export async function machineFor(app: App, node: string, folder?: string, real?: string): Promise<TerminalMachine> {
   const clock = real ? wallTime : app.session.clock;
@@ -109,8 +109,8 @@ export async function machineFor(app: App, node: string, folder?: string, real?:
       if (real && app.real !== real) throw new Error(disconnectedText(real));
       const machine = (name: string) => {
         const client = app.session.clientForCommand(name, { ...options, simulated: true });
-        // Containers on the terminal's machine, or on the one with the user's files, can bind-mount the files that the
-        // terminal sees.
+        // Containers can bind-mount the terminal's files if they run on the terminal's own machine or on
+        // `machineOfFiles`.
         return name === node || name === machineOfFiles ? mountsOf(app, name, folder).withFiles(client) : client;
       };
       const here = real ? app.session.clientForCommand() : machine(node);

@@ -79,8 +79,8 @@ async function report(run: Run, { restored, removed, left }: RestoreResult): Pro
 }
 
 /**
- * Runs *Restore Files…*, which undoes the file changes of a terminal run that began in the workspace. If a program
- * calls it, it undoes the last run.
+ * Runs *Restore Files…*, which undoes the file changes made by a command in one of this workspace's terminals. A
+ * program's call undoes the most recent changes.
  */
 export async function restoreFiles(input: CommandInput): Promise<RestoreResult | undefined> {
   const open = vscode.workspace.workspaceFolders?.filter(({ uri }) => uri.scheme === 'file') ?? [];

@@ -250,7 +250,7 @@ it('machines created by docker-machine and multipass are visible in other termin
   );
 });
 
-it("a tutorial's cleanup commands spare the built-in machines, and hints explain names and addresses", async () => {
+it('removing all machines spares the built-in ones, and hints explain taken names and addresses', async () => {
   const hints = async (command: string) =>
     (await type(`{ ${command}; } > /dev/null; echo end$?\r`, /end\d[\s\S]*\$ $/)).match(/^# .*/gm)?.join(' ');
   expect(await hints('for n in d1 d2 d3; do docker-machine create $n; done')).toMatch(/^# d2 has [\d.]+\.104, [^#]*$/);
@@ -279,7 +279,7 @@ it("the terminal's own machine can be stopped or deleted by name, and hints say 
   own.close();
 });
 
-it("Vagrant's ports, a multipass machine's empty home and links in ~/.docker carry over between terminals", async () => {
+it("a second terminal sees Vagrant's forwarded ports, a multipass machine's home and links in ~/.docker", async () => {
   await lab().reset();
   const folder = fs.mkdtempSync(`${os.tmpdir()}/ports-`);
   const lines = 'c.vm.box = "a"; c.vm.network "forwarded_port", guest: 2375, host: 4000';

@@ -69,7 +69,8 @@ export class SwarmTerminal implements vscode.Pseudoterminal {
       import('./shell-bundle'),
       machineFor(app, node, cwd, this.real),
     ]);
-    // The prompt's host name is on the machine's disk, so sync first, but don't wait for a swarm that isn't open yet.
+    // Sync the machine's files first, because the prompt reads the host name from them. Skip this if the swarm isn't
+    // open yet.
     if (app.session.isOpen && !this.real) await machine.syncAtPrompt?.().catch(() => {});
     if (this.#closed) return;
     const library = loadShellLibrary();

@@ -17,9 +17,7 @@ let backup: ReturnType<typeof backupIn> | undefined;
  */
 export const endContainerRun = (): number => backup?.end() ?? 0;
 
-/**
- * Returns the folders that a swarm's containers may change. A window that follows another window's swarm allows none.
- */
+/** Returns the real folders that a swarm's containers may change. There are none if another window owns the swarm. */
 function writable(swarm: OpenCluster): readonly string[] {
   const { isTrusted, workspaceFolders = [] } = vscode.workspace;
   if (!isTrusted || swarm.guest || !setting('writeFiles')) return [];
@@ -28,8 +26,8 @@ function writable(swarm: OpenCluster): readonly string[] {
 }
 
 /**
- * Returns a swarm's writer to real files, which obeys the setting `writeFiles`. All terminals share it, and it reads
- * the present even while views show the past.
+ * Returns the object that writes containers' file changes back to the real files, if the `writeFiles` setting allows
+ * it. All of a swarm's terminals share it, and it uses the swarm's present state even while the views show the past.
  */
 export function writeBackOf(swarm: OpenCluster): WriteBack {
   const writeBack =

@@ -10,7 +10,7 @@ const container = (name: string, node: string, networks: string[]): Asker => ({
 });
 
 describe('the same DNS query from every node', () => {
-  it("picks each node's container with the most networks in common, and skips nodes without one", () => {
+  it('a DNS query from every node uses the container that shares most networks, and skips nodes with none', () => {
     const asker = container('client', 'swarm-1', ['front', 'back']);
     const best = askersByNode(asker, [
       container('a', 'swarm-1', ['front', 'back']),

@@ -5,8 +5,9 @@ import type { Asker, NodeAnswer } from '../protocol';
 import { outcomeOf } from './distribution';
 
 /**
- * Picks a container on each node to repeat a DNS query: the original container on its own node, and elsewhere the one
- * that shares the most networks with it, then the first by name. Skips nodes without a shared network.
+ * Picks one container per node to repeat a DNS query. On the original container's node, that is the original. Elsewhere
+ * it is the container that shares the most networks with the original, with ties broken by name. Skips nodes where no
+ * container shares a network.
  */
 export function askersByNode(asker: Asker, containers: readonly Asker[]): Map<string, Asker> {
   const shared = (other: Asker) => other.networks.filter((network) => asker.networks.includes(network)).length;

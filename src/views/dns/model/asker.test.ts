@@ -10,13 +10,13 @@ const web2 = asker('2', 'web.2.t2', 'n2', 'front');
 describe('choosing a successor for a replaced querying container', () => {
   const last = describeAsker('1', [db, web1, web2]);
 
-  it('a replaced querying container is succeeded by the task in its slot, on any node', () => {
+  it('when the container that sends DNS queries is replaced, the new task in its slot takes over, on any node', () => {
     const next = asker('9', 'web.1.t9', 'n3', 'front');
     expect(successorOf(last, [db, web2, next])).toBe(next);
     expect(successorOf(last, [db, web1, next])).toBe(web1);
   });
 
-  it('without a task in the same slot, DNS queries move to the same service, then the same network', () => {
+  it('if its slot is empty, a DNS query moves to a task of the same service, or else one on the same network', () => {
     expect(successorOf(last, [db, web2])).toBe(web2);
     const near = asker('5', 'api.1.t5', 'n3', 'front');
     expect(successorOf(last, [db, near])).toBe(near);

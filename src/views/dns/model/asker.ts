@@ -9,7 +9,7 @@ export interface LastAsker {
   readonly id: string;
   readonly name?: string;
   readonly service: string;
-  /** `web.1` for the container `web.1.<task>`, or `util.<node>` for a global service. */
+  /** The container's name without its task ID: `web.1`, or `util.<node>` for a global service. */
   readonly slot?: string;
   readonly node: string;
   readonly networks?: readonly string[];
@@ -23,8 +23,8 @@ export function describeAsker(id: string, askers: readonly Asker[]): LastAsker {
 }
 
 /**
- * Picks the next container to query from. Prefers the same container, then its slot, its service on its node, its
- * service, and a shared network.
+ * Picks the next container to query from. In order of preference: the same container, the task in the same slot, a task
+ * of the same service on the same node, any task of that service, any container on a shared network.
  */
 export function successorOf(last: LastAsker | undefined, askers: readonly Asker[]): Asker | undefined {
   if (!last) return askers[0];

@@ -149,7 +149,8 @@ describe("translation of the resolver's reasons", () => {
       .join('\n');
     const texts = source.matchAll(/\b(?:why: |return )[^'\n]*'([^'\n]+ [^'\n]+)'(?: : '([^'\n]+ [^'\n]+)')?/g);
     const reasons = [...texts].flatMap(([, one, other]) => [one, other]);
-    // Skips the reasons for an answer's order, which the panel words itself, and "other family", which isn't a reason.
+    // Skip the reasons for the order of addresses, for which the panel has its own texts, and "other family", which
+    // isn't a reason.
     const others = /there is one address|shuffles them|^other family$/;
     const shown = reasons.filter((one) => one !== undefined && !others.test(one));
     expect(shown.length).toBeGreaterThan(8);

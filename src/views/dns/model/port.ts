@@ -6,7 +6,10 @@ import { troubleCauses } from './causes';
 import type { QueryContext } from './finding';
 import { formatQueryInput } from './query-input';
 
-/** Adds the result of trying a question's port or URL. `response` is absent if no request can be sent. */
+/**
+ * Adds the result of connecting to the query's port or URL to a DNS answer. `response` is absent if no request can be
+ * sent.
+ */
 export function withPort(
   finding: Finding,
   question: Question,

@@ -1,6 +1,6 @@
 import type { Finding, Target } from '../protocol';
 
-/** Returns the addresses at which connections end, with each VIP replaced by its tasks. */
+/** Returns the final targets of a DNS answer, with each VIP replaced by the tasks behind it. */
 export const endsOf = (finding: Finding | undefined): Target[] =>
   finding?.targets.flatMap((target) => target.behind ?? target) ?? [];
 

@@ -58,7 +58,7 @@ function sendQuestion(kind: Extract<FromPage, { question: Question }>['kind'], c
 }
 
 function fillWith({ from: asker, name: host, port, path, type: wanted }: Question): void {
-  // An address is always a reverse lookup. Don't select PTR, or the next name would use it.
+  // Don't select PTR for an IP address: it gets a reverse lookup anyway, and PTR would stay selected for the next name.
   fill(asker, formatQueryInput({ host, port, path }), isAddress(host) ? undefined : wanted);
 }
 

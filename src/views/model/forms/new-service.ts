@@ -35,8 +35,8 @@ function nameFor(image: string, taken: ReadonlySet<string>): string {
 }
 
 /**
- * Returns the services that a text can mean: `web` is a name with any image, `web nginx:1.27` has its image, and
- * `my/image:2` is an image that names the service. Words after the image are its arguments.
+ * Returns the candidate services for typed text. `web` is only a name, and can take any image. `web nginx:1.27` is a
+ * name and an image. `my/image:2` is an image, from which the name is derived. Words after the image are its arguments.
  */
 export function newServices(text: string, services: readonly Service[]): NewService[] {
   const taken = new Set(services.map(({ Spec }) => Spec.Name));
@@ -67,7 +67,7 @@ export function newServices(text: string, services: readonly Service[]): NewServ
 const shellImages =
   /^(?:docker\.io\/)?(?:library\/)?(?:alpine|busybox|ubuntu|debian|centos|fedora|(?:alma|amazon|arch|oracle|rocky)linux|bash|python|node|ruby|perl|golang|rust|nicolaka\/netshoot)(?:[:@]|$)/;
 
-/** For an image that exits at once, offers the same service with `sleep infinity` first. */
+/** If the image would exit at once, returns a variant that runs `sleep infinity`, followed by the original service. */
 export function withSleep(service: NewService): NewService[] {
   if (service.args.length > 0 || !shellImages.test(service.image)) return [service];
   return [
@@ -76,7 +76,10 @@ export function withSleep(service: NewService): NewService[] {
   ];
 }
 
-/** Returns the network with the most services, so that they can find a new service. The newest network wins a tie. */
+/**
+ * Returns the default network for a new service: the one with the most services, so that they can reach it. The newest
+ * network wins a tie.
+ */
 export function commonNetwork(
   networks: readonly NetworkResource[],
   services: readonly Service[],

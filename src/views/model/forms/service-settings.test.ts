@@ -103,7 +103,7 @@ describe("form validation with the engine's error messages", () => {
 });
 
 describe('converting form fields to specs', () => {
-  it("TALK-14: the form's image, environment and memory fields produce the spec of go-demo", () => {
+  it("TALK-14: the form's image, environment and memory fields produce the go-demo service's spec", () => {
     const spec = applyForm(emptyService('go-demo'), {
       image: 'vfarcic/go-demo',
       env: ['DB=go-demo-db'],

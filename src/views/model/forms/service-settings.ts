@@ -60,7 +60,10 @@ export function inContainer(spec: ServiceSpec, change: Partial<ContainerSpec>): 
   return task(spec, { ContainerSpec: { ...container(spec), ...change } });
 }
 
-/** Changes the update config. Writes the default parallelism too, since none means "all at once" (ORCH-85). */
+/**
+ * Changes the update config. Also writes the default parallelism of 1, because a missing value means "all at once"
+ * (ORCH-85).
+ */
 function update(spec: ServiceSpec, change: Partial<UpdateConfig>): ServiceSpec {
   return { ...spec, UpdateConfig: { Parallelism: 1, ...spec.UpdateConfig, ...change } };
 }

@@ -80,7 +80,7 @@ export class RowTree {
       const below: TreeElement[] = [];
       const sameChildren = !element.children || this.#compare(element.children, this.#source.children(row), below);
       if (!same || !sameChildren) changed.push(element);
-      // Refreshing a row makes VS Code request its children again, so they needn't be reported.
+      // Report changed children only if their parent is unchanged: VS Code requests a refreshed row's children anyway.
       if (same && sameChildren) changed.push(...below);
     }
     return true;

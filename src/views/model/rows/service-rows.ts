@@ -67,7 +67,8 @@ export const sickFirst = (model: ClusterModel): Service[] =>
     .sort((a, b) => Number(isSick(model, b)) - Number(isSick(model, a)) || byServiceName(a, b));
 
 /**
- * Counts a service's tasks on ready nodes. The engine's own count includes dead nodes' tasks, and omits failing nodes.
+ * Counts a service's tasks on ready nodes. The engine's own counts are only a fallback: they include dead nodes' tasks,
+ * and don't count a node as desired while its task awaits a restart.
  */
 export function countsOf(
   { health }: ClusterModel,

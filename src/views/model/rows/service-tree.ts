@@ -7,7 +7,7 @@ import { byServiceName, isSick, serviceRow } from './service-rows';
 import { matchesText } from './service-search';
 import { StackRows, stackNameOf } from './stack-rows';
 
-/** A tree with up to this many rows fits into its view, so it shows sick services in their usual places. */
+/** A tree with up to this many rows fits into its view, so its unhealthy services aren't moved to the top. */
 const fittingRows = 8;
 
 export interface ServiceFilter {
@@ -16,8 +16,8 @@ export interface ServiceFilter {
 }
 
 /**
- * The rows of the Services view: stacks, then services without a stack. A long tree starts with its sick services. A
- * recovered service stays there until `tidy` is called or a newly sick service replaces it.
+ * The rows of the Services view: stacks, then services without a stack. A long tree lists its unhealthy services at the
+ * top. A recovered service stays at the top until `tidy` is called or a newly unhealthy service replaces it.
  */
 export class ServiceTree implements RowSource {
   isFlat = false;

@@ -90,8 +90,8 @@ export class StackRows implements RowSource {
 }
 
 /**
- * Formats a stack's task count, as `5/6`. One service's surplus doesn't offset another's lack, and completed tasks
- * aren't missing.
+ * Formats a stack's running and desired tasks, as `5/6`. A service's extra tasks aren't counted as running, and
+ * completed tasks aren't counted as desired.
  */
 export function stackCount(model: ClusterModel, services: readonly Service[]): string {
   const sum = { running: 0, wanted: 0 };

@@ -106,7 +106,10 @@ function versionText(model: ClusterModel, task: Task): string | undefined {
   return hasVersionOf(task, service) ? t('new version') : t('old version');
 }
 
-/** Returns true if a task matches its service's current spec. Ignores networks, which a service names differently. */
+/**
+ * Returns true if a task matches its service's current spec. Ignores networks, because the two specs name them
+ * differently.
+ */
 export function hasVersionOf(task: Task, service: Service): boolean {
   const { TaskTemplate } = service.Spec;
   const fields = ['ContainerSpec', 'Resources', 'RestartPolicy', 'Placement', 'LogDriver'] as const;

@@ -2,7 +2,7 @@
  * Assigns colours by name to stacks, and to services without a stack. They are saved, so that a stack keeps its colour.
  */
 
-/** The number of distinguishable colours. Beyond that, a scheme adds a second colour to the main one. */
+/** The number of distinguishable colours. When they are used up, further schemes combine two colours. */
 export const hues = 8;
 export const schemeCount = hues * hues;
 const maxSaved = 2_000;
@@ -13,7 +13,10 @@ export function coloursOf(scheme: number): readonly [number, number] {
   return [main, (main + Math.floor(scheme / hues)) % hues];
 }
 
-/** Assigns each name the first least-used colour scheme, so that single colours come first. */
+/**
+ * Assigns each name the least-used colour scheme. The first scheme wins a tie, so that single colours are used before
+ * pairs.
+ */
 export class ColorSchemes {
   readonly #assigned: Map<string, number>;
   readonly #used = new Array<number>(schemeCount).fill(0);

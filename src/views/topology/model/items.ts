@@ -79,8 +79,8 @@ export interface TaskItem {
 }
 
 /**
- * The slot of a standalone container. The diagram treats the container as both a task and its service, with one key, so
- * that it appears on its node and networks like any task.
+ * The slot number that marks a standalone container. The diagram treats such a container as both a task and a service,
+ * with one key, so that it appears on its node and networks like any task.
  */
 export const standaloneSlot = -1;
 

@@ -34,7 +34,7 @@ export class Slots {
       known.task = task;
       return same ? [known] : known.slot;
     }
-    // A job's task without a slot number changes its slot when it gets a node.
+    // Remove the task from its old slot first: a job's task without a slot number changes slots when it gets a node.
     const left = known ? this.#leave(known) : none;
     const member = known ?? { task, isDrawn: false, slot: none };
     member.task = task;
@@ -73,8 +73,8 @@ export class Slots {
 }
 
 /**
- * Decides whether the diagram shows a task. It shows live tasks, and in a slot without one, the last task if it failed
- * or completed. `failures` counts the slot's earlier failed tasks.
+ * Decides whether the diagram shows a task. Live tasks are shown. A slot without a live task shows its last task, if
+ * that failed or completed. `failures` counts the slot's earlier failed tasks.
  */
 export function visibilityOf({ task: own, slot }: SlotMember): { readonly shown: boolean; readonly failures: number } {
   let failures = 0;

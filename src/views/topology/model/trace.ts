@@ -59,7 +59,8 @@ export class KeyLookup {
 const withoutIDs = (text: string): string => text.replace(/\.[0-9a-z]{25}\b/g, '');
 
 /**
- * Builds a stop of a traced path. `on` is the network on whose line the service is drawn, or `portsRail` for its port.
+ * Builds one step of a traced path. `on` says where its service is drawn: a network's key, or `portsRail` for the row
+ * of published ports.
  */
 const stop = (text: Pick<Stop, 'title' | 'detail' | 'outcome'>, keys: readonly number[], on = 0): Stop => ({
   title: text.title,

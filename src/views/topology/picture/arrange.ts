@@ -54,13 +54,15 @@ function cutsNames(graph: TopologyGraph, { lanes }: Arrangement, { measure }: Ar
   return graph.tasks.size > maxTruncatedTasks && graph.sortedServices().some(({ name }) => measure(`${name}.0`) > room);
 }
 
-/** Returns the height that the nodes need without tasks, to skip formats that can't fit. */
+/** Returns a lower bound for the height of the node boxes, so that levels of detail that can't fit are skipped. */
 function leastHeight(nodes: number, { lane, head, chip, pad }: Format, width: number): number {
   const columns = Math.max(1, Math.floor((width - 2 * margin + laneGap) / (lane + laneGap)));
   return Math.ceil(nodes / columns) * (head + chip.height + pad + laneGap);
 }
 
-/** Lays out the diagram in one format. Also returns the minimum height, which stretched lanes may exceed. */
+/**
+ * Lays out the diagram at one level of detail. Also returns the height that it needs before its boxes are stretched.
+ */
 function layOut(graph: TopologyGraph, options: ArrangeOptions, format: Format): { made: Arrangement; needed: number } {
   const { bottom: top, ...above } = arrangeTop(graph, format, options);
   const lanes = options.view === 'nodes' ? nodeLanes : networkLanes;

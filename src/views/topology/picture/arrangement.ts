@@ -13,7 +13,7 @@ export interface Rect {
 export interface Pill extends Rect {
   readonly service: number;
   readonly text: string;
-  /** The VIP, or the name of the service behind a port. */
+  /** The label's second text: a service's VIP, or the name of the service behind a port. */
   readonly detail: string;
 }
 
@@ -97,13 +97,13 @@ export interface ArrangeOptions {
   readonly first?: (service: number) => boolean;
   /** True to show all ports, networks and services, in as many rows as they need. */
   readonly unfolded?: boolean;
-  /** True to show tasks without a node. False while they are likely to get one shortly. */
+  /** True to show unassigned tasks. False while they are new and likely to get a node soon. */
   readonly waiting: boolean;
   /** The previous layout, which the new one keeps if it still fits well enough. */
   readonly before?: Arrangement;
 }
 
-/** The lanes of a layout, and the y coordinate at which they end. */
+/** The node or network boxes ("lanes") of a layout, and the y coordinate at which they end. */
 export interface LaneLayout {
   readonly lanes: readonly Lane[];
   readonly columns: number;

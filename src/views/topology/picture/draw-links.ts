@@ -78,7 +78,7 @@ export function drawPath(scene: Scene, pen: Pen): void {
   const services = path.flatMap(({ keys, on }) => (on > 0 ? keys.map((key) => ({ key, on })) : []));
   const stops = path.flatMap(({ keys, on, outcome }, index) => {
     const places = keys.flatMap((key) => {
-      // If the path meets a service on a network, put the network's stop at that service.
+      // If the traced path also visits a service on this network, mark the network's step at that service's label.
       const met = services.find((service) => service.on === key);
       const all = hitAreasOf(graph, arrangement, met?.key ?? key, only);
       return all.find((spot) => spot.on === (met?.on ?? on)) ?? all[0] ?? [];

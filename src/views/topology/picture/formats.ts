@@ -25,8 +25,8 @@ const formats: readonly Format[] = [
 export const formatNamed = (wanted: Format['name']): Format => formats.find(({ name }) => name === wanted)!;
 
 /**
- * Returns a view's levels of detail. `numbers` and `marks` have no room for a name, so only the network view uses them,
- * next to the service's label.
+ * Returns a view's levels of detail. `numbers` and `marks` have no room for a task's name, so only the network view
+ * uses them, where the service's label is beside the tasks.
  */
 export function formatsOf(view: 'nodes' | 'networks'): readonly Format[] {
   const absent = view === 'nodes' ? ['numbers', 'marks'] : ['groups', 'cells', 'dots'];

@@ -54,7 +54,7 @@ describe('arrow keys on nodes that are side by side', () => {
   });
 });
 
-it('pointing at a task group selects its service, and its tasks are located at the group', () => {
+it("pointing at a task group selects its service, and each grouped task has the group's position", () => {
   const graph = stackedGraph();
   const picture = arrange(graph, options(1_000, 600));
   for (const task of graph.tasks.values()) {

@@ -9,8 +9,8 @@ export interface HitArea extends Rect {
   readonly key: number;
   readonly kind: 'port' | 'service' | 'network' | 'node' | 'task';
   /**
-   * For a service, the network on whose line it is drawn: -1 for a published port, and undefined for its group on a
-   * node.
+   * The place where a service is drawn: a network's key, -1 for the row of published ports, or undefined for its task
+   * group on a node.
    */
   readonly on?: number;
 }
@@ -106,8 +106,8 @@ export function hitAreasOf(
 export type Direction = 'left' | 'right' | 'up' | 'down';
 
 /**
- * Returns the nearest area in an arrow key's direction, with a penalty for sideways distance. Down from a lane's header
- * leads to its tasks.
+ * Returns the nearest area in an arrow key's direction, with a penalty for sideways distance. Down from the header of a
+ * node's or network's box leads to its tasks.
  */
 export function nextHitArea(
   graph: TopologyGraph,
@@ -158,7 +158,9 @@ function gapBetween(a: Rect, b: Rect): number {
   return Math.max(0, b.x - (a.x + a.width), a.x - (b.x + b.width)) + Math.abs(a.x - b.x) * 0.02;
 }
 
-/** Returns the candidates for keyboard navigation: all headers, rails and ports, and the tasks near `from`. */
+/**
+ * Returns the candidates for keyboard navigation: all box headers, network lines and ports, and the tasks near `from`.
+ */
 function nearby(
   graph: TopologyGraph,
   arrangement: Arrangement,

@@ -31,7 +31,10 @@ export interface Scene {
 
 export interface PathStop {
   readonly keys: readonly number[];
-  /** The network on whose line the stop's services are drawn: -1 for their published ports, and 0 for any. */
+  /**
+   * The place where this step's services are drawn: a network's key, -1 for the row of published ports, or 0 for
+   * anywhere.
+   */
   readonly on: number;
   readonly outcome: 'step' | 'hit' | 'miss';
 }

@@ -30,8 +30,8 @@ export function arrangeTop(graph: TopologyGraph, format: Format, options: Arrang
     const step = format.chip.height > 30 ? 36 : 30;
     const most = unfolded ? Number.POSITIVE_INFINITY : Math.max(1, Math.floor((height * 0.32) / step));
     const all = railsOf(graph, services);
-    // If not all networks fit, keep those with a prioritized or unhealthy service, and prefer the service's own network
-    // to ingress.
+    // If not all networks fit, keep those with a selected, matching or unhealthy service, and prefer the service's own
+    // network to ingress.
     const rank = ({ network, on }: (typeof all)[number]) => {
       const least = on.reduce((best, named) => Math.min(best, rankOf(named, options)), 2);
       return least < 2 && graph.networks.get(network)?.ingress ? least + 0.5 : least;
@@ -82,7 +82,10 @@ function railsOf(graph: TopologyGraph, services: readonly ServiceItem[]): { netw
   return none ? [...rails, { network: 0, on: none }] : rails;
 }
 
-/** Lays out as many labels in a row as fit. If some don't, prioritized services come first, then unhealthy services. */
+/**
+ * Lays out as many service labels in a row as fit. If some don't, selected or matching services come first, then
+ * unhealthy services.
+ */
 function row(
   items: readonly PillContent[],
   x: number,

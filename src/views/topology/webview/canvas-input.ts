@@ -40,7 +40,10 @@ export class CanvasInput {
   readonly #dragLabel = element<HTMLElement>('ghost');
   readonly #drops = element<HTMLElement>('drops');
   readonly #ground = element<HTMLElement>('ground');
-  /** A real button over the focused object, so that keyboards and screen readers treat it like any control. */
+  /**
+   * An HTML button laid over the focused object on the canvas, so that keyboards and screen readers treat the object
+   * like any control.
+   */
   #focusButton: HTMLButtonElement | undefined;
   #focusArea: HitArea | undefined;
   #drag: DragState | undefined;

@@ -1,4 +1,7 @@
-/** The buttons over "+2" and "3 more networks" that expand the diagram, and the button that collapses it. */
+/**
+ * The buttons that cover the labels "+2" and "3 more networks" and expand the diagram, and the button that collapses
+ * it.
+ */
 
 import { element, make, say } from '../../webview/dom';
 import type { Arrangement, Pill } from '../picture/arrangement';
@@ -11,7 +14,7 @@ export class ExpandButtons {
   constructor(toggle: () => void) {
     this.#toggle = toggle;
     element('ground').append(this.#host);
-    // Keep the diagram below from treating the click as a selection.
+    // Stop the event, so that the diagram under the button doesn't treat the click as a selection.
     for (const name of ['pointerdown', 'pointerup'])
       this.#host.addEventListener(name, (event) => event.stopPropagation());
   }
