@@ -89,7 +89,7 @@ describe("deciding whether a simulated program's exit is certain", () => {
     [missing, { Configs, Image: 'acme/nginx' }, /finds \/certs\/a\.pem:/],
     [missing, { Configs, Args: ['make-certificate'] }, /finds \/certs\/a\.pem:/],
     [missing, { Configs, Command: ['make-certificate'] }, /finds \/certs\/a\.pem:/],
-    [missing, { Configs: [script] }, /finds \/certs\/a\.pem:/],
+    [missing, { Configs: [script], Mounts }, /finds \/certs\/a\.pem:/],
   ])('guessFor decides whether an exit with the output "%s" is certain for %j', (output, container, expected) => {
     expect(guess({ output }, of(container))).toMatch(expected);
   });
@@ -135,7 +135,7 @@ describe("deciding whether a simulated health check's failure is certain", () =>
     ['redis-cli ping', refused, {}, false],
     ['redis-cli --tls ping', refused, {}, true],
     ['curl localhost:81', refused, { Env: ['A=1'] }, false],
-    ['curl localhost:81', refused, { Env: ['APP_PORT=81'] }, true],
+    ['curl localhost:81', refused, { Env: ['A=1', 'APP_PORT=81'] }, true],
     ['curl localhost:81', refused, { Configs }, true],
     ['curl localhost:81', refused, { Args: ['serve'] }, true],
     ['curl localhost:81', refused, { Command: ['serve'] }, true],
