@@ -8,7 +8,7 @@ import { parseServicePorts, parseStackPorts } from '../src/formats/ports';
 import { parseReference } from '../src/formats/reference';
 import { parseCpus, parseSize } from '../src/formats/size';
 import { Template } from '../src/formats/template';
-import { textOf } from '../src/formats/text';
+import { decodeTextFile } from '../src/formats/text';
 import { parseCatalogue } from '../src/simulation/daemon/images/catalogue-file';
 import { readJournal } from '../src/simulation/engine/journal/read';
 import { parseShell } from '../src/simulation/unix/shell/syntax';
@@ -170,7 +170,7 @@ describe('fuzzing the parsers', () => {
     'the parser for %s accepts mutated input or refuses it with a message, and never crashes',
     (_, [parse, ...texts]) => {
       const property = fc.property(fc.constantFrom(...texts), fc.array(change, { maxLength: 4 }), (text, changes) => {
-        const given = textOf(new TextEncoder().encode(changed(text, changes)));
+        const given = decodeTextFile(new TextEncoder().encode(changed(text, changes)));
         try {
           parse(given);
         } catch (error) {
@@ -208,8 +208,8 @@ describe('fuzzing the parsers', () => {
     () => {
       fc.assert(
         fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
-          expect(typeof textOf(bytes)).toBe('string');
-          if (bytes[0]! < 0xef) expect(textOf(bytes)).toBe(contentOf(bytes));
+          expect(typeof decodeTextFile(bytes)).toBe('string');
+          if (bytes[0]! < 0xef) expect(decodeTextFile(bytes)).toBe(contentOf(bytes));
         }),
         runs,
       );

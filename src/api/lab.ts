@@ -411,11 +411,11 @@ export interface LabCut {
 }
 
 /** Returns true if a network cut separates the two machines. */
-export const isBetween = ({ node, from }: Pick<LabCut, 'node' | 'from'>, a: string, b: string): boolean =>
+export const cutSeparates = ({ node, from }: Pick<LabCut, 'node' | 'from'>, a: string, b: string): boolean =>
   a !== b && (node === a || node === b) && (from?.includes(node === a ? b : a) ?? true);
 
 /** The file in which a machine keeps its `iptables` rules until it loses power. */
-export const filterFile = '/run/iptables/filter';
+export const iptablesRulesFile = '/run/iptables/filter';
 
 /** Body of `POST /lab/faults`: the fault to inject. Nodes are named by host name or node ID. */
 export type LabFaultRequest =

@@ -114,5 +114,5 @@ const shapes = Object.entries<Check>({
 /**
  * Checks the shape of a successful response to a route such as `GET /nodes`. Routes without a known shape always pass.
  */
-export const fitsRoute = (route: string, body: unknown): boolean =>
+export const hasExpectedShape = (route: string, body: unknown): boolean =>
   shapes.find(([pattern]) => pattern.test(route))?.[1](body) ?? true;

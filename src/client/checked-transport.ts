@@ -1,4 +1,4 @@
-import { fitsRoute } from './answer-shapes';
+import { hasExpectedShape } from './answer-shapes';
 import type { RawConnection, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
 import { BrokenAnswer, routeOf } from './transport';
 
@@ -18,7 +18,7 @@ export class CheckedTransport implements Transport {
     if (request.isVerbatim) return answer;
     const { status, body } = answer;
     rejectWebPage(request, answer);
-    if (status >= 400 || fitsRoute(routeOf(request), body)) return answer;
+    if (status >= 400 || hasExpectedShape(routeOf(request), body)) return answer;
     throw notDockerError(
       request,
       typeof body === 'string' ? "it is cut off, or isn't JSON" : 'it has an unexpected structure',

@@ -1,4 +1,4 @@
-import { allOf } from '../formats/lazy-bytes';
+import { materializeBytes } from '../formats/lazy-bytes';
 import type { EngineRequest, EngineResponse } from '../simulation/engine/http';
 import type { RawConnection, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
 import { refusalOf } from './transport';
@@ -146,12 +146,12 @@ function lowerCase(headers: Readonly<Record<string, string>>): Record<string, st
 
 function plainBody(response: EngineResponse): unknown {
   if (response.json !== undefined) return response.own ? response.json : jsonClone(response.json);
-  if (response.bytes) return allOf(response.bytes);
+  if (response.bytes) return materializeBytes(response.bytes);
   return response.text ?? '';
 }
 
 function wholeBytes(response: EngineResponse): Uint8Array {
-  if (response.bytes) return allOf(response.bytes);
+  if (response.bytes) return materializeBytes(response.bytes);
   if (response.json !== undefined) return new TextEncoder().encode(`${JSON.stringify(response.json)}\n`);
   return new TextEncoder().encode(response.text ?? '');
 }

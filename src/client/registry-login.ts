@@ -29,7 +29,7 @@ type Auths = Readonly<Record<string, Partial<Credentials> & { readonly auth?: st
 
 /** Returns the credentials for a registry. Older config files name a registry by a URL with a scheme and a path. */
 export function credentialsFor({ auths = {} }: { readonly auths?: Auths }, server: string): Credentials | undefined {
-  const entry = auths[server] ?? Object.entries(auths).find(([name]) => hostOf(name) === server)?.[1];
+  const entry = auths[server] ?? Object.entries(auths).find(([name]) => registryHostOf(name) === server)?.[1];
   const { auth, username, password = '', identitytoken, registrytoken } = entry ?? {};
   const text = auth ? new TextDecoder().decode(fromBase64(auth)) : username ? `${username}:${password}` : '';
   const colon = text.indexOf(':');
@@ -55,10 +55,10 @@ export const authsOfEnvironment = ({ DOCKER_AUTH_CONFIG: text }: Environment): A
   (text && attempt(() => authsOf(JSON.parse(text)))) || {};
 
 /** Returns the key of an image's registry in config.json. */
-export const serverOf = (image: string): string =>
+export const registryKeyOf = (image: string): string =>
   /^([^/]*[.:][^/]*|localhost)\//.exec(parseReference(image).repository)?.[1] ?? dockerHub;
 
-export const hostOf = (address: string): string => address.replace(/^https?:\/\//, '').split('/')[0]!;
+export const registryHostOf = (address: string): string => address.replace(/^https?:\/\//, '').split('/')[0]!;
 
 export const encodeAuthHeader = (value: object): string =>
   toBase64(new TextEncoder().encode(JSON.stringify(value)))

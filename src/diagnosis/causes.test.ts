@@ -2,15 +2,15 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { pages } from '../stack/checks';
-import { causes, codesIn } from './causes';
+import { causeCodesFor, causes } from './causes';
 
 const file = (name: string) => fs.readFileSync(path.resolve(import.meta.dirname, '../..', name), 'utf8');
 
-it("codesIn translates a cause's code between tools, and keeps own and unknown codes", () => {
-  expect(codesIn('lab', 'gossip-blocked')).toEqual(['gossip-port-closed']);
-  expect(codesIn('check', 'ambiguous-name')).toEqual(['shared-name']);
-  expect(codesIn('lab', 'subnet-overlap')).toEqual(['subnet-overlap']);
-  expect(codesIn('check', 'nonsense')).toEqual(['nonsense']);
+it("causeCodesFor translates a cause's code between tools, and keeps own and unknown codes", () => {
+  expect(causeCodesFor('lab', 'gossip-blocked')).toEqual(['gossip-port-closed']);
+  expect(causeCodesFor('check', 'ambiguous-name')).toEqual(['shared-name']);
+  expect(causeCodesFor('lab', 'subnet-overlap')).toEqual(['subnet-overlap']);
+  expect(causeCodesFor('check', 'nonsense')).toEqual(['nonsense']);
 });
 
 it("the manual documents each cause's code, and the scenario schema accepts all its spellings", () => {

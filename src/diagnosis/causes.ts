@@ -30,7 +30,7 @@ const pages = {
  * The causes of failure that a network trace can show, keyed by their code in `lab` and in scenarios. `doctor` uses the
  * same fixes.
  */
-export const traced = {
+export const traceCauses = {
   'node-unreachable': {
     page: pages.nodes,
     explain: ({ from, to }) => say('{0} can’t reach {1} at all.', from, to),
@@ -479,13 +479,15 @@ export function causeOf<Code extends keyof Observed>(code: Code, ...facts: Param
   return { code, message: explain(...facts), fix: typeof fix === 'function' ? fix(...facts) : fix };
 }
 
-export type FindingCode = keyof typeof observed | Extract<(typeof traced)[Kind], { doctor: unknown }>['doctor'][number];
+export type FindingCode =
+  | keyof typeof observed
+  | Extract<(typeof traceCauses)[Kind], { doctor: unknown }>['doctor'][number];
 
 export type Tool = 'lab' | 'doctor' | 'check';
 
 /** Every known cause of failure, with its codes in each tool and its page in the manual. */
 export const causes: readonly (Readonly<Record<Tool, readonly string[]>> & Pick<Codes, 'page'>)[] = [
-  ...Object.entries<Codes>(traced).map(([code, { doctor = [], check = [], page }]) => ({
+  ...Object.entries<Codes>(traceCauses).map(([code, { doctor = [], check = [], page }]) => ({
     lab: [code],
     doctor,
     check,
@@ -498,7 +500,7 @@ export const causes: readonly (Readonly<Record<Tool, readonly string[]>> & Pick<
  * Translates a cause's code from any tool into the codes of `tool`. That tool's own codes and unknown codes are
  * returned unchanged.
  */
-export function codesIn(tool: Tool, spelling: string): readonly string[] {
+export function causeCodesFor(tool: Tool, spelling: string): readonly string[] {
   const codes = causes
     .filter(({ lab, doctor, check }) => [...lab, ...doctor, ...check].includes(spelling))
     .flatMap((cause) => cause[tool]);
@@ -506,10 +508,11 @@ export function codesIn(tool: Tool, spelling: string): readonly string[] {
 }
 
 /** Returns the manual's page for a code of `doctor`. */
-export const pageOf = (code: string): string | undefined => causes.find(({ doctor }) => doctor.includes(code))?.page;
+export const manualPageOfCode = (code: string): string | undefined =>
+  causes.find(({ doctor }) => doctor.includes(code))?.page;
 
 /** Returns the explanation and the fix for a problem that a network trace found. */
 export function describeTrouble(trouble: Trouble): { readonly cause: Message; readonly fix: Message } {
-  const { explain, fix } = traced[trouble.kind] as Texts<Trouble>;
+  const { explain, fix } = traceCauses[trouble.kind] as Texts<Trouble>;
   return { cause: explain(trouble), fix: fix(trouble) };
 }

@@ -3,13 +3,15 @@ import { english } from '../formats/message';
 import { expiryOf } from '../simulation/swarm/ca/authority';
 import { certificateOne, keyOne } from '../simulation/swarm/ca/testing/certificates';
 import { diagnose } from './diagnose';
-import { read } from './read';
+import { readObservation } from './read';
 import type { ServiceOptions, TestSwarm } from './testing/swarm';
 import { intercepted, testSwarm, troubles } from './testing/swarm';
 
 /** Expects these errors and warnings, and no others. */
 async function finds({ client }: Pick<TestSwarm, 'client'>, ...patterns: RegExp[]): Promise<void> {
-  expect(troubles(diagnose(await read(client)).findings)).toEqual(patterns.map((one) => expect.stringMatching(one)));
+  expect(troubles(diagnose(await readObservation(client)).findings)).toEqual(
+    patterns.map((one) => expect.stringMatching(one)),
+  );
 }
 
 const global = { Mode: { Global: {} } };
@@ -41,10 +43,9 @@ describe('the diagnosis of a healthy swarm', () => {
     await swarm.pass(120);
     const rolledBack = /^warning rolled-back web.*Log: bad flag/;
     await finds(swarm, rolledBack);
-    expect(diagnose(await read(swarm.client)).findings.map(({ severity, code }) => `${severity} ${code}`)).toEqual([
-      'warning rolled-back',
-      'note single-manager',
-    ]);
+    expect(
+      diagnose(await readObservation(swarm.client)).findings.map(({ severity, code }) => `${severity} ${code}`),
+    ).toEqual(['warning rolled-back', 'note single-manager']);
     await swarm.client.lab.power('swarm-3', 'off');
     await swarm.pass(60);
     await finds(swarm, rolledBack);
@@ -191,7 +192,7 @@ describe('the diagnosis of a failing service', () => {
     await swarm.create('app', { container: { Image: 'postgres:16' } });
     await swarm.pass(30);
     expect(
-      diagnose(await read(swarm.client))
+      diagnose(await readObservation(swarm.client))
         .unchecked.map(english)
         .join(),
     ).toContain('still starting or updating: app');
@@ -255,13 +256,13 @@ describe('the diagnosis of network problems', () => {
     await swarm.network('front');
     await swarm.create('app', { ...global, network: 'front' });
     await swarm.pass(30);
-    const before = await read(swarm.client);
+    const before = await readObservation(swarm.client);
     await swarm.client.lab.addFault({ kind: 'cut', node, plane: 'gossip' });
     await swarm.pass(60);
     const pattern = new RegExp(`^error gossip-blocked ${node}.*7946`);
     await finds(swarm, pattern);
     // If the gossip is blocked in only one direction, the node still appears in the peer list at times.
-    const seen = await read(swarm.client);
+    const seen = await readObservation(swarm.client);
     const networks = seen.networks!.map((one, index) => ({ ...one, Peers: before.networks![index]!.Peers }));
     expect(troubles(diagnose({ ...seen, networks }).findings)).toEqual([expect.stringMatching(pattern)]);
   });
@@ -315,7 +316,7 @@ describe('reading a swarm for the diagnosis', () => {
     await swarm.create('sick', { replicas: 10, script: 'exit 1' });
     await swarm.pass(30);
     const methods: string[] = [];
-    await read(intercepted(swarm.client, ({ method }) => methods.push(method)));
+    await readObservation(intercepted(swarm.client, ({ method }) => methods.push(method)));
     expect(methods).toEqual(Array(9).fill('GET'));
   });
 
@@ -331,7 +332,7 @@ describe('reading a swarm for the diagnosis', () => {
     onTestFinished(() => void vi.useRealTimers());
     const hang = () => new Promise(() => setImmediate(() => vi.advanceTimersByTime(15_000)));
     const { findings, unchecked } = diagnose(
-      await read(intercepted(swarm.client, ({ path }) => path.includes(part) && hang())),
+      await readObservation(intercepted(swarm.client, ({ path }) => path.includes(part) && hang())),
     );
     expect(troubles(findings)).toEqual([expect.stringMatching(/^error crash-loop/)]);
     expect(english(unchecked[0]!)).toMatch(new RegExp(`no answer within.*${command}`));

@@ -20,7 +20,7 @@ import { staleName } from './rules/stale-name';
 import { subnetFull } from './rules/subnet-full';
 import { subnetOverlap } from './rules/subnet-overlap';
 import { diagnoseService } from './state';
-import { uncheckedOf } from './unchecked';
+import { uncheckedMessages } from './unchecked';
 
 /** The diagnosis rules for the swarm as a whole. Rules for causes come before rules for their effects. */
 const rules: readonly ((swarm: Observation) => Finding[])[] = [
@@ -54,7 +54,7 @@ export function diagnose(swarm: Observation, counts?: (service: Service) => bool
     ...rules.flatMap((rule) => rule(swarm)),
     ...judged.flatMap((service) => diagnoseService(service, tasksByService(swarm).get(service.ID) ?? [], swarm)),
   ]).filter((finding) => !counts || (finding.services?.some((id) => ids.has(id)) ?? true));
-  return { findings, unchecked: [...uncheckedOf(swarm, services), ...uncheckedEngines(swarm)] };
+  return { findings, unchecked: [...uncheckedMessages(swarm, services), ...uncheckedEngines(swarm)] };
 }
 
 /** Merges findings with the same cause: later findings become evidence of the first. Sorts the worst first. */

@@ -1,7 +1,7 @@
 // Infers why a task ended: it was meant to end, its health check failed, or its node restarted.
 import type { Service, Task, TaskSpec } from '../api';
 import { groupBy } from '../formats/collections';
-import { once } from '../simulation/runtime/once';
+import { memoizeByObject } from '../simulation/runtime/once';
 import type { Observation } from './observation';
 import { isJob, stateSince, tasksByNode } from './observation';
 
@@ -9,12 +9,12 @@ export const minute = 60_000;
 const defaultRestartDelay = 5_000;
 
 /** Returns the milliseconds from a task's creation to its end, including its restart delay. */
-export const lifeOf = (task: Task): number => Date.parse(stateSince(task)) - Date.parse(task.CreatedAt);
+export const taskLifetime = (task: Task): number => Date.parse(stateSince(task)) - Date.parse(task.CreatedAt);
 export const restartDelayOf = ({ Spec }: Task): number =>
   (Spec.RestartPolicy?.Delay ?? defaultRestartDelay * 1e6) / 1e6;
 
 /** True if the swarm restarts a task that exits with 0. */
-export const restarts = ({ Spec }: Task): boolean => (Spec.RestartPolicy?.Condition || 'any') === 'any';
+export const restartsAfterSuccess = ({ Spec }: Task): boolean => (Spec.RestartPolicy?.Condition || 'any') === 'any';
 
 export const publishesPorts = ({ Spec }: Service): boolean => Boolean(Spec.EndpointSpec?.Ports?.length);
 
@@ -32,7 +32,7 @@ export const isServer = (service: Service): boolean => !(isLabelledOneShot(servi
 
 /** True if a server's task has exited with 0 and won't be restarted. */
 export const isStoppedServer = (service: Service, task: Task): boolean =>
-  task.Status.State === 'complete' && !isJob(service) && !restarts(task) && isServer(service);
+  task.Status.State === 'complete' && !isJob(service) && !restartsAfterSuccess(task) && isServer(service);
 
 function commandOf({ Spec }: Task): string {
   const { Command, Args } = Spec.ContainerSpec ?? {};
@@ -62,7 +62,7 @@ export function healthCheckTimes({ Spec }: Task): { readonly soonest: number; re
  * unhealthy leaves no other trace.
  */
 export const outlivedHealthCheck = (task: Task, waited: number): boolean =>
-  lifeOf(task) - waited >= (healthCheckTimes(task)?.soonest ?? Number.POSITIVE_INFINITY);
+  taskLifetime(task) - waited >= (healthCheckTimes(task)?.soonest ?? Number.POSITIVE_INFINITY);
 
 /**
  * True if a task ended in order to be restarted: periodic work with a restart delay or a sleep, or a worker with a time
@@ -70,14 +70,14 @@ export const outlivedHealthCheck = (task: Task, waited: number): boolean =>
  */
 export function repeatsOnPurpose(service: Service, task: Task, current: Task): boolean {
   const { State, Err = '' } = task.Status;
-  if (!restarts(task) || (State !== 'complete' && State !== 'failed')) return false;
+  if (!restartsAfterSuccess(task) || (State !== 'complete' && State !== 'failed')) return false;
   const command = commandOf(task);
   const hasTimeout = timeoutCommand.test(command);
   // A time limit shows as exit code 124 with GNU's `timeout`, and as 143 (SIGTERM) with BusyBox's.
   if (State === 'failed') return hasTimeout && !publishesPorts(service) && /exit \((124|143)\)$/.test(Err);
   if (hasTimeout || limitOption.test(command)) return true;
   const delay = restartDelayOf(task);
-  const ran = lifeOf(task) - delay;
+  const ran = taskLifetime(task) - delay;
   if (outlivedHealthCheck(task, delay))
     return !publishesPorts(service) && (current.Status.State === 'running' || ran > healthCheckTimes(task)!.latest);
   if (publishesPorts(service)) return delay >= minute / 2 || ran > 5 * minute;
@@ -95,19 +95,19 @@ export function mayHavePulled(service: Service, task: Task, tasks: readonly Task
   if (/\bsleep\b/.test(command) || timeoutCommand.test(command) || limitOption.test(command)) return false;
   return (
     restartDelayOf(task) <= defaultRestartDelay &&
-    lifeOf(task) < minute &&
+    taskLifetime(task) < minute &&
     Date.parse(task.CreatedAt) - Date.parse(service.UpdatedAt) < 5 * minute &&
     !tasks.some(({ NodeID, CreatedAt }) => NodeID === task.NodeID && Date.parse(CreatedAt) < Date.parse(task.CreatedAt))
   );
 }
 
 /** True if the task has an error that the engine reports for containers lost in a reboot. */
-export const isLost = ({ Status: { State, Err = '' } }: Task): boolean =>
+export const isLostInReboot = ({ Status: { State, Err = '' } }: Task): boolean =>
   State === 'failed' && /exit \(255\)|No such container/.test(Err);
 
 /** True if a task ended as tasks do when their engine restarts: with exit code 0, or by a stop signal. */
 const wasStopped = (task: Task): boolean =>
-  lifeOf(task) >= 10_000 + restartDelayOf(task) &&
+  taskLifetime(task) >= 10_000 + restartDelayOf(task) &&
   (task.Status.State === 'complete' || /exit \((255|137|143)\)/.test(task.Status.Err ?? ''));
 
 /**
@@ -129,12 +129,12 @@ function endedTogether(tasks: readonly Task[]): Set<string> {
 }
 
 /** Groups a node's stopped tasks by service, and finds those that ended at the same time. */
-const indexStops = once((tasks: readonly Task[]) => {
+const indexStops = memoizeByObject((tasks: readonly Task[]) => {
   const stopped = tasks.filter(wasStopped);
   return {
     byService: groupBy(stopped, ({ ServiceID }) => ServiceID),
     together: endedTogether(stopped),
-    lostTogether: endedTogether(stopped.filter(isLost)),
+    lostTogether: endedTogether(stopped.filter(isLostInReboot)),
   };
 });
 

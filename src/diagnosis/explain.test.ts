@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { TaskExplanation } from '../api';
 import { explainTask } from './explain';
-import { read } from './read';
+import { readObservation } from './read';
 import { testSwarm } from './testing/swarm';
 
 it("explainTask derives the same explanation from the API's lists as the scheduler gives", async () => {
@@ -15,7 +15,7 @@ it("explainTask derives the same explanation from the API's lists as the schedul
     });
     await pass(20);
   }
-  const swarm = await read(client);
+  const swarm = await readObservation(client);
   const gist = ({ outcome, chosen, remedies, nodes }: TaskExplanation) => [
     outcome,
     chosen,

@@ -5,7 +5,7 @@ import { explainNode } from '../simulation/swarm/scheduler/explain';
 import { remediesFor } from '../simulation/swarm/scheduler/remedies';
 import type { Observation } from './observation';
 import { byID, isGlobal, tasksByNode, tasksByService } from './observation';
-import { needsOf, nodeInfosOf } from './room';
+import { nodeInfosOf, taskRequirements } from './room';
 import { isLive } from './slots';
 import { diagnoseService } from './state';
 
@@ -36,7 +36,7 @@ export function explainTask(swarm: Observation, id: string): TaskExplanation {
     };
   }
   const others = { ...swarm, tasks: swarm.tasks?.filter((other) => other !== task) };
-  const needs = needsOf(task, service);
+  const needs = taskRequirements(task, service);
   const isSibling = (other: Task) => other.ServiceID === service.ID && isLive(other);
   const views = [...nodeInfosOf(others).values()]
     .filter(({ node }) => !isGlobal(service) || node.ID === task.NodeID)

@@ -5,7 +5,7 @@ import { say } from '../formats/message';
 import { minute, outlivedHealthCheck, restartDelayOf } from './ends';
 import type { Severity } from './finding';
 import { shortList } from './finding';
-import { knownOf } from './known';
+import { taskCredentialContext } from './known';
 import type { Observation } from './observation';
 import { byID, isDown, isJob, nodeNameOf, timeInState } from './observation';
 import type { ServiceView } from './slots';
@@ -31,7 +31,7 @@ export interface Failures {
  * Classifies the way a task ended. `waited` is the time in milliseconds between the task's creation and its container's
  * start.
  */
-export function endOf(task: Task, waited = restartDelayOf(task)): End {
+export function classifyTaskEnd(task: Task, waited = restartDelayOf(task)): End {
   const { State, Err = '' } = task.Status;
   if (State === 'complete') return outlivedHealthCheck(task, waited) ? 'unhealthy' : 'completed';
   if (Err === prunedError) return 'pruned';
@@ -40,13 +40,13 @@ export function endOf(task: Task, waited = restartDelayOf(task)): End {
 }
 
 /** Returns the failures of a service's slots whose last task ended in the way that `end` names. */
-export function failuresBy(end: End, { service, slots, swarm }: ServiceView): Failures | undefined {
-  const failing = slots.filter(({ failures: [last] }) => last && endOf(last) === end);
+export function failuresByEnd(end: End, { service, slots, swarm }: ServiceView): Failures | undefined {
+  const failing = slots.filter(({ failures: [last] }) => last && classifyTaskEnd(last) === end);
   const age = (task: Task) => timeInState(task, swarm);
   const all = failing.flatMap(({ failures }) =>
     failures.filter((task) => task.Status.State === failures[0]!.Status.State),
   );
-  const alike = all.filter((task) => endOf(task) === end).sort((a, b) => age(a) - age(b));
+  const alike = all.filter((task) => classifyTaskEnd(task) === end).sort((a, b) => age(a) - age(b));
   const last = alike.find((task) => !isDown(byID(swarm.nodes, task.NodeID))) ?? alike[0];
   if (!last) return undefined;
   const isGivenUp = failing.some(({ current }) => current.DesiredState === 'shutdown');
@@ -60,7 +60,7 @@ export function failuresBy(end: End, { service, slots, swarm }: ServiceView): Fa
     mayBeMore: failing.some(({ tasks, failures }) => failures.at(-1) === tasks.at(-1) && !isFirst(tasks.at(-1)!)),
     nodes: shortList(all.map((task) => nodeNameOf(swarm, task)).sort()),
     severity: isHistory ? 'note' : isSure ? 'error' : 'warning',
-    evidence: [...evidenceOf(last, swarm), ...(isGivenUp ? [say('The restart policy starts no further task.')] : [])],
+    evidence: [...taskEvidence(last, swarm), ...(isGivenUp ? [say('The restart policy starts no further task.')] : [])],
   };
 }
 
@@ -69,7 +69,7 @@ export const exitsWith = (status: number, { count, mayBeMore }: Failures): Messa
   mayBeMore ? say('exits with {0}, {1} times or more', status, count) : say('exits with {0}, {1} times', status, count);
 
 /** Returns the error line of a task's log, and the task's error or state. */
-export function evidenceOf(task: Task, swarm: Observation): Message[] {
+export function taskEvidence(task: Task, swarm: Observation): Message[] {
   const log = swarm.logs?.get(task.ID);
   const line = log && errorLine(log);
   const { State, Err } = task.Status;
@@ -79,7 +79,7 @@ export function evidenceOf(task: Task, swarm: Observation): Message[] {
     'Task {0} on {1}: {2}',
     task.ID.slice(0, 12),
     nodeNameOf(swarm, task),
-    isFixed ? Err || State : shownOutput(Err, knownOf(task, swarm)),
+    isFixed ? Err || State : shownOutput(Err, taskCredentialContext(task, swarm)),
   );
   return log ? [line ? say('Log: {0}', line) : say('The log is empty.'), end] : [end];
 }

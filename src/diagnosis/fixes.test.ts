@@ -10,7 +10,7 @@ import { reportOf } from '../trials/doctor/report';
 import { waitForStack } from '../trials/doctor/wait';
 import { diagnose } from './diagnose';
 import { planProbe, probe } from './probe/probe';
-import { read } from './read';
+import { readObservation } from './read';
 import { stateOf } from './state';
 import type { Case, Step, Swarm } from './testing/fixes';
 import {
@@ -266,7 +266,7 @@ describe('suggested commands that repair the swarm', () => {
     const body = { ...Spec, CAConfig: { ...Spec.CAConfig, SigningCACert: certificateOne, SigningCAKey: keyOne } };
     await swarm.client.transport.request({ method: 'POST', path: `/swarm/update?version=${Version.Index}`, body });
     await take(swarm, Array(42).fill(9 * 86_400));
-    const { code, command } = diagnose(await read(swarm.client)).findings[0]!;
+    const { code, command } = diagnose(await readObservation(swarm.client)).findings[0]!;
     expect(code).toBe('certificate-expiry');
     await take(swarm, [command!]);
     await expectWell(swarm, code);
@@ -316,7 +316,7 @@ describe('suggested commands that repair the swarm', () => {
       create('--replicas 4 -p 80:80'),
     ];
     const { swarm, command } = await commandOf({ steps, code, words: { SUBNET: '10.30.0.0/24', NAME: 'ingress' } });
-    expect(troubles(diagnose(await read(swarm.client)).findings).join()).toContain(
+    expect(troubles(diagnose(await readObservation(swarm.client)).findings).join()).toContain(
       'off the routing mesh, and remove ingress',
     );
     expect((await swarm.run(command)).code).toBe(1);
@@ -424,7 +424,7 @@ describe('findings suggest no command that would do harm', () => {
   ])('doctor suggests no harmful command: %s', async (_, steps, pattern) => {
     const swarm = await swarmWithShell();
     await take(swarm, [...site, ...steps, 40]);
-    expect(troubles(reportOf(await read(swarm.client)).findings)).toEqual([expect.stringMatching(pattern)]);
+    expect(troubles(reportOf(await readObservation(swarm.client)).findings)).toEqual([expect.stringMatching(pattern)]);
   });
 });
 
@@ -488,7 +488,7 @@ describe('suggested read-only commands that show the cause', () => {
       create('--replicas 6 --network old'),
       40,
     ]);
-    const seen = await read(swarm.client);
+    const seen = await readObservation(swarm.client);
     const { command } = stateOf(seen.services![0]!, seen.tasks, seen).findings.find(
       ({ code }) => code === 'no-address',
     )!;
@@ -512,7 +512,7 @@ describe('suggested read-only commands that show the cause', () => {
   it('the command suggested for a node in the swarm state "error" shows the engine\'s journal', async () => {
     const swarm = await swarmWithShell();
     await take(swarm, ['docker swarm leave --force']);
-    const seen = await read(swarm.client);
+    const seen = await readObservation(swarm.client);
     const { command } = diagnose({ ...seen, self: { ...seen.self!, LocalNodeState: 'error' } }).findings[0]!;
     expect(await swarm.run(command!, 'swarm-1')).toMatchObject({ code: 0, out: expect.stringMatching(/dockerd/) });
   });
@@ -524,7 +524,7 @@ describe('suggested read-only commands that show the cause', () => {
   ] as const)("the command suggested for %s shows the node's disk usage or journal", async (code, status, shows) => {
     const swarm = await swarmWithShell();
     await take(swarm, [create(on2), 20]);
-    const seen = await read(swarm.client);
+    const seen = await readObservation(swarm.client);
     const tasks = seen.tasks!.map((task) => ({ ...task, Status: { ...task.Status, ...status } }));
     const { command } = diagnose({ ...seen, tasks, now: seen.now + 1_800_000 }).findings.find(
       (finding) => finding.code === code,
@@ -535,7 +535,7 @@ describe('suggested read-only commands that show the cause', () => {
 
 describe('commands suggested by the network probe', () => {
   const probed = async ({ client, pass }: Swarm, network: string) => {
-    const plan = planProbe(await read(client), { network });
+    const plan = planProbe(await readObservation(client), { network });
     return (await probe(client, plan, { pause: (milliseconds) => pass(milliseconds / 1_000) })).findings;
   };
 

@@ -2,12 +2,12 @@
 import type { Service } from '../api';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
-import { quoted } from '../formats/words';
+import { quoteIfNeeded } from '../formats/words';
 import type { Finding } from './finding';
 import { shortList } from './finding';
 import { isGlobal, isJob, runsNow, sharesDataInUpdates, stackOf } from './observation';
 import type { ServiceView } from './slots';
-import { meets } from './slots';
+import { nodeMeetsConstraints } from './slots';
 
 export type Advice = Pick<Finding, 'fix' | 'command'>;
 
@@ -25,10 +25,10 @@ export interface SpecChange {
 }
 
 /** Joins sentences, and skips the absent ones. */
-export const sentences = (first: Message, ...others: readonly (Message | false | undefined)[]): Message =>
+export const joinSentences = (first: Message, ...others: readonly (Message | false | undefined)[]): Message =>
   others.reduce<Message>((text, next) => (next ? say('{0} {1}', [text], [next]) : text), first);
 
-export const planCommand = (stack: string): string => `swarmscope plan --stack ${quoted(stack)} FILE`;
+export const planCommand = (stack: string): string => `swarmscope plan --stack ${quoteIfNeeded(stack)} FILE`;
 
 /**
  * Extends a fix with the advice to edit the stack file and run `plan`. Returns the fix unchanged if there is no stack.
@@ -36,7 +36,10 @@ export const planCommand = (stack: string): string => `swarmscope plan --stack $
 export const editFix = (fix: Message, stack: string | undefined): Advice =>
   stack === undefined
     ? { fix }
-    : { fix: sentences(fix, say('Edit the stack file, and run plan before you deploy.')), command: planCommand(stack) };
+    : {
+        fix: joinSentences(fix, say('Edit the stack file, and run plan before you deploy.')),
+        command: planCommand(stack),
+      };
 
 /** Returns the volumes and folders that a service writes to. Sockets and devices hold no data. */
 export const writtenSources = ({ Spec }: Service): string[] =>
@@ -48,7 +51,11 @@ export const writtenSources = ({ Spec }: Service): string[] =>
 function moveWarning({ service, swarm: { nodes = [] } }: ServiceView): Message | undefined {
   const sources = writtenSources(service);
   const constraints = service.Spec.TaskTemplate.Placement?.Constraints;
-  if (sources.length === 0 || isGlobal(service) || nodes.filter((node) => meets(constraints, node)).length < 2)
+  if (
+    sources.length === 0 ||
+    isGlobal(service) ||
+    nodes.filter((node) => nodeMeetsConstraints(constraints, node)).length < 2
+  )
     return undefined;
   return say('A new task may start on another node, and local data in {0} stays behind.', shortList(sources));
 }
@@ -62,7 +69,12 @@ export function changeFix(view: ServiceView, fix: Message, { flags, key, value, 
   const stack = stackOf(service);
   if (stack === undefined)
     return {
-      fix: sentences(fix, say('The change can replace all tasks of {0}.', name), effect, !pins && moveWarning(view)),
+      fix: joinSentences(
+        fix,
+        say('The change can replace all tasks of {0}.', name),
+        effect,
+        !pins && moveWarning(view),
+      ),
       command: `docker service update ${flags} ${name}`,
     };
   const inFile = name.startsWith(`${stack}_`) ? name.slice(stack.length + 1) : name;
@@ -70,7 +82,7 @@ export function changeFix(view: ServiceView, fix: Message, { flags, key, value, 
     value === undefined
       ? say('In the stack file, change {0} of {1}, and run plan before you deploy.', key, inFile)
       : say('In the stack file, set {0} of {1} to {2}, and run plan before you deploy.', key, inFile, value);
-  return { fix: sentences(fix, edit, effect), command: planCommand(stack) };
+  return { fix: joinSentences(fix, edit, effect), command: planCommand(stack) };
 }
 
 /** Returns the spec change that sets the update order to `stop-first`. `flags` are extra options for the command. */
@@ -85,14 +97,17 @@ export const stopFirst = (flags: string): SpecChange => ({
 export function restartFix(view: ServiceView, fix: Message): Advice {
   const { service, name, slots, swarm } = view;
   const command = `docker service update --force ${name}`;
-  if (isJob(service)) return { fix: sentences(fix, say('The whole job runs again.')), command };
+  if (isJob(service)) return { fix: joinSentences(fix, say('The whole job runs again.')), command };
   const isRunning = slots.some(({ tasks }) => tasks.some((task) => runsNow(task, swarm)));
   if (!isRunning || !sharesDataInUpdates(service))
-    return { fix: sentences(fix, isRunning && say('Its running tasks are replaced too.'), moveWarning(view)), command };
+    return {
+      fix: joinSentences(fix, isRunning && say('Its running tasks are replaced too.'), moveWarning(view)),
+      command,
+    };
   const change = changeFix(view, fix, stopFirst('--force'));
   return stackOf(service) === undefined
     ? change
-    : { ...change, fix: sentences(change.fix, say('After the deployment, run: {0}', command)) };
+    : { ...change, fix: joinSentences(change.fix, say('After the deployment, run: {0}', command)) };
 }
 
 /**
@@ -110,7 +125,7 @@ export function unpinFix(view: ServiceView, fix: Message, constraint: string): A
       ),
     };
   return changeFix(view, fix, {
-    flags: `--constraint-rm ${quoted(constraint)}`,
+    flags: `--constraint-rm ${quoteIfNeeded(constraint)}`,
     key: 'deploy.placement.constraints',
     effect: say('Without {0}, its tasks may run on any node that meets the other constraints.', constraint),
   });

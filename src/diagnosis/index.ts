@@ -2,6 +2,6 @@
 export { diagnose } from './diagnose';
 export type { Diagnosis, Finding, ServiceFinding, Severity, Subject } from './finding';
 export type { Observation } from './observation';
-export { read } from './read';
+export { readObservation } from './read';
 export type { ServiceState } from './state';
 export { diagnoseService, stateOf } from './state';

@@ -1,28 +1,29 @@
 // Recognises nodes that have just restarted, or that have left and joined again.
 import type { Node, Task } from '../api';
-import { quoted } from '../formats/words';
-import { once } from '../simulation/runtime/once';
-import { isInterrupted, isLost, isSingleStop, restarts } from './ends';
+import { quoteIfNeeded } from '../formats/words';
+import { memoizeByObject } from '../simulation/runtime/once';
+import { isInterrupted, isLostInReboot, isSingleStop, restartsAfterSuccess } from './ends';
 import { hostnameOf } from './finding';
 import type { Observation } from './observation';
-import { isDown, since, tasksByNode, timeInState } from './observation';
+import { isDown, millisecondsSince, tasksByNode, timeInState } from './observation';
 
 /** Milliseconds after an engine's start in which it may not have found its gossip peers again. */
 const rejoinTime = 75_000;
 
 /** Returns the ready nodes whose engines seem to have just restarted. */
-export const restartedNodes = once((swarm: Observation): Node[] =>
+export const restartedNodes = memoizeByObject((swarm: Observation): Node[] =>
   (swarm.nodes ?? []).filter((node) => {
     if (node.Status.State !== 'ready') return false;
     if (
       node.ID === swarm.self?.NodeID &&
-      since(swarm, swarm.started) < Math.min(rejoinTime, since(swarm, node.CreatedAt) - 5_000)
+      millisecondsSince(swarm, swarm.started) < Math.min(rejoinTime, millisecondsSince(swarm, node.CreatedAt) - 5_000)
     )
       return true;
     // A single stopped task is also a sign of a restart, because the node may have had only that task.
     const isSign = (task: Task) =>
       isInterrupted(task, swarm) ||
-      ((isLost(task) || (task.Status.State === 'complete' && restarts(task))) && isSingleStop(task, swarm));
+      ((isLostInReboot(task) || (task.Status.State === 'complete' && restartsAfterSuccess(task))) &&
+        isSingleStop(task, swarm));
     return (tasksByNode(swarm).get(node.ID) ?? []).some(
       (task) => timeInState(task, swarm) < rejoinTime && isSign(task),
     );
@@ -48,4 +49,4 @@ export const lostLabels = (old: Node, successor: Node): string[] =>
 
 /** Returns a command that labels a node by ID, because its old and new entries share a name. */
 export const labelCommand = (labels: readonly string[], { ID }: Node): string =>
-  `docker node update ${labels.map((label) => `--label-add ${quoted(label)}`).join(' ')} ${ID}`;
+  `docker node update ${labels.map((label) => `--label-add ${quoteIfNeeded(label)}`).join(' ')} ${ID}`;

@@ -1,7 +1,7 @@
 import type { Labels, NetworkResource, Node, Service, SwarmInfo, Task } from '../api';
 import { groupBy } from '../formats/collections';
 import type { Message } from '../formats/message';
-import { once } from '../simulation/runtime/once';
+import { memoizeByObject } from '../simulation/runtime/once';
 import { hostnameOf } from './finding';
 
 /** A swarm's state as read from one manager. A list is absent if it couldn't be read. */
@@ -34,14 +34,18 @@ export interface Unread {
   readonly why: Message;
 }
 
-const indexOf = once((list: readonly { readonly ID: string }[]) => new Map(list.map((object) => [object.ID, object])));
+const indexOf = memoizeByObject(
+  (list: readonly { readonly ID: string }[]) => new Map(list.map((object) => [object.ID, object])),
+);
 
 /** Finds an object in a list that never changes; the list is indexed once. */
 export const byID = <T extends { readonly ID: string }>(list: readonly T[] | undefined, id = ''): T | undefined =>
   list && (indexOf(list).get(id) as T | undefined);
 
-export const tasksByService = once(({ tasks = [] }: Observation) => groupBy(tasks, (task) => task.ServiceID));
-export const tasksByNode = once(({ tasks = [] }: Observation) => groupBy(tasks, (task) => task.NodeID));
+export const tasksByService = memoizeByObject(({ tasks = [] }: Observation) =>
+  groupBy(tasks, (task) => task.ServiceID),
+);
+export const tasksByNode = memoizeByObject(({ tasks = [] }: Observation) => groupBy(tasks, (task) => task.NodeID));
 
 export const isDown = (node: Node | undefined): boolean =>
   node?.Status.State === 'down' || node?.Status.State === 'disconnected';
@@ -58,7 +62,8 @@ export function runsNow({ Status, NodeID = '' }: Task, { nodes, poweredOff }: Ob
 }
 
 /** Returns the milliseconds from a timestamp to the engine's current time. */
-export const since = ({ now }: Observation, time: string | undefined): number => now - Date.parse(time ?? '');
+export const millisecondsSince = ({ now }: Observation, time: string | undefined): number =>
+  now - Date.parse(time ?? '');
 
 /** The largest plausible lag of a node's clock behind the managers' clock, in milliseconds. */
 const plausibleSkew = 5 * 60_000;
@@ -75,7 +80,7 @@ export function stateSince({ CreatedAt, UpdatedAt, Status: { Timestamp } }: Task
 }
 
 /** Returns the milliseconds for which a task has been in its state. */
-export const timeInState = (task: Task, swarm: Observation): number => since(swarm, stateSince(task));
+export const timeInState = (task: Task, swarm: Observation): number => millisecondsSince(swarm, stateSince(task));
 
 export function nodeNameOf({ nodes }: Observation, { NodeID = '' }: Task): string {
   const node = byID(nodes, NodeID);

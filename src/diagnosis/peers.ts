@@ -1,11 +1,11 @@
 import type { Service } from '../api';
 import { groupBy } from '../formats/collections';
-import { once } from '../simulation/runtime/once';
+import { memoizeByObject } from '../simulation/runtime/once';
 import type { Observation } from './observation';
 import { attachmentsOf } from './observation';
 
 /** Indexes the services by their DNS names. The key consists of the network's ID and the name in lower case. */
-export const nameOwners = once(({ services = [] }: Observation) =>
+export const nameOwners = memoizeByObject(({ services = [] }: Observation) =>
   groupBy(
     services.flatMap((service) =>
       attachmentsOf(service).flatMap(({ Target: network = '', Aliases }) => {

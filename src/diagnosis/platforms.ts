@@ -1,8 +1,9 @@
 import type { Node, Platform, Task } from '../api';
-import { architecture } from '../simulation/swarm/scheduler/filters';
+import { normalizeArchitecture } from '../simulation/swarm/scheduler/filters';
 import { shortList } from './finding';
 
-const textOf = ({ OS, Architecture }: Platform): string => [OS, architecture(Architecture)].filter(Boolean).join('/');
+const textOf = ({ OS, Architecture }: Platform): string =>
+  [OS, normalizeArchitecture(Architecture)].filter(Boolean).join('/');
 
 /**
  * Returns the platforms that the registry listed for a task's image, except build attestations, whose OS is `unknown`.

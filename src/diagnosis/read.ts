@@ -2,10 +2,10 @@ import type { NetworkResource, Node, Service, Swarm, SystemInfo, Task } from '..
 import type { EngineClient } from '../client/engine-client';
 import { isBrokenAnswer, refusalOf } from '../client/transport';
 import { say } from '../formats/message';
-import { quoted } from '../formats/words';
+import { quoteIfNeeded } from '../formats/words';
 import { sameSpec } from '../simulation/swarm/orchestrator/spec-equality';
 import { verbatim } from './finding';
-import { knownOf } from './known';
+import { taskCredentialContext } from './known';
 import type { Observation, Unread } from './observation';
 import { byID, isDown, tasksByService } from './observation';
 import { forEachConcurrently, logOf, maxConcurrency, NoAnswer, withTimeout } from './requests';
@@ -27,7 +27,7 @@ export interface ReadOptions {
  * fails or hangs is listed in `unread`. Throws if the engine answers no request, or if a list doesn't come from a
  * Docker engine.
  */
-export async function read(
+export async function readObservation(
   client: EngineClient,
   { counts, gossip = true, signal }: ReadOptions = {},
 ): Promise<Observation> {
@@ -97,7 +97,7 @@ export async function read(
   await forEachConcurrently(gossip && services && networks ? [...networks.entries()] : [], async ([index, network]) => {
     if (network.Driver !== 'overlay') return;
     const request = get<NetworkResource>(`/networks/${encodeURIComponent(network.Id)}?verbose=true`);
-    networks![index] = (await detail(`docker network inspect -v ${quoted(network.Name)}`, request)) ?? network;
+    networks![index] = (await detail(`docker network inspect -v ${quoteIfNeeded(network.Name)}`, request)) ?? network;
   });
   const tasks = services && (await attempt('docker service ps SERVICE', get<Task[]>('/tasks')));
 
@@ -119,7 +119,9 @@ export async function read(
     .flatMap(({ task }) => (task && byID(tasks, task)) || [])
     .filter((task) => !isDown(byID(nodes, task.NodeID)));
   const log = (task: Task) =>
-    detail(`docker service logs ${task.ID}`, (signal) => logOf(client, task, 50, signal, knownOf(task, swarm)));
+    detail(`docker service logs ${task.ID}`, (signal) =>
+      logOf(client, task, 50, signal, taskCredentialContext(task, swarm)),
+    );
   hung = 0;
   await forEachConcurrently(crashed, async (task) => {
     // A node that has just stopped responding still counts as ready, so fall back to the log of a task that failed the

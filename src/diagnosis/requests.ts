@@ -2,7 +2,7 @@ import type { Task } from '../api';
 import type { EngineClient } from '../client/engine-client';
 import { logLines } from '../client/log-lines';
 import type { CredentialContext } from '../formats/credentials';
-import { knownFrom, shownOutput } from '../formats/credentials';
+import { credentialContextOf, shownOutput } from '../formats/credentials';
 
 export class NoAnswer extends Error {
   constructor(readonly seconds: number) {
@@ -64,7 +64,7 @@ export async function logOf(
   task: Task,
   tail: number,
   signal: AbortSignal,
-  known: CredentialContext = knownFrom(task.Spec),
+  known: CredentialContext = credentialContextOf(task.Spec),
 ): Promise<string[]> {
   return (await rawLogOf(client, task, tail, signal)).map((line) => shownOutput(line, known));
 }

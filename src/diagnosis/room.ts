@@ -1,7 +1,7 @@
 import type { FilterName, Node, Service, Task } from '../api';
 import { isTerminal } from '../api';
 import { groupBy } from '../formats/collections';
-import { once } from '../simulation/runtime/once';
+import { memoizeByObject } from '../simulation/runtime/once';
 import type { StoredTask } from '../simulation/swarm/objects';
 import { filters } from '../simulation/swarm/scheduler/filters';
 import { freeCPUs, freeGeneric, freeMemory, NodeInfo } from '../simulation/swarm/scheduler/node-info';
@@ -31,7 +31,7 @@ export const holdsRoom = ({ Status: { State } }: Task): boolean =>
   !isTerminal(State) && State !== 'new' && State !== 'pending';
 
 /** Rebuilds the scheduler's reservations and host ports for each node. A dead node counts as empty. */
-export const nodeInfosOf = once(({ nodes = [], tasks = [] }: Observation) => {
+export const nodeInfosOf = memoizeByObject(({ nodes = [], tasks = [] }: Observation) => {
   const volumes = new VolumeSet();
   const books = new Map(
     nodes.map((node, index) => [node.ID, new NodeInfo(index, { ...node, Role: node.Spec.Role }, volumes)]),
@@ -44,7 +44,7 @@ export const nodeInfosOf = once(({ nodes = [], tasks = [] }: Observation) => {
 });
 
 /** Returns a task's scheduling requirements, without cluster volumes, which aren't read. */
-export const needsOf = (task: Task, { Spec }: Service): Requirements => ({
+export const taskRequirements = (task: Task, { Spec }: Service): Requirements => ({
   ...requirementsOf(stored(task, { Ports: Spec.EndpointSpec?.Ports ?? [] })),
   volumes: [],
 });
@@ -61,7 +61,7 @@ export function candidatesFor(
   task: Task,
   { service, slots, swarm }: PlacedService,
 ): { needs: Requirements; candidates: Candidate[] } {
-  const needs = needsOf(task, service);
+  const needs = taskRequirements(task, service);
   const placed = groupBy(
     slots.flatMap(({ tasks }) => tasks.filter(isLive)),
     ({ NodeID }) => NodeID,

@@ -3,7 +3,7 @@ import { compareTaskStates, isTerminal } from '../api';
 import { groupBy } from '../formats/collections';
 import { nodeMatches, parseConstraints } from '../simulation/swarm/constraint';
 import { sameSpec } from '../simulation/swarm/orchestrator/spec-equality';
-import { isInterrupted, lifeOf, minute, repeatsOnPurpose, restarts } from './ends';
+import { isInterrupted, minute, repeatsOnPurpose, restartsAfterSuccess, taskLifetime } from './ends';
 import type { ServiceFinding } from './finding';
 import type { Observation } from './observation';
 import { byID, isDown, isGlobal, isJob, takesTasks, timeInState } from './observation';
@@ -35,7 +35,7 @@ export type ServiceRule = (view: ServiceView) => Symptom | undefined;
 export const isLive = ({ Status, DesiredState }: Task): boolean =>
   !isTerminal(Status.State) && compareTaskStates(DesiredState, 'complete') <= 0;
 
-export function meets(constraints: readonly string[] | undefined, node: Node): boolean {
+export function nodeMeetsConstraints(constraints: readonly string[] | undefined, node: Node): boolean {
   try {
     return nodeMatches(parseConstraints(constraints ?? []), { ...node, Role: node.Spec.Role });
   } catch {
@@ -70,7 +70,8 @@ export function slotsOf(service: Service, tasks: readonly Task[], swarm: Observa
       if (isDown(node)) return false;
       return (
         isLive(current) ||
-        (node?.Spec.Availability === 'active' && meets(service.Spec.TaskTemplate.Placement?.Constraints, node))
+        (node?.Spec.Availability === 'active' &&
+          nodeMeetsConstraints(service.Spec.TaskTemplate.Placement?.Constraints, node))
       );
     });
   }
@@ -80,7 +81,7 @@ export function slotsOf(service: Service, tasks: readonly Task[], swarm: Observa
 
 export const replicasOf = ({ Spec }: Service): number => Spec.Mode?.Replicated?.Replicas ?? 1;
 
-export function viewOf(service: Service, tasks: readonly Task[], swarm: Observation): ServiceView {
+export function serviceViewOf(service: Service, tasks: readonly Task[], swarm: Observation): ServiceView {
   const slots = slotsOf(service, tasks, swarm);
   return { service, name: service.Spec.Name, slots, wanted: wantedBy(service, slots, swarm), swarm };
 }
@@ -94,7 +95,8 @@ function wantedBy(service: Service, slots: readonly Slot[], { nodes = [] }: Obse
   const served = new Set(slots.map(({ current }) => current.NodeID));
   const constraints = TaskTemplate.Placement?.Constraints;
   return (
-    slots.length + nodes.filter((node) => !served.has(node.ID) && takesTasks(node) && meets(constraints, node)).length
+    slots.length +
+    nodes.filter((node) => !served.has(node.ID) && takesTasks(node) && nodeMeetsConstraints(constraints, node)).length
   );
 }
 
@@ -120,7 +122,7 @@ function longestLife([last, before]: readonly Task[]): number {
 }
 
 function failuresOf(service: Service, current: Task, tasks: readonly Task[], swarm: Observation): Task[] {
-  const mayComplete = isJob(service) || !restarts(current);
+  const mayComplete = isJob(service) || !restartsAfterSuccess(current);
   const ends: Task[] = [];
   for (const task of tasks.slice(tasks.indexOf(current) + (isLive(current) ? 1 : 0))) {
     const { State, Err } = task.Status;
@@ -143,8 +145,8 @@ function failuresOf(service: Service, current: Task, tasks: readonly Task[], swa
   // A task in a crash loop runs briefly too, so it counts as recovered only after it clearly outlives its predecessors.
   const crashes = recent.filter((task) => task.Status.State !== 'rejected');
   const isLoop =
-    crashes.length > 2 || (crashes.length === 2 && crashes.every((task) => lifeOf(task) < longestLife(crashes)));
+    crashes.length > 2 || (crashes.length === 2 && crashes.every((task) => taskLifetime(task) < longestLife(crashes)));
   if (!isLoop) return [];
-  const proof = Math.max(10_000, 1.5 * lifeOf(crashes[0]!), 1.5 * lifeOf(crashes[1]!));
+  const proof = Math.max(10_000, 1.5 * taskLifetime(crashes[0]!), 1.5 * taskLifetime(crashes[1]!));
   return timeInState(current, swarm) < proof ? crashes : [];
 }

@@ -2,20 +2,20 @@ import { describe, expect, it } from 'vitest';
 import { english } from '../formats/message';
 import { diagnose } from './diagnose';
 import { tasksByService } from './observation';
-import { read } from './read';
+import { readObservation } from './read';
 import { stateOf } from './state';
 import type { ServiceOptions, TestSwarm } from './testing/swarm';
 import { testSwarm, troubles } from './testing/swarm';
 
 async function stateText({ client }: TestSwarm): Promise<string> {
-  const swarm = await read(client, { gossip: false });
+  const swarm = await readObservation(client, { gossip: false });
   const service = swarm.services![0]!;
   const { kind, running, completed, wanted } = stateOf(service, tasksByService(swarm).get(service.ID) ?? [], swarm);
   return `${kind} ${running}+${completed}/${wanted}`;
 }
-const found = async ({ client }: TestSwarm) => troubles(diagnose(await read(client)).findings).join('\n');
+const found = async ({ client }: TestSwarm) => troubles(diagnose(await readObservation(client)).findings).join('\n');
 const open = async ({ client }: TestSwarm) =>
-  diagnose(await read(client))
+  diagnose(await readObservation(client))
     .unchecked.map(english)
     .join('\n');
 
@@ -65,7 +65,7 @@ describe('the state of a service in a simulated swarm', () => {
     const swarm = await testSwarm();
     await swarm.create('app', { Mode: { Global: {} } });
     await swarm.pass(1_000);
-    const seen = await read(swarm.client);
+    const seen = await readObservation(swarm.client);
     const [service] = seen.services!;
     expect(english(stateOf(service!, seen.tasks!.slice(1), seen).findings[0]!.message)).toContain('lacks 1 of 3 tasks');
     expect(stateOf(service!, undefined, seen).kind).toBe('unknown');

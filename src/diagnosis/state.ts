@@ -6,20 +6,20 @@ import { causeOf } from './causes';
 import {
   hasHealthCheck,
   isStoppedServer,
-  lifeOf,
   mayHavePulled,
   minute,
   repeatsOnPurpose,
   restartDelayOf,
-  restarts,
+  restartsAfterSuccess,
+  taskLifetime,
 } from './ends';
 import type { ServiceFinding } from './finding';
 import { verbatim } from './finding';
 import type { Observation } from './observation';
-import { isJob, isUpdating, runsNow, since, stateSince, timeInState } from './observation';
+import { isJob, isUpdating, millisecondsSince, runsNow, stateSince, timeInState } from './observation';
 import { findingOf, findingsOf } from './service-rules';
 import type { ServiceView, Slot, Symptom } from './slots';
-import { hasSpec, isLive, viewOf } from './slots';
+import { hasSpec, isLive, serviceViewOf } from './slots';
 
 export interface ServiceState {
   /**
@@ -71,7 +71,7 @@ export function stateOf(
   swarm: Observation,
   minUptime = 0,
 ): ServiceState {
-  const view = viewOf(service, tasks ?? [], swarm);
+  const view = serviceViewOf(service, tasks ?? [], swarm);
   const { slots, wanted } = view;
   const open = slots.filter((slot) => !isDone(slot, service));
   const running = slots.filter((slot) => slot.tasks.some((task) => runsNow(task, swarm))).length;
@@ -138,7 +138,7 @@ export function stateOf(
 
 /** True if a slot's task has completed its work, for good or until its next periodic run. */
 export function isDone({ current, tasks }: Slot, service: Service): boolean {
-  if (current.Status.State === 'complete' && (isJob(service) || !restarts(current)))
+  if (current.Status.State === 'complete' && (isJob(service) || !restartsAfterSuccess(current)))
     return !isStoppedServer(service, current);
   if (isJob(service) || current.Status.State === 'running') return false;
   const last = tasks[isLive(current) ? tasks.indexOf(current) + 1 : 0];
@@ -165,8 +165,8 @@ function hasLasted(slot: Slot, { service, swarm }: ServiceView, minUptime: numbe
   if (!before || age > 2 * minute || !hasSpec(before, slot.current.Spec)) return age >= lastingTime;
   if (repeatsWork(slot, service)) return true;
   const quick = Math.max(minute / 2, 2 * minUptime) + restartDelayOf(before);
-  const hasCrashed = ['failed', 'complete'].includes(before.Status.State) && lifeOf(before) < quick;
-  return age >= Math.max(lastingTime, hasCrashed ? 1.5 * Math.min(minute, lifeOf(before)) : 0);
+  const hasCrashed = ['failed', 'complete'].includes(before.Status.State) && taskLifetime(before) < quick;
+  return age >= Math.max(lastingTime, hasCrashed ? 1.5 * Math.min(minute, taskLifetime(before)) : 0);
 }
 
 /** True if a slot's task is younger than `minUptime`, and its uptime is the only evidence that it works. */
@@ -182,7 +182,10 @@ function retriesSince(open: readonly Slot[]): number | undefined {
 
 /** Milliseconds since the service or one of its tasks changed. */
 const idleTime = ({ service, slots, swarm }: ServiceView): number =>
-  slots.reduce((least, { current }) => Math.min(least, timeInState(current, swarm)), since(swarm, service.UpdatedAt));
+  slots.reduce(
+    (least, { current }) => Math.min(least, timeInState(current, swarm)),
+    millisecondsSince(swarm, service.UpdatedAt),
+  );
 
 /** Describes what a service lacks when no rule knows the cause. */
 function stalled({ name, wanted }: ServiceView, missing: number, slot: Slot | undefined): Symptom {

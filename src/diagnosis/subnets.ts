@@ -1,12 +1,12 @@
 import type { NetworkResource, Service } from '../api';
 import { isTerminal } from '../api';
 import { say } from '../formats/message';
-import { hostOf } from '../simulation/network/address';
+import { stripPrefixLength } from '../simulation/network/address';
 import { parsePrefix } from '../simulation/network/ipam/prefix';
-import { once } from '../simulation/runtime/once';
-import { traced } from './causes';
+import { memoizeByObject } from '../simulation/runtime/once';
+import { traceCauses } from './causes';
 import type { Advice } from './fixes';
-import { planCommand, sentences } from './fixes';
+import { joinSentences, planCommand } from './fixes';
 import type { Observation } from './observation';
 import { attachmentsOf } from './observation';
 
@@ -28,7 +28,7 @@ export const subnetsOf = ({ IPAM }: NetworkResource): string[] =>
 export const isNearlyFull = ({ size, used }: SubnetUse): boolean => used >= 0.8 * size;
 
 /** Returns the address use of each overlay network, by network ID. */
-export const subnetUses = once(({ networks = [], services = [], tasks = [], nodes = [] }: Observation) => {
+export const subnetUses = memoizeByObject(({ networks = [], services = [], tasks = [], nodes = [] }: Observation) => {
   const overlays = networks.filter((network) => network.Driver === 'overlay' && sizeOf(network) > 0);
   const counts = new Map(
     overlays.map((network) => [network.Id, { network, tasks: 0, virtualIPs: 0, nodes: new Set<string>() }]),
@@ -58,7 +58,7 @@ export const subnetUses = once(({ networks = [], services = [], tasks = [], node
         count.tasks +
         count.virtualIPs +
         balancers +
-        new Set(containers.map(({ EndpointIP }) => hostOf(EndpointIP))).size;
+        new Set(containers.map(({ EndpointIP }) => stripPrefixLength(EndpointIP))).size;
       return [id, { ...count, nodes: balancers, size: sizeOf(network), used }];
     }),
   );
@@ -94,11 +94,11 @@ export const servicesOn = (network: NetworkResource, { services = [] }: Observat
   services.filter((service) => isOn(network, service)).map(({ ID }) => ID);
 
 /** Returns the fix that replaces a network. A swarm can have only one ingress network at a time. */
-export function replacementOf(
+export function networkReplacementFix(
   { Name, Ingress, Labels }: NetworkResource,
   cause: 'subnet-full' | 'subnet-hides-address',
 ): Advice {
-  const fix = traced[cause].fix({ network: Name });
+  const fix = traceCauses[cause].fix({ network: Name });
   const command = `docker network create --driver overlay ${Ingress ? '--ingress ' : ''}--subnet SUBNET NAME`;
   if (Ingress)
     return {
@@ -107,9 +107,9 @@ export function replacementOf(
     };
   const stack = Labels?.['com.docker.stack.namespace'];
   return stack === undefined
-    ? { fix: sentences(fix, say('Each service that moves to the new network gets new tasks.')), command }
+    ? { fix: joinSentences(fix, say('Each service that moves to the new network gets new tasks.')), command }
     : {
-        fix: sentences(
+        fix: joinSentences(
           fix,
           say('In the stack file, give the network a new name and that subnet, and run plan before you deploy.'),
         ),

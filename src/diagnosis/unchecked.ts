@@ -7,11 +7,11 @@ import { hostnameOf, shortList } from './finding';
 import { restartedNodes } from './nodes';
 import type { Observation } from './observation';
 import { attachmentsOf, isDown, isJob, tasksByService } from './observation';
-import { heardNetworks } from './records';
+import { networksWithRecords } from './records';
 import { stateOf } from './state';
 
 /** Lists the checks of the services and their swarm that couldn't be made with the available data. */
-export function uncheckedOf(swarm: Observation, services: readonly Service[]): Message[] {
+export function uncheckedMessages(swarm: Observation, services: readonly Service[]): Message[] {
   const open = [...groupBy(swarm.unread ?? [], ({ why }) => english(why)).values()].map((group) =>
     say(
       'Requests that failed ({0}). Try them by hand: {1}',
@@ -53,7 +53,7 @@ export function uncheckedOf(swarm: Observation, services: readonly Service[]): M
   );
 
   const used = new Set(services.flatMap(attachmentsOf).map(({ Target }) => Target));
-  const heard = new Set(heardNetworks(swarm));
+  const heard = new Set(networksWithRecords(swarm));
   const unheard = (swarm.networks ?? []).filter(
     (network) => network.Driver === 'overlay' && used.has(network.Id) && !heard.has(network),
   );

@@ -1,6 +1,6 @@
 // Decides which updates, dependencies and one-shot services belong to the deployment that is being awaited.
 import type { Service, Task } from '../api';
-import { healthCheckTimes, isLabelledOneShot, minute, publishesPorts, restarts } from './ends';
+import { healthCheckTimes, isLabelledOneShot, minute, publishesPorts, restartsAfterSuccess } from './ends';
 import { isJob, isUpdating, stackOf } from './observation';
 
 /**
@@ -44,7 +44,8 @@ export function lifetimeOf(service: Service, task: Task, tasks: readonly Task[])
   if (isJob(service)) return { runsOnce: false, isGuess: false };
   const label = isLabelledOneShot(service);
   if (label !== undefined) return { runsOnce: label, isGuess: false };
-  if (restarts(task) || publishesPorts(service) || healthCheckTimes(task)) return { runsOnce: false, isGuess: false };
+  if (restartsAfterSuccess(task) || publishesPorts(service) || healthCheckTimes(task))
+    return { runsOnce: false, isGuess: false };
   const { Name } = service.Spec;
   const hasEndedAs = (state: string) =>
     tasks.some(({ Status }) => Status.State === state && Status.ContainerStatus?.ContainerID);

@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
-import { moment } from '../views/model/age';
+import { formatDateTime } from '../views/model/age';
 import { outageTexts } from '../views/model/connection';
 import { t } from '../views/model/l10n';
-import { code, escapeMarkdown } from '../views/model/markdown';
-import { markText, speedText, statusText, untilNextMinute } from '../views/model/status';
+import { escapeMarkdown, markdownCode } from '../views/model/markdown';
+import { speedText, statusText, untilNextMinute, viewTitleMarks } from '../views/model/status';
 import type { App } from './app';
 import { announceOutages } from './ui/outage';
 
@@ -51,7 +51,7 @@ export function registerStatusBar(app: App): void {
     else parts.delete('outage');
     const access = app.readOnly ? `$(lock) ${t('READ ONLY')}` : `$(unlock) ${t('CHANGES ALLOWED')}`;
     item.text = [
-      file === undefined ? statusText(model, real, guest, app.copyOf) : `$(file) ${markText(app)}`,
+      file === undefined ? statusText(model, real, guest, app.copyOf) : `$(file) ${viewTitleMarks(app)}`,
       ...(real === undefined ? [] : [access]),
       ...[...parts.values()].map(({ icon, text }) => `$(${icon}) ${text}`),
     ].join(' ');
@@ -59,24 +59,30 @@ export function registerStatusBar(app: App): void {
       real === undefined
         ? t('**Swarmscope** simulates this swarm.')
         : app.readOnly
-          ? t('Swarmscope only reads {0}. Click to allow changes.', code(app.realLabel ?? real))
-          : t('Swarmscope may change {0}. Click to make the connection read only.', code(app.realLabel ?? real)),
+          ? t('Swarmscope only reads {0}. Click to allow changes.', markdownCode(app.realLabel ?? real))
+          : t(
+              'Swarmscope may change {0}. Click to make the connection read only.',
+              markdownCode(app.realLabel ?? real),
+            ),
     ];
     const past = model.clock?.present;
     if (guest) lines.push(t('Another window has this swarm: change it there, or close that window.'));
     if (file) lines.push(t('This swarm comes from a file. You can look at it, but not change it.'));
     if (past) {
       lines.push(
-        t('This is the **past**. You can look at it, but not change it. The present is {0}.', code(moment(past))),
+        t(
+          'This is the **past**. You can look at it, but not change it. The present is {0}.',
+          markdownCode(formatDateTime(past)),
+        ),
       );
     }
     if (model.clock) {
-      lines.push(t('Swarm time: {0}', code(moment(model.now()))));
+      lines.push(t('Swarm time: {0}', markdownCode(formatDateTime(model.now()))));
       if (!past)
         lines.push(model.clock.paused ? t('Time is paused.') : t('Time runs: {0}', speedText(model.clock.speed)));
     }
     if (outage) lines.unshift(`**${escapeMarkdown(outage.text)}**`);
-    else if (model.state === 'failed') lines.push(code(model.failure));
+    else if (model.state === 'failed') lines.push(markdownCode(model.failure));
     if (real === undefined) lines.push(t('Click to pause, step or change the speed.'));
     item.tooltip = new vscode.MarkdownString(lines.join('\n\n'));
     item.accessibilityInformation = { label: item.text.replace(/\$\([^)]*\)/g, '').trim(), role: 'button' };

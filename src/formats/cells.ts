@@ -11,7 +11,7 @@ export function cellsOf(character: string): number {
 }
 
 /** Returns the number of terminal cells that a single line takes, ignoring escape sequences. */
-export function widthOf(text: string): number {
+export function lineCellWidth(text: string): number {
   let width = 0;
   for (const character of text.replace(escapeSequences, '')) width += cellsOf(character);
   return width;

@@ -33,7 +33,7 @@ export function parseDuration(text: string): Nanoseconds {
 }
 
 /** Parses a Go duration, or returns undefined if it is invalid. */
-export function durationOf(text: string): Nanoseconds | undefined {
+export function tryParseDuration(text: string): Nanoseconds | undefined {
   try {
     return parseDuration(text);
   } catch {

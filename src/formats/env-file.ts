@@ -1,10 +1,10 @@
-import { isUtf16, strayOctet } from './text';
+import { invalidByteIndex, isUtf16 } from './text';
 
 /**
  * Returns true if a text is surely a variable's name, such as `DB_PASSWORD`: each part is all upper or all lower case.
  * Other text before a `=` may be a line of a base64 key.
  */
-export const isSureName = (name: string): boolean =>
+export const isPlainVariableName = (name: string): boolean =>
   name.split('_').every((word) => /^(?:[A-Z]*|[a-z]*)\d{0,2}$/.test(word)) && name !== '';
 
 /**
@@ -13,7 +13,7 @@ export const isSureName = (name: string): boolean =>
  */
 export function missingEquals(line: string): string {
   const [name = ''] = /^[A-Z\d]+_[A-Z\d_]+(?=[ \t]+\S)/.exec(line) ?? [];
-  return isSureName(name) ? `; is "=" missing after ${name}?` : '';
+  return isPlainVariableName(name) ? `; is "=" missing after ${name}?` : '';
 }
 
 /**
@@ -27,7 +27,7 @@ export function parseEnvFile(
   const wrong = (why: string) => new Error(`invalid env file (${file}): ${why}`);
   return text.split('\n').flatMap((ended, index) => {
     const raw = ended.replace(/\r$/, '');
-    if (strayOctet(raw) !== undefined) throw wrong(`invalid utf8 bytes at line ${index + 1}`);
+    if (invalidByteIndex(raw) !== undefined) throw wrong(`invalid utf8 bytes at line ${index + 1}`);
     // Refuses UTF-16 here. The docker command would accept such variable names, but no container starts with them.
     if (isUtf16(raw)) throw wrong(`line ${index + 1} is UTF-16 text; save the file as UTF-8`);
     const line = raw.trimStart();
@@ -36,7 +36,7 @@ export function parseEnvFile(
     const name = equals < 0 ? line : line.slice(0, equals);
     if (name === '') throw wrong(`no variable name on line ${index + 1}`);
     if (/[ \t]/.test(name)) {
-      const shown = equals > 0 && isSureName(name.trimEnd()) ? ` '${name}'` : '';
+      const shown = equals > 0 && isPlainVariableName(name.trimEnd()) ? ` '${name}'` : '';
       throw wrong(`variable${shown} contains whitespaces on line ${index + 1}${missingEquals(name)}`);
     }
     return [[name, equals < 0 ? undefined : line.slice(equals + 1)] as const];

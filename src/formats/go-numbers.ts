@@ -1,10 +1,10 @@
 /** Parses and formats numbers as Go's strconv does, with its error messages. */
-import { unreadable } from './template/literals';
+import { strconvError } from './template/literals';
 
 const widest = 2n ** 63n;
 
 function syntax(name: string, text: string): Error {
-  return new Error(unreadable(name, text));
+  return new Error(strconvError(name, text));
 }
 
 /**
@@ -15,7 +15,7 @@ export function parseGoInt(text: string, bits = 64, decimal = false): number {
   if (value === undefined) throw syntax('ParseInt', text);
   const signed = text.startsWith('-') ? -value : value;
   const most = widest >> BigInt(64 - bits);
-  if (signed >= most || signed < -most) throw new Error(unreadable('ParseInt', text, 'value out of range'));
+  if (signed >= most || signed < -most) throw new Error(strconvError('ParseInt', text, 'value out of range'));
   return Number(signed);
 }
 
@@ -23,7 +23,7 @@ export function parseGoInt(text: string, bits = 64, decimal = false): number {
 export function parseGoUint(text: string, bits = 64, decimal = false): number {
   const value = wholeNumber(text, decimal);
   if (value === undefined) throw syntax('ParseUint', text);
-  if (value >= 1n << BigInt(bits)) throw new Error(unreadable('ParseUint', text, 'value out of range'));
+  if (value >= 1n << BigInt(bits)) throw new Error(strconvError('ParseUint', text, 'value out of range'));
   return Number(value);
 }
 

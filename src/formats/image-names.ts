@@ -1,4 +1,4 @@
-import { closest } from './spelling';
+import { closestSpelling } from './spelling';
 
 /** Docker Hub's official images, including deprecated ones. All other Hub images have an account in their names. */
 export const officialImages: ReadonlySet<string> = new Set(
@@ -28,14 +28,14 @@ const popularImages = `containrrr/watchtower dockersamples/visualizer grafana/gr
 const knownNames: ReadonlySet<string> = new Set([...officialImages, ...popularImages]);
 
 /** Returns the known image that is one typo away from `image`, if there is one. `others` are further known images. */
-export function meantImage(image: string, others: readonly string[] = []): string | undefined {
+export function suggestImage(image: string, others: readonly string[] = []): string | undefined {
   const [, name = '', tag = ''] = /^(.*?)(:[^:/]*)?$/s.exec(image) ?? [];
   const names = knownNames.has(name) ? [] : [...knownNames].filter((known) => name.length > 4 || known[0] === name[0]);
   const tags = tag ? ['latest', 'alpine', 'stable'].map((word) => name + tag.replace(/[a-z]+$/, word)) : [];
   // Names that differ in a digit are different versions, not typos.
   const digitsOf = (text: string) => text.replace(/\D/g, '');
   const candidates = [...others, ...(name.length > 3 ? names : []).map((known) => known + tag), ...tags];
-  return closest(
+  return closestSpelling(
     image,
     candidates.filter((other) => digitsOf(other) === digitsOf(image)),
     1,

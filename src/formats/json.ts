@@ -34,7 +34,7 @@ export function marshal(value: unknown): string {
   return toJson(value, true);
 }
 
-export function parsed(text: string): unknown {
+export function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
@@ -42,6 +42,7 @@ export function parsed(text: string): unknown {
   }
 }
 
-export const textOf = (value: unknown): string => (/^(?:string|number)$/.test(typeof value) ? String(value) : '');
+export const jsonScalarText = (value: unknown): string =>
+  /^(?:string|number)$/.test(typeof value) ? String(value) : '';
 
-export const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
+export const arrayOrEmpty = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);

@@ -86,6 +86,6 @@ export class LazyBytes {
 /** A file's content: a string, or lazily read bytes if it is large. */
 export type Content = string | LazyBytes;
 
-export function allOf(bytes: Uint8Array | LazyBytes): Uint8Array {
+export function materializeBytes(bytes: Uint8Array | LazyBytes): Uint8Array {
   return bytes instanceof LazyBytes ? bytes.all() : bytes;
 }

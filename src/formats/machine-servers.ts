@@ -22,7 +22,7 @@ export interface StartedServer {
 }
 
 /** Serializes a started server for its marker file. `time` distinguishes one start from the next. */
-export const startedText = ({ file, ports, hosts }: StartedServer, time: number): string =>
+export const formatStartedServer = ({ file, ports, hosts }: StartedServer, time: number): string =>
   [
     `time ${time}`,
     `file ${file}`,
@@ -31,7 +31,7 @@ export const startedText = ({ file, ports, hosts }: StartedServer, time: number)
     '',
   ].join('\n');
 
-export const readStarted = (text = ''): StartedServer => ({
+export const parseStartedServer = (text = ''): StartedServer => ({
   file: /^file (\/.*)/m.exec(text)?.[1] ?? '',
   ports: [...text.matchAll(/^port (\d+)$/gm)].map(([, port]) => Number(port)),
   hosts: new Map([...text.matchAll(/^host (\S+) ([\d.]+)$/gm)].map(([, name, address]) => [name!, address!])),
@@ -44,7 +44,7 @@ interface Disk {
 export const serverPorts = (disk: Disk): { readonly name: MachineServer; readonly port: number }[] =>
   machineServers.flatMap((name) => {
     const mark = disk.read(serverMark(name));
-    return mark === undefined ? [] : readStarted(mark).ports.map((port) => ({ name, port }));
+    return mark === undefined ? [] : parseStartedServer(mark).ports.map((port) => ({ name, port }));
   });
 
 export const serverAt = (disk: Disk, port: number): MachineServer | undefined =>

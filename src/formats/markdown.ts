@@ -8,7 +8,7 @@ export function escapeMarkdown(text: string): string {
 }
 
 /** Wraps text in a Markdown code span, even if it contains backticks. */
-export function code(text: string): string {
+export function markdownCode(text: string): string {
   const flat = text.replace(/\r?\n/g, ' ');
   const longest = Math.max(0, ...[...flat.matchAll(/`+/g)].map((run) => run[0].length));
   const fence = '`'.repeat(longest + 1);

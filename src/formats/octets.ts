@@ -1,5 +1,5 @@
 import type { Content } from './lazy-bytes';
-import { allOf, LazyBytes, longestText } from './lazy-bytes';
+import { LazyBytes, longestText, materializeBytes } from './lazy-bytes';
 
 const encoder = new TextEncoder();
 const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
@@ -63,12 +63,12 @@ function characterAt(bytes: Uint8Array, at: number): number {
 
 /** Returns content as a string, decoding it if it is bytes. */
 export function asText(content: string | Uint8Array | LazyBytes): string {
-  return typeof content === 'string' ? content : contentOf(allOf(content));
+  return typeof content === 'string' ? content : contentOf(materializeBytes(content));
 }
 
 /** Converts bytes to the form that a file system stores: a string, unless they are large. */
 export function toStoredContent(bytes: Uint8Array | LazyBytes): Content {
-  if (bytes.length <= longestText) return contentOf(allOf(bytes));
+  if (bytes.length <= longestText) return contentOf(materializeBytes(bytes));
   return LazyBytes.of(bytes);
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { oneLine, oneLineIn, withoutCommands } from './one-line';
+import { escapeCiCommands, oneLine, oneLineIn } from './one-line';
 
 it('oneLine escapes line breaks and control characters, and keeps all other text', () => {
   expect(oneLine('a\nb\r\x1b[2J\u202e\u009b')).toBe('a\\nb\\r\\u001b[2J\\u202e\\u009b');
@@ -7,9 +7,9 @@ it('oneLine escapes line breaks and control characters, and keeps all other text
   expect(oneLineIn({ a: ['x\ny', 1], b: undefined })).toEqual({ a: ['x\\ny', 1], b: undefined });
 });
 
-it('withoutCommands escapes text that a CI server would run as a command', () => {
+it('escapeCiCommands escapes text that a CI server would run as a command', () => {
   const report = 'web: fine\n  ::stop-commands::x\n::error::y\n a::b ##vso[task.complete]';
-  expect(withoutCommands(report)).toBe(
+  expect(escapeCiCommands(report)).toBe(
     'web: fine\n  \\u003a:stop-commands::x\n\\u003a:error::y\n a::b #\\u0023vso[task.complete]',
   );
 });

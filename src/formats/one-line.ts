@@ -16,7 +16,7 @@ export function oneLine(text: string): string {
 }
 
 /** Escapes unsafe characters like `oneLine`, but keeps line breaks. */
-export function eachLine(text: string): string {
+export function escapeEachLine(text: string): string {
   return text.split('\n').map(oneLine).join('\n');
 }
 
@@ -29,6 +29,6 @@ export function oneLineIn<T>(data: T): T {
 }
 
 /** Escapes the text that build servers would treat as commands (`::error::`, `##[group]`, `##vso[...]`). */
-export function withoutCommands(report: string): string {
+export function escapeCiCommands(report: string): string {
   return report.replace(/^(\s*):(?=:)/gm, '$1\\u003a').replace(/##(?=\[|vso\[|teamcity\[)/g, '#\\u0023');
 }

@@ -3,11 +3,11 @@ export const isAtOrBelow = (path: string, folder: string): boolean =>
   folder === '/' || `${path}/`.startsWith(`${folder}/`);
 
 /** Returns a path relative to a folder if it lies inside it, and otherwise unchanged. */
-export const pathFrom = (folder: string, path: string): string =>
+export const relativeIfInside = (folder: string, path: string): string =>
   path.startsWith(`${folder}/`) ? path.slice(folder.length + 1) : path;
 
 /** Returns true if two absolute paths are equal or one contains the other. */
-export const overlap = (a: string, b: string): boolean => isAtOrBelow(a, b) || isAtOrBelow(b, a);
+export const pathsOverlap = (a: string, b: string): boolean => isAtOrBelow(a, b) || isAtOrBelow(b, a);
 
 /** Returns the innermost mount at or above a path. */
 export const mountAt = <Mount extends { readonly target: string }>(

@@ -1,5 +1,5 @@
 /** Returns the candidate closest to a misspelt word, or undefined if none is close. */
-export function closest(
+export function closestSpelling(
   word: string,
   candidates: Iterable<string>,
   limit = word.length <= 3 ? 1 : word.length <= 7 ? 2 : 3,

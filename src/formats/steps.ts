@@ -1,5 +1,5 @@
 /** Runs a generator to its end and returns its result. */
-export function finish<T>(steps: Generator<void, T>): T {
+export function runToCompletion<T>(steps: Generator<void, T>): T {
   for (;;) {
     const { done, value } = steps.next();
     if (done) return value;

@@ -7,20 +7,20 @@ import { contentOf } from './octets';
 
 const strays = /[\uDC80-\uDCFF]/;
 
-export function textOf(bytes: Uint8Array): string {
+export function decodeTextFile(bytes: Uint8Array): string {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return new TextDecoder('utf-16le').decode(bytes);
   if (bytes[0] === 0xfe && bytes[1] === 0xff) return new TextDecoder('utf-16be').decode(bytes);
-  return utf8Of(bytes);
+  return decodeUtf8File(bytes);
 }
 
 /** Decodes a file as UTF-8 only, dropping a byte-order mark. */
-export function utf8Of(bytes: Uint8Array): string {
+export function decodeUtf8File(bytes: Uint8Array): string {
   const hasMark = bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf;
   return contentOf(hasMark ? bytes.subarray(3) : bytes);
 }
 
 /** Returns the index of the first byte that wasn't valid UTF-8, if any. */
-export function strayOctet(text: string): number | undefined {
+export function invalidByteIndex(text: string): number | undefined {
   // A surrogate pair is a valid character; only a lone surrogate marks an invalid byte.
   const at = strays.exec(text)?.index;
   if (at === undefined) return undefined;
@@ -39,10 +39,10 @@ export const utf16WithoutBomError = 'the file is UTF-16 text without a byte-orde
 /**
  * Decodes a file that only Swarmscope reads, with any line endings. Throws with the position of the first invalid byte.
  */
-export function plainTextOf(bytes: Uint8Array): string {
-  const text = textOf(bytes);
+export function decodeStrictText(bytes: Uint8Array): string {
+  const text = decodeTextFile(bytes);
   if (isUtf16(text)) throw new Error(utf16WithoutBomError);
-  const at = strayOctet(text);
+  const at = invalidByteIndex(text);
   if (at === undefined) return text.replace(/\r(?!\n)/g, '\n');
   const before = text.slice(0, at).split(/\r\n?|\n/);
   const octet = (text.charCodeAt(at) & 0xff).toString(16).toUpperCase();

@@ -33,6 +33,6 @@ export function splitWords(line: string): string[] {
 export const singleQuoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
 /** Quotes a word for a shell if necessary. */
-export const quoted = (text: string) => (/^[\w./:=@%+,-]+$/.test(text) ? text : singleQuoted(text));
+export const quoteIfNeeded = (text: string) => (/^[\w./:=@%+,-]+$/.test(text) ? text : singleQuoted(text));
 
 export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

@@ -22,11 +22,11 @@ export function readArguments<const Options extends NonNullable<ParseArgsConfig[
 export function oneOf<const Word extends string>(text: string, option: string, words: readonly Word[]): Word {
   const word = words.find((candidate) => candidate === text);
   if (word !== undefined) return word;
-  throw new UsageError(`${option} must be ${either(words)}, not '${text}'`);
+  throw new UsageError(`${option} must be ${formatChoices(words)}, not '${text}'`);
 }
 
 /** Formats words as a choice: `a, b or c`. */
-export function either(words: readonly string[]): string {
+export function formatChoices(words: readonly string[]): string {
   return `${words.slice(0, -1).join(', ')} or ${words.at(-1)}`;
 }
 
@@ -45,7 +45,7 @@ export function wholeNumber(text: string, option: string, low: number, high: num
 }
 
 /** Parses a duration option into milliseconds. */
-export function milliseconds(text: string | undefined, option: string): number | undefined {
+export function parseDurationOption(text: string | undefined, option: string): number | undefined {
   if (text === undefined) return undefined;
   try {
     const value = parseDuration(text) / 1e6;

@@ -4,7 +4,7 @@ import { defaultChaosLimits } from '../trials/chaos/chaos';
 import { tryChaos } from '../trials/chaos/stack-chaos';
 import { chaosText } from '../trials/chaos/text';
 import { assumptionLines } from '../trials/plan/text';
-import { either, milliseconds, readArguments, wholeNumber } from './arguments';
+import { formatChoices, parseDurationOption, readArguments, wholeNumber } from './arguments';
 import { trialOptions, trialUsage, tryStack } from './try-stack';
 import { UsageError } from './usage';
 
@@ -19,7 +19,7 @@ Options:
       --allow-down TIME     Longest time that a service may have no task (default 0s)
       --allow-failed SHARE  Share of DNS lookups and requests that may fail, from 0 to 1 (default 0.05)
 ${trialUsage}
-      --profile NAME        Engine of the cluster: ${either(profileNames)} (default: that of the running
+      --profile NAME        Engine of the cluster: ${formatChoices(profileNames)} (default: that of the running
                             swarm, else ${defaultProfile})
       --format FORMAT       text or json (default text)
 
@@ -49,10 +49,10 @@ export async function chaos(args: readonly string[]): Promise<number> {
   }
   const disturbance = {
     seed: wholeNumber(values.seed ?? '1', '--seed', 0, 2 ** 31 - 1),
-    lasts: milliseconds(values.for, '--for') ?? 30 * 60_000,
+    lasts: parseDurationOption(values.for, '--for') ?? 30 * 60_000,
     allow: {
-      below: milliseconds(values['allow-below'], '--allow-below') ?? defaultChaosLimits.below,
-      down: milliseconds(values['allow-down'], '--allow-down') ?? defaultChaosLimits.down,
+      below: parseDurationOption(values['allow-below'], '--allow-below') ?? defaultChaosLimits.below,
+      down: parseDurationOption(values['allow-down'], '--allow-down') ?? defaultChaosLimits.down,
       failed,
     },
   };

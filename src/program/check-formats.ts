@@ -1,4 +1,4 @@
-import { oneLine, withoutCommands } from '../formats/one-line';
+import { escapeCiCommands, oneLine } from '../formats/one-line';
 import type { Diagnostic, Fix } from '../stack/checks';
 import { english, groupDiagnostics, pages, pageText } from '../stack/checks';
 import { redactedFix } from '../stack/checks/redacted-fix';
@@ -7,7 +7,7 @@ import type { SourceDocument } from '../stack/yaml/source';
 type Documents = ReadonlyMap<string, SourceDocument>;
 type Format = (found: readonly Diagnostic[], files: Documents, hidesNotes?: boolean) => string;
 
-export const formats: ReadonlyMap<string, Format> = new Map([
+export const checkFormats: ReadonlyMap<string, Format> = new Map([
   ['text', text],
   ['json', json],
   ['sarif', sarif],
@@ -44,7 +44,7 @@ function text(all: readonly Diagnostic[], files: Documents, hidesNotes = false):
   const where = `${files.size} file${files.size === 1 ? '' : 's'}`;
   const codes = [...new Set(found.filter(isHidden).map(({ code }) => code))];
   const notes = codes.length > 0 ? `Notes: ${codes.join(', ')}. Add --notes to see them.\n` : '';
-  return `${withoutCommands(lines.join(''))}${count('error', 'error')}, ${count('warning', 'warning')}, ${count('information', 'note')} in ${where}\n${notes}`;
+  return `${escapeCiCommands(lines.join(''))}${count('error', 'error')}, ${count('warning', 'warning')}, ${count('information', 'note')} in ${where}\n${notes}`;
 }
 
 function json(found: readonly Diagnostic[], files: Documents): string {

@@ -1,15 +1,15 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { profileFor } from '../api';
-import { codesIn } from '../diagnosis/causes';
-import { textOf } from '../formats/text';
+import { causeCodesFor } from '../diagnosis/causes';
+import { decodeTextFile } from '../formats/text';
 import { loadStack, readDotEnv } from '../stack';
 import type { ClusterView, StackToCheck } from '../stack/checks';
 import { baseFileOf, checkStacks, pages, readContents } from '../stack/checks';
 import type { StackFile } from '../stack/compose/load';
 import { lookupIn } from '../stack/compose/template';
 import { readArguments } from './arguments';
-import { formats } from './check-formats';
+import { checkFormats } from './check-formats';
 import { clusterOf, clusterOptions } from './real-swarm';
 import { readInput, stackFiles, variablesOf, variablesOptions } from './stack-files';
 import { fileErrorText, isUsageError, printError, UsageError } from './usage';
@@ -56,12 +56,12 @@ export async function check(args: readonly string[]): Promise<number> {
     process.stdout.write(usage);
     return 0;
   }
-  const format = formats.get(values.format ?? 'text');
+  const format = checkFormats.get(values.format ?? 'text');
   if (!format) throw new UsageError(`--format must be text, json or sarif, not '${values.format}'`);
   if (values.engine !== undefined && !/^v?\d+(\.\d+)*$/.test(values.engine))
     throw new UsageError(`--engine must be a version of Docker such as 29, not '${values.engine}'`);
   const engine = values.engine === undefined ? {} : { engine: profileFor(values.engine.replace(/^v/, '')) };
-  const ignore = values.ignore?.flatMap((codes) => codes.split(',')).flatMap((code) => codesIn('check', code));
+  const ignore = values.ignore?.flatMap((codes) => codes.split(',')).flatMap((code) => causeCodesFor('check', code));
   const unknown = ignore?.find((code) => !Object.hasOwn(pages, code));
   if (unknown !== undefined)
     throw new UsageError(`--ignore: '${unknown}' isn't a code. Each message ends with its code in brackets`);
@@ -101,7 +101,7 @@ export async function check(args: readonly string[]): Promise<number> {
 /** Reads a text file, or the standard input for `-`. On failure it prints the error and returns null. */
 async function readText(file: string): Promise<string | null> {
   try {
-    return textOf(await (file === '-' ? readInput() : stackFiles.read(file)));
+    return decodeTextFile(await (file === '-' ? readInput() : stackFiles.read(file)));
   } catch (error) {
     printError(fileErrorText(file, error));
     return null;
@@ -129,7 +129,7 @@ async function readStackFiles(
   const dotEnv = variables === null ? {} : { dotEnv: readDotEnv(variables, lookupIn(env)) };
   const found = { stack, ...dotEnv, ...(name === undefined ? {} : { name }) };
   if (names.length > 1 || first === '-') return found;
-  const readBeside = (file: string) => stackFiles.read(path.join(folder, file)).then(textOf);
+  const readBeside = (file: string) => stackFiles.read(path.join(folder, file)).then(decodeTextFile);
   const base = await baseFileOf(stack, path.basename(first), readBeside);
   if (!base) return found;
   // If the user also named the base file, use the user's path for it, so that its messages appear only once.

@@ -1,13 +1,13 @@
 import path from 'node:path';
 import { english } from '../formats/message';
-import { eachLine, oneLine, withoutCommands } from '../formats/one-line';
+import { escapeCiCommands, escapeEachLine, oneLine } from '../formats/one-line';
 import { beforeDeploy, readStack } from '../stack';
 import { compareStack } from '../stack/compare/compare-stack';
 import { diffText } from '../stack/compare/diff-text';
 import { guessStackName } from '../stack/language';
 import { readCluster } from '../stack/snapshot/read-swarm';
 import { shownRefusal, withFileValues } from '../trials/plan/credentials';
-import { variablesBehind } from '../trials/plan/unset-variables';
+import { variablesCausingRefusal } from '../trials/plan/unset-variables';
 import { readArguments } from './arguments';
 import { clusterOf, clusterOptions, withSwarm } from './real-swarm';
 import { stackFiles, variablesOf, variablesOptions } from './stack-files';
@@ -49,19 +49,19 @@ export async function diff(args: readonly string[]): Promise<number> {
     const loaded = await readStack(positionals, stackFiles.from(env));
     const { refusal } = beforeDeploy(loaded);
     if (refusal !== undefined) {
-      const cause = await variablesBehind(refusal, loaded, env);
+      const cause = await variablesCausingRefusal(refusal, loaded, env);
       throw new Error((values['show-values'] ? refusal : shownRefusal(refusal)) + (cause ? `\n${english(cause)}` : ''));
     }
     const cluster = (await clusterOf(values)) ?? (await withSwarm({}, readCluster));
     const name = values.stack ?? guessStackName(path.resolve(positionals[0]!));
     const text = diffText(compareStack(cluster, loaded.config, name, values['show-values']), loaded);
-    process.stdout.write(withoutCommands(text.split('\n').map(oneLine).join('\n')));
+    process.stdout.write(escapeCiCommands(text.split('\n').map(oneLine).join('\n')));
     for (const [service, names] of withFileValues(cluster, { loaded, stack: name }).hidden)
       printError(oneLine(`not checked: whether ${names} of ${service} changes: the snapshot has no value of it`));
     return text === '' ? 0 : 1;
   } catch (error) {
     if (isUsageError(error)) throw error;
-    printError(eachLine((error as Error).message));
+    printError(escapeEachLine((error as Error).message));
     return 2;
   }
 }

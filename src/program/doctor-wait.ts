@@ -3,7 +3,7 @@ import { shortList } from '../diagnosis/finding';
 import type { WatchedService } from '../diagnosis/wait';
 import type { Message } from '../formats/message';
 import { english } from '../formats/message';
-import { oneLine, withoutCommands } from '../formats/one-line';
+import { escapeCiCommands, oneLine } from '../formats/one-line';
 import type { Report } from '../trials/doctor/report';
 import type { WaitLimits } from '../trials/doctor/wait';
 import { progressOf, waitForStack } from '../trials/doctor/wait';
@@ -17,7 +17,7 @@ export function waitWithProgress(place: SwarmLocation, stack: string, limits: Wa
   const progress = process.stderr.isTTY ? statusLine(seconds) : changeLog(seconds);
   const clock = { now: () => performance.now(), sleep };
   const hint = (text: Message) =>
-    process.stderr.write((process.stderr.isTTY ? '\r\x1b[K' : '') + withoutCommands(`${oneLine(english(text))}\n`));
+    process.stderr.write((process.stderr.isTTY ? '\r\x1b[K' : '') + escapeCiCommands(`${oneLine(english(text))}\n`));
   return withSwarm(place, (client) => waitForStack(client, stack, { ...limits, clock, progress, hint }));
 }
 
@@ -41,7 +41,7 @@ function changeLog(seconds: () => string): (look: PollResult) => void {
   return (look) => {
     const lines = 'text' in look ? [english(look)] : look.map(lineOf);
     for (const line of lines)
-      if (!shown.has(line)) process.stderr.write(withoutCommands(`${seconds().padStart(5)}  ${oneLine(line)}\n`));
+      if (!shown.has(line)) process.stderr.write(escapeCiCommands(`${seconds().padStart(5)}  ${oneLine(line)}\n`));
     shown = new Set(lines);
   };
 }

@@ -18,7 +18,7 @@ import { reportData, reportMarkdown, reportText } from '../trials/doctor/formats
 import type { Report } from '../trials/doctor/report';
 import { reportOfSnapshot, withFailure, withProbe, withWhatIf } from '../trials/doctor/report';
 import { whatIf } from '../trials/doctor/what-if';
-import { milliseconds, oneOf, readArguments } from './arguments';
+import { oneOf, parseDurationOption, readArguments } from './arguments';
 import { waitWithProgress } from './doctor-wait';
 import { clusterOf, clusterOptions, withSwarm, withWritableSwarm } from './real-swarm';
 import { isUsageError, printError, UsageError } from './usage';
@@ -93,7 +93,7 @@ export async function doctor(args: readonly string[]): Promise<number> {
   const [stack] = positionals;
   const [timeout = 10 * 60_000, minUptime, gracePeriod] = (['timeout', 'min-uptime', 'grace-period'] as const).map(
     (name) => {
-      const time = milliseconds(values[name], `--${name}`);
+      const time = parseDurationOption(values[name], `--${name}`);
       if (!values.wait && time !== undefined) throw new UsageError(`--${name} needs --wait`);
       return time;
     },

@@ -1,4 +1,4 @@
-import { withoutCommands } from '../formats/one-line';
+import { escapeCiCommands } from '../formats/one-line';
 import { stackLabel } from '../stack';
 import type { ClusterView } from '../stack/checks';
 import { exportStack, stackText } from '../stack/export/export-stack';
@@ -44,16 +44,16 @@ export async function exportCommand(args: readonly string[]): Promise<number> {
     if (output === undefined || output === '-') process.stdout.write(text);
     else await writeAtomically(output, text, 0o600);
     for (const { service, member } of lost)
-      printError(withoutCommands(`${service}: a stack file can't express ${member}`));
+      printError(escapeCiCommands(`${service}: a stack file can't express ${member}`));
     for (const { service, digest } of unpinned)
       printError(
-        withoutCommands(
+        escapeCiCommands(
           `${service}: the file leaves out the pinned digest ${digest}, so a deployment may get a newer image`,
         ),
       );
     if (withCredentials.length > 0)
       printError(
-        withoutCommands(`the file may contain credentials: see ${withCredentials.join(', ')}. Keep it private`),
+        escapeCiCommands(`the file may contain credentials: see ${withCredentials.join(', ')}. Keep it private`),
       );
     return 0;
   } catch (error) {

@@ -2,8 +2,8 @@ import path from 'node:path';
 import { defaultProfile, profileNames } from '../api';
 import { userLogins } from '../client/node/user-logins';
 import type { LoginLookup } from '../client/registry-login';
-import { eachLine, oneLineIn } from '../formats/one-line';
-import { textOf } from '../formats/text';
+import { escapeEachLine, oneLineIn } from '../formats/one-line';
+import { decodeTextFile } from '../formats/text';
 import { checkStacks, english, readContents } from '../stack/checks';
 import { readDotEnv } from '../stack/compose/dotenv';
 import { lookupIn } from '../stack/compose/template';
@@ -13,8 +13,8 @@ import type { Plan } from '../trials/plan/plan';
 import { planStack } from '../trials/plan/plan';
 import { imagesOf, queryRegistries } from '../trials/plan/registry';
 import { planText } from '../trials/plan/text';
-import { hasChanges, isSound, objectionsTo, planReport } from '../trials/plan/verdict';
-import { either, oneOf, readArguments } from './arguments';
+import { hasChanges, objectionsTo, planReport, planSucceeds } from '../trials/plan/verdict';
+import { formatChoices, oneOf, readArguments } from './arguments';
 import { withSwarm } from './real-swarm';
 import { environment, stackFiles } from './stack-files';
 import { trialOptions, trialUsage, tryStack } from './try-stack';
@@ -30,7 +30,7 @@ ${trialUsage}
       --resolve-image WHEN  As for docker: always, changed or never (default always)
       --with-registry-auth  As for docker: the nodes would get your registry login
       --show-values         Show values that may be credentials
-      --profile NAME        Engine of the cluster: ${either(profileNames)} (default: that of the running
+      --profile NAME        Engine of the cluster: ${formatChoices(profileNames)} (default: that of the running
                             swarm, else ${defaultProfile})
       --format FORMAT       text, json or markdown (default text)
       --detailed-exitcode   Exit with 2 if the deployment would work and change something, and with 1
@@ -86,7 +86,7 @@ export async function plan(args: readonly string[]): Promise<number> {
       };
       const first = await planStack(options);
       const stack = await written();
-      const beside = await stackFiles.read(path.join(stack.folder, '.env')).then(textOf, () => undefined);
+      const beside = await stackFiles.read(path.join(stack.folder, '.env')).then(decodeTextFile, () => undefined);
       const dotEnv = beside === undefined || !cluster ? undefined : readDotEnv(beside, lookupIn(environment()));
       const contents = await readContents(stack, trial.read);
       const flaws = checkStacks([{ stack, name, dotEnv }], { cluster, contents, ...(values.profile && { engine }) });
@@ -95,14 +95,14 @@ export async function plan(args: readonly string[]): Promise<number> {
         ...(first.missing && { withExamples: await planStack({ ...options, ...(await withExamples()) }) }),
         ...(!cluster && { assumed: [...(first.assumed ?? []), ...assumedHosts(stack, first)] }),
       };
-      const shown = { ...oneLineIn(found), refusal: found.refusal && eachLine(found.refusal) };
-      const objections = strict && isSound(found) ? objectionsTo(found) : [];
+      const shown = { ...oneLineIn(found), refusal: found.refusal && escapeEachLine(found.refusal) };
+      const objections = strict && planSucceeds(found) ? objectionsTo(found) : [];
       if (objections.length > 0) printError(`--strict: ${objections.join('; ')}`);
       return {
         report: planReport(found),
         text: planText(shown),
         markdown: values.format === 'markdown' ? planMarkdown(shown) : undefined,
-        status: !isSound(found) || objections.length > 0 ? 1 : isDetailed && hasChanges(found) ? 2 : 0,
+        status: !planSucceeds(found) || objections.length > 0 ? 1 : isDetailed && hasChanges(found) ? 2 : 0,
       };
     },
     { formats: ['text', 'json', 'markdown'], unreadable: isDetailed ? 1 : 2 },

@@ -1,10 +1,15 @@
 import type { Run } from '../client/user-files/node/backup/journal';
-import { listRuns, maxBackupBytes, retentionDays, summaryOf } from '../client/user-files/node/backup/journal';
+import {
+  listRuns,
+  maxBackupBytes,
+  retentionDays,
+  summarizeFileChanges,
+} from '../client/user-files/node/backup/journal';
 import type { RestoreResult } from '../client/user-files/node/backup/restore';
 import { restoreRun } from '../client/user-files/node/backup/restore';
 import { disk, shownPath } from '../client/user-files/node/disk';
 import { oneLine } from '../formats/one-line';
-import { pathFrom } from '../formats/paths';
+import { relativeIfInside } from '../formats/paths';
 import { withoutLinks } from '../simulation/unix/files/paths';
 import { readArguments } from './arguments';
 import { UsageError } from './usage';
@@ -23,7 +28,7 @@ Options:
 
 function tableOf(runs: readonly Run[]): string[] {
   const rows = runs.map(({ id, started, name, changes, isRestored }) => {
-    const { changed, created } = summaryOf(changes);
+    const { changed, created } = summarizeFileChanges(changes);
     const time = new Date(started).toISOString().replace(/\.\d+/, '');
     return [id, time, `${changed.length}`, `${created.length}`, isRestored ? `${name} (restored)` : name];
   });
@@ -77,11 +82,11 @@ export async function restore(args: readonly string[]): Promise<number> {
     return 130;
   }
   const { restored, removed, left } = result;
-  print(restored.map((path) => `Restored ${pathFrom(here, path)}`));
-  print(removed.map((path) => `Removed ${pathFrom(here, path)}`));
+  print(restored.map((path) => `Restored ${relativeIfInside(here, path)}`));
+  print(removed.map((path) => `Removed ${relativeIfInside(here, path)}`));
   if (restored.length + removed.length + left.length === 0) print(['The files are as they were before the run']);
   for (const { path, original, error } of left) {
-    const name = pathFrom(here, path);
+    const name = relativeIfInside(here, path);
     const why = error ? `Can't restore ${name}: ${error}` : `Left ${name} alone: it was changed since the run`;
     print([original ? `${why}. Its original is ${original}` : why], process.stderr);
   }

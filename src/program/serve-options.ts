@@ -1,14 +1,14 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import { defaultProfile, profileNames } from '../api';
-import { plainTextOf } from '../formats/text';
+import { decodeStrictText } from '../formats/text';
 import type { ClusterConfig, RegistryMode } from '../simulation/engine/config';
 import { defaultConfig, registryModes } from '../simulation/engine/config';
-import { readAddress } from '../simulation/engine/dns/resolvers';
+import { parseResolverAddress } from '../simulation/engine/dns/resolvers';
 import type { ListenAddress } from '../simulation/engine/listeners/hosts';
 import { parseListenAddress } from '../simulation/engine/listeners/hosts';
 import { eras } from '../simulation/network';
-import { either, oneOf, readArguments, readProfile, wholeNumber } from './arguments';
+import { formatChoices, oneOf, readArguments, readProfile, wholeNumber } from './arguments';
 import { fileErrorText, UsageError } from './usage';
 import { checkWritable } from './write-files';
 
@@ -24,7 +24,7 @@ Options:
       --seed N            Seed for random numbers (default 1)
       --speed N|max       Cluster seconds per second (default 1)
                           (docker calculates ages with the clock of this machine, so they are wrong at other speeds)
-      --profile P         Version of the simulated engine: ${either(profileNames)} (default ${defaultProfile})
+      --profile P         Version of the simulated engine: ${formatChoices(profileNames)} (default ${defaultProfile})
       --era ERA           How containers find each other: 1.9 (hosts files), 1.10 (embedded DNS and an
                           external key-value store) or 1.12 (swarm mode, the default)
       --images FILE       Additions to the image catalogue (YAML)
@@ -148,7 +148,7 @@ function readDns(place: string | undefined, container: string | undefined): Pick
   if (place === undefined || container === undefined) throw new UsageError('--dns-port and --dns-from go together');
   const address = /^\d+$/.test(place) ? `127.0.0.1:${place}` : place;
   try {
-    readAddress(address);
+    parseResolverAddress(address);
   } catch (error) {
     throw new UsageError(`--dns-port ${(error as Error).message}`);
   }
@@ -176,7 +176,7 @@ function readSpeed(text: string): number {
 
 function readImages(file: string): string {
   try {
-    return plainTextOf(fs.readFileSync(file));
+    return decodeStrictText(fs.readFileSync(file));
   } catch (error) {
     throw new UsageError(`--images: ${fileErrorText(file, error)}`);
   }

@@ -7,7 +7,7 @@ import { openSimulation } from '../client/simulation';
 import { userFiles } from '../client/user-files/node/user-files';
 import type { WriteBack } from '../client/user-files/node/write-back';
 import type { SendRequest } from '../client/user-files/user-files';
-import { routeOf, TooManyFiles } from '../client/user-files/user-files';
+import { bareRoutePath, TooManyFiles } from '../client/user-files/user-files';
 import type { ClusterConfig } from '../simulation/engine/config';
 import type { EngineResponse } from '../simulation/engine/http';
 import { ForeignJournal } from '../simulation/engine/journal/foreign';
@@ -24,9 +24,9 @@ import type { Fence, HeldLock } from '../simulation/engine/listeners/lock';
 import { lock } from '../simulation/engine/listeners/lock';
 import { memoryLimit } from '../simulation/engine/listeners/memory-limit';
 import { linkTarget } from '../simulation/engine/listeners/replace-file';
-import { markerFileOf, ReplayMarker, stoppedAt } from '../simulation/engine/listeners/replay-marker';
+import { findStuckEntry, markerFileOf, ReplayMarker } from '../simulation/engine/listeners/replay-marker';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
-import { refusal } from '../simulation/engine/request/refusal';
+import { engineErrorResponse } from '../simulation/engine/request/refusal';
 import type { ServeOptions } from './serve-options';
 import { readServeOptions, serveUsage } from './serve-options';
 import { fileErrorText } from './usage';
@@ -117,7 +117,7 @@ async function afterWriting(answer: EngineResponse, path: string, writeBack: Wri
   const flush = () => writeBack.flush().catch(() => {});
   await flush();
   const { stream } = answer;
-  if (!stream || !routeOf(path).endsWith('/wait')) return answer;
+  if (!stream || !bareRoutePath(path).endsWith('/wait')) return answer;
   let last = Promise.resolve();
   const later = (send: () => void): void => {
     last = last.then(flush).then(send);
@@ -150,7 +150,7 @@ function createHandlers(
       if (writeBack) answer = await afterWriting(answer, request.path, writeBack);
     } catch (error) {
       if (!(error instanceof TooManyFiles)) throw error;
-      answer = refusal(400, error.message);
+      answer = engineErrorResponse(400, error.message);
     }
     if (log === 'debug') process.stderr.write(`${node} ${request.method} ${request.path} ${answer.status}\n`);
     return answer;
@@ -218,7 +218,7 @@ async function undo(journal: string): Promise<string> {
 }
 
 async function undoHint(journal: string): Promise<string> {
-  const stopped = await stoppedAt(journal);
+  const stopped = await findStuckEntry(journal);
   const how = stopped ? `without ${stopped.name}, which it replayed last` : 'as it was before its last change';
   return `the program ended while it opened this cluster. To open it ${how}, add --undo`;
 }

@@ -1,5 +1,5 @@
 import { createReadStream, readFileSync } from 'node:fs';
-import { plainTextOf } from '../formats/text';
+import { decodeStrictText } from '../formats/text';
 import { parseCatalogue as readImages } from '../simulation/daemon/images/catalogue-file';
 import type { ClusterView } from '../stack/checks';
 import { readCluster } from '../stack/checks/cluster/read-cluster';
@@ -90,7 +90,7 @@ export function readImagesFile(file: string): string {
 
 function readTextFile(file: string): string {
   try {
-    return plainTextOf(readFileSync(file));
+    return decodeStrictText(readFileSync(file));
   } catch (error) {
     throw new Error(fileErrorText(file, error));
   }

@@ -2,7 +2,7 @@ import '../imitations/guests/install';
 import fs from 'node:fs';
 import path from 'node:path';
 import { disk } from '../client/user-files/node/disk';
-import { isUtf16, textOf, utf16WithoutBomError } from '../formats/text';
+import { decodeTextFile, isUtf16, utf16WithoutBomError } from '../formats/text';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
 import type { ClusterView } from '../stack/checks';
@@ -97,7 +97,7 @@ async function runFile(
 ): Promise<ScenarioResult> {
   let text: string;
   try {
-    text = textOf(fs.readFileSync(file));
+    text = decodeTextFile(fs.readFileSync(file));
   } catch (error) {
     return { file, tests: [], problems: [{ line: 1, column: 1, message: fileErrorText(file, error) }] };
   }

@@ -11,7 +11,7 @@ import type { ShellMachine } from '../terminal/shell/machine';
 import { hostPrograms } from '../terminal/shell/programs';
 import { startShell } from '../terminal/shell/shell';
 import type { Lesson, LessonStep } from '../trials/lesson/lesson';
-import { firstMissing } from '../trials/lesson/lesson-progress';
+import { firstUnmetExpectation } from '../trials/lesson/lesson-progress';
 import type { ScenarioResult } from '../trials/scenario/report';
 import { FastForward } from './sh/fast-forward';
 
@@ -78,7 +78,7 @@ async function tryStep(
   client: EngineClient,
   machine: ShellMachine,
 ): Promise<string | undefined> {
-  if ((await firstMissing(client, expectations)) === undefined)
+  if ((await firstUnmetExpectation(client, expectations)) === undefined)
     return 'the step is already done before its commands run';
   const { clock } = machine;
   const end = clock.now() + timeout;
@@ -107,7 +107,7 @@ async function tryStep(
     });
   });
   for (;;) {
-    const missing = await firstMissing(client, expectations);
+    const missing = await firstUnmetExpectation(client, expectations);
     if (missing === undefined) return undefined;
     if (clock.now() >= end) {
       const last = said.trim().split('\n').at(-1);

@@ -2,7 +2,7 @@ import path from 'node:path';
 import type { ProfileName } from '../api';
 import { defaultProfile, profileFor } from '../api';
 import { disk } from '../client/user-files/node/disk';
-import { withoutCommands } from '../formats/one-line';
+import { escapeCiCommands } from '../formats/one-line';
 import { isUtf16, utf16WithoutBomError } from '../formats/text';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
@@ -13,7 +13,7 @@ import { readStack } from '../stack/deploy/read';
 import { guessStackName, statedStackName } from '../stack/language';
 import { mountedFiles } from '../trials/copy/mounted-files';
 import type { CompleteStack, MissingInputs } from '../trials/fitting/complete-stack';
-import { completeStack, isMissing } from '../trials/fitting/complete-stack';
+import { completeStack, hasMissingInputs } from '../trials/fitting/complete-stack';
 import { oneOf, readProfile } from './arguments';
 import { clusterOf, clusterOptions } from './real-swarm';
 import { readImagesFile, stackFiles, variablesOf, variablesOptions } from './stack-files';
@@ -115,7 +115,7 @@ export async function tryStack(
     const garbled = complete.loaded.sources.find(({ document }) => isUtf16(document.text));
     if (garbled) throw new Error(`${garbled.name}: ${utf16WithoutBomError}`);
     const documents = new Map(complete.loaded.sources.map(({ document }) => [document.text, document]));
-    isIncomplete = isMissing(complete.missing);
+    isIncomplete = hasMissingInputs(complete.missing);
     const { report, text, markdown, status } = await attempt({
       name: values.stack ?? (await nameOf(path.resolve(files[0]!), complete)),
       cluster,
@@ -129,7 +129,7 @@ export async function tryStack(
       disk,
     });
     const shown = { json: () => `${JSON.stringify(report, null, 2)}\n`, text: () => text, markdown: () => markdown! };
-    process.stdout.write(format === 'json' ? shown.json() : withoutCommands(shown[format]()));
+    process.stdout.write(format === 'json' ? shown.json() : escapeCiCommands(shown[format]()));
     if (isIncomplete) process.stderr.write(`${missingHelp}\n`);
     return status;
   } catch (error) {

@@ -1,5 +1,5 @@
 import { getSystemErrorMap } from 'node:util';
-import { eachLine, withoutCommands } from '../formats/one-line';
+import { escapeCiCommands, escapeEachLine } from '../formats/one-line';
 
 /** An invalid command line. The exit status is 125, as in docker. */
 export class UsageError extends Error {
@@ -13,7 +13,7 @@ export class UsageError extends Error {
 export const isUsageError = (error: unknown): boolean => error instanceof Error && error.name === 'UsageError';
 
 export function printError(message: string): void {
-  process.stderr.write(withoutCommands(`swarmscope: ${eachLine(message)}\n`));
+  process.stderr.write(escapeCiCommands(`swarmscope: ${escapeEachLine(message)}\n`));
 }
 
 /** Formats a file error as Docker does: `open stack.yml: no such file or directory`. */

@@ -9,8 +9,8 @@ export const programFolder = '/usr/bin';
  * The abort reason of a program's `signal` when the program was killed or its pipe was closed. The program must do
  * nothing more.
  */
-export const gone = new DOMException('The program is gone', 'AbortError');
-export const terminated = new DOMException('The program is told to end', 'AbortError');
+export const killedReason = new DOMException('The program is gone', 'AbortError');
+export const terminatedReason = new DOMException('The program is told to end', 'AbortError');
 
 /**
  * The environment of a program on the user's machine, such as `docker`, `dig` or `curl` in the Swarm terminal and in
@@ -33,7 +33,7 @@ export interface HostProcess {
   readonly guesses?: DockerGuesses;
   readonly chosenContext?: ChosenContext | undefined;
   /**
-   * Aborts on Ctrl-C, and with the reason `terminated` on SIGTERM and SIGHUP. The program then stops as the real one
+   * Aborts on Ctrl-C, and with the reason `terminatedReason` on SIGTERM and SIGHUP. The program then stops as the real one
    * does and returns its exit code.
    */
   readonly signal: AbortSignal;

@@ -1,6 +1,6 @@
 import { MessageChannel } from 'node:worker_threads';
 import { afterEach, describe, expect, it } from 'vitest';
-import { allOf, LazyBytes } from '../../formats/lazy-bytes';
+import { LazyBytes, materializeBytes } from '../../formats/lazy-bytes';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { second } from '../../simulation/runtime';
 import { writeTar } from '../../simulation/unix/archive/tar';
@@ -145,7 +145,7 @@ describe('a simulation in another thread', () => {
     const { direct, remote } = await open();
     const request = { method: 'GET', path: '/services' };
     const { bytes, headers } = await remote.relay('swarm-1', request);
-    expect(Buffer.from(allOf(bytes!)).toString()).toBe('[]\n');
+    expect(Buffer.from(materializeBytes(bytes!)).toString()).toBe('[]\n');
     expect(headers).toEqual((await direct.live.request('swarm-1', request)).headers);
   });
 

@@ -1,6 +1,6 @@
 import type { Transferable } from 'node:worker_threads';
 import { MessageChannel } from 'node:worker_threads';
-import { allOf } from '../../formats/lazy-bytes';
+import { materializeBytes } from '../../formats/lazy-bytes';
 import type { EngineRequest, EngineResponse } from '../../simulation/engine/http';
 import { ClientConnection } from '../../simulation/engine/journal/client-connection';
 import { wholeBody } from '../../simulation/engine/listeners/whole-body';
@@ -122,7 +122,7 @@ export class SimulationServer {
     const list = !asBytes && Array.isArray(json) && (lasting || json.length > maxUnsplitLength);
     if (list) await this.#lists.send(id, json, lasting);
     else if (asBytes && !stream) bytes = wholeBody(answer);
-    const own = bytes && new Uint8Array(allOf(bytes));
+    const own = bytes && new Uint8Array(materializeBytes(bytes));
     const names = this.#newNames();
     if (stream) this.#prepare(id, stream);
     else this.#requests.delete(id);

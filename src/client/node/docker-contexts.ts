@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs/promises';
 import path from 'node:path';
-import { plainTextOf } from '../../formats/text';
+import { decodeStrictText } from '../../formats/text';
 import { makeFolder } from '../../simulation/engine/listeners/make-folder';
 import { rename } from '../../simulation/engine/listeners/replace-file';
 import { stringFields } from '../registry-login';
@@ -123,7 +123,7 @@ async function readTls(folder: string, skipVerify: boolean): Promise<EngineTls |
 
 async function readJson(file: string): Promise<unknown> {
   try {
-    return JSON.parse(plainTextOf(await fs.readFile(file)));
+    return JSON.parse(decodeStrictText(await fs.readFile(file)));
   } catch {
     return undefined;
   }

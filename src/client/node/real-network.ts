@@ -13,7 +13,7 @@ const emptyAnswer: Answer = { kind: 'answer', status: 0, headers: {}, body: '', 
 const failed = (code: number, text: string): Answer => ({ ...emptyAnswer, failure: { code, text } });
 
 /** Resolves a host name. Names below `localhost` resolve to the loopback address, as in curl. */
-export async function addressOf(name: string): Promise<string | undefined> {
+export async function resolveRealHost(name: string): Promise<string | undefined> {
   if (/\.localhost\.?$/i.test(name)) return '127.0.0.1';
   const all = await dns.lookup(name, { all: true }).catch(() => []);
   return (all.find(({ family }) => family === 4) ?? all[0])?.address;
@@ -38,7 +38,7 @@ function toCurlFailure(
 }
 
 /** Sends an HTTP request to a real server. `authorities` has the certificates to trust instead of the default CAs. */
-export function ask(
+export function sendRealRequest(
   address: string,
   port: number,
   request: HttpRequest,

@@ -4,5 +4,5 @@ const refuse = (): never => {
   throw new Error('an editor in a browser cannot connect to a server');
 };
 
-export const addressOf: typeof machine.addressOf = refuse;
-export const ask: typeof machine.ask = refuse;
+export const resolveRealHost: typeof machine.resolveRealHost = refuse;
+export const sendRealRequest: typeof machine.sendRealRequest = refuse;

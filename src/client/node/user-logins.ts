@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import fs from 'node:fs/promises';
 import path from 'node:path';
-import { plainTextOf } from '../../formats/text';
+import { decodeStrictText } from '../../formats/text';
 import type { Credentials, Login, LoginLookup } from '../registry-login';
 import {
   authsOf,
@@ -9,7 +9,7 @@ import {
   credentialsFor,
   dockerHub,
   encodeAuthHeader,
-  serverOf,
+  registryKeyOf,
   stringFields,
 } from '../registry-login';
 import type { DockerEnvironment } from './docker-contexts';
@@ -25,7 +25,7 @@ const helperTimeout = 60_000;
 export function userLogins(place: DockerEnvironment = {}): LoginLookup {
   const known = new Map<string, Promise<Login | undefined>>();
   return async (image) => {
-    const server = serverOf(image);
+    const server = registryKeyOf(image);
     if (!known.has(server)) known.set(server, loginAt(server, place));
     return known.get(server);
   };
@@ -47,7 +47,7 @@ async function storedCredentials(server: string, place: DockerEnvironment): Prom
   let helper: string | undefined;
   let found: Credentials | undefined;
   try {
-    const settings = JSON.parse(plainTextOf(await fs.readFile(file)).trim() || '{}');
+    const settings = JSON.parse(decodeStrictText(await fs.readFile(file)).trim() || '{}');
     helper = stringFields(settings.credHelpers)[server] ?? stringFields(settings).credsStore;
     found = credentialsFor({ auths: authsOf(settings) }, server);
   } catch (error) {

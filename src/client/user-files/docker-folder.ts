@@ -157,7 +157,7 @@ export class DockerFolder {
         const apart = this.#inside(from) !== undefined || this.#inside(to) !== undefined;
         if (!apart && files.rename) change(to, () => change(from, () => files.rename?.(from, to)));
         else {
-          copy(overlay, from, to);
+          copyFileTree(overlay, from, to);
           overlay.remove(from);
         }
       },
@@ -188,7 +188,7 @@ export class DockerFolder {
   }
 }
 
-export function copy(files: Files, from: string, to: string): void {
+export function copyFileTree(files: Files, from: string, to: string): void {
   const stat = files.stat(from, true);
   if (stat?.target !== undefined) {
     files.remove(to);
@@ -197,7 +197,7 @@ export function copy(files: Files, from: string, to: string): void {
   }
   if (files.isFolder(from)) {
     files.makeFolder(to);
-    for (const name of files.list(from)) copy(files, `${from}/${name}`, `${to}/${name}`);
+    for (const name of files.list(from)) copyFileTree(files, `${from}/${name}`, `${to}/${name}`);
   } else files.write(to, files.read(from) ?? '');
   if (stat) keepFacts(files, to, stat);
 }

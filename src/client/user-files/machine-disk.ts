@@ -8,8 +8,8 @@ import { freshMark, isAtOrBelow, isBashrc, isInVolume, skippedFolders } from '..
 import type { Files } from '../../simulation/unix/files';
 import type { FileFacts } from '../../simulation/unix/files/file-facts';
 import { FileSystem, normalizePath } from '../../simulation/unix/files/file-system';
-import { copy } from './docker-folder';
-import { fileOf } from './user-files';
+import { copyFileTree } from './docker-folder';
+import { labFileFromText } from './user-files';
 
 /**
  * The largest file that fits in a request. A larger file, such as a swap file, stays in the shell, and containers see
@@ -283,7 +283,7 @@ export class MachineDisk {
     const note = (path: string): void => {
       const { mode, uid, gid, modified } = own.stat(path)!;
       const text = this.#oversized.has(own.resolve(path)) ? '' : own.read(path);
-      const plain = text === undefined ? true : fileOf(text, mode | (mode & 0o111 ? 0o755 : 0));
+      const plain = text === undefined ? true : labFileFromText(text, mode | (mode & 0o111 ? 0o755 : 0));
       const facts = { mode, uid, gid, modified: Math.max(0, Math.round(modified)) };
       this.#written[own.resolve(path)] = isInVolume(own.resolve(path))
         ? { facts, ...(text !== undefined && { text }) }
@@ -509,7 +509,7 @@ export function withMachineDisk(
         changing(to).rename!(from, to);
         machine.move(from, to);
       } else {
-        copy(all, from, to);
+        copyFileTree(all, from, to);
         all.remove(from);
       }
     },

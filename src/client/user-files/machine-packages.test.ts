@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { FileSystem } from '../../simulation/unix/files/file-system';
-import { bringFiles } from '../../simulation/unix/programs/packages/package-files';
+import { installPackageFiles } from '../../simulation/unix/programs/packages/package-files';
 import { MachineDisk, withMachineDisk } from './machine-disk';
 
 it("installing a package on a simulated machine doesn't change real files, even in the user's folders", () => {
@@ -13,7 +13,7 @@ it("installing a package on a simulated machine doesn't change real files, even 
     removed: new Set(),
     isSimulated: () => false,
   });
-  bringFiles({ fs } as never, 'nginx', 'debian', true);
+  installPackageFiles({ fs } as never, 'nginx', 'debian', true);
   expect(fs.read('/etc/nginx/nginx.conf')).toContain('worker_processes');
   expect(fs.read('/var/www/html/index.nginx-debian.html')).toContain('Welcome');
   expect(real.state()).toEqual(before);

@@ -1,10 +1,10 @@
 import type { LabFiles, LabFingerprints } from '../../api';
 import { isAtOrBelow } from '../../formats/paths';
-import { printOf } from '../../simulation/daemon/copies';
+import { fileFingerprint } from '../../simulation/daemon/copies';
 import type { Files } from '../../simulation/unix/files';
 import { normalizePath } from '../../simulation/unix/files/file-system';
 import type { SendRequest, UserFilesOptions } from './user-files';
-import { routeOf, startedBy, TooManyFiles, touchesRunningContainer, UserFiles } from './user-files';
+import { bareRoutePath, containerStartedBy, TooManyFiles, touchesRunningContainer, UserFiles } from './user-files';
 
 type Entry = readonly [path: string, file: LabFiles[string]];
 
@@ -44,12 +44,13 @@ export class SharedUserFiles extends UserFiles {
   }
 
   override async before(method: string, path: string, body: unknown): Promise<void> {
-    const route = routeOf(path);
+    const route = bareRoutePath(path);
     // Syncs other clients' mounts first, because the new container may mount the same source and must not see deleted
     // files.
     if (route === '/containers/create') await this.#syncOtherMounts();
     await super.before(method, path, body);
-    if (touchesRunningContainer(route) || startedBy(route)) await this.#syncOtherMounts(startedBy(route));
+    if (touchesRunningContainer(route) || containerStartedBy(route))
+      await this.#syncOtherMounts(containerStartedBy(route));
   }
 
   override async bring(changes: ReadonlyMap<string, boolean>, removed?: readonly string[]): Promise<void> {
@@ -75,7 +76,7 @@ export class SharedUserFiles extends UserFiles {
     for (const [path, file] of Object.entries(given)) {
       const mayBeThere = file !== null && isOld(path);
       if (mayBeThere) prints ??= (await this.#read<LabFingerprints>('/copies')) ?? {};
-      if (!mayBeThere || printOf(file) !== prints![path]) left.push([path, file]);
+      if (!mayBeThere || fileFingerprint(file) !== prints![path]) left.push([path, file]);
       await this.options.rest?.();
     }
     return Object.fromEntries(left);
@@ -117,7 +118,7 @@ export class SharedUserFiles extends UserFiles {
   async #put(entries: readonly Entry[]): Promise<void> {
     const changed: Entry[] = [];
     for (const [path, file] of entries) {
-      if (file === null || printOf(file) !== this.#fingerprints.get(path)) changed.push([path, file]);
+      if (file === null || fileFingerprint(file) !== this.#fingerprints.get(path)) changed.push([path, file]);
       this.#fingerprints.delete(path);
       await this.options.rest?.();
     }

@@ -9,7 +9,7 @@ import { DiskWatch, randomName } from './disk-watch';
  * Converts a user's file for a machine's disk. Only executables keep their mode. `age` is the seconds since the last
  * change.
  */
-export function fileOf(text: string, mode: number, age = 0): LabFile {
+export function labFileFromText(text: string, mode: number, age = 0): LabFile {
   const isProgram = (mode & 0o111) !== 0;
   return age > 0 ? { text, mode: isProgram ? mode : 0o644, age } : isProgram ? { text, mode } : text;
 }
@@ -72,7 +72,7 @@ interface Spec {
   readonly Mounts?: unknown;
 }
 
-export const routeOf = (path: string): string => path.replace(/^\/v\d+\.\d+/, '').replace(/\?.*$/, '');
+export const bareRoutePath = (path: string): string => path.replace(/^\/v\d+\.\d+/, '').replace(/\?.*$/, '');
 
 /** Returns true for the routes whose body is a service spec. */
 export const hasServiceSpec = (route: string): boolean => /^\/services\/(create|[^/]+\/update)$/.test(route);
@@ -84,7 +84,7 @@ export const hasServiceSpec = (route: string): boolean => /^\/services\/(create|
 export const touchesRunningContainer = (route: string): boolean =>
   /^\/(?:containers\/[^/]+\/(?:archive|exec|kill|logs|stop|wait)|lab\/http)$/.test(route);
 
-export const startedBy = (route: string): string | undefined =>
+export const containerStartedBy = (route: string): string | undefined =>
   /^\/containers\/([^/]+)\/(?:re)?start$/.exec(route)?.[1];
 
 /** Returns the host paths of the bind mounts and folder-backed volumes from `-v` and `--mount`. */
@@ -133,7 +133,7 @@ export class UserFiles {
 
   /** Copies the files that a request needs. Rejects with TooManyFiles if a mount is too large. */
   async before(method: string, path: string, body: unknown): Promise<void> {
-    if (method === 'PUT' && routeOf(path) === this.route) {
+    if (method === 'PUT' && bareRoutePath(path) === this.route) {
       await this.#checkDisk();
       for (const [place, file] of Object.entries((parsed(body) ?? {}) as LabFiles)) {
         if (isLink(file)) this.#links.link(place, String(file.link));
@@ -145,7 +145,7 @@ export class UserFiles {
     }
     for (const source of this.#missing) if (this.files.exists(source)) await this.copy(source);
     // Skips the wait request of `docker run`, recognized by its `condition`, because the mounts are already copied.
-    const route = routeOf(path);
+    const route = bareRoutePath(path);
     if ((method !== 'POST' && !touchesRunningContainer(route)) || path.includes('/wait?condition=')) return;
     const sources = (await this.#neededSources(route, body)).map((source) => this.#links.resolve(source));
     if (sources.length > 0 && !touchesRunningContainer(route)) await this.#forgetStale(sources);
@@ -209,7 +209,7 @@ export class UserFiles {
     const stat = this.folders.some((folder) => isAtOrBelow(path, folder)) ? this.files.stat(path) : undefined;
     if (stat?.kind === 'folder') this.#copied.set(path, true);
     if (stat?.kind === 'file' && stat.size <= maxCharacters)
-      this.#copied.set(path, fileOf(this.files.read(path) ?? '', stat.mode));
+      this.#copied.set(path, labFileFromText(this.files.read(path) ?? '', stat.mode));
   }
 
   protected hasMounted(source: string): boolean {
@@ -235,7 +235,7 @@ export class UserFiles {
       const spec = parsed(body) as { TaskTemplate?: { ContainerSpec?: Spec } } | undefined;
       return sourcesOf(spec?.TaskTemplate?.ContainerSpec ?? {}, this.#volumes);
     }
-    const started = startedBy(route);
+    const started = containerStartedBy(route);
     if (started === undefined || this.#copied.size === 0) return [];
     const answer = await this.ask('GET', `/containers/${started}/json`);
     return answer.status === 200 ? sourcesOf(answer.body as Spec, this.#volumes) : [];
@@ -350,7 +350,7 @@ export class UserFiles {
         const mark = `${size} ${modified} ${mode}`;
         const known = this.#signatures.get(path) === mark ? this.#copied.get(path) : undefined;
         if (size > maxCharacters) throw tooMuch();
-        const file = known ?? fileOf(this.files.read(path) ?? '', mode, this.#ageOf(modified));
+        const file = known ?? labFileFromText(this.files.read(path) ?? '', mode, this.#ageOf(modified));
         characters += typeof file === 'object' && !isLink(file) ? file.text.length : String(file).length;
         found.set(path, file);
         // Remembers a file as unchanged only if it isn't very recent, because it may change again without a new

@@ -21,7 +21,7 @@ export interface RealAnswer {
 }
 
 /** Sends a DNS query from a short job on a task's node and networks. Writes to the swarm, and always cleans up. */
-export async function askForReal(
+export async function queryDnsFromJob(
   client: EngineClient,
   { task, name, type = 'A' }: DnsQuestion,
   options: RunOptions = {},

@@ -1,7 +1,7 @@
 import type { Node } from '../../api';
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
-import { causeOf, traced } from '../causes';
+import { causeOf, traceCauses } from '../causes';
 import type { Finding } from '../finding';
 import { aboutNode, hostnameOf, shortList, theSwarm } from '../finding';
 import { isEncrypted } from '../observation';
@@ -86,14 +86,16 @@ function adviceFor(step: Failure, { port, network }: ProbePlan, node: Node, wher
         message: say('Names resolve, but no answer arrives {0}: VXLAN packets get lost.', where),
         fix: isEncrypted(network)
           ? say('Open {0}/udp and, as the network is encrypted, IP protocol 50 (ESP) {1}.', port, where)
-          : say('{0}. If it is open, watch where the packets stop.', [traced['data-port-closed'].fix({ port })]),
+          : say('{0}. If it is open, watch where the packets stop.', [traceCauses['data-port-closed'].fix({ port })]),
         command: `sudo tcpdump -ni any udp port ${Number(port)} or esp`,
       };
     case 'esp':
       return {
         code: 'esp-blocked',
         message: say('A plain network works {0}, but the encrypted one carries nothing: ESP is blocked.', where),
-        fix: say('{0}. The command accepts ESP from any address, until the next boot.', [traced['esp-blocked'].fix()]),
+        fix: say('{0}. The command accepts ESP from any address, until the next boot.', [
+          traceCauses['esp-blocked'].fix(),
+        ]),
         command: 'sudo iptables -I INPUT -p esp -j ACCEPT',
       };
     case 'engines':
@@ -111,7 +113,7 @@ function adviceFor(step: Failure, { port, network }: ProbePlan, node: Node, wher
           mtu,
         ),
         fix: say('{0}. Do so for each overlay network, and probe one with --network.', [
-          traced['large-packets'].fix({ network: network?.Name ?? 'NAME', largest: mtu - 100 }),
+          traceCauses['large-packets'].fix({ network: network?.Name ?? 'NAME', largest: mtu - 100 }),
         ]),
         command: `docker network create --driver overlay --opt com.docker.network.driver.mtu=${mtu - 100} NAME`,
       };
@@ -151,7 +153,7 @@ const noIpvs = (names: string): Advice => ({
   code: 'no-ipvs',
   message: say('Virtual IPs refuse connections from {0}: IPVS is missing there, or its table was emptied.', names),
   evidence: [say("The probe's name resolves there, and its task answers at its own address.")],
-  fix: traced['no-ipvs'].fix({ node: names }),
+  fix: traceCauses['no-ipvs'].fix({ node: names }),
   command: 'sudo modprobe -a ip_vs ip_vs_rr xt_ipvs && sudo systemctl restart docker',
 });
 

@@ -3,11 +3,11 @@ import type { LabFaultRequest, ServiceSpec } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { english } from '../../formats/message';
 import { diagnose } from '../diagnose';
-import { read } from '../read';
+import { readObservation } from '../read';
 import { probeLabel } from '../rules/leftovers';
 import type { TestSwarm } from '../testing/swarm';
 import { intercepted, testSwarm, troubles, withEngines } from '../testing/swarm';
-import { askForReal } from './ask';
+import { queryDnsFromJob } from './ask';
 import { balancerFindings } from './findings';
 import { planProbe, probe } from './probe';
 
@@ -17,7 +17,7 @@ const probed = async (
   choice?: Parameters<typeof planProbe>[1],
   client = swarm.client,
   signal?: AbortSignal,
-) => probe(client, planProbe(await read(client), choice), { ...timeOf(swarm), signal });
+) => probe(client, planProbe(await readObservation(client), choice), { ...timeOf(swarm), signal });
 const objectsOf = async ({ services, networks }: EngineClient) =>
   [
     ...(await services.list()).map(({ Spec }) => Spec.Name),
@@ -75,14 +75,14 @@ describe('the network probe', () => {
     const swarm = await testSwarm();
     await swarm.network('safe', undefined, { Options: { encrypted: '' } });
     await swarm.client.lab.addFault({ kind: 'cut', node: 'swarm-3', plane: 'esp' });
-    const plan = planProbe(await read(swarm.client), { network: 'safe' });
+    const plan = planProbe(await readObservation(swarm.client), { network: 'safe' });
     const nodes = withEngines(plan.nodes, { 'swarm-3': '29.1.3' });
     const { findings } = await probe(swarm.client, { ...plan, nodes }, timeOf(swarm));
     expect(findings.map(({ code }) => code)).toEqual(['engine-fault']);
   });
 
   it('the probe reports a failing routing mesh or virtual IP although all paths between nodes work', async () => {
-    const plan = planProbe(await read((await testSwarm()).client));
+    const plan = planProbe(await readObservation((await testSwarm()).client));
     const cells = plan.nodes.map(() => plan.nodes.map(() => 'ok' as const));
     const mesh = { port: 80, nodes: ['silent', 'partly', 'ok'] } as const;
     const findings = balancerFindings(plan, { network: '', nodes: [], cells, virtualIP: ['silent', 'ok', 'ok'], mesh });
@@ -126,7 +126,7 @@ describe('the network probe', () => {
     await expect(probed(swarm, {}, client)).rejects.toThrow(/docker service rm .*; docker network rm/);
     await swarm.pass(200);
     expect((await client.tasks.list()).map(({ Status }) => Status.State)).toEqual(['complete']);
-    expect(troubles(diagnose(await read(client)).findings)).toEqual([
+    expect(troubles(diagnose(await readObservation(client)).findings)).toEqual([
       expect.stringMatching(/^warning probe-leftovers/),
     ]);
   });
@@ -143,13 +143,13 @@ describe('the network probe', () => {
 });
 
 describe('a DNS query from a temporary job', () => {
-  it('askForReal returns the DNS answer that a task would get, and removes its temporary job', async () => {
+  it('queryDnsFromJob returns the DNS answer that a task would get, and removes its temporary job', async () => {
     const swarm = await testSwarm();
     await swarm.network('front', '10.9.0.0/24');
     await swarm.create('web', { network: 'front', replicas: 2 });
     await swarm.pass(30);
     const task = (await swarm.client.tasks.list())[0]!.ID;
-    const ask = (name: string, type?: string) => askForReal(swarm.client, { task, name, type }, timeOf(swarm));
+    const ask = (name: string, type?: string) => queryDnsFromJob(swarm.client, { task, name, type }, timeOf(swarm));
     expect((await ask('tasks.web')).answers.toSorted()).toEqual(['10.9.0.3', '10.9.0.4']);
     expect((await ask('3.0.9.10.in-addr.arpa', 'PTR')).answers).toEqual([expect.stringMatching(/^web\..*\.front\.$/)]);
     expect(await ask('wbe')).toMatchObject({ rcode: 'NXDOMAIN', answers: [] });

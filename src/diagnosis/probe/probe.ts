@@ -5,7 +5,7 @@ import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
-import { hostOf } from '../../simulation/network/address';
+import { stripPrefixLength } from '../../simulation/network/address';
 import type { Diagnosis } from '../finding';
 import { hostnameOf, shortList, verbatim } from '../finding';
 import type { Observation } from '../observation';
@@ -15,7 +15,7 @@ import { subnetUses } from '../subnets';
 import type { Cell } from './findings';
 import { balancerFindings, pathFindings } from './findings';
 import type { Balancer, BalancerOutcome, Round } from './script';
-import { lastRound, lifetime, script, serverPort } from './script';
+import { lastRound, probeLifetime, probeScript, serverPort } from './script';
 import type { RunOptions } from './temporary';
 import { newRunName, probeImage, TemporaryRun } from './temporary';
 
@@ -111,7 +111,7 @@ export const announcementOf = ({ name, image, nodes, network, published }: Probe
   say('It runs {0} on {1}, without root, capabilities or mounts.', image, shortList(nodes.map(hostnameOf))),
   say(
     'It removes its objects afterwards. If it is killed, its tasks end by themselves after {0} minutes.',
-    lifetime / 60,
+    probeLifetime / 60,
   ),
 ];
 
@@ -164,11 +164,13 @@ async function deploy(run: TemporaryRun, { name, nodes, network, published }: Pr
   const Networks = targets.map(({ Target, alias }) => ({ Target, Aliases: [alias] }));
   const Ports = published === undefined ? [] : [{ TargetPort: serverPort, PublishedPort: published }];
   const task = { Networks, Placement: { Constraints: ['node.platform.os==linux'] } };
-  return run.createService({ Global: {} }, script, { Env }, task, { Mode: 'vip', Ports });
+  return run.createService({ Global: {} }, probeScript, { Env }, task, { Mode: 'vip', Ports });
 }
 
 const addressOn = (task: Task | undefined, network: string): string =>
-  hostOf(task?.NetworksAttachments?.find(({ Network }) => Network.Spec.Name === network)?.Addresses?.[0] ?? '');
+  stripPrefixLength(
+    task?.NetworksAttachments?.find(({ Network }) => Network.Spec.Name === network)?.Addresses?.[0] ?? '',
+  );
 
 /** Waits up to a minute until each node's task runs or has failed. */
 async function awaitTasks(

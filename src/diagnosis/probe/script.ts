@@ -1,5 +1,5 @@
 /** Seconds after which the probe's tasks end by themselves. */
-export const lifetime = 180;
+export const probeLifetime = 180;
 
 /** The port on which the probe's tasks serve their files. */
 export const serverPort = 8080;
@@ -15,8 +15,8 @@ export const serverPort = 8080;
  * One DNS answer has room for a dozen addresses, so it asks several times. `ping` would need root. The large file fills a few
  * packets; a longer one would take a slow path for a broken one.
  */
-export const script = `
-end=$(($(date +%s) + ${lifetime}))
+export const probeScript = `
+end=$(($(date +%s) + ${probeLifetime}))
 for tool in nslookup wget httpd timeout \${PORT:+ip}; do
   command -v $tool >/dev/null || { echo "the image has no $tool"; exit 1; }
 done
@@ -82,8 +82,8 @@ left=$((end - $(date +%s)))
 [ $left -le 0 ] || sleep $left`;
 
 /** The steps of testing the path between two tasks. Each step needs the previous step. */
-export const steps = ['name', 'small', 'large'] as const;
-export type Step = (typeof steps)[number];
+export const probeSteps = ['name', 'small', 'large'] as const;
+export type Step = (typeof probeSteps)[number];
 
 /** One of a node's two load balancers: for virtual IPs, or for the routing mesh. */
 export type Balancer = 'vip' | 'mesh';
@@ -106,7 +106,7 @@ export function lastRound(log: readonly string[]): Round | undefined {
   return (
     words && {
       number: Number(words[1]),
-      failedStep: (address) => steps.find((step) => !passed.has(`${step}-${address}`)),
+      failedStep: (address) => probeSteps.find((step) => !passed.has(`${step}-${address}`)),
       reachesPlain: (address) => passed.has(`plain-${address}`),
       through(balancer) {
         const seen = (['ok', 'silent', 'refused'] as const).filter((outcome) => passed.has(`${balancer}-${outcome}`));

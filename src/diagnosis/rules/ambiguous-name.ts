@@ -2,7 +2,7 @@ import { say } from '../../formats/message';
 import { describeTrouble } from '../causes';
 import type { Finding } from '../finding';
 import { aboutNetwork } from '../finding';
-import { editFix, sentences } from '../fixes';
+import { editFix, joinSentences } from '../fixes';
 import type { Observation } from '../observation';
 import { isJob, stackOf } from '../observation';
 import { nameOwners } from '../peers';
@@ -34,7 +34,7 @@ export function ambiguousName(swarm: Observation): Finding[] {
         message,
         evidence: [say('Each of them has the name or alias {0} on that network.', name)],
         ...editFix(
-          sentences(fix, say('A service that leaves the network loses its proxy and its other connections there.')),
+          joinSentences(fix, say('A service that leaves the network loses its proxy and its other connections there.')),
           'STACK',
         ),
         services: group.map(({ service }) => service.ID),

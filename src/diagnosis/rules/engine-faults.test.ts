@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { english } from '../../formats/message';
 import { diagnose } from '../diagnose';
-import { read } from '../read';
+import { readObservation } from '../read';
 import { testSwarm, troubles, withEngines } from '../testing/swarm';
 
 /**
@@ -14,7 +14,7 @@ async function swarmOn(network: { Driver?: string; Scope?: string; Options?: Rec
   await swarm.create('web', { network: 'net', on: 'swarm-1' });
   await swarm.create('api', { network: 'net', on: 'swarm-2' });
   await swarm.pass(60);
-  const observation = await read(swarm.client);
+  const observation = await readObservation(swarm.client);
   return (...versions: string[]) => {
     const named = Object.fromEntries(versions.map((version, at) => [`swarm-${at + 1}`, version]));
     const { findings, unchecked } = diagnose({ ...observation, nodes: withEngines(observation.nodes!, named) });

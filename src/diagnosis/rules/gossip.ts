@@ -1,13 +1,13 @@
 import type { Node } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { traced } from '../causes';
+import { traceCauses } from '../causes';
 import type { Finding } from '../finding';
 import { aboutNode, hostnameOf, shortList } from '../finding';
 import { restartedNodes } from '../nodes';
 import type { Observation } from '../observation';
-import { addressesOf, byID, since, tasksByNode } from '../observation';
-import { heardNetworks, isAnnounced, recordsOf } from '../records';
+import { addressesOf, byID, millisecondsSince, tasksByNode } from '../observation';
+import { isAnnounced, networksWithRecords, serviceRecordsOf } from '../records';
 
 /**
  * Finds ready nodes whose DNS records don't arrive by gossip. The peer list is unstable in that case, so the records
@@ -24,14 +24,17 @@ export function gossip(swarm: Observation): Finding[] {
       node.Status.State === 'ready' &&
       node.ManagerStatus?.Reachability !== 'unreachable' &&
       // Skip a node that has just come up, because it may not have joined the gossip yet.
-      (since(swarm, node.UpdatedAt) > 35_000 ||
+      (millisecondsSince(swarm, node.UpdatedAt) > 35_000 ||
         tasksByNode(swarm)
           .get(node.ID)
           ?.some((task) => isAnnounced(task, swarm))),
   );
   const absent = absentPeers(others, swarm);
   const known = new Map(
-    heardNetworks(swarm).map((network) => [network.Id, new Set(recordsOf(network).map(({ taskID }) => taskID))]),
+    networksWithRecords(swarm).map((network) => [
+      network.Id,
+      new Set(serviceRecordsOf(network).map(({ taskID }) => taskID)),
+    ]),
   );
   const findings = others.flatMap((node): Finding[] => {
     const tasks = (tasksByNode(swarm).get(node.ID) ?? []).filter((task) => isAnnounced(task, swarm));
@@ -87,7 +90,7 @@ export function gossip(swarm: Observation): Finding[] {
 
 function absentPeers(nodes: readonly Node[], swarm: Observation): Set<Node> {
   const peers = new Set(
-    heardNetworks(swarm)
+    networksWithRecords(swarm)
       .find(({ Ingress }) => Ingress)
       ?.Peers?.map(({ IP }) => IP),
   );
@@ -99,7 +102,7 @@ function absentPeers(nodes: readonly Node[], swarm: Observation): Set<Node> {
 }
 
 export const gossipFix = (node: Node) => ({
-  fix: say('{0}. Test it from another node.', [traced['gossip-port-closed'].fix()]),
+  fix: say('{0}. Test it from another node.', [traceCauses['gossip-port-closed'].fix()]),
   command: `nc -zv -w 5 ${addressesOf(node)[0] ?? 'ADDRESS'} 7946`,
   cause: node.ID,
 });

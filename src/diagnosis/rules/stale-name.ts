@@ -1,12 +1,12 @@
 import { isTerminal } from '../../api';
 import { say } from '../../formats/message';
-import { traced } from '../causes';
+import { traceCauses } from '../causes';
 import type { Finding } from '../finding';
 import { aboutNetwork, hostnameOf, shortList } from '../finding';
 import { restartedNodes } from '../nodes';
 import type { Observation } from '../observation';
 import { addressesOf, byID, isDown, timeInState } from '../observation';
-import { gossipTime, recordsOf } from '../records';
+import { gossipTime, serviceRecordsOf } from '../records';
 
 /** Finds DNS records that point to tasks that have ended. */
 export function staleName(swarm: Observation): Finding[] {
@@ -14,7 +14,7 @@ export function staleName(swarm: Observation): Finding[] {
   if (!swarm.tasks || restartedNodes(swarm).length > 0) return [];
   const self = byID(swarm.nodes, swarm.self?.NodeID);
   return (swarm.networks ?? []).flatMap((network): Finding[] => {
-    const stale = recordsOf(network).filter(({ taskID }) => {
+    const stale = serviceRecordsOf(network).filter(({ taskID }) => {
       const task = byID(swarm.tasks, taskID);
       return !task || (isTerminal(task.Status.State) && timeInState(task, swarm) > gossipTime);
     });
@@ -35,7 +35,7 @@ export function staleName(swarm: Observation): Finding[] {
           .slice(0, 5)
           .map(({ EndpointIP, Name }, index) => say('{0} belonged to {1} on {2}.', EndpointIP, Name, hosts[index]!)),
         fix: say('{0}. Other nodes may have the record too.', [
-          traced['stale-record'].fix({ node: self ? hostnameOf(self) : 'NODE' }),
+          traceCauses['stale-record'].fix({ node: self ? hostnameOf(self) : 'NODE' }),
         ]),
         command: 'sudo systemctl restart docker',
         services: (swarm.services ?? []).filter(({ Spec }) => names.has(Spec.Name)).map(({ ID }) => ID),

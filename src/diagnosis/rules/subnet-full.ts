@@ -2,7 +2,7 @@ import { say } from '../../formats/message';
 import type { Finding } from '../finding';
 import { aboutNetwork } from '../finding';
 import type { Observation } from '../observation';
-import { isNearlyFull, replacementOf, servicesOn, subnetsOf, subnetUses } from '../subnets';
+import { isNearlyFull, networkReplacementFix, servicesOn, subnetsOf, subnetUses } from '../subnets';
 
 /** Finds full or nearly full subnets. The warning becomes an error when a task waits for an address. */
 export function subnetFull(swarm: Observation): Finding[] {
@@ -28,7 +28,7 @@ export function subnetFull(swarm: Observation): Finding[] {
             nodes,
           ),
         ],
-        ...replacementOf(network, 'subnet-full'),
+        ...networkReplacementFix(network, 'subnet-full'),
         services: servicesOn(network, swarm),
         cause: network.Id,
       };

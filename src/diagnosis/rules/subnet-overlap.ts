@@ -4,7 +4,7 @@ import type { Finding } from '../finding';
 import { aboutNetwork, hostnameOf, shortList } from '../finding';
 import type { Observation } from '../observation';
 import { addressesOf } from '../observation';
-import { replacementOf, servicesOn, subnetsOf } from '../subnets';
+import { networkReplacementFix, servicesOn, subnetsOf } from '../subnets';
 
 /**
  * Finds overlay subnets that contain a node's address. Skips other drivers, such as macvlan, which do that on purpose.
@@ -31,7 +31,7 @@ export function subnetOverlap(swarm: Observation): Finding[] {
               network.Name,
             ),
             evidence: [say('It covers {0}.', shortList(covered.map(({ label }) => label).sort(), 3))],
-            ...replacementOf(network, 'subnet-hides-address'),
+            ...networkReplacementFix(network, 'subnet-hides-address'),
             services: servicesOn(network, swarm),
           },
         ];

@@ -4,7 +4,7 @@ import { say } from '../../formats/message';
 import { formatSize } from '../../formats/size';
 import { causeOf } from '../causes';
 import type { Failures } from '../failures';
-import { exitsWith, failuresBy, showsError } from '../failures';
+import { exitsWith, failuresByEnd, showsError } from '../failures';
 import { shortList } from '../finding';
 import type { Advice } from '../fixes';
 import { changeFix, restartFix, writtenSources } from '../fixes';
@@ -15,7 +15,7 @@ import { hasSpec } from '../slots';
 
 /** Finds tasks that exit with an error. */
 export const crash: ServiceRule = (view) => {
-  const found = failuresBy('crashed', view);
+  const found = failuresByEnd('crashed', view);
   if (!found) return undefined;
   const { last, count, severity, evidence } = found;
   const status = Number(/exit \((-?\d+)\)/.exec(last.Status.Err ?? '')?.[1] ?? last.Status.ContainerStatus?.ExitCode);

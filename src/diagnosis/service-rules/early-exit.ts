@@ -1,7 +1,7 @@
 import { say } from '../../formats/message';
 import { causeOf } from '../causes';
-import { lifeOf, minute, publishesPorts, repeatsOnPurpose, restartDelayOf } from '../ends';
-import { exitsWith, failuresBy } from '../failures';
+import { minute, publishesPorts, repeatsOnPurpose, restartDelayOf, taskLifetime } from '../ends';
+import { exitsWith, failuresByEnd } from '../failures';
 import type { ServiceRule, ServiceView, Symptom } from '../slots';
 
 /**
@@ -9,12 +9,12 @@ import type { ServiceRule, ServiceView, Symptom } from '../slots';
  * work.
  */
 export const earlyExit: ServiceRule = (view) => {
-  const found = failuresBy('completed', view);
+  const found = failuresByEnd('completed', view);
   if (found?.severity !== 'error') return repeats(view);
   const { last, evidence } = found;
   return {
     ...causeOf('exit-loop', view.name),
-    severity: lifeOf(last) < minute ? 'error' : 'warning',
+    severity: taskLifetime(last) < minute ? 'error' : 'warning',
     reason: exitsWith(0, found),
     evidence,
     task: last.ID,
@@ -27,7 +27,7 @@ export const earlyExit: ServiceRule = (view) => {
  * tasks.
  */
 export const prunedEnds: ServiceRule = (view) => {
-  const found = failuresBy('pruned', view);
+  const found = failuresByEnd('pruned', view);
   return (
     found && {
       code: found.count > 1 ? 'crash-loop' : 'task-failed',
@@ -47,7 +47,10 @@ export const prunedEnds: ServiceRule = (view) => {
 function repeats({ service, name, slots }: ServiceView): Symptom | undefined {
   const quick = slots.some(({ current, tasks: [, last] }) => {
     return (
-      last && restartDelayOf(last) < minute / 2 && lifeOf(last) < minute && repeatsOnPurpose(service, last, current)
+      last &&
+      restartDelayOf(last) < minute / 2 &&
+      taskLifetime(last) < minute &&
+      repeatsOnPurpose(service, last, current)
     );
   });
   if (!quick) return undefined;

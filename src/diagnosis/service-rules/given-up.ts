@@ -1,7 +1,7 @@
 import type { Service, Task } from '../../api';
 import { say } from '../../formats/message';
 import { shortList } from '../finding';
-import { restartFix, sentences } from '../fixes';
+import { joinSentences, restartFix } from '../fixes';
 import { isJob, runsNow, stateSince, tasksByService } from '../observation';
 import { peersNamedIn } from '../peers';
 import type { ServiceView, Symptom } from '../slots';
@@ -26,10 +26,13 @@ export function withRestart(view: ServiceView, symptom: Symptom): Symptom {
   if (!attempts || isJob(view.service)) return symptom;
   const { fix, command = '' } = restartFix(
     view,
-    sentences(symptom.fix, say('Its attempts are used up (max_attempts: {0}), so restart it afterwards.', attempts)),
+    joinSentences(
+      symptom.fix,
+      say('Its attempts are used up (max_attempts: {0}), so restart it afterwards.', attempts),
+    ),
   );
   return symptom.command
-    ? { ...symptom, fix: sentences(fix, say('For that, run: {0}', command)) }
+    ? { ...symptom, fix: joinSentences(fix, say('For that, run: {0}', command)) }
     : { ...symptom, fix, command };
 }
 

@@ -3,17 +3,26 @@ import { isTerminal } from '../../api';
 import { say } from '../../formats/message';
 import { causeOf } from '../causes';
 import { isInterrupted, isServer, isStoppedServer, outlivedHealthCheck, publishesPorts } from '../ends';
-import { evidenceOf } from '../failures';
+import { taskEvidence } from '../failures';
 import { verbatim } from '../finding';
 import { changeFix, restartFix, unpinFix } from '../fixes';
-import { byID, isDown, isGlobal, isJob, nodeNameOf, sharesDataInUpdates, since, timeInState } from '../observation';
+import {
+  byID,
+  isDown,
+  isGlobal,
+  isJob,
+  millisecondsSince,
+  nodeNameOf,
+  sharesDataInUpdates,
+  timeInState,
+} from '../observation';
 import type { ServiceRule } from '../slots';
-import { isLive, meets } from '../slots';
+import { isLive, nodeMeetsConstraints } from '../slots';
 
 /** Finds replicas whose task was stopped, and whose restart policy allows no new task. */
 export const missingTasks: ServiceRule = (view) => {
   const { service, name, slots, wanted, swarm } = view;
-  if (isJob(service) || since(swarm, service.UpdatedAt) < 5_000) return undefined;
+  if (isJob(service) || millisecondsSince(swarm, service.UpdatedAt) < 5_000) return undefined;
   const stopped = slots
     .filter(({ current, failures }) => !isLive(current) && failures.length === 0 && !restartsNow(current))
     .map(({ current }) => current)
@@ -40,7 +49,7 @@ export const missingTasks: ServiceRule = (view) => {
       }),
     evidence: task
       ? [
-          ...evidenceOf(task, swarm),
+          ...taskEvidence(task, swarm),
           ...(task.Status.State === 'shutdown'
             ? [say('The swarm stops a task when its node reboots, fails or is drained.')]
             : []),
@@ -72,10 +81,17 @@ export const runsNowhere: ServiceRule = (view) => {
   const { service, name, slots } = view;
   const { nodes } = view.swarm;
   const constraints = service.Spec.TaskTemplate.Placement?.Constraints ?? [];
-  if (!isGlobal(service) || slots.length > 0 || !nodes?.length || nodes.some((node) => meets(constraints, node)))
+  if (
+    !isGlobal(service) ||
+    slots.length > 0 ||
+    !nodes?.length ||
+    nodes.some((node) => nodeMeetsConstraints(constraints, node))
+  )
     return undefined;
   const cause = causeOf('runs-nowhere', name);
-  const unmet = constraints.find((constraint) => !nodes.some((node) => meets([constraint], node))) ?? constraints[0]!;
+  const unmet =
+    constraints.find((constraint) => !nodes.some((node) => nodeMeetsConstraints([constraint], node))) ??
+    constraints[0]!;
   return {
     ...cause,
     // An unmet platform constraint gets only a note, because stacks often include one agent for each platform.

@@ -1,6 +1,6 @@
 import { say } from '../../formats/message';
 import { causeOf } from '../causes';
-import { since } from '../observation';
+import { millisecondsSince } from '../observation';
 import type { ServiceRule } from '../slots';
 import { isLive } from '../slots';
 import { fullNetworkOf } from '../subnets';
@@ -10,7 +10,8 @@ export const noAddress: ServiceRule = ({ service, name, slots, swarm }) => {
   const waiting = slots.filter(({ current }) => current.Status.State === 'new' && isLive(current));
   if (waiting.length === 0) return undefined;
   const cause = fullNetworkOf(service, swarm);
-  if (waiting.every(({ current }) => since(swarm, current.CreatedAt) < (cause ? 1_000 : 10_000))) return undefined;
+  if (waiting.every(({ current }) => millisecondsSince(swarm, current.CreatedAt) < (cause ? 1_000 : 10_000)))
+    return undefined;
   return {
     ...causeOf('no-address', name, waiting.length),
     severity: 'error',

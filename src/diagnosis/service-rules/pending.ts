@@ -1,7 +1,7 @@
 import type { Task } from '../../api';
 import { say } from '../../formats/message';
 import { formatCpus, formatSize } from '../../formats/size';
-import { quoted } from '../../formats/words';
+import { quoteIfNeeded } from '../../formats/words';
 import type { NodeView } from '../../simulation/swarm/scheduler/node-info';
 import { describedGeneric, freeCPUs, freeGeneric, freeMemory } from '../../simulation/swarm/scheduler/node-info';
 import type { Requirements } from '../../simulation/swarm/scheduler/requirements';
@@ -15,7 +15,7 @@ import { buildTargets, imagePlatforms } from '../platforms';
 import type { Candidate } from '../room';
 import { candidatesFor, suitsWhenEmpty } from '../room';
 import type { ServiceRule, ServiceView, Slot, Symptom } from '../slots';
-import { isLive, meets } from '../slots';
+import { isLive, nodeMeetsConstraints } from '../slots';
 
 type Obstacle = Pick<Symptom, 'reason'> & Partial<Pick<Symptom, 'fix' | 'command' | 'cause' | 'evidence'>>;
 
@@ -54,8 +54,8 @@ function obstacleOf(task: Task, needs: Requirements, candidates: readonly Candid
   const { service, name, wanted, swarm } = view;
   const constraints = task.Spec.Placement?.Constraints;
   for (const { node } of candidates) {
-    const successor = meets(constraints, node) && successorOf(node, swarm);
-    const labels = successor && !meets(constraints, successor) ? lostLabels(node, successor) : [];
+    const successor = nodeMeetsConstraints(constraints, node) && successorOf(node, swarm);
+    const labels = successor && !nodeMeetsConstraints(constraints, successor) ? lostLabels(node, successor) : [];
     if (!successor || labels.length === 0) continue;
     return {
       reason: say('{0} has lost its labels', hostnameOf(node)),
@@ -91,7 +91,7 @@ function obstacleOf(task: Task, needs: Requirements, candidates: readonly Candid
       ? {
           reason,
           fix: say('Let {0} take tasks again.', hostname),
-          command: `docker node update --availability active ${quoted(hostname)}`,
+          command: `docker node update --availability active ${quoteIfNeeded(hostname)}`,
         }
       : { reason, fix: say('Start {0} and its engine.', hostname), cause: node.ID };
   }
@@ -124,7 +124,7 @@ function obstacleOf(task: Task, needs: Requirements, candidates: readonly Candid
 }
 
 function unmetConstraint(all: readonly string[], candidates: readonly Candidate[], view: ServiceView): Obstacle {
-  const unmet = all.find((constraint) => !candidates.some(({ node }) => meets([constraint], node)));
+  const unmet = all.find((constraint) => !candidates.some(({ node }) => nodeMeetsConstraints([constraint], node)));
   const reason = say('no node meets {0}', unmet ?? all.join(', '));
   const [, key, value] = /^\s*node\.labels\.(\S+?)\s*==\s*(.+)/.exec(unmet ?? '') ?? [];
   if (!key)
@@ -132,7 +132,8 @@ function unmetConstraint(all: readonly string[], candidates: readonly Candidate[
       reason,
       ...unpinFix(view, say('Change the constraint, or add a node that meets it.'), unmet ?? all[0] ?? ''),
     };
-  const label = (node: string) => `docker node update --label-add ${quoted(`${key}=${value}`)} ${quoted(node)}`;
+  const label = (node: string) =>
+    `docker node update --label-add ${quoteIfNeeded(`${key}=${value}`)} ${quoteIfNeeded(node)}`;
   const data = shortList(writtenSources(view.service));
   if (!data) return { reason, fix: say('Give a node the label, or remove the constraint.'), command: label('NODE') };
   const ran = view.slots.flatMap(({ tasks }) => tasks.find(({ Status }) => Status.ContainerStatus?.ContainerID) ?? []);
@@ -172,7 +173,7 @@ function shortage(
       need: Number.isFinite(value) ? Math.max(1, value) : 1,
       free: (info: NodeView) => freeGeneric(info, kind),
       text: (count: number) => `${count} ${kind}`,
-      flags: `--generic-resource-add ${quoted(`${kind}=COUNT`)}`,
+      flags: `--generic-resource-add ${quoteIfNeeded(`${kind}=COUNT`)}`,
       key: 'generic_resources',
       kind,
     })),

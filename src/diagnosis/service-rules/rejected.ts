@@ -1,16 +1,16 @@
 import type { Task } from '../../api';
 import { groupBy } from '../../formats/collections';
-import { meantImage } from '../../formats/image-names';
+import { suggestImage } from '../../formats/image-names';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { quoted } from '../../formats/words';
-import { once } from '../../simulation/runtime/once';
+import { quoteIfNeeded } from '../../formats/words';
+import { memoizeByObject } from '../../simulation/runtime/once';
 import { vxlanIDList } from '../../simulation/swarm/allocator/networks';
 import { causeOf } from '../causes';
-import { failuresBy } from '../failures';
+import { failuresByEnd } from '../failures';
 import { shortList } from '../finding';
 import type { Advice } from '../fixes';
-import { changeFix, sentences } from '../fixes';
+import { changeFix, joinSentences } from '../fixes';
 import type { Observation } from '../observation';
 import { byID, isGlobal, isRunning, nodeNameOf } from '../observation';
 import { buildTargets, nodePlatform } from '../platforms';
@@ -19,7 +19,7 @@ import { fullNetworkOf, subnetsOf } from '../subnets';
 
 /** Finds tasks whose node can't create or start the container. */
 export const rejected: ServiceRule = (view) => {
-  const found = failuresBy('rejected', view);
+  const found = failuresByEnd('rejected', view);
   if (!found) return undefined;
   const { name } = view;
   const { last, nodes, severity, evidence } = found;
@@ -82,7 +82,7 @@ const hadContainer = ({ Status }: Task): boolean => Boolean(Status.ContainerStat
 const nodesOf = (tasks: readonly Task[], swarm: Observation): string =>
   shortList(tasks.map((task) => nodeNameOf(swarm, task)).sort());
 
-const startedByImage = once(({ tasks = [] }: Observation) =>
+const startedByImage = memoizeByObject(({ tasks = [] }: Observation) =>
   groupBy(tasks.filter(hadContainer), ({ Spec }) => Spec.ContainerSpec?.Image),
 );
 
@@ -98,8 +98,8 @@ function missingImage(task: Task, nodes: string, view: ServiceView): Omit<Sympto
   const started = startedByImage(swarm).get(image) ?? [];
   if (!digest && started.length === 0) return { ...usual, ...nameFix(tagged, usual.fix, view) };
   const pull = (fix: Message) => ({
-    fix: sentences(fix, say('A pull on {0} shows the real error.', nodes)),
-    command: `docker pull ${quoted(image)}`,
+    fix: joinSentences(fix, say('A pull on {0} shows the real error.', nodes)),
+    command: `docker pull ${quoteIfNeeded(image)}`,
   });
   // A spec without platforms suggests that the registry didn't find the image, because the docker command adds them
   // from its answer.
@@ -136,13 +136,13 @@ function missingImage(task: Task, nodes: string, view: ServiceView): Omit<Sympto
 /** Suggests the known image that a mistyped name resembles, or else a command in which the user fills in the image. */
 function nameFix(image: string, fix: Message, view: ServiceView): Advice {
   const earlier = view.slots.flatMap(({ tasks }) => tasks.filter(hadContainer));
-  const meant = meantImage(
+  const meant = suggestImage(
     image,
     earlier.map(({ Spec }) => Spec.ContainerSpec?.Image?.split('@')[0] ?? ''),
   );
   return meant
     ? changeFix(view, say('The name is probably a typo for {0}.', meant), {
-        flags: `--image ${quoted(meant)}`,
+        flags: `--image ${quoteIfNeeded(meant)}`,
         key: 'image',
         value: meant,
       })
@@ -166,7 +166,7 @@ function vxlanFix({ Status, NetworksAttachments }: Task, nodes: string, { networ
       'Delete the leftover VXLAN interface on {0}. "ip -d link show type vxlan" lists it there; its name starts with "vx-".',
       nodes,
     ),
-    command: `sudo ip link del ${quoted(link)}`,
+    command: `sudo ip link del ${quoteIfNeeded(link)}`,
   };
 }
 
@@ -189,11 +189,11 @@ function folderFix(path: string, nodes: string, { service, slots, swarm }: Servi
       ),
     };
   return {
-    fix: sentences(
+    fix: joinSentences(
       say('Create the folder on {0}, or constrain the service to the nodes that have it.', nodes),
       say('The service then starts with an empty folder.'),
     ),
-    command: `mkdir -p ${quoted(path)}`,
+    command: `mkdir -p ${quoteIfNeeded(path)}`,
   };
 }
 

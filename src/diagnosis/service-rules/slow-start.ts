@@ -3,11 +3,11 @@ import { compareTaskStates } from '../../api';
 import { say } from '../../formats/message';
 import { causeOf } from '../causes';
 import { healthCheckTimes, minute, restartDelayOf } from '../ends';
-import { evidenceOf } from '../failures';
+import { taskEvidence } from '../failures';
 import { nodeNameOf, timeInState } from '../observation';
 import type { ServiceRule } from '../slots';
 import { isLive } from '../slots';
-import { checkOf, healthCommandOf } from './unhealthy';
+import { healthCheckEvidence, healthCommandOf } from './unhealthy';
 
 const hour = 60 * minute;
 
@@ -41,11 +41,11 @@ export const slowStart: ServiceRule = ({ name, slots, swarm }) => {
     // Show the health check as evidence, because a task stays "starting" until that check passes.
     ...(State === 'starting'
       ? {
-          evidence: [checkOf(task), ...evidenceOf(task, swarm)],
+          evidence: [healthCheckEvidence(task), ...taskEvidence(task, swarm)],
           task: task.ID,
           fix: say("Its health check hasn't passed yet. Read the check's output on {0}.", node),
           command: healthCommandOf(task),
         }
-      : { evidence: evidenceOf(task, swarm), command: 'journalctl -u docker -n 100' }),
+      : { evidence: taskEvidence(task, swarm), command: 'journalctl -u docker -n 100' }),
   };
 };

@@ -2,15 +2,15 @@ import type { Task } from '../../api';
 import { withoutCredentials } from '../../formats/credentials';
 import { say } from '../../formats/message';
 import { causeOf } from '../causes';
-import { isLabelledOneShot, isServer, outlivedHealthCheck, restarts } from '../ends';
-import { evidenceOf, failuresBy } from '../failures';
+import { isLabelledOneShot, isServer, outlivedHealthCheck, restartsAfterSuccess } from '../ends';
+import { failuresByEnd, taskEvidence } from '../failures';
 import { localhostAdvice } from '../localhost';
 import { isJob } from '../observation';
 import type { ServiceRule, ServiceView } from '../slots';
 
 /** Finds tasks that the engine stops because their health check fails. */
 export const unhealthy: ServiceRule = (view) => {
-  const found = failuresBy('unhealthy', view) ?? stoppedForGood(view);
+  const found = failuresByEnd('unhealthy', view) ?? stoppedForGood(view);
   if (!found) return undefined;
   const { last, severity, evidence } = found;
   const isInferred = last.Status.State === 'complete';
@@ -25,7 +25,7 @@ export const unhealthy: ServiceRule = (view) => {
           view.name,
         )
       : cause.message,
-    evidence: [checkOf(last), ...evidence],
+    evidence: [healthCheckEvidence(last), ...evidence],
     task: last.ID,
     fix: localhostAdvice(last) ?? cause.fix,
     command: healthCommandOf(last),
@@ -39,13 +39,14 @@ export const unhealthy: ServiceRule = (view) => {
 function stoppedForGood({ service, slots, wanted, swarm }: ServiceView) {
   if (isJob(service) || isLabelledOneShot(service)) return undefined;
   const last = slots.find(
-    ({ current }) => current.Status.State === 'complete' && !restarts(current) && outlivedHealthCheck(current, 0),
+    ({ current }) =>
+      current.Status.State === 'complete' && !restartsAfterSuccess(current) && outlivedHealthCheck(current, 0),
   )?.current;
   return (
     last && {
       last,
       severity: isServer(service) || wanted > 1 ? ('error' as const) : ('warning' as const),
-      evidence: [...evidenceOf(last, swarm), say('The restart policy starts no further task.')],
+      evidence: [...taskEvidence(last, swarm), say('The restart policy starts no further task.')],
     }
   );
 }
@@ -53,7 +54,7 @@ function stoppedForGood({ service, slots, wanted, swarm }: ServiceView) {
 export const healthCommandOf = ({ Status }: Task): string =>
   `docker inspect --format '{{json .State.Health}}' ${Status.ContainerStatus?.ContainerID?.slice(0, 12) || 'CONTAINER'}`;
 
-export function checkOf({ Spec }: Task) {
+export function healthCheckEvidence({ Spec }: Task) {
   const test = withoutCredentials(Spec).ContainerSpec?.Healthcheck?.Test?.slice(1).join(' ');
   return test ? say('Health check: {0}', test) : say('The health check comes from the image.');
 }

@@ -2,8 +2,8 @@ import type { Task } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { causeOf } from '../causes';
-import { healthCheckTimes, restarts } from '../ends';
-import { endOf, evidenceOf, showsError } from '../failures';
+import { healthCheckTimes, restartsAfterSuccess } from '../ends';
+import { classifyTaskEnd, showsError, taskEvidence } from '../failures';
 import { verbatim } from '../finding';
 import { changeFix, stopFirst } from '../fixes';
 import { localhostAdvice } from '../localhost';
@@ -11,7 +11,7 @@ import type { Observation } from '../observation';
 import { isRolledBack, isRunning, runsNow, sharesDataInUpdates, stackOf, stateSince } from '../observation';
 import type { ServiceView, Symptom } from '../slots';
 import { hasSpec } from '../slots';
-import { checkOf } from './unhealthy';
+import { healthCheckEvidence } from './unhealthy';
 
 /** Adds the update's state to the symptoms. A stalled update and the symptom that blocks it become one finding. */
 export function withUpdate(view: ServiceView, symptoms: readonly Symptom[]): readonly Symptom[] {
@@ -43,7 +43,9 @@ const hasCompleted = ({ service, slots }: ServiceView): boolean =>
   slots.length > 0 &&
   slots.every(
     ({ current }) =>
-      current.Status.State === 'complete' && !restarts(current) && hasSpec(current, service.Spec.TaskTemplate),
+      current.Status.State === 'complete' &&
+      !restartsAfterSuccess(current) &&
+      hasSpec(current, service.Spec.TaskTemplate),
   );
 
 const hasFailed = ({ Status }: Task): boolean => Status.State === 'failed' || Status.State === 'rejected';
@@ -51,8 +53,8 @@ const hasFailed = ({ Status }: Task): boolean => Status.State === 'failed' || St
 /** Explains why a task of an update ended. Such a task starts without a restart delay. */
 function whyEnded(task: Task, swarm: Observation): Message[] {
   const isClean = task.Status.State === 'complete';
-  const evidence = evidenceOf(task, swarm);
-  if (endOf(task, 0) !== 'unhealthy')
+  const evidence = taskEvidence(task, swarm);
+  if (classifyTaskEnd(task, 0) !== 'unhealthy')
     return isClean && !healthCheckTimes(task)
       ? [say("The task exited with 0: its command ended, or its image's health check failed."), ...evidence]
       : evidence;
@@ -60,7 +62,7 @@ function whyEnded(task: Task, swarm: Observation): Message[] {
     isClean
       ? say('The health check probably failed: the task exited with 0 once the check had had time to fail.')
       : say('The health check failed, so the engine stopped the task.'),
-    checkOf(task),
+    healthCheckEvidence(task),
     // If the engine stopped the program, its last log line isn't the cause, so show the log only if it has an error.
     ...(showsError(swarm.logs?.get(task.ID) ?? []) ? evidence : evidence.slice(-1)),
   ];
@@ -189,6 +191,6 @@ function rolledBack({ service, name, slots, swarm }: ServiceView): Symptom {
     evidence: [...(failed ? whyEnded(failed, swarm) : []), ...(State === 'completed' ? [] : [verbatim(Message)])],
     task: failed?.Status.State === 'rejected' ? undefined : failed?.ID,
     ...(failed &&
-      endOf(failed, 0) === 'unhealthy' && { fix: localhostAdvice(failed) ?? causeOf('unhealthy', name).fix }),
+      classifyTaskEnd(failed, 0) === 'unhealthy' && { fix: localhostAdvice(failed) ?? causeOf('unhealthy', name).fix }),
   };
 }

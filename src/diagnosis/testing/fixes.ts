@@ -11,7 +11,7 @@ import { runScript, testMachine } from '../../terminal/shell/testing/testbed';
 import '../../imitations/guests/install';
 import { reportOf } from '../../trials/doctor/report';
 import { tasksByService } from '../observation';
-import { read } from '../read';
+import { readObservation } from '../read';
 import { stateOf } from '../state';
 import { troubles } from './swarm';
 
@@ -119,7 +119,7 @@ export async function belongings({ client }: Swarm) {
 export async function commandOf({ steps, code, words = {}, managers }: Case, before: readonly Step[] = []) {
   const swarm = await swarmWithShell(managers);
   await take(swarm, [...before, ...steps, 40]);
-  const { findings } = reportOf(await read(swarm.client));
+  const { findings } = reportOf(await readObservation(swarm.client));
   const { command, fix } = findings.find((finding) => finding.code === code) ?? {};
   expect(command, troubles(findings).join('\n')).toBeDefined();
   return { swarm, fix: english(fix!), command: command!.replace(/\b[A-Z]{4,}\b/g, (word) => words[word] ?? word) };
@@ -131,7 +131,7 @@ export async function expectSite(swarm: Swarm): Promise<void> {
 
 export async function expectWell(swarm: Swarm, code: string): Promise<void> {
   await swarm.pass(120);
-  const seen = await read(swarm.client);
+  const seen = await readObservation(swarm.client);
   const { findings } = reportOf(seen);
   expect(troubles(findings)).toEqual([]);
   expect(findings.map((finding) => finding.code)).not.toContain(code);

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
-import { mistakeIn } from '../../terminal/aliases/mistake';
+import { findMissingQuietFlag } from '../../terminal/aliases/mistake';
 import { t } from '../../views/model/l10n';
-import { describe } from '../../views/model/rows/rows';
+import { joinDescription } from '../../views/model/rows/rows';
 import { setting } from '../cluster/settings';
 import { dailyAliases } from './daily';
 import { suggestedAliases, talkAliases } from './model';
@@ -33,7 +33,7 @@ async function save(aliases: Aliases): Promise<void> {
  * fix. Returns undefined if the user cancels.
  */
 async function confirmAliasText(text: string): Promise<string | undefined> {
-  const mistake = mistakeIn(text);
+  const mistake = findMissingQuietFlag(text);
   if (!mistake) return text;
   const right = t('Use {0}', mistake.right);
   const keep = t('Keep It as It Is');
@@ -78,7 +78,7 @@ function rows(): Row[] {
   const buttons = [{ iconPath: new vscode.ThemeIcon('trash'), tooltip: t('Remove') }];
   const mine = Object.entries(own).map(([alias, text]): Row => ({ label: alias, description: text, alias, buttons }));
   const others = [
-    ...dailyAliases().map(({ name, operands, about }) => ({ name, description: describe(operands, about) })),
+    ...dailyAliases().map(({ name, operands, about }) => ({ name, description: joinDescription(operands, about) })),
     ...talkAliases.map(({ name, text }) => ({ name, description: text })),
   ]
     .filter(({ name }) => !Object.hasOwn(own, name))

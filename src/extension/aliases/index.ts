@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
-import { mistakeIn } from '../../terminal/aliases/mistake';
+import { findMissingQuietFlag } from '../../terminal/aliases/mistake';
 import { t } from '../../views/model/l10n';
-import { describe } from '../../views/model/rows/rows';
+import { joinDescription } from '../../views/model/rows/rows';
 import { dailyAliases } from './daily';
 import { editAliases, ownAliases } from './edit';
 import type { Shell } from './model';
@@ -38,13 +38,13 @@ async function pickAliases(): Promise<readonly string[] | undefined> {
     label: alias.name,
     description: alias.text,
     detail:
-      mistakeIn(alias.talk) &&
+      findMissingQuietFlag(alias.talk) &&
       `$(warning) ${t('-q matters: without it, docker images -a prints a table, and docker rmi gets words like REPOSITORY and latest.')}`,
     picked: true,
   }));
   const daily = dailyAliases()
     .filter(({ name }) => !own.some(([known]) => known === name))
-    .map(({ name, operands, about }) => ({ label: name, description: describe(operands, about), picked: true }));
+    .map(({ name, operands, about }) => ({ label: name, description: joinDescription(operands, about), picked: true }));
   const picked = await vscode.window.showQuickPick([...mine, ...talks, ...daily], {
     matchOnDescription: true,
     canPickMany: true,

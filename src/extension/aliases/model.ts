@@ -1,4 +1,4 @@
-import { mistakeIn } from '../../terminal/aliases/mistake';
+import { findMissingQuietFlag } from '../../terminal/aliases/mistake';
 import type { Shell } from '../../terminal/aliases/shells';
 import { aliasLine, functionLine } from '../../terminal/aliases/shells';
 import { dailyAliases } from './daily';
@@ -41,7 +41,7 @@ export const suggestedAliases = (): Readonly<Record<string, string>> =>
 
 /** Returns a shell comment that warns against dropping `-q` if the alias's original definition lacks it, or else ''. */
 function commentOf({ talk }: TalkAlias): string {
-  const mistake = mistakeIn(talk);
+  const mistake = findMissingQuietFlag(talk);
   if (!mistake) return '';
   return `# Keep the -q: ${mistake.list} alone prints a table, and ${mistake.command} gets words like REPOSITORY and latest.\n`;
 }

@@ -3,7 +3,7 @@ import * as os from 'node:os';
 import * as path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { HeldLock } from '../../simulation/engine/listeners/lock';
-import { owns } from '../../simulation/engine/listeners/lock';
+import { ownsLock } from '../../simulation/engine/listeners/lock';
 import { serveHandovers, takeJournal } from './handover';
 
 let folder: string;
@@ -33,7 +33,7 @@ describe('taking over a swarm from another window', () => {
     stop();
     stop = serveHandovers(journal, { inUse: async () => false, giveUp: first });
     const second = await takeJournal(journal, false, never);
-    expect(second && (await owns(second.fence))).toBe(true);
+    expect(second && (await ownsLock(second.fence))).toBe(true);
     await second?.();
     expect(await fs.readdir(folder)).toEqual([]);
   });
@@ -41,17 +41,17 @@ describe('taking over a swarm from another window', () => {
   it("a forced takeover gets the swarm from a window in use, which can't release the new lock", async () => {
     const first = await owner(true);
     const second = await takeJournal(journal, true, never);
-    expect(await owns(second!.fence)).toBe(true);
+    expect(await ownsLock(second!.fence)).toBe(true);
     await first();
-    expect(await owns(second!.fence)).toBe(true);
+    expect(await ownsLock(second!.fence)).toBe(true);
     await second!();
   });
 
   it('a forced takeover gets the swarm from an unresponsive window, which loses its lock', async () => {
     const first = (await takeJournal(journal, false, never))!;
     const second = await takeJournal(journal, true, never);
-    expect(await owns(second!.fence)).toBe(true);
-    expect(await owns(first.fence)).toBe(false);
+    expect(await ownsLock(second!.fence)).toBe(true);
+    expect(await ownsLock(first.fence)).toBe(false);
     await second!();
   }, 15_000);
 });

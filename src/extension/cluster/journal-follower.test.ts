@@ -8,8 +8,8 @@ import { openSimulation } from '../../client/simulation';
 import { FileSink } from '../../simulation/engine/listeners/file-sink';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { second } from '../../simulation/runtime';
-import { follow, readNewLines } from './journal-follower';
-import { readOnly } from './read-only';
+import { mirrorJournal, readNewLines } from './journal-follower';
+import { asReadOnlyCluster } from './read-only';
 
 describe('a second window on the same swarm', () => {
   it("a second window follows the first one's changes, clock and reset, and refuses to write", async () => {
@@ -23,8 +23,8 @@ describe('a second window on the same swarm', () => {
 
     const { lines, read } = await readNewLines(file);
     const copy = await openSimulation({ host: nodeTimers, paused: true, journal: lines });
-    const second_ = follow(
-      readOnly(asHostedSimulation(copy), 'look only'),
+    const second_ = mirrorJournal(
+      asReadOnlyCluster(asHostedSimulation(copy), 'look only'),
       asHostedSimulation(copy),
       file,
       read,

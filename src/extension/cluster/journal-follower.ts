@@ -77,7 +77,7 @@ function unseenLines(
  * Mirrors another window's simulation by tailing its journal. Calls `tryTakeOver` periodically, until that returns true
  * because the other window has closed.
  */
-export function follow(
+export function mirrorJournal(
   shown: OpenCluster,
   simulation: HostedSimulation,
   file: string,

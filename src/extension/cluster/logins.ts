@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
 import { userLogins } from '../../client/node/user-logins';
-import { serverOf } from '../../client/registry-login';
+import { registryKeyOf } from '../../client/registry-login';
 import { isImageReference } from '../../formats/reference';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
@@ -37,7 +37,7 @@ export async function loginsFor(
   const swarm = (await client.system.info()).Swarm.Cluster?.ID;
   const read = userLogins();
   const headers = new Map<string, string>();
-  for (const [server, image] of new Map(images.filter(hasRegistry).map((image) => [serverOf(image), image]))) {
+  for (const [server, image] of new Map(images.filter(hasRegistry).map((image) => [registryKeyOf(image), image]))) {
     const key = JSON.stringify([realLabel, swarm, server]);
     let sends = withRegistryAuth ?? choices()[key] ?? (isProgram ? false : undefined);
     if (sends === false) continue;
@@ -62,7 +62,7 @@ export async function loginsFor(
     }
     if (sends) headers.set(server, login.auth);
   }
-  return (image) => (hasRegistry(image) ? headers.get(serverOf(image)) : undefined);
+  return (image) => (hasRegistry(image) ? headers.get(registryKeyOf(image)) : undefined);
 }
 
 export const forgetLoginChoices = async ({ context }: App): Promise<void> =>

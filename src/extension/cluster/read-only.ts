@@ -5,7 +5,7 @@ import { isQuestion } from '../../simulation/engine/past/questions';
 import type { OpenCluster } from '../../views/session';
 
 /** Wraps a simulation so that it refuses every change with the message `why`. */
-export function readOnly(simulation: HostedSimulation, why: string): OpenCluster {
+export function asReadOnlyCluster(simulation: HostedSimulation, why: string): OpenCluster {
   const ask = async (
     node: string,
     request: EngineRequest,

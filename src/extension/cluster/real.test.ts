@@ -79,9 +79,9 @@ it('in read-only mode curl can send GET to a real server, but not DELETE', async
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => void server.close());
   const access = { readOnly: true };
-  const { ask } = await networkWithAccess('prod', access)();
+  const { sendRealRequest } = await networkWithAccess('prod', access)();
   const send = (method: string) =>
-    ask(
+    sendRealRequest(
       '127.0.0.1',
       (server.address() as AddressInfo).port,
       { method, path: '/services/web', headers: { host: 'prod' }, body: '' },

@@ -38,9 +38,9 @@ export const networkWithAccess =
     const network = await import('../../client/node/real-network');
     return {
       ...network,
-      async ask(address, port, request, options) {
+      async sendRealRequest(address, port, request, options) {
         if (!access.readOnly || /^(?:GET|HEAD)$/.test(request.method))
-          return network.ask(address, port, request, options);
+          return network.sendRealRequest(address, port, request, options);
         const failure = { code: 1, text: readOnlyText(label) };
         return { kind: 'answer', status: 0, headers: {}, body: '', hops: [], secure: true, failure };
       },

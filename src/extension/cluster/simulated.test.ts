@@ -8,7 +8,7 @@ import { FileSink } from '../../simulation/engine/listeners/file-sink';
 import { readJournalFile } from '../../simulation/engine/listeners/journal-file';
 import { ClusterModel } from '../../views/model/cluster-model';
 import { applyForm } from '../../views/model/forms/service-settings';
-import { emptyService, networkRequest, scaled } from '../../views/model/forms/spec';
+import { emptyService, networkRequest, withReplicaCount } from '../../views/model/forms/spec';
 import { NetworkRows } from '../../views/model/rows/network-rows';
 import { NodeRows } from '../../views/model/rows/node-rows';
 import type { RowSource } from '../../views/model/rows/rows';
@@ -83,7 +83,7 @@ describe('the cluster model on a simulated cluster', () => {
       .poll(() => texts(new ServiceRows(model)))
       .toEqual(['web: 3/3 · *:80->80/tcp · VIP 10.0.3.2 · nginx:latest']);
     const service = await client.services.inspect(ID);
-    await client.services.update(ID, service.Version.Index, scaled(service.Spec, 5));
+    await client.services.update(ID, service.Version.Index, withReplicaCount(service.Spec, 5));
     await until(() => texts(new ServiceRows(model)).some((text) => text.startsWith('web: 5/5')));
     // Scaling replaces no task and doesn't count as an update.
     expect((await client.services.inspect(ID)).UpdateStatus).toBeUndefined();

@@ -7,19 +7,24 @@ import type { SimulationEnded } from '../../client/background/simulation-ended';
 import type { HostedSimulation } from '../../client/hosted-simulation';
 import { ForeignJournal } from '../../simulation/engine/journal/foreign';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
-import { keepHistory, rewrite, skipUnfinished, undoLastChange } from '../../simulation/engine/listeners/histories';
+import {
+  keepHistory,
+  rewriteJournal,
+  skipUnfinished,
+  undoLastChange,
+} from '../../simulation/engine/listeners/histories';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { setAside } from '../../simulation/engine/listeners/journal-file';
 import type { HeldLock } from '../../simulation/engine/listeners/lock';
 import { linkTarget } from '../../simulation/engine/listeners/replace-file';
-import { stoppedAt } from '../../simulation/engine/listeners/replay-marker';
+import { findStuckEntry } from '../../simulation/engine/listeners/replay-marker';
 import { t } from '../../views/model/l10n';
 import type { OpenCluster, Opener } from '../../views/session';
 import { notify, notifyProgress } from '../ui/notify';
 import { serveHandovers, takeJournal } from './handover';
-import { follow, readNewLines } from './journal-follower';
+import { mirrorJournal, readNewLines } from './journal-follower';
 import { openHosted } from './open-hosted';
-import { readOnly } from './read-only';
+import { asReadOnlyCluster } from './read-only';
 import { fileErrorText, notifyDamaged, notifyNotReplayed, saveErrorHandler } from './save-errors';
 import { configFromSettings, setting } from './settings';
 import { sharedStorage } from './storage';
@@ -150,7 +155,7 @@ async function restore(
   file: string,
 ): Promise<HostedSimulation> {
   const abort = new AbortController();
-  const stopped = options.file === undefined ? undefined : await stoppedAt(file);
+  const stopped = options.file === undefined ? undefined : await findStuckEntry(file);
   const skip = t('Open Without It');
   let report: (share: number) => void = () => {};
   const progress = (share: number) => report(share);
@@ -201,7 +206,7 @@ async function restore(
     }
     if (!abort.signal.aborted) throw error;
     if (stopped && abort.signal.reason === skip) {
-      await rewrite(file, stopped.without);
+      await rewriteJournal(file, stopped.without);
       return restore(options, listeners, file);
     }
     const aside = await setAside(file).catch(() => path.basename(file));
@@ -230,7 +235,7 @@ async function openFollower(
     reopen();
     return true;
   };
-  const shown = follow(readOnly(simulation, why), simulation, file, read, async () => {
+  const shown = mirrorJournal(asReadOnlyCluster(simulation, why), simulation, file, read, async () => {
     // A window that was closed must not take over a swarm.
     if (!(await isWindowAlive()) || !(await takeOver(false).catch(() => false))) return false;
     void notify('information', t('The other window was closed: this one has the swarm now.'));

@@ -7,13 +7,13 @@ import type { HostedSimulation } from '../../client/hosted-simulation';
 import { asHostedSimulation } from '../../client/hosted-simulation';
 import type { OpenSimulation } from '../../client/make-simulation';
 import { makeSimulation } from '../../client/make-simulation';
-import { textOf } from '../../formats/text';
+import { decodeTextFile } from '../../formats/text';
 import { NamedBranches, saveAsBranch } from '../../simulation/engine/journal/branches';
 import { ForeignJournal } from '../../simulation/engine/journal/foreign';
 import type { Lines } from '../../simulation/engine/journal/lines';
 import { withBlobs } from '../../simulation/engine/journal/with-blobs';
 import type { FrozenModule } from '../../simulation/engine/listeners/former/frozen';
-import { packed } from '../../simulation/engine/listeners/former/frozen';
+import { frozenModuleLoader } from '../../simulation/engine/listeners/former/frozen';
 import { openFormer } from '../../simulation/engine/listeners/former/open-former';
 import { nodeTimers, wallClock } from '../../simulation/engine/listeners/host-timers';
 import type { LibraryFactory } from '../../simulation/unix/library/library';
@@ -41,7 +41,7 @@ export const simulationOpener: typeof machine.simulationOpener = ({ context, log
   const { fs } = vscode.workspace;
   const read = (file: vscode.Uri) => Promise.resolve(fs.readFile(file)).catch(() => undefined);
   let library: Promise<void> | undefined;
-  packed.load = () => loadFormer(context.extensionUri);
+  frozenModuleLoader.load = () => loadFormer(context.extensionUri);
   browser.load = () => {
     library ??= loadLibrary(context.extensionUri);
     return library;
@@ -55,7 +55,7 @@ export const simulationOpener: typeof machine.simulationOpener = ({ context, log
     },
     async read(name) {
       const bytes = await read(place(`histories/${name}`));
-      return bytes && textOf(bytes);
+      return bytes && decodeTextFile(bytes);
     },
     write: async (name, lines) => fs.writeFile(place(`histories/${name}`), await bytesOf(lines, simulation)),
     remove: async (name) => fs.delete(place(`histories/${name}`)),
@@ -64,7 +64,7 @@ export const simulationOpener: typeof machine.simulationOpener = ({ context, log
     const began = performance.now();
     await browser.load!();
     const bytes = (setting('saveCluster') && (await read(journal))) || new Uint8Array();
-    const saved = textOf(bytes)
+    const saved = decodeTextFile(bytes)
       .split('\n')
       .filter((line) => line !== '');
     simulation = undefined;

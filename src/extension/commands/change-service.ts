@@ -1,7 +1,7 @@
 import type { Service, ServiceSpec } from '../../api';
 import { checkCount, checkImage } from '../../views/model/forms/checks';
 import { mainSettings } from '../../views/model/forms/service-settings';
-import { forced, isGlobal, replicas, scaled } from '../../views/model/forms/spec';
+import { isGlobal, replicas, withForceUpdate, withReplicaCount } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';
 import { networkName } from '../../views/model/rows/service-rows';
 import type { App } from '../app';
@@ -12,7 +12,7 @@ import { converge, showProgress } from '../ui/convergence';
 import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
 import type { CommandInput } from './command';
-import { forEach, formTitle, namesOf, target, targets } from './command';
+import { actOnEach, commandTarget, commandTargets, formTitle, joinObjectNames } from './command';
 import type { Write } from './confirm-write';
 import { confirmWrite } from './confirm-write';
 import { sendService } from './send-service';
@@ -50,7 +50,7 @@ export async function scaleService(
   app: App,
   input: CommandInput,
 ): Promise<{ service: string; replicas: number } | undefined> {
-  const object = await target(app, 'service', input);
+  const object = await commandTarget(app, 'service', input);
   if (!object) return undefined;
   const service = await app.client.services.inspect(object.id);
   // Bind the client to this swarm, so that Undo applies to it even if the editor shows another swarm by then.
@@ -58,7 +58,7 @@ export async function scaleService(
   const before = replicas(service.Spec);
   const scale = async (count: number): Promise<number> => {
     const title = t('Scaling {0} to {1}', object.name, count);
-    await send(app, input, service, scaled(service.Spec, count), title, {
+    await send(app, input, service, withReplicaCount(service.Spec, count), title, {
       undo: before === count ? undefined : undoOf(count),
     });
     return count;
@@ -72,10 +72,10 @@ export async function scaleService(
     async run() {
       if (before === undefined) return;
       const now = await services.inspect(object.id);
-      await send(app, input, now, scaled(now.Spec, before), t('Scaling {0} to {1}', object.name, before));
+      await send(app, input, now, withReplicaCount(now.Spec, before), t('Scaling {0} to {1}', object.name, before));
     },
   });
-  if (isGlobal(service.Spec)) scaled(service.Spec, 0); // For a global service, `scaled` throws the CLI's error.
+  if (isGlobal(service.Spec)) withReplicaCount(service.Spec, 0); // For a global service, `scaled` throws the CLI's error.
   let count: number | undefined;
   if (input.form) {
     const wanted = input.text('replicas') ?? '';
@@ -113,7 +113,7 @@ export async function updateImage(app: App, input: CommandInput): Promise<{ serv
     if (error) throw new Error(error);
     return updateService(app, input);
   }
-  const object = await target(app, 'service', input);
+  const object = await commandTarget(app, 'service', input);
   if (!object) return undefined;
   const service = await app.client.services.inspect(object.id);
   const done = await runWizard(quickInput, {
@@ -136,7 +136,7 @@ const FORCE = 'force';
  * wait? }`.
  */
 export async function updateService(app: App, input: CommandInput): Promise<{ service: string } | undefined> {
-  const object = await target(app, 'service', input);
+  const object = await commandTarget(app, 'service', input);
   if (!object) return undefined;
   const service = await app.client.services.inspect(object.id);
   const title = t('Updating {0}', object.name);
@@ -151,7 +151,7 @@ export async function updateService(app: App, input: CommandInput): Promise<{ se
       app,
       input,
       service,
-      input.flag(FORCE) ? forced(spec) : spec,
+      input.flag(FORCE) ? withForceUpdate(spec) : spec,
       title,
       input.text('image') ? { resolvesImage: true } : {},
     );
@@ -192,33 +192,33 @@ function forceQuestion() {
       { label: t('no'), value: 'no' },
     ],
     value: () => ['yes'],
-    write: ([value]: readonly string[], spec: ServiceSpec) => (value === 'yes' ? forced(spec) : spec),
+    write: ([value]: readonly string[], spec: ServiceSpec) => (value === 'yes' ? withForceUpdate(spec) : spec),
   };
 }
 
 /** Runs `docker service update --force`, which replaces each task even if its settings stay the same. */
 export async function restartService(app: App, input: CommandInput): Promise<{ service: string } | undefined> {
   const client = app.session.clientForCommand();
-  const objects = await targets(app, 'service', input);
+  const objects = await commandTargets(app, 'service', input);
   if (!objects) return undefined;
   const restart: Write = ({ services }) =>
-    forEach(objects, async ({ id }) => {
+    actOnEach(objects, async ({ id }) => {
       const { Version, Spec } = await services.inspect(id);
-      await services.update(id, Version.Index, forced(Spec));
+      await services.update(id, Version.Index, withForceUpdate(Spec));
     });
-  const confirmation = input.asking(t('Restart all tasks of {0}?', namesOf(objects)));
+  const confirmation = input.asking(t('Restart all tasks of {0}?', joinObjectNames(objects)));
   if (!(await confirmWrite(app, client, confirmation, restart))) return undefined;
   let isCancelled = false;
-  await forEach(objects, async ({ id }) => {
+  await actOnEach(objects, async ({ id }) => {
     const service = await client.services.inspect(id);
-    isCancelled ||= !(await sendService(app, client, forced(service.Spec), { ...input.sender, service }));
+    isCancelled ||= !(await sendService(app, client, withForceUpdate(service.Spec), { ...input.sender, service }));
   });
   if (isCancelled) return undefined;
   await trackChange(
     app,
     input,
     objects.map(({ id }) => id),
-    t('Restarting the tasks of {0}', namesOf(objects)),
+    t('Restarting the tasks of {0}', joinObjectNames(objects)),
   );
   return { service: objects[0].id };
 }
@@ -226,7 +226,7 @@ export async function restartService(app: App, input: CommandInput): Promise<{ s
 /** Runs `docker service rollback`, which restores the spec from before the last update. */
 export async function rollbackService(app: App, input: CommandInput): Promise<{ service: string } | undefined> {
   const client = app.session.clientForCommand();
-  const object = await target(app, 'service', input);
+  const object = await commandTarget(app, 'service', input);
   if (!object) return undefined;
   const write: Write = async ({ services }) => {
     const { ID, Version, Spec } = await services.inspect(object.id);
@@ -243,14 +243,14 @@ export async function rollbackService(app: App, input: CommandInput): Promise<{ 
 /** Runs `docker service rm`, after a confirmation unless a program is the caller. */
 export async function removeService(app: App, input: CommandInput): Promise<{ service: string } | undefined> {
   const client = app.session.clientForCommand();
-  const objects = await targets(app, 'service', input);
+  const objects = await commandTargets(app, 'service', input);
   if (!objects) return undefined;
   const detail = t('The swarm stops the tasks, and other services no longer find them by name. You can’t undo this.');
   const question =
     objects.length > 1
-      ? t('Remove the services {0}?', namesOf(objects))
-      : t('Remove the service {0}?', namesOf(objects));
-  const write: Write = ({ services }) => forEach(objects, ({ id }) => services.remove(id));
+      ? t('Remove the services {0}?', joinObjectNames(objects))
+      : t('Remove the service {0}?', joinObjectNames(objects));
+  const write: Write = ({ services }) => actOnEach(objects, ({ id }) => services.remove(id));
   if (!(await confirmWrite(app, client, input.askingToRemove(question, detail), write))) return undefined;
   await write(client).finally(() => {
     for (const { id } of objects) app.model.touch(id);

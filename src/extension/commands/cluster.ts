@@ -4,7 +4,7 @@ import { setting } from '../cluster/settings';
 import { notifyProgress } from '../ui/notify';
 import { confirm } from '../ui/undo';
 import type { CommandInput } from './command';
-import { forEach, namesOf, targets } from './command';
+import { actOnEach, commandTargets, joinObjectNames } from './command';
 import type { Write } from './confirm-write';
 import { confirmWrite } from './confirm-write';
 import { forecastText } from './forecast-text';
@@ -46,13 +46,13 @@ export async function initSwarm(app: App, input: CommandInput): Promise<string |
 /** Runs `docker network rm`, after a confirmation unless a program is the caller. */
 export async function removeNetwork(app: App, input: CommandInput): Promise<{ network: string } | undefined> {
   const client = app.session.clientForCommand();
-  const objects = await targets(app, 'network', input);
+  const objects = await commandTargets(app, 'network', input);
   if (!objects) return undefined;
   const question =
     objects.length > 1
-      ? t('Remove the networks {0}?', namesOf(objects))
-      : t('Remove the network {0}?', namesOf(objects));
-  const write: Write = ({ networks }) => forEach(objects, ({ id }) => networks.remove(id));
+      ? t('Remove the networks {0}?', joinObjectNames(objects))
+      : t('Remove the network {0}?', joinObjectNames(objects));
+  const write: Write = ({ networks }) => actOnEach(objects, ({ id }) => networks.remove(id));
   const confirmation = input.askingToRemove(question, t('The engine refuses to remove a network that is in use.'));
   if (!(await confirmWrite(app, client, confirmation, write))) return undefined;
   await write(client);

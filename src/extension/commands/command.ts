@@ -2,16 +2,16 @@ import * as vscode from 'vscode';
 import { messageOf } from '../../api/errors';
 import { isRecord } from '../../formats/collections';
 import { capitalized } from '../../formats/words';
-import { isData } from '../../views/model/data-listing';
+import { isDataType } from '../../views/model/data-listing';
 import { t } from '../../views/model/l10n';
 import { usersByName, usersText } from '../../views/model/rows/data-rows';
 import { readMenuRow } from '../../views/model/rows/menu-row';
 import { hostname } from '../../views/model/rows/node-rows';
 import { selectedRows, TreeElement } from '../../views/model/rows/row-tree';
 import type { ObjectType, RowObject } from '../../views/model/rows/rows';
-import { byName, describe } from '../../views/model/rows/rows';
-import { reasonOf, replicasOf, serviceIcon, sickFirst } from '../../views/model/rows/service-rows';
-import { isHistory } from '../../views/model/rows/task-group';
+import { byName, joinDescription } from '../../views/model/rows/rows';
+import { replicasOf, serviceIcon, serviceProblemText, sickFirst } from '../../views/model/rows/service-rows';
+import { isEndedOrStopping } from '../../views/model/rows/task-group';
 import { nodeName, sortTasks, taskName } from '../../views/model/rows/task-rows';
 import type { App } from '../app';
 import type { Sender } from '../cluster/logins';
@@ -116,11 +116,11 @@ export function registerAll(app: App, commands: readonly Command[]): void {
 export const formTitle = ({ real }: App, title: string): string =>
   real === undefined ? title : `${t('REAL')} · ${title}`;
 
-export const namesOf = (objects: readonly { readonly name: string }[]): string =>
+export const joinObjectNames = (objects: readonly { readonly name: string }[]): string =>
   objects.map(({ name }) => name).join(', ');
 
 /** Acts on each object and continues after errors, as the `docker` command does. Then rejects with all errors. */
-export async function forEach<T extends { readonly name: string }>(
+export async function actOnEach<T extends { readonly name: string }>(
   objects: readonly T[],
   act: (object: T) => Promise<unknown>,
 ): Promise<void> {
@@ -136,12 +136,12 @@ export async function forEach<T extends { readonly name: string }>(
 }
 
 /** Returns the command's object, followed by the other selected objects of its type. */
-export async function targets(
+export async function commandTargets(
   app: App,
   type: ObjectType,
   input: CommandInput,
 ): Promise<[RowObject, ...RowObject[]] | undefined> {
-  const first = await target(app, type, input);
+  const first = await commandTarget(app, type, input);
   const others = input.selected.filter((object) => object.type === type && object.id !== first?.id);
   return first && [first, ...new Map(others.map((object) => [object.id, object])).values()];
 }
@@ -150,18 +150,18 @@ export async function targets(
  * Returns the command's object: the row's, the one that a program names, or the user's pick. Returns undefined if the
  * user cancels, and throws the engine's "not found" for an unknown name.
  */
-export async function target(app: App, type: ObjectType, input: CommandInput): Promise<RowObject | undefined> {
+export async function commandTarget(app: App, type: ObjectType, input: CommandInput): Promise<RowObject | undefined> {
   if (input.row?.type === type) return input.row;
   if (input.form) {
     const wanted = input.text(type, 'id', 'name');
     if (wanted === undefined) throw new Error(`"${type}" is missing: the name or ID of the ${type}`);
     return find(app, type, wanted);
   }
-  if (isData(type)) {
+  if (isDataType(type)) {
     await app.model.data.read();
     if (app.model.data.failures[type]) throw new Error(app.model.data.failures[type]);
   }
-  const items = candidates(app, type);
+  const items = pickerCandidates(app, type);
   if (items.length === 0) {
     void notify('information', emptyText(type));
     return undefined;
@@ -206,7 +206,7 @@ async function find(app: App, type: ObjectType, wanted: string): Promise<RowObje
 type Candidate = vscode.QuickPickItem & { readonly object: RowObject };
 
 /** Returns a picker's entries. Sick services and their tasks come first. */
-export function candidates({ model }: App, type: ObjectType): Candidate[] {
+export function pickerCandidates({ model }: App, type: ObjectType): Candidate[] {
   const { nodes, services, networks } = model.objects;
   const make = (object: RowObject, description: string, detail?: string): Candidate => ({
     label: object.name,
@@ -219,7 +219,7 @@ export function candidates({ model }: App, type: ObjectType): Candidate[] {
       return sickFirst(model).map((service) => ({
         ...make(
           { type, id: service.ID, name: service.Spec.Name },
-          describe(replicasOf(model, service), reasonOf(model, service)),
+          joinDescription(replicasOf(model, service), serviceProblemText(model, service)),
         ),
         iconPath: new vscode.ThemeIcon(serviceIcon(model, service).name),
       }));
@@ -241,7 +241,7 @@ export function candidates({ model }: App, type: ObjectType): Candidate[] {
     case 'task':
       return sickFirst(model)
         .flatMap(({ ID }) => sortTasks(model, model.objects.tasksOfService(ID)))
-        .sort((a, b) => Number(isHistory(a)) - Number(isHistory(b)))
+        .sort((a, b) => Number(isEndedOrStopping(a)) - Number(isEndedOrStopping(b)))
         .map((task) =>
           make(
             { type, id: task.ID, name: taskName(model, task) },

@@ -5,11 +5,11 @@ import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { ClusterModel } from '../../views/model/cluster-model';
-import { emptyService, forced } from '../../views/model/forms/spec';
+import { emptyService, withForceUpdate } from '../../views/model/forms/spec';
 import type { App } from '../app';
 import { withoutLab } from '../cluster/real';
 import type { Command } from '../manifest/commands';
-import { commands, simulated } from '../manifest/commands';
+import { commands, whenSimulated } from '../manifest/commands';
 import type { StackDocuments } from '../stack-files/documents';
 import { deploy } from '../stacks/deploy';
 import { remove } from '../stacks/remove';
@@ -141,7 +141,7 @@ const uses: Record<string, (id: string) => Promise<unknown>> = {
   createService: command('', () => withImage('nginx:1.27')(emptyService('web'))),
   scaleService: command('web', () => 2),
   updateImage: command('web', withImage('nginx:1.28')),
-  updateService: command('web', forced),
+  updateService: command('web', withForceUpdate),
   restartService: command('web'),
   rollbackService: command('web'),
   'a drag onto a network': async () => attachNetwork(app, await row('service', 'web'), await row('network', 'back')),
@@ -167,7 +167,7 @@ const uses: Record<string, (id: string) => Promise<unknown>> = {
 it('the confirmation tests cover every command that can write to a real swarm', () => {
   const writers = Object.entries<Command>(commands).filter(
     ([, { changes, enablement = '' }]) =>
-      changes === 'swarm' && !enablement.includes(simulated) && !enablement.includes('past'),
+      changes === 'swarm' && !enablement.includes(whenSimulated) && !enablement.includes('past'),
   );
   // These two need no forecast: opening a shell changes nothing, and before `init` there is no swarm to copy.
   expect(

@@ -58,11 +58,11 @@ export async function sendWrite<T>(app: App, client: EngineClient, confirmation:
   return (await confirmWrite(app, client, confirmation, write)) ? write(client) : undefined;
 }
 
-export const undoing = (): Confirmation => ({ question: t('Undo the change?'), button: t('Undo') });
+export const undoConfirmation = (): Confirmation => ({ question: t('Undo the change?'), button: t('Undo') });
 
 /** Sends the requests that revert a change. On a real swarm, they need a confirmation like any others. */
 export const undoWrite = <T>(app: App, client: EngineClient, write: Write<T>) =>
-  sendWrite(app, client, undoing(), write);
+  sendWrite(app, client, undoConfirmation(), write);
 
 /**
  * Asks the user to confirm `docker stack deploy` on a real swarm, and shows its forecast. `notes` appear above the

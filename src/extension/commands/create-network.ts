@@ -1,4 +1,4 @@
-import { overlaps } from '../../simulation/network/ipam';
+import { cidrsOverlap } from '../../simulation/network/ipam';
 import { checkGateway, checkNetworkName, checkSubnet, suggestSubnet } from '../../views/model/forms/checks';
 import type { NetworkForm } from '../../views/model/forms/spec';
 import { networkRequest } from '../../views/model/forms/spec';
@@ -52,7 +52,7 @@ function questions(app: App): WizardQuestion<NetworkForm>[] {
   const networks = app.model.objects.networks.values();
   const names = networks.map((network) => network.Name);
   const clash = (subnet: string): string | undefined =>
-    networks.find((network) => network.Scope === 'swarm' && overlaps(subnet, subnetOf(network)))?.Name;
+    networks.find((network) => network.Scope === 'swarm' && cidrsOverlap(subnet, subnetOf(network)))?.Name;
   return [
     {
       kind: 'input',

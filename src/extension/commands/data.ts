@@ -4,20 +4,20 @@ import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
 import { fromBase64 } from '../../simulation/runtime/base64';
 import { stackLabel } from '../../stack';
-import { container, inContainer } from '../../views/model/forms/service-settings';
+import { serviceContainerSpec, withContainerFields } from '../../views/model/forms/service-settings';
 import { t } from '../../views/model/l10n';
 import { usersByName, usersText } from '../../views/model/rows/data-rows';
 import type { DataType } from '../../views/model/rows/rows';
 import type { App } from '../app';
 import type { ContentForm, ContentKind } from '../forms/content';
-import { contentCommand, contentFormOf, contentOf, contentQuestions, nameQuestion } from '../forms/content';
+import { contentCommand, contentFormOf, contentQuestions, nameQuestion, readFormContent } from '../forms/content';
 import { chainCommands, dockerCommand } from '../forms/docker-command';
 import { updateCommand } from '../forms/service-command';
 import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
 import { trackChange } from './change-service';
 import type { Command, CommandInput } from './command';
-import { forEach, formTitle, namesOf, target, targets } from './command';
+import { actOnEach, commandTarget, commandTargets, formTitle, joinObjectNames } from './command';
 import type { Write } from './confirm-write';
 import { confirmWrite, sendWrite, undoWrite } from './confirm-write';
 
@@ -44,7 +44,7 @@ async function thenRevealData<T>(form: Promise<T | undefined>): Promise<T | unde
 const create = (kind: ContentKind) => async (app: App, input: CommandInput) => {
   const client = app.session.clientForCommand();
   const finish = async (form: ContentForm) => {
-    const spec = { Name: form.name, Data: await contentOf(kind, form) };
+    const spec = { Name: form.name, Data: await readFormContent(kind, form) };
     const confirmation = input.asking(t('Create {0}?', form.name), t('Create'));
     return sendWrite(app, client, confirmation, (to) => to[`${kind}s`].create(spec));
   };
@@ -83,12 +83,12 @@ async function createVolume(app: App, input: CommandInput) {
 
 const remove = (type: DataType) => async (app: App, input: CommandInput) => {
   const client = app.session.clientForCommand();
-  const objects = await targets(app, type, input);
+  const objects = await commandTargets(app, type, input);
   if (!objects) return undefined;
-  const names = namesOf(objects);
+  const names = joinObjectNames(objects);
   const question =
     type === 'volume' ? t('Remove {0} from the node {1}?', names, app.model.nodeName) : t('Remove {0}?', names);
-  const write: Write = (to) => forEach(objects, ({ id }) => to[`${type}s`].remove(id));
+  const write: Write = (to) => actOnEach(objects, ({ id }) => to[`${type}s`].remove(id));
   const confirmation = input.askingToRemove(question, t('The content is deleted. You can’t undo this.'));
   if (!(await confirmWrite(app, client, confirmation, write))) return undefined;
   await write(client);
@@ -104,8 +104,8 @@ function nextName(name: string, taken: readonly string[]): string {
 
 /** Returns the spec with another version of a secret or config, mounted at the same paths. */
 function withVersion(spec: ServiceSpec, old: string, { id, name }: Version): ServiceSpec {
-  const { Secrets, Configs, Privileges } = container(spec);
-  return inContainer(spec, {
+  const { Secrets, Configs, Privileges } = serviceContainerSpec(spec);
+  return withContainerFields(spec, {
     ...(Secrets && {
       Secrets: Secrets.map((secret) =>
         secret.SecretID === old ? { ...secret, SecretID: id, SecretName: name } : secret,
@@ -131,7 +131,7 @@ async function moveUsers(client: EngineClient, kind: ContentKind, from: Version,
     id: ID,
     name: Spec.Name,
   }));
-  await forEach(users, async ({ id }) => {
+  await actOnEach(users, async ({ id }) => {
     const { Version, Spec } = await client.services.inspect(id);
     await client.services.update(id, Version.Index, withVersion(Spec, from.id, to));
   }).catch((error: unknown) => {
@@ -146,7 +146,7 @@ async function moveUsers(client: EngineClient, kind: ContentKind, from: Version,
  */
 const rotate = (kind: ContentKind) => async (app: App, input: CommandInput) => {
   const client = app.session.clientForCommand();
-  const old = await target(app, kind, input);
+  const old = await commandTarget(app, kind, input);
   if (!old) return undefined;
   const spec: SecretSpec = (await client[`${kind}s`].inspect(old.id)).Spec;
   if (spec.Driver) throw new Error(t('The driver {0} supplies this secret. Rotate it there.', spec.Driver.Name ?? ''));
@@ -154,7 +154,7 @@ const rotate = (kind: ContentKind) => async (app: App, input: CommandInput) => {
   const users = await usersOf(client, kind, old);
   const specs = [...(users?.keys() ?? [])].map(({ Spec }) => Spec);
   const finish = async (form: ContentForm): Promise<Version | undefined> => {
-    const Data = await contentOf(kind, form);
+    const Data = await readFormContent(kind, form);
     const create = async (to: EngineClient) => ({
       id: (await to[`${kind}s`].create({ ...spec, Name: form.name, Data })).ID,
       name: form.name,
@@ -200,7 +200,7 @@ const rotate = (kind: ContentKind) => async (app: App, input: CommandInput) => {
 
 /** Opens a copy of a config's content, from which *Rotate Config…* can make the next version. */
 async function showConfig(app: App, input: CommandInput): Promise<string | undefined> {
-  const object = await target(app, 'config', input);
+  const object = await commandTarget(app, 'config', input);
   if (!object) return undefined;
   const { Data = '' } = (await app.client.configs.inspect(object.id)).Spec;
   const content = new TextDecoder().decode(fromBase64(Data));

@@ -13,7 +13,7 @@ import { changesOf, deploymentChanges } from '../../trials/forecast/changes';
 import { forecastDeployment } from '../../trials/forecast/deployment';
 import { forecast } from '../../trials/forecast/forecast';
 import { requestsOf } from '../../trials/forecast/requests';
-import { forced, scaled } from '../../views/model/forms/spec';
+import { withForceUpdate, withReplicaCount } from '../../views/model/forms/spec';
 import type { Write } from './confirm-write';
 import { forecastText } from './forecast-text';
 
@@ -107,10 +107,10 @@ it('the forecast shows an outage for rolling back a completed update, but not a 
 
 it('the forecast describes scaling to 0, scaling down and a new password, and hides the password', async () => {
   await open([service('web', 3, { ...volume, Env: ['DB_PASSWORD=hunter22'] })]);
-  expect(await dialog(update('web', (spec) => scaled(spec, 0)))).toMatch(
+  expect(await dialog(update('web', (spec) => withReplicaCount(spec, 0)))).toMatch(
     /web replicas: 3 → 0.*web goes down: its 3 tasks stop\..*volume pgdata on swarm-1, swarm-2, swarm-3/s,
   );
-  expect(await dialog(update('web', (spec) => scaled(spec, 2)))).toMatch(
+  expect(await dialog(update('web', (spec) => withReplicaCount(spec, 2)))).toMatch(
     /No service goes down\.\nweb: running tasks 3 → 2\..*volume pgdata on swarm-\d$/s,
   );
   const text = await dialog(update('web', contain({ Env: ['DB_PASSWORD=hunter33'] })));
@@ -123,16 +123,16 @@ it('the forecast describes scaling to 0, scaling down and a new password, and hi
 it("a restart's forecast warns of lost data for an unpinned volume, and of downtime without start-first", async () => {
   const first = { ...service('first', 1), UpdateConfig: { Parallelism: 1, Order: 'start-first' } } as const;
   await open([service('free', 1, volume), service('pinned', 1, volume, 'node.hostname == swarm-2'), first]);
-  expect(await dialog(update('free', forced))).toMatch(
+  expect(await dialog(update('free', withForceUpdate))).toMatch(
     /free is down.*volume pgdata on swarm-\d, if free starts on another/s,
   );
-  expect(await dialog(update('pinned', forced))).toMatch(/pinned is down.*No data stays behind/s);
-  expect(await dialog(update('first', forced))).toContain('No service goes down.');
+  expect(await dialog(update('pinned', withForceUpdate))).toMatch(/pinned is down.*No data stays behind/s);
+  expect(await dialog(update('first', withForceUpdate))).toContain('No service goes down.');
 });
 
 it('the forecast runs an update with long delays to its end, and reports an update that no node can run', async () => {
   await open([{ ...service('web', 2), UpdateConfig: { Parallelism: 1, Delay: 90e9, Monitor: 300e9 } }]);
-  expect(await dialog(update('web', forced))).toContain('No service goes down.\nweb gets new tasks');
+  expect(await dialog(update('web', withForceUpdate))).toContain('No service goes down.\nweb gets new tasks');
   const nowhere = update('web', (spec) => ({
     ...spec,
     TaskTemplate: service('web', 2, {}, 'node.labels.a == b').TaskTemplate,
@@ -214,7 +214,7 @@ it('the forecast reports a broken connection for a removed or detached server, b
   const broken = /Connections that break:\nweb → api:80 \(API_URL\)/;
   expect(await dialog(update('api', on()))).toMatch(broken);
   expect(await dialog(async (client) => client.services.remove(await idOf(client, 'api')))).toMatch(broken);
-  expect(await dialog(update('api', forced))).not.toContain('Connections');
+  expect(await dialog(update('api', withForceUpdate))).not.toContain('Connections');
 });
 
 it("a deployment's forecast shows the outage, lost data and broken connection of a pruned service", async () => {
@@ -244,7 +244,7 @@ it('the forecast says "Not checked" if a program fails only in the simulated cop
   const text = await dialog(update('web', contain({ Image: 'postgres' })));
   expect(text).toContain('Not checked:\nwhether web keeps running');
   expect(text).not.toMatch(/goes down|is down/);
-  expect(await dialog(update('bad', (spec) => scaled(spec, 2)))).toMatch(/bad .*exit/);
+  expect(await dialog(update('bad', (spec) => withReplicaCount(spec, 2)))).toMatch(/bad .*exit/);
   expect(await dialog(async (client) => client.services.remove(await idOf(client, 'web')))).toContain('its task stops');
 });
 

@@ -7,7 +7,7 @@ import { formatValue } from '../../stack/compare/format-value';
 import type { Change } from '../../trials/forecast/changes';
 import type { Forecast, TaskCounts } from '../../trials/forecast/forecast';
 import type { Outage } from '../../trials/plan/verdict';
-import { plainWords } from '../../views/model/forms/plain-words';
+import { rewordEngineError } from '../../views/model/forms/plain-words';
 import { t } from '../../views/model/l10n';
 
 export interface Findings {
@@ -57,7 +57,7 @@ function forecastSections(forecast: Forecast, changes: readonly Change[]): (read
     lines.length > 0 ? [title, ...truncate(lines, most)] : [];
   const refused = titled(
     t('The copy of the swarm refused this:'),
-    refusals.map((text) => shownText(plainWords(text))),
+    refusals.map((text) => shownText(rewordEngineError(text))),
   );
   if (refusals.length >= Math.max(1, changes.length) && tasks.length === 0) return [refused];
   const counts = new Map(tasks.map((entry) => [entry.service, entry]));

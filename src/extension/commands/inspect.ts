@@ -8,7 +8,7 @@ import { inspectUri } from '../documents/inspect';
 import type { LogChannels } from '../documents/logs';
 import { notify } from '../ui/notify';
 import type { Command, CommandInput } from './command';
-import { candidates, target } from './command';
+import { commandTarget, pickerCandidates } from './command';
 
 const types: readonly ObjectType[] = ['service', 'node', 'network', 'task', 'container', 'secret', 'config', 'volume'];
 
@@ -23,7 +23,7 @@ export async function anyTarget(
 ): Promise<RowObject | undefined> {
   if (input.row && kinds.includes(input.row.type)) return input.row;
   const named = kinds.find((kind) => input.text('type') === kind || input.text(kind) !== undefined);
-  if (input.form) return target(app, named ?? (kinds[0] as ObjectType), input);
+  if (input.form) return commandTarget(app, named ?? (kinds[0] as ObjectType), input);
   const labels: Readonly<Partial<Record<ObjectType, string>>> = {
     service: t('Service'),
     node: t('Node'),
@@ -40,19 +40,19 @@ export async function anyTarget(
     }),
     { placeHolder: t('Choose a kind of object') },
   );
-  return picked && target(app, picked.type, input);
+  return picked && commandTarget(app, picked.type, input);
 }
 
 /** Above this many tasks, the log picker lists only services. A task's row still opens its log. */
 const maxListedTasks = 5_000;
 
 async function pickLog(app: App): Promise<RowObject | undefined> {
-  const services = candidates(app, 'service');
+  const services = pickerCandidates(app, 'service');
   if (services.length === 0) {
     void notify('information', t('There are no services yet.'));
     return undefined;
   }
-  const tasks = app.model.objects.tasks.size > maxListedTasks ? [] : candidates(app, 'task');
+  const tasks = app.model.objects.tasks.size > maxListedTasks ? [] : pickerCandidates(app, 'task');
   const heading = (label: string) => ({ label, kind: vscode.QuickPickItemKind.Separator, object: undefined });
   const picked = await vscode.window.showQuickPick(
     [heading(t('Services')), ...services, heading(t('Tasks')), ...tasks],
@@ -85,7 +85,7 @@ export function inspectCommands(inspect: InspectDocuments, why: ExplanationDocum
     {
       id: 'explainTask',
       async run(app, input) {
-        const object = await target(app, 'task', input);
+        const object = await commandTarget(app, 'task', input);
         if (!object) return undefined;
         const explanation = await why.explain(object.id);
         await why.show(object.id, object.name);

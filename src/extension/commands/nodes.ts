@@ -3,14 +3,14 @@ import type { EngineClient } from '../../client/engine-client';
 import { parsePairs } from '../../views/model/forms/units';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
-import { changedEntries, dockerCommand, pairsOf } from '../forms/docker-command';
+import { changedEntries, dockerCommand, toKeyValueStrings } from '../forms/docker-command';
 import { checkedPairs, listQuestion } from '../forms/list-question';
 import { notify } from '../ui/notify';
 import { notifyWithUndo } from '../ui/undo';
 import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
 import type { CommandInput } from './command';
-import { forEach, formTitle, namesOf, target, targets } from './command';
+import { actOnEach, commandTarget, commandTargets, formTitle, joinObjectNames } from './command';
 import type { Write } from './confirm-write';
 import { confirmWrite, sendWrite, undoWrite } from './confirm-write';
 
@@ -28,14 +28,14 @@ async function updateNode({ nodes }: EngineClient, id: string, change: (spec: No
 export function setAvailability(availability: NodeAvailability) {
   return async (app: App, input: CommandInput): Promise<Done | undefined> => {
     const client = app.session.clientForCommand();
-    const objects = await targets(app, 'node', input);
+    const objects = await commandTargets(app, 'node', input);
     if (!objects) return undefined;
     const set = (to: EngineClient, id: string, Availability: NodeAvailability) =>
       updateNode(to, id, () => ({ Availability }));
     const confirmation = input.asking(availabilityQuestion(availability, objects));
     const changed = await sendWrite(app, client, confirmation, async (to) => {
       const nodes: { id: string; name: string; before: NodeAvailability }[] = [];
-      await forEach(objects, async ({ id, name }) => {
+      await actOnEach(objects, async ({ id, name }) => {
         const { Availability: before } = await set(to, id, availability);
         if (before !== availability) nodes.push({ id, name, before });
       });
@@ -43,12 +43,12 @@ export function setAvailability(availability: NodeAvailability) {
     });
     if (!changed) return undefined;
     if (!input.form && changed.length > 0) {
-      const names = namesOf(changed);
+      const names = joinObjectNames(changed);
       const text =
         changed.length > 1
           ? t('The nodes {0} are set to "{1}".', names, availability)
           : availabilityText(availability, names);
-      const undo: Write = (to) => forEach(changed, ({ id, before }) => set(to, id, before));
+      const undo: Write = (to) => actOnEach(changed, ({ id, before }) => set(to, id, before));
       notifyWithUndo(app.log, text, () => undoWrite(app, client, undo));
     }
     return { node: objects[0].id };
@@ -61,9 +61,9 @@ export function setAvailability(availability: NodeAvailability) {
  */
 export async function editNodeLabels(app: App, input: CommandInput): Promise<Done | undefined> {
   const client = app.session.clientForCommand();
-  const object = await target(app, 'node', input);
+  const object = await commandTarget(app, 'node', input);
   if (!object) return undefined;
-  const before = pairsOf((await client.nodes.inspect(object.id)).Spec.Labels);
+  const before = toKeyValueStrings((await client.nodes.inspect(object.id)).Spec.Labels);
   /**
    * Returns a write that applies only the user's label edits, and keeps the labels that other clients changed in the
    * meantime.
@@ -72,12 +72,12 @@ export async function editNodeLabels(app: App, input: CommandInput): Promise<Don
     (from: readonly string[], to: readonly string[]): Write<Done> =>
     async (engine) => {
       await updateNode(engine, object.id, ({ Labels }) => {
-        const kept = pairsOf(Labels).filter((label) => to.includes(label) || !from.includes(label));
+        const kept = toKeyValueStrings(Labels).filter((label) => to.includes(label) || !from.includes(label));
         return { Labels: parsePairs([...kept, ...to.filter((label) => !from.includes(label))]) };
       });
       return { node: object.id };
     };
-  const checked = (labels: readonly string[]) => pairsOf(parsePairs(checkedPairs(labels)));
+  const checked = (labels: readonly string[]) => toKeyValueStrings(parsePairs(checkedPairs(labels)));
   if (input.form) {
     if (!Array.isArray(input.form.labels)) throw new Error('"labels" is missing: a list such as ["disk=ssd"]');
     return change(before, checked(input.form.labels.map(String)))(client);
@@ -105,7 +105,7 @@ export async function editNodeLabels(app: App, input: CommandInput): Promise<Don
 }
 
 function availabilityQuestion(availability: NodeAvailability, nodes: readonly { readonly name: string }[]): string {
-  const names = namesOf(nodes);
+  const names = joinObjectNames(nodes);
   if (availability !== 'drain') return availability === 'pause' ? t('Pause {0}?', names) : t('Activate {0}?', names);
   return nodes.length > 1 ? t('Drain the nodes {0}?', names) : t('Drain the node {0}?', names);
 }
@@ -125,7 +125,7 @@ function availabilityText(availability: NodeAvailability, name: string): string 
 export function setRole(role: NodeRole) {
   return async (app: App, input: CommandInput): Promise<Done | undefined> => {
     const client = app.session.clientForCommand();
-    const object = await target(app, 'node', input);
+    const object = await commandTarget(app, 'node', input);
     if (!object) return undefined;
     const node = await client.nodes.inspect(object.id);
     if (node.Spec.Role === role) {
@@ -203,16 +203,16 @@ export async function addNode(app: App, input: CommandInput): Promise<Added | un
 /** Runs `docker node rm`. In a simulation, it also deletes the machine. */
 export async function removeNode(app: App, input: CommandInput): Promise<Done | undefined> {
   const client = app.session.clientForCommand();
-  const objects = await targets(app, 'node', input);
+  const objects = await commandTargets(app, 'node', input);
   if (!objects) return undefined;
-  const names = namesOf(objects);
+  const names = joinObjectNames(objects);
   const question =
     objects.length > 1
       ? t('Remove the nodes {0} from the swarm?', names)
       : t('Remove the node {0} from the swarm?', names);
   const detail = t('The tasks there stop. The swarm starts replicated tasks again on other nodes.');
   const write: Write = ({ nodes, lab }) =>
-    forEach(objects, async ({ id, name }) => {
+    actOnEach(objects, async ({ id, name }) => {
       await nodes.remove(id, !input.form || input.flag('force'));
       if (app.model.simulated) await lab.power(name, 'remove');
     });
@@ -225,7 +225,7 @@ export async function removeNode(app: App, input: CommandInput): Promise<Done | 
 /** Cuts or restores a simulated machine's power. */
 export function power(to: 'off' | 'on') {
   return async (app: App, input: CommandInput): Promise<Done | undefined> => {
-    const object = await target(app, 'node', input);
+    const object = await commandTarget(app, 'node', input);
     if (!object) return undefined;
     await app.client.lab.power(object.name, to);
     if (!input.form) {

@@ -3,7 +3,7 @@ import { listDockerContexts } from '../../client/node/docker-contexts';
 import { parseHost, redactedHost } from '../../client/node/endpoint';
 import { disk } from '../../client/user-files/node/disk';
 import { t } from '../../views/model/l10n';
-import { describe } from '../../views/model/rows/rows';
+import { joinDescription } from '../../views/model/rows/rows';
 import type { App } from '../app';
 import { forgetLoginChoices } from '../cluster/logins';
 import { hasMachine } from '../cluster/reach';
@@ -69,7 +69,7 @@ async function askAndConnect(app: App): Promise<{ label: string } | undefined> {
       label: name,
       endpoint,
       icon: 'plug',
-      description: describe(current && t('current'), description),
+      description: joinDescription(current && t('current'), description),
     })),
   ];
   return runWizard<Answers, { label: string }>(quickInput, {

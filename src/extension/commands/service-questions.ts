@@ -3,7 +3,13 @@ import { shownText } from '../../formats/credentials';
 import { checkServiceName } from '../../views/model/forms/checks';
 import { commonNetwork } from '../../views/model/forms/new-service';
 import type { Setting, SettingGroup } from '../../views/model/forms/service-settings';
-import { allSettings, applyForm, container, inContainer, mainSettings } from '../../views/model/forms/service-settings';
+import {
+  allSettings,
+  applyForm,
+  mainSettings,
+  serviceContainerSpec,
+  withContainerFields,
+} from '../../views/model/forms/service-settings';
 import type { Mode } from '../../views/model/forms/spec';
 import { emptyService, isGlobal, replicas, withMode } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';
@@ -14,7 +20,7 @@ import { chainCommands, dockerCommand, shownValue } from '../forms/docker-comman
 import { listQuestion } from '../forms/list-question';
 import { formPlace } from '../forms/place';
 import type { Choice } from '../forms/service-choices';
-import { checkPortsFree, choiceItems, refusalOf } from '../forms/service-choices';
+import { checkPortsFree, choiceItems, predictEngineError } from '../forms/service-choices';
 import { createCommand } from '../forms/service-command';
 import { serviceLists } from '../forms/service-lists';
 import { typedServices } from '../forms/typed-service';
@@ -238,7 +244,8 @@ export function createQuestions(app: App) {
         TaskTemplate.Networks?.some(({ Target }) => Target === name) &&
         !serviceNetworks(app).some(({ Name }) => Name === name),
     );
-  const flagsOf = (spec: ServiceSpec) => JSON.stringify(inContainer({ ...spec, Name: '' }, { Image: '', Args: [] }));
+  const flagsOf = (spec: ServiceSpec) =>
+    JSON.stringify(withContainerFields({ ...spec, Name: '' }, { Image: '', Args: [] }));
   const first: TypeQuestion<ServiceSpec> = {
     kind: 'type',
     title: '',
@@ -253,15 +260,15 @@ export function createQuestions(app: App) {
       const choice: Choice = JSON.parse(picked);
       accepted = { ...choice, text };
       if (flagsOf(choice.spec) !== flags) flags = undefined;
-      return refusalOf(choice, services.values());
+      return predictEngineError(choice, services.values());
     },
     write(_text, picked, before) {
       const { spec, missingNetworks }: Choice = JSON.parse(picked);
       missing = missingNetworks;
       if (flagsOf(spec) !== flags) return spec;
       // Keep the settings when the user goes back to change the name or image.
-      const { Image, Args } = container(spec);
-      return inContainer({ ...before, Name: spec.Name }, { Image, ...(Args && { Args }) });
+      const { Image, Args } = serviceContainerSpec(spec);
+      return withContainerFields({ ...before, Name: spec.Name }, { Image, ...(Args && { Args }) });
     },
   };
   const done = (spec: ServiceSpec) => ({

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import type { LabClock } from '../../api';
 import { parseDuration } from '../../formats/duration';
-import { moment } from '../../views/model/age';
+import { formatDateTime } from '../../views/model/age';
 import { checkDuration } from '../../views/model/forms/checks';
 import { t } from '../../views/model/l10n';
 import { speeds, speedText } from '../../views/model/status';
@@ -102,7 +102,7 @@ async function timeActions(app: App): Promise<void> {
     { label: `$(debug-restart) ${t('Start over…')}`, run: run('startOver') },
   ];
   const picked = await vscode.window.showQuickPick(actions, {
-    title: t('Time of the swarm: {0}', moment(app.model.now())),
+    title: t('Time of the swarm: {0}', formatDateTime(app.model.now())),
   });
   try {
     await picked?.run();

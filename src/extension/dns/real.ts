@@ -1,4 +1,4 @@
-import { askForReal } from '../../diagnosis/probe/ask';
+import { queryDnsFromJob } from '../../diagnosis/probe/ask';
 import { LeftBehind, probeImage } from '../../diagnosis/probe/temporary';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import type { RealSwarm } from '../../views/dns/real';
@@ -34,7 +34,7 @@ export function realSwarm(app: App, name: string): RealSwarm {
       );
       if (!isConfirmed || signal?.aborted) return undefined;
       try {
-        return await app.withOwnConnection((client) => askForReal(client, question, { signal }));
+        return await app.withOwnConnection((client) => queryDnsFromJob(client, question, { signal }));
       } catch (error) {
         // Show a notification, because the panel may be closed by now.
         if (error instanceof LeftBehind) void showError(app.log, error);

@@ -16,13 +16,13 @@ export interface Link {
   readonly argument: object;
 }
 
-export const words = (message: Message): string => oneLine(formatMessage(message, t));
+export const messageLine = (message: Message): string => oneLine(formatMessage(message, t));
 
 /**
  * Converts a diagnosis report for the webview. The buttons' commands stay in the extension, so the page can't run other
  * commands.
  */
-export function pageOf(
+export function toPageReport(
   app: App,
   report: Report,
   swarm: Observation,
@@ -52,23 +52,25 @@ export function pageOf(
   };
   const badges = { error: t('Error'), warning: t('Warning'), note: t('Note') };
   const page: PageReport = {
-    headline: words(headlineOf(report)),
+    headline: messageLine(headlineOf(report)),
     cards: report.findings.map((finding) => ({
       severity: finding.severity,
       badge: badges[finding.severity],
-      message: words(finding.message),
-      evidence: finding.evidence.map(words).filter((line) => line !== words(finding.message)),
-      fix: words(finding.fix),
+      message: messageLine(finding.message),
+      evidence: finding.evidence.map(messageLine).filter((line) => line !== messageLine(finding.message)),
+      fix: messageLine(finding.fix),
       command: finding.command && oneLine(finding.command),
       links: linksOf(finding),
     })),
     tables: tablesOf(report).map(({ title, header, rows, legend }) => ({
-      title: words(title),
-      header: header.map(words),
-      rows: rows.map((row) => row.map(({ lines, isBad = false }) => ({ text: lines.map(words).join('\n'), isBad }))),
-      legend: words(legend),
+      title: messageLine(title),
+      header: header.map(messageLine),
+      rows: rows.map((row) =>
+        row.map(({ lines, isBad = false }) => ({ text: lines.map(messageLine).join('\n'), isBad })),
+      ),
+      legend: messageLine(legend),
     })),
-    unchecked: { title: t('Not checked'), lines: report.unchecked.map(words) },
+    unchecked: { title: t('Not checked'), lines: report.unchecked.map(messageLine) },
   };
   return { page, links };
 }

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { Observation } from '../../diagnosis';
-import { read } from '../../diagnosis';
+import { readObservation } from '../../diagnosis';
 import type { ProbeResult } from '../../diagnosis/probe/probe';
 import { announcementOf, planProbe, probe, probeableNetworks } from '../../diagnosis/probe/probe';
 import { LeftBehind } from '../../diagnosis/probe/temporary';
@@ -23,7 +23,7 @@ import { showError } from '../ui/errors';
 import type { Tab } from '../ui/one-tab';
 import { confirm } from '../ui/undo';
 import { showPage } from '../ui/webview-page';
-import { pageOf, words } from './page';
+import { messageLine, toPageReport } from './page';
 import type { Page } from './protocol';
 
 interface Results {
@@ -42,7 +42,7 @@ const body =
 export class DoctorTab implements Tab {
   onDispose = () => {};
   #results: Results | undefined;
-  #shown: ReturnType<typeof pageOf> | undefined;
+  #shown: ReturnType<typeof toPageReport> | undefined;
   #running: AbortController | undefined;
   #status = { status: '', hasFailed: false };
   /** True if an outage has been detected since the report was made. */
@@ -135,7 +135,7 @@ export class DoctorTab implements Tab {
   async #probe(signal: AbortSignal): Promise<ProbeResult | undefined> {
     const { client, real } = this.app;
     if (!this.#mayProbe) return undefined;
-    const swarm = await read(client, { counts: () => false, signal });
+    const swarm = await readObservation(client, { counts: () => false, signal });
     const networks = probeableNetworks(swarm).map(({ Name }) => ({ label: Name, network: Name }));
     const picked = await vscode.window.showQuickPick(
       [{ label: t('A temporary network'), network: undefined }, ...networks],
@@ -149,7 +149,7 @@ export class DoctorTab implements Tab {
     const agrees = await confirm(
       t('Probe the real swarm {0}?', real),
       t('Start the Probe'),
-      announcementOf(plan).map(words).join(' '),
+      announcementOf(plan).map(messageLine).join(' '),
     );
     return agrees && !signal.aborted ? this.app.withOwnConnection((own) => probe(own, plan, options)) : undefined;
   }
@@ -198,10 +198,10 @@ export class DoctorTab implements Tab {
 
   #setResults(results: Results | undefined): void {
     this.#results = results;
-    this.#shown = results && pageOf(this.app, this.#report!, results.swarm);
+    this.#shown = results && toPageReport(this.app, this.#report!, results.swarm);
   }
 
-  readonly #progress = (step: Message): void => this.#setStatus(`${words(step)}…`);
+  readonly #progress = (step: Message): void => this.#setStatus(`${messageLine(step)}…`);
 
   #setStatus(status: string, hasFailed = false): void {
     this.#status = { status, hasFailed };

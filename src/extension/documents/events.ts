@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import type { EventMessage } from '../../api';
 import { messageOf } from '../../api/errors';
 import { shownOption, shownText } from '../../formats/credentials';
-import { wordsOf } from '../../views/model/connection';
+import { describeOutage } from '../../views/model/connection';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 
@@ -45,7 +45,7 @@ export class EventChannel {
     const { client, model, real } = this.app;
     const channel = this.#channel;
     const outage = real === undefined ? undefined : model.connection.outage;
-    if (outage && this.#following?.signal.aborted === false) channel?.appendLine(`-- ${wordsOf(outage)[1]} --`);
+    if (outage && this.#following?.signal.aborted === false) channel?.appendLine(`-- ${describeOutage(outage)[1]} --`);
     if (outage || model.state !== 'running') return this.#following?.abort();
     if (!channel || this.#following?.signal.aborted === false) return;
     const following = new AbortController();

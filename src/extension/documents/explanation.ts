@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { TaskExplanation } from '../../api';
-import { read } from '../../diagnosis';
+import { readObservation } from '../../diagnosis';
 import { explainTask } from '../../diagnosis/explain';
 import { explanationPage } from '../../views/model/explain';
 import { escapeMarkdown } from '../../views/model/markdown';
@@ -42,7 +42,7 @@ export class ExplanationDocuments implements vscode.TextDocumentContentProvider,
   async explain(id: string): Promise<TaskExplanation> {
     const { client, real } = this.#app;
     if (real === undefined) return client.lab.explain(id);
-    return explainTask(await read(client, { gossip: false, counts: () => false }), id);
+    return explainTask(await readObservation(client, { gossip: false, counts: () => false }), id);
   }
 
   /** Opens a task's page, as a Markdown preview if the editor has one. */

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { Change } from '../../views/model/cluster-state';
-import { isData } from '../../views/model/data-listing';
+import { isDataType } from '../../views/model/data-listing';
 import type { ObjectType, RowObject } from '../../views/model/rows/rows';
 import type { App } from '../app';
 
@@ -62,7 +62,7 @@ export class InspectDocuments implements vscode.TextDocumentContentProvider, vsc
     for (const document of vscode.workspace.textDocuments) {
       if (document.uri.scheme !== SCHEME) continue;
       const { type, id } = parse(document.uri);
-      if (type === 'container' || (isData(type) ? change.clock : change[`${type}s` as const].has(id)))
+      if (type === 'container' || (isDataType(type) ? change.clock : change[`${type}s` as const].has(id)))
         this.#changed.fire(document.uri);
     }
   }

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { messageOf } from '../../api/errors';
-import { wordsOf } from '../../views/model/connection';
+import { describeOutage } from '../../views/model/connection';
 import { t } from '../../views/model/l10n';
 import { logLines, splitLine, whyNoLog } from '../../views/model/logs';
 import { OrderedLog } from '../../views/model/ordered-log';
@@ -52,7 +52,7 @@ export class LogChannels implements vscode.Disposable {
     let cause: string | undefined;
     const stopWatching = model.onDidChange(() => {
       const { outage } = model.connection;
-      if (outage && outage.cause !== cause) note(wordsOf(outage)[1]);
+      if (outage && outage.cause !== cause) note(describeOutage(outage)[1]);
       cause = outage?.cause;
     });
     let isBlank = true;

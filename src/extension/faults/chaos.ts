@@ -3,8 +3,8 @@ import type { Service } from '../../api';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import type { ChaosResult } from '../../trials/chaos/stack-chaos';
 import { t } from '../../views/model/l10n';
-import { describe } from '../../views/model/rows/rows';
-import { reasonOf, sickFirst } from '../../views/model/rows/service-rows';
+import { joinDescription } from '../../views/model/rows/rows';
+import { serviceProblemText, sickFirst } from '../../views/model/rows/service-rows';
 import type { App } from '../app';
 import { profileOf } from '../cluster/profile';
 import type { Command } from '../commands/command';
@@ -74,9 +74,9 @@ async function askServices(app: App): Promise<readonly Service[] | undefined> {
   if (sum(services) <= maxTasks) return services;
   const items = sickFirst(app.model).map((service) => ({
     label: service.Spec.Name,
-    description: describe(
+    description: joinDescription(
       count(service) === 1 ? t('1 task') : t('{0} tasks', count(service)),
-      reasonOf(app.model, service),
+      serviceProblemText(app.model, service),
     ),
     service,
     picked: false,

@@ -6,7 +6,7 @@ import { byName } from '../../views/model/rows/rows';
 import type { App } from '../app';
 import { setting } from '../cluster/settings';
 import type { Command, CommandInput } from '../commands/command';
-import { registerAll, target } from '../commands/command';
+import { commandTarget, registerAll } from '../commands/command';
 import { notify } from '../ui/notify';
 import { oneTab } from '../ui/one-tab';
 import { notifyWithUndo } from '../ui/undo';
@@ -21,19 +21,19 @@ type FaultPrompt = (app: App, input: CommandInput) => Promise<LabFaultRequest | 
 const times = (factor: number): string => t('{0} times as slow', factor);
 
 const cut: FaultPrompt = async (app, input) => {
-  const node = await target(app, 'node', input);
+  const node = await commandTarget(app, 'node', input);
   const plane = node && (await askPlane(t('Traffic that {0} loses', node.name)));
   return node && plane && { kind: 'cut', node: node.name, ...(plane.plane && { plane: plane.plane }) };
 };
 
 const closePort: FaultPrompt = async (app, input) => {
-  const node = await target(app, 'node', input);
+  const node = await commandTarget(app, 'node', input);
   const { plane } = (node && (await askPlane(t('Traffic that {0} loses', node.name), ['data', 'gossip', 'esp']))) || {};
   return node && plane && { kind: 'cut', node: node.name, plane };
 };
 
 const dropLargePackets: FaultPrompt = async (app, input) => {
-  const node = await target(app, 'node', input);
+  const node = await commandTarget(app, 'node', input);
   const largest =
     node &&
     (await askNumber(t('Packets that get lost'), [1_450, 1_400, 1_280], (bytes) => t('Above {0} bytes', bytes)));
@@ -43,18 +43,18 @@ const dropLargePackets: FaultPrompt = async (app, input) => {
 const ofNode =
   (kind: 'checksum offload' | 'no ipvs'): FaultPrompt =>
   async (app, input) => {
-    const node = await target(app, 'node', input);
+    const node = await commandTarget(app, 'node', input);
     return node && { kind, node: node.name };
   };
 
 const slowNode: FaultPrompt = async (app, input) => {
-  const node = await target(app, 'node', input);
+  const node = await commandTarget(app, 'node', input);
   const factor = node && (await askNumber(t('Speed of {0}', node.name), [2, 5, 10, 60], times));
   return node && factor ? { kind: 'slow node', node: node.name, factor } : undefined;
 };
 
 const losePackets: FaultPrompt = async (app, input) => {
-  const node = await target(app, 'node', input);
+  const node = await commandTarget(app, 'node', input);
   const share = t('Share of lost packets');
   const percent = node && (await askNumber(share, [5, 20, 50, 80, 99], (value) => `${value} %`));
   const plane = percent && (await askPlane(t('Kind of packets'), [undefined, 'gossip', 'data']));

@@ -1,12 +1,12 @@
 import * as vscode from 'vscode';
 import type { SecretSpec } from '../../api';
 import { hiddenValue, shownText } from '../../formats/credentials';
-import { quoted } from '../../formats/words';
+import { quoteIfNeeded } from '../../formats/words';
 import { toBase64 } from '../../simulation/runtime/base64';
 import { t } from '../../views/model/l10n';
 import type { WizardQuestion } from '../wizard/wizard';
 import type { DockerCommand, Flag } from './docker-command';
-import { dockerCommand, pairsOf } from './docker-command';
+import { dockerCommand, toKeyValueStrings } from './docker-command';
 
 export type ContentKind = 'secret' | 'config';
 
@@ -93,7 +93,7 @@ export function contentQuestions(kind: ContentKind): WizardQuestion<ContentForm>
 const limits = { secret: 500, config: 1_000 };
 
 /** Returns the content in base64. Prompts for the file if the form names none. */
-export async function contentOf(kind: ContentKind, { source, text, file }: ContentForm): Promise<string> {
+export async function readFormContent(kind: ContentKind, { source, text, file }: ContentForm): Promise<string> {
   const uri = source === 'file' ? (file ?? (await vscode.window.showOpenDialog())?.[0]) : undefined;
   if (source === 'file' && !uri) throw new Error(t('No file was chosen.'));
   const size = uri ? (await vscode.workspace.fs.stat(uri)).size : text.length;
@@ -108,10 +108,13 @@ export function contentCommand(
   { name, source, text }: ContentForm,
   like?: SecretSpec,
 ): DockerCommand {
-  const flags = pairsOf(like?.Labels).map((label): Flag => ['label', label]);
+  const flags = toKeyValueStrings(like?.Labels).map((label): Flag => ['label', label]);
   if (like?.Templating?.Name) flags.push(['template-driver', like.Templating.Name]);
   const create = dockerCommand(`${kind} create`, flags, name || 'NAME', text === '' ? 'FILE' : '-');
   if (text === '') return create;
   const shown = kind === 'config' && source === 'typed' ? shownText(text) : hiddenValue;
-  return { text: `printf %s ${quoted(text)} | ${create.text}`, shown: `printf %s ${quoted(shown)} | ${create.shown}` };
+  return {
+    text: `printf %s ${quoteIfNeeded(text)} | ${create.text}`,
+    shown: `printf %s ${quoteIfNeeded(shown)} | ${create.shown}`,
+  };
 }

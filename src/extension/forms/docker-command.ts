@@ -1,5 +1,5 @@
 import { shownOption, shownText, shownVariable, shownWords } from '../../formats/credentials';
-import { quoted } from '../../formats/words';
+import { quoteIfNeeded } from '../../formats/words';
 
 /** A command for a POSIX shell: `text` is complete, and `shown` hides credentials. */
 export interface DockerCommand {
@@ -13,7 +13,7 @@ export type Flag = readonly [name: string, value: string | true];
 export function dockerCommand(path: string, flags: readonly Flag[], ...operands: string[]): DockerCommand {
   const line = (show: typeof shownValue, last: readonly string[]) => {
     const words = flags.flatMap(([name, value]) => (value === true ? [`--${name}`] : [`--${name}`, show(name, value)]));
-    return ['docker', path, ...[...words, ...last].map(quoted)].join(' ');
+    return ['docker', path, ...[...words, ...last].map(quoteIfNeeded)].join(' ');
   };
   return { text: line((_, value) => value, operands), shown: line(shownValue, shownWords(operands)) };
 }
@@ -29,16 +29,21 @@ export const chainCommands = (commands: readonly DockerCommand[]): DockerCommand
   shown: commands.map(({ shown }) => shown).join(' && '),
 });
 
-export const pairsOf = (map: Readonly<Record<string, string>> | null | undefined): string[] =>
+export const toKeyValueStrings = (map: Readonly<Record<string, string>> | null | undefined): string[] =>
   Object.entries(map ?? {}).map(([key, value]) => `${key}=${value}`);
 
-export const keyOf = (pair: string): string => pair.split('=', 1)[0]!;
+export const keyOfPair = (pair: string): string => pair.split('=', 1)[0]!;
 
 /**
  * Returns the `--NAME-rm` and `--NAME-add` flags that turn one list into another. An added entry replaces the one with
  * the same key.
  */
-export function changedEntries(name: string, before: readonly string[], after: readonly string[], key = keyOf): Flag[] {
+export function changedEntries(
+  name: string,
+  before: readonly string[],
+  after: readonly string[],
+  key = keyOfPair,
+): Flag[] {
   const kept = new Set(after.map(key));
   return [
     ...before.filter((entry) => !kept.has(key(entry))).map((entry): Flag => [`${name}-rm`, key(entry)]),

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { plainWords } from '../../views/model/forms/plain-words';
+import { rewordEngineError } from '../../views/model/forms/plain-words';
 import { allSettings } from '../../views/model/forms/service-settings';
 import { emptyService } from '../../views/model/forms/spec';
 import { remediesOf } from '../../views/model/remedies';
@@ -43,7 +43,7 @@ it("a diagnosis's Edit Node Labels button takes its labels and node from the sug
 const refusalOf = (flag: string) =>
   typedServices(`web nginx ${flag}`, { folder: '/' } as never, []).then(
     () => '',
-    (error: Error) => plainWords(error.message),
+    (error: Error) => rewordEngineError(error.message),
   );
 
 it('the error for a bad number in a typed service command names the option', async () => {
@@ -58,7 +58,7 @@ it.each(['three', '-1', '1.5', '3x', '1.2.3m', '99999999999999999999'])(
       `replicas= limit-cpu= limit-memory= limit-pids= health-interval= update-max-failure-ratio= publish=target=
     ulimit=nofile= mount=type=tmpfs,target=/t,tmpfs-size= mount=type=tmpfs,target=/t,tmpfs-mode=`.split(/\s+/);
     const texts = [
-      ...allSettings.map(({ check }) => plainWords(check(bad, emptyService('web')) ?? '')),
+      ...allSettings.map(({ check }) => rewordEngineError(check(bad, emptyService('web')) ?? '')),
       ...(await Promise.all(flags.map((flag) => refusalOf(`--${flag}${bad}`)))),
     ];
     expect(texts.filter((text) => /strconv|invalid|time:|rational|negative/.test(text))).toEqual([]);

@@ -2,7 +2,7 @@ import { messageOf } from '../../api/errors';
 import { t } from '../../views/model/l10n';
 import { plainText } from '../../views/model/markdown';
 import type { MenuQuestion, PickItem, WizardQuestion } from '../wizard/wizard';
-import { keyOf, shownValue } from './docker-command';
+import { keyOfPair, shownValue } from './docker-command';
 
 /** A setting with several entries, each written as the value of a docker flag. */
 export interface List<S> {
@@ -19,8 +19,8 @@ export interface List<S> {
 
 /** Validates `NAME=value` entries, and keeps the last one of each name. */
 export function checkedPairs(entries: readonly string[]): string[] {
-  if (entries.some((entry) => keyOf(entry) === '')) throw new Error(t('Enter NAME=value.'));
-  return [...new Map(entries.map((entry) => [keyOf(entry), entry])).values()];
+  if (entries.some((entry) => keyOfPair(entry) === '')) throw new Error(t('Enter NAME=value.'));
+  return [...new Map(entries.map((entry) => [keyOfPair(entry), entry])).values()];
 }
 
 /** Returns a menu in which the user adds, changes and removes entries. Credentials are hidden. */
@@ -30,7 +30,7 @@ export function listQuestion<S>(list: List<S>, done = t('Done')): MenuQuestion<S
   const rows = (state: S): PickItem[] =>
     list.read(state).map((entry, index) => {
       const shown = shownValue(flag, entry);
-      const label = hasPairs ? keyOf(shown) : shown;
+      const label = hasPairs ? keyOfPair(shown) : shown;
       return { label, description: shown.slice(label.length + 1), value: String(index) };
     });
   const input = (name: string, value: string, entries: (text: string) => readonly string[]) => ({
@@ -68,7 +68,7 @@ export function listQuestion<S>(list: List<S>, done = t('Done')): MenuQuestion<S
     const entry = entries[index]!;
     const password = shownValue(flag, entry) !== entry;
     if (!hasPairs) return { ...input(t('Change'), entry, (text) => entries.with(index, text)), password };
-    const name = keyOf(entry);
+    const name = keyOfPair(entry);
     const question = input(name, entry.slice(name.length + 1), (text) => entries.with(index, `${name}=${text}`));
     return { ...question, prompt: t('Value of {0}', plainText(name)), password };
   };

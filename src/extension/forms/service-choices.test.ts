@@ -4,9 +4,9 @@ import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { suggestSubnet } from '../../views/model/forms/checks';
-import { plainWords } from '../../views/model/forms/plain-words';
+import { rewordEngineError } from '../../views/model/forms/plain-words';
 import type { Choice } from './service-choices';
-import { choiceItems, refusalOf } from './service-choices';
+import { choiceItems, predictEngineError } from './service-choices';
 import { typedServices } from './typed-service';
 
 const simulation = await openSimulation({ host: nodeTimers, paused: true });
@@ -61,14 +61,14 @@ it.each([
   ['web nginx --constraint node.role=worker', 'key==value'],
 ])('the new-service form rejects "%s" with the same explanation as for the engine\'s error', async (text, words) => {
   const { choice } = (await itemsOf(text))[0]!;
-  expect(plainWords(refusalOf(choice, services)!)).toContain(words);
+  expect(rewordEngineError(predictEngineError(choice, services)!)).toContain(words);
   const refusal = await client.services.create(choice.spec).then(String, (error: Error) => error.message);
-  expect(plainWords(refusal)).toContain(words);
+  expect(rewordEngineError(refusal)).toContain(words);
 });
 
 it('the new-service form accepts valid ports, limits and constraints, as the engine does', async () => {
   const { choice } = (await itemsOf('udp nginx -p 81:80/udp --limit-memory 1g --constraint node.role==worker'))[0]!;
-  expect(refusalOf(choice, services)).toBeUndefined();
+  expect(predictEngineError(choice, services)).toBeUndefined();
   await client.services.create(choice.spec);
 });
 

@@ -1,9 +1,9 @@
 import type { Service, ServiceSpec } from '../../api';
 import { checkEndpoint, checkImage, checkNetworkName, checkServiceName } from '../../views/model/forms/checks';
-import { plainWords } from '../../views/model/forms/plain-words';
+import { rewordEngineError } from '../../views/model/forms/plain-words';
 import { mainSettings, moreSettings } from '../../views/model/forms/service-settings';
 import { t } from '../../views/model/l10n';
-import { describe } from '../../views/model/rows/rows';
+import { joinDescription } from '../../views/model/rows/rows';
 import type { PickItem } from '../wizard/wizard';
 import type { TypedService } from './typed-service';
 
@@ -17,7 +17,7 @@ export type Choice = TypedService & { readonly wantsMore?: boolean };
 export function choiceItems(choices: readonly TypedService[], networkHint: (spec: ServiceSpec) => string): PickItem[] {
   const [first, ...others] = choices.flatMap(withFixes).map(({ hint, ...choice }) => ({
     label: choice.label,
-    description: describe(t('creates {0}', choice.spec.Name || t('the service')), choice.purpose),
+    description: joinDescription(t('creates {0}', choice.spec.Name || t('the service')), choice.purpose),
     value: JSON.stringify(choice),
     hint: hint ?? networkHint(choice.spec),
     isFix: hint !== undefined,
@@ -40,14 +40,14 @@ function withFixes(choice: TypedService): (TypedService & { readonly hint?: stri
   const hints = names ? [t('The swarm has no network {0}. Press Enter to create it with the service.', names)] : [];
   const fixed = (fix: string | undefined, EndpointSpec = spec.EndpointSpec) => ({
     ...choice,
-    label: describe(label, names && t('create the network {0}', names), fix),
+    label: joinDescription(label, names && t('create the network {0}', names), fix),
     spec: { ...spec, EndpointSpec },
     hint: hints.join(' ') || undefined,
   });
   const { Mode = 'vip', Ports = [] } = spec.EndpointSpec ?? {};
   const refusal = checkEndpoint(Mode, Ports);
   if (!refusal) return [fixed(undefined)];
-  hints.push(plainWords(refusal));
+  hints.push(rewordEngineError(refusal));
   return [
     fixed(t('use vip'), { Mode: 'vip', Ports }),
     fixed(t('publish in host mode'), { Mode, Ports: Ports.map((port) => ({ ...port, PublishMode: 'host' })) }),
@@ -55,7 +55,10 @@ function withFixes(choice: TypedService): (TypedService & { readonly hint?: stri
 }
 
 /** Returns the error that the engine would report for a choice, if that is known without a request. */
-export function refusalOf({ spec, missingNetworks }: TypedService, services: readonly Service[]): string | undefined {
+export function predictEngineError(
+  { spec, missingNetworks }: TypedService,
+  services: readonly Service[],
+): string | undefined {
   const limits = moreSettings.filter(({ key }) => /^(constraints|(reserve|limit)(Memory|Cpu))$/.test(key));
   return [
     checkServiceName(services.map(({ Spec }) => Spec.Name))(spec.Name),

@@ -5,7 +5,7 @@ import { formatCpus, formatSize, parseSize } from '../../formats/size';
 import { healthCommand } from '../../views/model/forms/service-settings';
 import { joinWords } from '../../views/model/forms/units';
 import type { DockerCommand, Flag } from './docker-command';
-import { chainCommands, changedEntries, dockerCommand, pairsOf } from './docker-command';
+import { chainCommands, changedEntries, dockerCommand, toKeyValueStrings } from './docker-command';
 
 type Value = string | number | boolean | undefined | readonly string[];
 type NetworkName = (id: string) => string;
@@ -61,9 +61,9 @@ export function mountText({
         : 'ReadOnlyForceRecursive' in bind && 'readonly',
     'volume-nocopy': volume?.NoCopy,
     'volume-subpath': volume?.Subpath,
-    'volume-label': pairsOf(volume?.Labels),
+    'volume-label': toKeyValueStrings(volume?.Labels),
     'volume-driver': volume?.DriverConfig?.Name,
-    'volume-opt': pairsOf(volume?.DriverConfig?.Options),
+    'volume-opt': toKeyValueStrings(volume?.DriverConfig?.Options),
     'image-subpath': mount.ImageOptions?.Subpath,
     'tmpfs-size': size(tmpfs?.SizeBytes),
     'tmpfs-mode': tmpfs?.Mode?.toString(8),
@@ -114,7 +114,7 @@ function flagsOf(
     replicas: (replicas !== 1 || !Mode.Replicated) && replicas,
     'max-concurrent': Mode.ReplicatedJob?.MaxConcurrent,
     network: (task.Networks ?? spec.Networks ?? []).map(({ Target = '', Aliases, DriverOpts }) => {
-      const rest = longForm({ alias: Aliases, 'driver-opt': pairsOf(DriverOpts) });
+      const rest = longForm({ alias: Aliases, 'driver-opt': toKeyValueStrings(DriverOpts) });
       return rest ? `name=${networkName(Target)},${rest}` : networkName(Target);
     }),
     publish: spec.EndpointSpec?.Ports?.map(portText),
@@ -123,8 +123,8 @@ function flagsOf(
     secret: container.Secrets?.map(referenceText),
     config: container.Configs?.filter(({ Runtime }) => !Runtime).map(referenceText),
     mount: container.Mounts?.map(mountText),
-    label: pairsOf(Labels),
-    'container-label': pairsOf(container.Labels),
+    label: toKeyValueStrings(Labels),
+    'container-label': toKeyValueStrings(container.Labels),
     'no-healthcheck': isUnchecked,
     'health-cmd': !isUnchecked && healthCommand(health),
     'health-interval': duration(health?.Interval || undefined),
@@ -169,7 +169,7 @@ function flagsOf(
     'dns-option': dns?.Options,
     'cap-add': container.CapabilityAdd,
     'cap-drop': container.CapabilityDrop,
-    sysctl: pairsOf(container.Sysctls),
+    sysctl: toKeyValueStrings(container.Sysctls),
     ulimit: container.Ulimits?.map(({ Name, Soft, Hard }) => `${Name}=${Soft}:${Hard}`),
     'oom-score-adj': container.OomScoreAdj,
     isolation: container.Isolation,
@@ -179,7 +179,7 @@ function flagsOf(
         ? `file://${File}`
         : Registry && `registry://${Registry}`,
     'log-driver': task.LogDriver?.Name,
-    'log-opt': pairsOf(task.LogDriver?.Options),
+    'log-opt': toKeyValueStrings(task.LogDriver?.Options),
   };
 }
 

@@ -2,10 +2,10 @@ import type { Mount, ServiceSpec } from '../../api';
 import { parseMount } from '../../terminal/docker/flags/mount';
 import { parseReference } from '../../terminal/docker/flags/references';
 import type { DataListing } from '../../views/model/data-listing';
-import { container, inContainer } from '../../views/model/forms/service-settings';
+import { serviceContainerSpec, withContainerFields } from '../../views/model/forms/service-settings';
 import { parsePairs } from '../../views/model/forms/units';
 import { t } from '../../views/model/l10n';
-import { pairsOf } from './docker-command';
+import { toKeyValueStrings } from './docker-command';
 import type { List } from './list-question';
 import { checkedPairs } from './list-question';
 import { mountText, referenceText } from './service-command';
@@ -45,18 +45,18 @@ export function serviceLists(data: DataListing, folder: string) {
       flag: 'env',
       title: t('Environment'),
       prompt: t('One variable, such as DB=go-demo-db'),
-      read: (spec) => container(spec).Env ?? [],
-      write: (entries, spec) => inContainer(spec, { Env: checkedPairs(entries) }),
+      read: (spec) => serviceContainerSpec(spec).Env ?? [],
+      write: (entries, spec) => withContainerFields(spec, { Env: checkedPairs(entries) }),
     },
     secrets: {
       flag: 'secret',
       title: t('Secrets'),
       prompt: t('A name, or a long form such as {0}', 'source=db_key,target=key,mode=0400'),
       choices: choices('secret'),
-      read: (spec) => (container(spec).Secrets ?? []).map(referenceText),
+      read: (spec) => (serviceContainerSpec(spec).Secrets ?? []).map(referenceText),
       write: (entries, spec) =>
-        inContainer(spec, {
-          Secrets: parseChanged(entries, container(spec).Secrets, referenceText, (entry) => {
+        withContainerFields(spec, {
+          Secrets: parseChanged(entries, serviceContainerSpec(spec).Secrets, referenceText, (entry) => {
             const { id, name, file } = reference('secret', entry);
             return { File: file, SecretID: id, SecretName: name };
           }),
@@ -67,10 +67,10 @@ export function serviceLists(data: DataListing, folder: string) {
       title: t('Configs'),
       prompt: t('A name, or a long form such as {0}', 'source=site,target=/etc/nginx/nginx.conf'),
       choices: choices('config'),
-      read: (spec) => (container(spec).Configs ?? []).map(referenceText),
+      read: (spec) => (serviceContainerSpec(spec).Configs ?? []).map(referenceText),
       write: (entries, spec) =>
-        inContainer(spec, {
-          Configs: parseChanged(entries, container(spec).Configs, referenceText, (entry) => {
+        withContainerFields(spec, {
+          Configs: parseChanged(entries, serviceContainerSpec(spec).Configs, referenceText, (entry) => {
             const { id, name, file } = reference('config', entry);
             return { File: file, ConfigID: id, ConfigName: name };
           }),
@@ -80,18 +80,20 @@ export function serviceLists(data: DataListing, folder: string) {
       flag: 'mount',
       title: t('Mounts'),
       prompt: t('One mount, such as data:/var/lib/data, /srv/site:/site:ro or type=tmpfs,target=/tmp'),
-      read: (spec) => (container(spec).Mounts ?? []).map(mountText),
+      read: (spec) => (serviceContainerSpec(spec).Mounts ?? []).map(mountText),
       write(entries, spec) {
-        const Mounts = parseChanged(entries, container(spec).Mounts, mountText, (entry) => readMount(entry, folder));
+        const Mounts = parseChanged(entries, serviceContainerSpec(spec).Mounts, mountText, (entry) =>
+          readMount(entry, folder),
+        );
         if (new Set(Mounts.map(({ Target }) => Target)).size < Mounts.length) throw new Error('duplicate mount target');
-        return inContainer(spec, { Mounts });
+        return withContainerFields(spec, { Mounts });
       },
     },
     labels: {
       flag: 'label',
       title: t('Labels'),
       prompt: t('One label, such as {0}', 'team=web'),
-      read: (spec) => pairsOf(spec.Labels),
+      read: (spec) => toKeyValueStrings(spec.Labels),
       write: (entries, spec) => ({ ...spec, Labels: parsePairs(checkedPairs(entries)) }),
     },
   } satisfies Record<string, List<ServiceSpec>>;

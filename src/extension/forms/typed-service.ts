@@ -3,7 +3,7 @@ import { splitWords } from '../../formats/words';
 import type { FormPlace } from '../../terminal/docker/service/typed';
 import type { NewService } from '../../views/model/forms/new-service';
 import { newServices, withSleep } from '../../views/model/forms/new-service';
-import { container, inContainer, mainSettings } from '../../views/model/forms/service-settings';
+import { mainSettings, serviceContainerSpec, withContainerFields } from '../../views/model/forms/service-settings';
 import { emptyService, withNetwork } from '../../views/model/forms/spec';
 import { joinWords } from '../../views/model/forms/units';
 import { t } from '../../views/model/l10n';
@@ -41,7 +41,7 @@ export async function typedServices(
     ? [{ name: spec.Name, image, args }]
     : newServices(joinWords(operands), services);
   const base = network && !isCommand && !spec.TaskTemplate.Networks ? withNetwork(spec, network) : spec;
-  const { Command, TTY } = container(spec);
+  const { Command, TTY } = serviceContainerSpec(spec);
   const mayEnd = Command || TTY || spec.Mode?.ReplicatedJob || spec.Mode?.GlobalJob;
   return choices
     .flatMap((choice) => (mayEnd ? choice : withSleep(choice)))
@@ -50,7 +50,7 @@ export async function typedServices(
       return {
         label: joinWords([choice.image, ...choice.args]),
         purpose: choice.purpose,
-        spec: choice.args.length > 0 ? inContainer(named, { Args: choice.args }) : named,
+        spec: choice.args.length > 0 ? withContainerFields(named, { Args: choice.args }) : named,
         resolvesImage,
         missingNetworks,
       };

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { textOf } from '../../formats/text';
+import { decodeTextFile } from '../../formats/text';
 import { lessonFile, lessonNames } from '../../trials/lesson/lesson';
 import { readLesson } from '../../trials/lesson/read-lesson';
 import { lessonFiles } from './files';
@@ -17,7 +17,7 @@ export async function packagedLessons(context: vscode.ExtensionContext): Promise
   return Promise.all(
     lessonNames(files).map(async (name) => {
       const file = vscode.Uri.joinPath(folder, lessonFile(files, name, vscode.env.language));
-      return { name, file, title: readLesson(textOf(await vscode.workspace.fs.readFile(file))).lesson.title };
+      return { name, file, title: readLesson(decodeTextFile(await vscode.workspace.fs.readFile(file))).lesson.title };
     }),
   );
 }

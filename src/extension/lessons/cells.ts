@@ -17,7 +17,7 @@ const isStep = (token: Token): boolean => token.type === 'heading' && token.dept
 export const stepsIn = (markdown: string): number => lexer(markdown).filter(isStep).length;
 
 /** Splits Markdown at its steps and shell blocks. A step without a block gets an empty one for the user to type in. */
-export function toParts(markdown: string): Part[] {
+export function splitLessonCells(markdown: string): Part[] {
   const parts: Part[] = [];
   let text = '';
   /** True if the current step has no shell block yet. */

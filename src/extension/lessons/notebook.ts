@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
-import { textOf } from '../../formats/text';
+import { decodeTextFile } from '../../formats/text';
 import { lessonLanguage } from '../manifest/lesson-language';
 import type { Part } from './cells';
-import { toMarkdown, toParts } from './cells';
+import { splitLessonCells, toMarkdown } from './cells';
 
 export const notebookType = 'swarmscope.lesson';
 
@@ -10,7 +10,7 @@ type CellMetadata = Pick<Part, 'language' | 'notes'>;
 
 /** Reads and writes lessons as Markdown files. Cell outputs aren't saved. */
 export const serializer: vscode.NotebookSerializer = {
-  deserializeNotebook: (content) => new vscode.NotebookData(toParts(textOf(content)).map(toCell)),
+  deserializeNotebook: (content) => new vscode.NotebookData(splitLessonCells(decodeTextFile(content)).map(toCell)),
   serializeNotebook: ({ cells }) =>
     new TextEncoder().encode(
       toMarkdown(

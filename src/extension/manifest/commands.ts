@@ -1,6 +1,6 @@
 import type { Text } from './text';
 
-export const simulated = 'swarmscope.real != true';
+export const whenSimulated = 'swarmscope.real != true';
 
 export interface Command {
   readonly title: Text;
@@ -25,7 +25,7 @@ export interface Command {
 }
 
 /** The `when` condition for a desktop editor. A browser has neither sockets nor Docker contexts. */
-export const machine = '!swarmscope.web';
+export const whenDesktop = '!swarmscope.web';
 
 /** The extension's commands, by their IDs without the prefix `swarmscope.`. */
 export const commands = {
@@ -133,10 +133,15 @@ export const commands = {
     changes: 'swarm',
   },
   editNodeLabels: { title: ['Edit Node Labels…', '编辑节点标签…'], icon: 'tag', changes: 'swarm' },
-  addNode: { title: ['Add Node…', '添加节点…'], icon: 'add', enablement: simulated, changes: 'swarm' },
+  addNode: { title: ['Add Node…', '添加节点…'], icon: 'add', enablement: whenSimulated, changes: 'swarm' },
   removeNode: { title: ['Remove Node…', '移除节点…'], icon: 'trash', changes: 'swarm' },
-  powerOffNode: { title: ['Power Node Off', '关闭节点电源'], icon: 'plug', enablement: simulated, changes: 'swarm' },
-  powerOnNode: { title: ['Power Node On', '打开节点电源'], icon: 'plug', enablement: simulated, changes: 'swarm' },
+  powerOffNode: {
+    title: ['Power Node Off', '关闭节点电源'],
+    icon: 'plug',
+    enablement: whenSimulated,
+    changes: 'swarm',
+  },
+  powerOnNode: { title: ['Power Node On', '打开节点电源'], icon: 'plug', enablement: whenSimulated, changes: 'swarm' },
   showTopology: { title: ['Show Topology', '显示拓扑图'], icon: 'type-hierarchy', key: 'g' },
   inspect: { title: ['Inspect', '检视'], icon: 'json' },
   showLogs: { title: ['Show Logs', '显示日志'], icon: 'output' },
@@ -153,7 +158,7 @@ export const commands = {
     palette: 'swarmscope.swarm && swarmscope.swarm != active && swarmscope.swarm != off',
     changes: 'swarm',
   },
-  startOver: { title: ['Start Over…', '重新开始…'], icon: 'debug-restart', enablement: simulated },
+  startOver: { title: ['Start Over…', '重新开始…'], icon: 'debug-restart', enablement: whenSimulated },
   takeOver: { title: ['Take Over the Swarm', '接管集群'], icon: 'lock', enablement: 'swarmscope.guest' },
   openAgain: {
     title: ['Open the Simulation Again', '重新打开模拟'],
@@ -162,35 +167,35 @@ export const commands = {
   pauseTime: {
     title: ['Pause Time', '暂停时间'],
     icon: 'debug-pause',
-    enablement: simulated,
+    enablement: whenSimulated,
     changes: 'time',
     palette: false,
   },
   resumeTime: {
     title: ['Resume Time', '恢复时间'],
     icon: 'debug-continue',
-    enablement: simulated,
+    enablement: whenSimulated,
     changes: 'time',
     palette: false,
   },
   stepTime: {
     title: ['Step Time to the Next Event', '将时间推进到下一事件'],
     icon: 'debug-step-over',
-    enablement: simulated,
+    enablement: whenSimulated,
     changes: 'time',
     palette: false,
   },
   setSpeed: {
     title: ['Set Speed of Time…', '设置时间速度…'],
     icon: 'dashboard',
-    enablement: simulated,
+    enablement: whenSimulated,
     changes: 'time',
     palette: false,
   },
   timeActions: {
     title: ['Swarm Time… (Pause, Resume, Step, Speed, Timeline)', '集群时间…（暂停、恢复、步进、速度、时间线）'],
     icon: 'clock',
-    enablement: simulated,
+    enablement: whenSimulated,
   },
   removeHistories: {
     title: ['Delete Old Timelines…', '删除旧时间线…'],
@@ -199,9 +204,9 @@ export const commands = {
     changes: 'swarm',
     palette: false,
   },
-  exportCluster: { title: ['Share This Swarm…', '分享此集群…'], icon: 'export', enablement: simulated },
+  exportCluster: { title: ['Share This Swarm…', '分享此集群…'], icon: 'export', enablement: whenSimulated },
   openSettings: { title: ['Settings', '设置'], icon: 'settings-gear', palette: 'more' },
-  showTimeline: { title: ['Show Timeline', '显示时间线'], icon: 'history', enablement: simulated, palette: false },
+  showTimeline: { title: ['Show Timeline', '显示时间线'], icon: 'history', enablement: whenSimulated, palette: false },
   backToNow: {
     title: ['Back to Now', '回到现在'],
     icon: 'debug-continue',
@@ -218,7 +223,7 @@ export const commands = {
   showHistory: {
     title: ['Show in Timeline', '在时间线中显示'],
     icon: 'history',
-    enablement: simulated,
+    enablement: whenSimulated,
     palette: false,
   },
   moreActions: {
@@ -260,13 +265,13 @@ export const commands = {
   useNodeInTerminals: {
     title: ['Use Node in Terminals…', '在终端中使用节点…'],
     icon: 'terminal',
-    enablement: simulated,
+    enablement: whenSimulated,
     palette: false,
   },
   openTerminalHere: {
     title: ['Open Terminal for Node…', '为节点打开终端…'],
     icon: 'terminal',
-    enablement: simulated,
+    enablement: whenSimulated,
     palette: false,
   },
   createDockerContext: { title: ['Create Docker Context', '创建 Docker 上下文'], palette: false },
@@ -275,14 +280,14 @@ export const commands = {
   terminalActions: {
     title: ['Use Your Own Docker Command…', '使用您自己的 Docker 命令…'],
     icon: 'terminal',
-    palette: machine,
+    palette: whenDesktop,
   },
   openShell: {
     title: ['Open Shell in Container', '在容器中打开 Shell'],
     icon: 'terminal',
     changes: 'swarm',
   },
-  connectReal: { title: ['Connect to a Real Swarm…', '连接到真实集群…'], icon: 'plug', palette: machine },
+  connectReal: { title: ['Connect to a Real Swarm…', '连接到真实集群…'], icon: 'plug', palette: whenDesktop },
   openTwin: {
     title: ['Open a Copy of This Swarm', '打开此集群的副本'],
     icon: 'copy',
@@ -317,99 +322,99 @@ export const commands = {
   startNodes: {
     title: ['Start Nodes', '启动节点'],
     icon: 'play',
-    enablement: simulated,
+    enablement: whenSimulated,
     palette: 'swarmscope.swarm == off',
     changes: 'swarm',
   },
-  showExperiments: { title: ['Guided Experiments', '引导式实验'], icon: 'beaker', enablement: simulated },
+  showExperiments: { title: ['Guided Experiments', '引导式实验'], icon: 'beaker', enablement: whenSimulated },
   runChaos: { title: ['Run Chaos on a Copy…', '在副本上制造混沌…'], icon: 'flame', palette: 'more' },
   addFault: {
     title: ['Break Something… (Partition, Crash, Packet Loss)', '制造故障…（网络分区、崩溃、丢包）'],
     icon: 'zap',
-    enablement: simulated,
+    enablement: whenSimulated,
     changes: 'swarm',
   },
   cutNode: {
     title: ['Cut Node Off…', '切断节点…'],
     icon: 'debug-disconnect',
-    enablement: simulated,
+    enablement: whenSimulated,
     changes: 'swarm',
     palette: false,
   },
   slowNode: {
     title: ['Slow Node Down…', '减慢节点…'],
     icon: 'watch',
-    enablement: simulated,
+    enablement: whenSimulated,
     changes: 'swarm',
     palette: false,
   },
   closePort: {
     title: ['Close a Port…', '关闭端口…'],
     icon: 'shield',
-    enablement: simulated,
+    enablement: whenSimulated,
     changes: 'swarm',
     palette: false,
   },
   dropLargePackets: {
     title: ['Drop Large Packets…', '丢弃大数据包…'],
     icon: 'pulse',
-    enablement: simulated,
+    enablement: whenSimulated,
     changes: 'swarm',
     palette: false,
   },
   breakChecksums: {
     title: ['Break Checksum Offload…', '破坏校验和卸载…'],
     icon: 'pulse',
-    enablement: simulated,
+    enablement: whenSimulated,
     changes: 'swarm',
     palette: false,
   },
   removeIpvs: {
     title: ['Take IPVS Away…', '移除 IPVS…'],
     icon: 'pulse',
-    enablement: simulated,
+    enablement: whenSimulated,
     changes: 'swarm',
     palette: false,
   },
   leaveStaleRecord: {
     title: ['Leave a Stale Record…', '留下过期记录…'],
     icon: 'history',
-    enablement: simulated,
+    enablement: whenSimulated,
     changes: 'swarm',
     palette: false,
   },
   losePackets: {
     title: ['Lose Packets…', '丢包…'],
     icon: 'pulse',
-    enablement: simulated,
+    enablement: whenSimulated,
     changes: 'swarm',
     palette: false,
   },
   splitCluster: {
     title: ['Split the Swarm…', '分割集群…'],
     icon: 'debug-disconnect',
-    enablement: simulated,
+    enablement: whenSimulated,
     changes: 'swarm',
     palette: false,
   },
   slowPulls: {
     title: ['Slow Pulls…', '减慢拉取…'],
     icon: 'cloud',
-    enablement: simulated,
+    enablement: whenSimulated,
     changes: 'swarm',
     palette: false,
   },
   failPull: {
     title: ['Fail Pulls of an Image…', '使镜像拉取失败…'],
     icon: 'cloud',
-    enablement: simulated,
+    enablement: whenSimulated,
     changes: 'swarm',
     palette: false,
   },
   registryDown: {
     title: ['Turn Off the Registry', '关闭镜像仓库'],
     icon: 'cloud',
-    enablement: simulated,
+    enablement: whenSimulated,
     changes: 'swarm',
     palette: false,
   },
@@ -423,21 +428,21 @@ export const commands = {
   upstreamDown: {
     title: ['Turn Off the Upstream DNS', '关闭上游 DNS'],
     icon: 'globe',
-    enablement: simulated,
+    enablement: whenSimulated,
     changes: 'swarm',
     palette: false,
   },
   crashContainer: {
     title: ['Crash Container', '使容器崩溃'],
     icon: 'flame',
-    enablement: simulated,
+    enablement: whenSimulated,
     changes: 'swarm',
     palette: false,
   },
   makeUnhealthy: {
     title: ['Make Container Unhealthy', '使容器不健康'],
     icon: 'heart',
-    enablement: simulated,
+    enablement: whenSimulated,
     changes: 'swarm',
     palette: false,
   },
@@ -457,13 +462,13 @@ export const commands = {
   showNetworkDb: {
     title: ['Show NetworkDB', '显示 NetworkDB'],
     icon: 'database',
-    enablement: simulated,
+    enablement: whenSimulated,
   },
-  compareNodes: { title: ['Compare Nodes', '比较各节点'], icon: 'table', enablement: simulated, palette: 'more' },
+  compareNodes: { title: ['Compare Nodes', '比较各节点'], icon: 'table', enablement: whenSimulated, palette: 'more' },
   sendHttp: {
     title: ['Send HTTP Request…', '发送 HTTP 请求…'],
     icon: 'arrow-swap',
-    enablement: simulated,
+    enablement: whenSimulated,
     palette: 'more',
   },
 } satisfies Record<string, Command>;

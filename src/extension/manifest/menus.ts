@@ -1,5 +1,5 @@
 import type { CommandName } from './commands';
-import { machine, simulated } from './commands';
+import { whenDesktop, whenSimulated } from './commands';
 import type { Text } from './text';
 
 export const submenus = {
@@ -36,7 +36,7 @@ const objects: readonly (Entry & ObjectEntry)[] = [
   { command: 'showLogs', row: / task /, group: 'inline@2' },
   { command: 'drainNode', row: / node \w+ active ready /, group: 'inline@1' },
   { command: 'activateNode', row: / node \w+ (pause|drain) /, group: 'inline@1' },
-  { command: 'powerOnNode', row: / node \w+ \w+ down /, group: 'inline@2', when: simulated },
+  { command: 'powerOnNode', row: / node \w+ \w+ down /, group: 'inline@2', when: whenSimulated },
   { command: 'inspect', row: / network /, group: 'inline@1' },
   { command: 'openShell', row: / container running /, group: 'inline@1' },
 
@@ -53,21 +53,31 @@ const objects: readonly (Entry & ObjectEntry)[] = [
   { command: 'demoteNode', row: / node manager /, group: '1_change@5' },
   { command: 'editNodeLabels', row: / node /, group: '1_change@6' },
 
-  { command: 'powerOffNode', row: / node \w+ \w+ (ready|unknown|disconnected) /, group: '2_break@1', when: simulated },
-  { command: 'powerOnNode', row: / node \w+ \w+ (down|unknown|disconnected) /, group: '2_break@2', when: simulated },
-  { submenu: 'break', row: / (node|container running) | task .*container /, group: '2_break@3', when: simulated },
+  {
+    command: 'powerOffNode',
+    row: / node \w+ \w+ (ready|unknown|disconnected) /,
+    group: '2_break@1',
+    when: whenSimulated,
+  },
+  {
+    command: 'powerOnNode',
+    row: / node \w+ \w+ (down|unknown|disconnected) /,
+    group: '2_break@2',
+    when: whenSimulated,
+  },
+  { submenu: 'break', row: / (node|container running) | task .*container /, group: '2_break@3', when: whenSimulated },
 
   { command: 'explainTask', row: / task /, group: '3_look@1' },
   { command: 'showLogs', row: / (service|task) /, group: '3_look@2' },
   { command: 'openShell', row: / task .*container | container running /, group: '3_look@3' },
   { command: 'openSwarmTerminal', row: / node /, group: '3_look@3' },
   { command: 'askDns', row: / (container|service) /, group: '3_look@4' },
-  { command: 'sendHttp', row: / task .*container | container running /, group: '3_look@5', when: simulated },
+  { command: 'sendHttp', row: / task .*container | container running /, group: '3_look@5', when: whenSimulated },
   { command: 'showTopology', row: / (node|service|task|network) /, group: '3_look@6', treesOnly: true },
-  { command: 'showHistory', row: / (task|service|node) /, group: '3_look@7', when: simulated },
+  { command: 'showHistory', row: / (task|service|node) /, group: '3_look@7', when: whenSimulated },
 
   { command: 'inspect', row: anyObject, group: '8_data@1' },
-  { command: 'showNetworkDb', row: / node /, group: '8_data@2', when: simulated },
+  { command: 'showNetworkDb', row: / node /, group: '8_data@2', when: whenSimulated },
   { command: 'copyName', row: anyObject, group: '8_data@3' },
   { command: 'copyId', row: anyObject, group: '8_data@4' },
 
@@ -111,7 +121,7 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     { command: 'openSwarmTerminal', when: nodes, group: 'navigation@8' },
     { command: 'showTopology', when: 'view =~ /^swarmscope\\.(nodes|networks)$/', group: 'navigation@0' },
     { command: 'backToNow', when: `${mainTrees} && swarmscope.time == past`, group: 'navigation@0' },
-    { command: 'showTimeline', when: `${nodes} && ${simulated}`, group: '1_time@3' },
+    { command: 'showTimeline', when: `${nodes} && ${whenSimulated}`, group: '1_time@3' },
     { command: 'createService', when: services, group: 'navigation@1' },
     { command: 'askDns', when: 'view =~ /^swarmscope\\.(services|networks)$/', group: 'navigation@2' },
     { command: 'diagnose', when: services, group: 'navigation@3' },
@@ -123,12 +133,12 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     { command: 'showTopology', when: services, group: '2_look@1' },
     { command: 'openSwarmTerminal', when: services, group: '2_look@2' },
     { command: 'createNetwork', when: 'view == swarmscope.networks', group: 'navigation@1' },
-    { command: 'addNode', when: `${nodes} && ${simulated}`, group: 'navigation@1' },
+    { command: 'addNode', when: `${nodes} && ${whenSimulated}`, group: 'navigation@1' },
     { command: 'pauseTime', when: `${nodes} && swarmscope.time == running`, group: 'navigation@2' },
     { command: 'resumeTime', when: `${nodes} && swarmscope.time == paused`, group: 'navigation@2' },
     { command: 'stepTime', when: `${nodes} && swarmscope.time == paused`, group: 'navigation@3' },
-    { command: 'timeActions', when: `${nodes} && ${simulated}`, group: '1_time@2' },
-    { command: 'startOver', when: `${nodes} && ${simulated}`, group: '9_swarm@1' },
+    { command: 'timeActions', when: `${nodes} && ${whenSimulated}`, group: '1_time@2' },
+    { command: 'startOver', when: `${nodes} && ${whenSimulated}`, group: '9_swarm@1' },
     { command: 'showEvents', when: trees, group: '8_refresh@0' },
     ...(['createSecret', 'createConfig', 'createVolume'] as const).map((command, index) => ({
       command,
@@ -136,16 +146,16 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
       group: `1_create@${index}`,
     })),
     { command: 'refresh', when: trees, group: '8_refresh@1' },
-    { command: 'terminalActions', when: `${nodes} && ${simulated} && ${machine}`, group: '5_terminal@1' },
-    { command: 'connectReal', when: `${nodes} && ${machine}`, group: '7_real@1' },
+    { command: 'terminalActions', when: `${nodes} && ${whenSimulated} && ${whenDesktop}`, group: '5_terminal@1' },
+    { command: 'connectReal', when: `${nodes} && ${whenDesktop}`, group: '7_real@1' },
     { command: 'openTwin', when: `${nodes} && swarmscope.real`, group: '7_real@2' },
     { command: 'disconnectReal', when: `${nodes} && swarmscope.real`, group: 'navigation@9' },
     { command: 'healAll', when: 'view == swarmscope.faults', group: 'navigation@1' },
     { command: 'addFault', when: 'view == swarmscope.faults', group: 'navigation@2' },
-    { command: 'addFault', when: `${nodes} && ${simulated}`, group: '6_break@1' },
-    { command: 'showExperiments', when: `${nodes} && ${simulated}`, group: '6_break@2' },
+    { command: 'addFault', when: `${nodes} && ${whenSimulated}`, group: '6_break@1' },
+    { command: 'showExperiments', when: `${nodes} && ${whenSimulated}`, group: '6_break@2' },
     { command: 'runChaos', when: nodes, group: '6_break@3' },
-    { command: 'compareNodes', when: `${nodes} && ${simulated}`, group: '6_break@4' },
+    { command: 'compareNodes', when: `${nodes} && ${whenSimulated}`, group: '6_break@4' },
   ],
   'view/item/context': [
     ...objectMenu(trees, [...objects, ...data]).map((entry) =>

@@ -1,5 +1,5 @@
 import type { CommandName } from './commands';
-import { machine } from './commands';
+import { whenDesktop } from './commands';
 import type { Text, Texts } from './text';
 
 interface Step {
@@ -100,7 +100,7 @@ const steps: Readonly<Record<string, Step>> = {
     button: { label: ['Connect to a Real Swarm', '连接到真实集群'], command: 'connectReal' },
     alt: ['The editor is connected to three servers', '编辑器连接到三台服务器'],
     done: onCommand('connectReal'),
-    when: machine,
+    when: whenDesktop,
   },
 };
 

@@ -1,7 +1,7 @@
 import { t } from '../../views/model/l10n';
 import { byName } from '../../views/model/rows/rows';
 import type { App } from '../app';
-import { registerAll, target } from '../commands/command';
+import { commandTarget, registerAll } from '../commands/command';
 import { MarkdownPages } from '../documents/pages';
 import { networkDbPage } from './model/page';
 import type { NodeDatabase } from './model/read';
@@ -36,7 +36,7 @@ export function registerNetworkDb(app: App): void {
     {
       id: 'showNetworkDb',
       async run(_app, input) {
-        const node = await target(app, 'node', input);
+        const node = await commandTarget(app, 'node', input);
         if (!node) return undefined;
         await pages.show(t('NetworkDB of {0}', node.name), node.name);
         return knowledge(node.name);

@@ -1,6 +1,6 @@
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
-import { registerAll, target } from '../commands/command';
+import { commandTarget, registerAll } from '../commands/command';
 import { oneTab } from '../ui/one-tab';
 import { followOutage } from '../ui/outage';
 import { RolloutPanel } from './panel';
@@ -19,7 +19,7 @@ export function registerRollout(app: App): void {
     {
       id: 'showRollout',
       async run(_app, input) {
-        const service = await target(app, 'service', input);
+        const service = await commandTarget(app, 'service', input);
         if (!service) return undefined;
         const known = app.model.objects.services.get(service.id);
         if (known?.Spec.Mode?.ReplicatedJob || known?.Spec.Mode?.GlobalJob) {

@@ -2,8 +2,8 @@ import * as vscode from 'vscode';
 import type { LabServicePast, Service, ServiceSpec } from '../../api';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { parseTimestamp } from '../../simulation/runtime';
-import { plainWords } from '../../views/model/forms/plain-words';
-import { forced } from '../../views/model/forms/spec';
+import { rewordEngineError } from '../../views/model/forms/plain-words';
+import { withForceUpdate } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';
 import { shortImage } from '../../views/model/rows/node-rows';
 import { clockTime } from '../../views/model/status';
@@ -19,8 +19,8 @@ import { showPage } from '../ui/webview-page';
 import { copyCommand } from '../wizard/quick-input';
 import { rolloutHtml } from './html';
 import type { Knobs } from './model/knob-names';
-import { applyKnobs, checkKnobs, readKnobs, replaces } from './model/knobs';
-import { configOf, pastUpdate, specOf, updateStarts } from './model/past';
+import { applyKnobs, checkKnobs, readKnobs, wouldReplaceTasks } from './model/knobs';
+import { configOfUpdate, pastUpdate, specOfUpdate, updateStarts } from './model/past';
 import { chartOf } from './model/rollout-chart';
 import { historyOfTrial } from './model/trial-history';
 import type { FromPage, SavedState, ToPage, View } from './protocol';
@@ -157,7 +157,7 @@ export class RolloutPanel implements vscode.Disposable {
     const earlier = this.#earlier !== undefined;
     if (earlier && this.#earlier !== started) return;
     const history = pastUpdate(past, started);
-    if (history) this.#post({ kind: 'past', rolloutChart: chartOf(history, configOf(past, started)), earlier });
+    if (history) this.#post({ kind: 'past', rolloutChart: chartOf(history, configOfUpdate(past, started)), earlier });
   }
 
   /** Returns the service's history through its last update, or undefined on a real swarm. */
@@ -227,7 +227,7 @@ export class RolloutPanel implements vscode.Disposable {
     this.#trials[side] = abort;
     const errors = Object.entries(checkKnobs(knobs, service.Spec));
     if (errors.length > 0) {
-      const fields = Object.fromEntries(errors.map(([name, error]) => [name, plainWords(error)]));
+      const fields = Object.fromEntries(errors.map(([name, error]) => [name, rewordEngineError(error)]));
       this.#post({ kind: 'wrong', side, asked, message: '', fields });
       return;
     }
@@ -267,7 +267,7 @@ export class RolloutPanel implements vscode.Disposable {
     const client = this.#app.session.clientForCommand();
     const service = await client.services.inspect(this.#service);
     const wrong = Object.values(checkKnobs(knobs, service.Spec))[0];
-    if (wrong !== undefined) throw new Error(plainWords(wrong));
+    if (wrong !== undefined) throw new Error(rewordEngineError(wrong));
     const { Name } = service.Spec;
     const spec = update
       ? planned(knobs, service.Spec)
@@ -295,7 +295,7 @@ export class RolloutPanel implements vscode.Disposable {
 }
 
 function updateText(past: LabServicePast, start: string): string {
-  const image = specOf(past, start)?.TaskTemplate.ContainerSpec?.Image ?? '';
+  const image = specOfUpdate(past, start)?.TaskTemplate.ContainerSpec?.Image ?? '';
   return [clockTime(start), shortImage(image)].filter(Boolean).join(' · ');
 }
 
@@ -304,7 +304,7 @@ function updateText(past: LabServicePast, start: string): string {
  */
 function planned(knobs: Knobs, spec: ServiceSpec): ServiceSpec {
   const changed = applyKnobs(knobs, spec);
-  return replaces(changed, spec) ? changed : forced(changed);
+  return wouldReplaceTasks(changed, spec) ? changed : withForceUpdate(changed);
 }
 
 const commandOf = (knobs: Knobs, { Spec }: Service) => updateCommand(Spec, planned(knobs, Spec), String);

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { code } from '../../views/model/markdown';
+import { markdownCode } from '../../views/model/markdown';
 import type { App } from '../app';
 import { lessonLanguage } from '../manifest/lesson-language';
 import { scriptContext, shellScripts, usesDocker } from './context';
@@ -55,17 +55,17 @@ const hover: vscode.HoverProvider = {
     const range = document.getWordRangeAtPosition(position, /-{0,2}[\w-]+/);
     if (!range) return undefined;
     const text = textBefore(document, range.end);
-    const { commandAt, dockerPlace } = await shell();
+    const { commandAt, parsePartialDockerLine } = await shell();
     const { words, word } = commandAt(text, text.length);
     if (words[0] !== 'docker') return undefined;
     if (word.startsWith('-')) {
-      const { command } = dockerPlace(words.slice(1));
+      const { command } = parsePartialDockerLine(words.slice(1));
       const flag = command.flags.find(({ name, short }) => word === `--${name}` || word === `-${short}`);
       if (!flag) return undefined;
       const head = `${flag.short ? `-${flag.short}, ` : ''}--${flag.name}${flag.type ? ` ${flag.type}` : ''}`;
-      return new vscode.Hover(new vscode.MarkdownString(`${code(head)}\n\n`).appendText(flag.usage), range);
+      return new vscode.Hover(new vscode.MarkdownString(`${markdownCode(head)}\n\n`).appendText(flag.usage), range);
     }
-    const { command, operands } = dockerPlace([...words.slice(1), word]);
+    const { command, operands } = parsePartialDockerLine([...words.slice(1), word]);
     if (operands.length > 0 || command.path === '') return undefined;
     const usage = `docker ${command.path} ${command.usage}`.trimEnd();
     return new vscode.Hover(

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { shownPath } from '../../client/user-files/node/disk';
 import type { Block } from '../../terminal/completion/blocks';
-import { blocksOf } from '../../terminal/completion/blocks';
+import { scriptBlocks } from '../../terminal/completion/blocks';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { setting } from '../cluster/settings';
@@ -42,7 +42,7 @@ class Scripts implements vscode.CodeLensProvider {
     if (document.uri.scheme === 'vscode-notebook-cell' || !setting('runButtons', document)) return [];
     if (!usesDocker(document)) return [];
     const { real } = this.#app;
-    return blocksOf(document.getText()).flatMap((block) => {
+    return scriptBlocks(document.getText()).flatMap((block) => {
       const range = new vscode.Range(block.first, 0, block.first, 0);
       const argument = { uri: document.uri.toString(), line: block.first };
       const run = {
@@ -62,7 +62,7 @@ class Scripts implements vscode.CodeLensProvider {
 
   /** Runs the block at a line, and returns its exit status. */
   async block(document: vscode.TextDocument, line: number): Promise<number | undefined> {
-    const block = blocksOf(document.getText()).find(({ first, last }) => first <= line && line <= last);
+    const block = scriptBlocks(document.getText()).find(({ first, last }) => first <= line && line <= last);
     return block && this.#run(key(document, block), block.text);
   }
 

@@ -9,7 +9,7 @@ import type { OpenCluster } from '../../views/session';
 import type { SharedCluster } from '../../views/sharing/file';
 import { fromFile, maxFileBytes } from '../../views/sharing/file';
 import type { App } from '../app';
-import { readOnly } from '../cluster/read-only';
+import { asReadOnlyCluster } from '../cluster/read-only';
 import { notifyProgress } from '../ui/notify';
 import { failurePage, summaryPage } from './page';
 
@@ -64,7 +64,7 @@ export class SharedEditor implements vscode.CustomReadonlyEditorProvider<SharedD
         return openInBackground({ paused: true, journal: file.lines }, { signal: abort.signal });
       });
       const why = t('This swarm comes from {0}, and you can only look at it. Open it as your own to change it.', name);
-      return { file, simulation, cluster: readOnly(simulation, why) };
+      return { file, simulation, cluster: asReadOnlyCluster(simulation, why) };
     } catch (error) {
       return { failure: error instanceof Error ? error.message : String(error) };
     }

@@ -3,7 +3,7 @@ import { t } from '../../views/model/l10n';
 import { modeOf } from '../../views/model/rows/service-rows';
 import { clockTime } from '../../views/model/status';
 import type { SharedCluster } from '../../views/sharing/file';
-import { eventText, toneOf, whoText, whyText } from '../../views/timeline/model/texts';
+import { eventCauseText, eventSourceText, eventText, eventTone } from '../../views/timeline/model/texts';
 
 export interface Summary {
   readonly file: SharedCluster;
@@ -77,7 +77,7 @@ ${services.map(
 <table><thead><tr><th>${t('Time')}</th><th>${t('Source')}</th><th>${t('Event')}</th><th>${t('Why')}</th></tr></thead><tbody>
 ${timeline.events.map(
   (event) =>
-    html`<tr class="${toneOf(event)}"><td>${clockTime(event.at)}</td><td>${whoText(event)}</td><td>${eventText(event)}</td><td>${whyText(event)}</td></tr>`,
+    html`<tr class="${eventTone(event)}"><td>${clockTime(event.at)}</td><td>${eventSourceText(event)}</td><td>${eventText(event)}</td><td>${eventCauseText(event)}</td></tr>`,
 )}
 </tbody></table>`,
   );

@@ -1,11 +1,11 @@
 import * as path from 'node:path';
 import * as vscode from 'vscode';
-import { textOf } from '../../formats/text';
+import { decodeTextFile } from '../../formats/text';
 import type { DotEnv, LoadedStack } from '../../stack';
 import { readDotEnv } from '../../stack';
 import type { ClusterView } from '../../stack/checks';
 import type { App } from '../app';
-import { nameOf } from '../stacks/files';
+import { pathOfUri } from '../stacks/files';
 
 export async function dotEnvBeside(
   document: vscode.TextDocument,
@@ -13,7 +13,7 @@ export async function dotEnvBeside(
 ): Promise<DotEnv | undefined> {
   const file = vscode.Uri.joinPath(document.uri, '..', '.env');
   try {
-    const text = textOf(await read(nameOf(file)));
+    const text = decodeTextFile(await read(pathOfUri(file)));
     return readDotEnv(text, (name) => process.env[name]);
   } catch {
     return undefined;

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { Service } from '../../api';
-import { textOf } from '../../formats/text';
+import { decodeTextFile } from '../../formats/text';
 import type { LoadedStack } from '../../stack';
 import { loadStack, SourceDocument } from '../../stack';
 import { baseFileOf } from '../../stack/checks';
@@ -9,7 +9,7 @@ import type { StackFile } from '../../stack/compose/load';
 import { StackSymbols } from '../../stack/language';
 import { setting } from '../cluster/settings';
 import { inSlices } from '../slices';
-import { nameOf } from '../stacks/files';
+import { pathOfUri } from '../stacks/files';
 import { folderOf } from './context';
 import { isStackFile } from './model/stack-file';
 import type { StackNames } from './stack-names';
@@ -102,7 +102,7 @@ export class StackDocuments implements vscode.Disposable {
     readFile: (path: string) => Promise<Uint8Array>,
   ): Promise<LoadedStack | undefined> {
     const { uri } = document;
-    const read = (name: string) => readFile(nameOf(vscode.Uri.joinPath(uri, '..', name))).then(textOf);
+    const read = (name: string) => readFile(pathOfUri(vscode.Uri.joinPath(uri, '..', name))).then(decodeTextFile);
     const base = await baseFileOf(stack, uri.path.split('/').at(-1)!, read);
     const own = stack.sources[0]!;
     return (

@@ -13,9 +13,9 @@ import {
 } from '../../stack/language';
 import { assumedImageAdvice } from '../../views/model/assumed-images';
 import { t } from '../../views/model/l10n';
-import { code, escapeMarkdown } from '../../views/model/markdown';
+import { escapeMarkdown, markdownCode } from '../../views/model/markdown';
 import { outageNote } from '../../views/model/rows/outage-rows';
-import { isHistory } from '../../views/model/rows/task-group';
+import { isEndedOrStopping } from '../../views/model/rows/task-group';
 import type { App } from '../app';
 import { setting } from '../cluster/settings';
 import { eachSecond } from '../ui/each-second';
@@ -82,7 +82,8 @@ export class StackLanguage
     const found = hover(symbols, offset, await this.#clusterWithData(symbols));
     if (!found) return this.#hoverImage(document, symbols, offset);
     const lines = found.lines.map((line) => escapeMarkdown(say(line)));
-    const text = found.title === undefined ? lines.join('\n\n') : `${code(found.title)}\n\n- ${lines.join('\n- ')}`;
+    const text =
+      found.title === undefined ? lines.join('\n\n') : `${markdownCode(found.title)}\n\n- ${lines.join('\n- ')}`;
     const note = found.title === undefined ? '' : outageNote(this.app.model);
     return new vscode.Hover(new vscode.MarkdownString(note + text), rangeOf(document, found.range));
   }
@@ -93,7 +94,7 @@ export class StackLanguage
     const found = model.state === 'running' && model.simulated ? imageAt(symbols, offset) : undefined;
     const [known] = found ? await client.lab.images([found.image]) : [];
     if (!found || !known?.assumed) return undefined;
-    const text = `${code(found.image)}\n\n${escapeMarkdown(assumedImageAdvice())}`;
+    const text = `${markdownCode(found.image)}\n\n${escapeMarkdown(assumedImageAdvice())}`;
     return new vscode.Hover(new vscode.MarkdownString(text), rangeOf(document, found.range));
   }
 
@@ -227,7 +228,7 @@ export class StackLanguage
       nodes: objects.nodes.values(),
       services: objects.services.values(),
       networks: objects.networks.values(),
-      tasksOf: (id) => objects.tasksOfService(id).filter((task) => !isHistory(task)),
+      tasksOf: (id) => objects.tasksOfService(id).filter((task) => !isEndedOrStopping(task)),
     };
   }
 }

@@ -1,12 +1,12 @@
 import * as vscode from 'vscode';
 import { messageOf } from '../../api/errors';
-import { plainTextOf } from '../../formats/text';
+import { decodeStrictText } from '../../formats/text';
 import { parseDotEnv } from '../../stack/compose/dotenv';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import type { VariableSource } from '../stacks/answers';
 import { readAnswers, rememberAnswers } from '../stacks/answers';
-import { nameOf, readerFor } from '../stacks/files';
+import { pathOfUri, readerFor } from '../stacks/files';
 import { FileWatch } from './file-watch';
 
 type Environment = Readonly<Record<string, string>>;
@@ -18,10 +18,10 @@ export interface SwarmIdentity {
   readonly name?: string;
 }
 
-export const simulation: SwarmIdentity = { key: 'simulation' };
-export const realSwarm = (label: string, name = label): SwarmIdentity => ({ key: `real ${label}`, name });
+export const simulationIdentity: SwarmIdentity = { key: 'simulation' };
+export const realSwarmIdentity = (label: string, name = label): SwarmIdentity => ({ key: `real ${label}`, name });
 export const currentSwarm = ({ real, realLabel = real }: App): SwarmIdentity =>
-  realLabel === undefined ? simulation : realSwarm(realLabel, real);
+  realLabel === undefined ? simulationIdentity : realSwarmIdentity(realLabel, real);
 
 export interface Variables {
   readonly source: VariableSource;
@@ -70,7 +70,7 @@ export class StackVariables implements vscode.Disposable {
     const name = vscode.workspace.asRelativePath(file);
     this.#watch.add(file);
     try {
-      const text = plainTextOf(await readerFor(file)(nameOf(file)));
+      const text = decodeStrictText(await readerFor(file)(pathOfUri(file)));
       const own = parseDotEnv(
         text,
         (variable) => given[variable],

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { TreeElement } from '../../views/model/rows/row-tree';
-import { stackOf } from '../../views/model/rows/stack-rows';
+import { stackNameOfRow } from '../../views/model/rows/stack-rows';
 
 /** A stack command's argument: a file, a tree row, the fields of a program's call, or nothing. */
 export interface StackCall {
@@ -22,7 +22,7 @@ export interface StackCall {
  */
 export function readCall(argument: unknown): StackCall {
   if (argument instanceof vscode.Uri) return { file: argument, isProgram: false };
-  if (argument instanceof TreeElement) return { stack: stackOf(argument.row), isProgram: false };
+  if (argument instanceof TreeElement) return { stack: stackNameOfRow(argument.row), isProgram: false };
   if (typeof argument !== 'object' || argument === null) return { isProgram: false };
   const { file, stack, prune, wait, asks, withRegistryAuth, allowUnset } = argument as Readonly<
     Record<string, unknown>

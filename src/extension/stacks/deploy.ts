@@ -8,7 +8,7 @@ import type { App } from '../app';
 import { loginsFor } from '../cluster/logins';
 import { userFilesFor } from '../cluster/user-files';
 import type { Write } from '../commands/confirm-write';
-import { confirmDeployment, confirmWrite, undoing } from '../commands/confirm-write';
+import { confirmDeployment, confirmWrite, undoConfirmation } from '../commands/confirm-write';
 import type { StackDocuments } from '../stack-files/documents';
 import type { Variables } from '../stack-files/variables';
 import { currentSwarm } from '../stack-files/variables';
@@ -18,7 +18,7 @@ import { notifyWithUndo } from '../ui/undo';
 import type { StackCall } from './call';
 import { settleVariables } from './choose-variables';
 import { baseName, chooseFile, loadFile, nameStack, readerFor, throwRefusal, usesVariables } from './files';
-import { restore, snapshot } from './restore';
+import { restoreStack, snapshotStack } from './restore';
 
 export interface DeployResult {
   readonly stack: string;
@@ -58,7 +58,7 @@ export async function deploy(
   const store = documents.variables;
   const defaultedIn = async (loaded: LoadedStack, env: Variables['env']) => {
     if (!usesVariables(loaded)) return [];
-    const cluster = { ...(await snapshot(plain, stack)), networks: app.model.objects.networks.values() };
+    const cluster = { ...(await snapshotStack(plain, stack)), networks: app.model.objects.networks.values() };
     return defaultedValues(cluster, loaded, stack, env);
   };
   const variables = await (asks ? settleVariables(store, file, swarm, defaultedIn) : store.usable(file, swarm));
@@ -74,7 +74,7 @@ export async function deploy(
   const { notes } = beforeDeploy(loaded);
   if (notes) app.log.info(notes.trimEnd());
   const client = app.real ? plain : userFilesFor(app, [vscode.Uri.joinPath(file, '..').fsPath]).withFiles(plain);
-  const before = await snapshot(client, stack);
+  const before = await snapshotStack(client, stack);
   const isObsolete = (name: string) => !Object.hasOwn(loaded.config.services, shortName(stack, name));
   const obsolete = before.services.map(({ Spec }) => Spec.Name).filter(isObsolete);
   const prune = call.prune ?? (call.isProgram || obsolete.length === 0 ? false : await askPrune(file, obsolete));
@@ -111,8 +111,8 @@ export async function deploy(
     return { stack, services: services.map(({ name }) => name) };
   }
   const undo = async () => {
-    const write: Write = (to) => restore(to, stack, before, undefined, registryAuth);
-    if (!(await confirmWrite(app, client, undoing(), write))) return;
+    const write: Write = (to) => restoreStack(to, stack, before, undefined, registryAuth);
+    if (!(await confirmWrite(app, client, undoConfirmation(), write))) return;
     await write(client);
     await prepared?.undo();
   };

@@ -1,11 +1,11 @@
 import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { formatMessage } from '../../formats/message';
-import { textOf } from '../../formats/text';
+import { decodeTextFile } from '../../formats/text';
 import type { LoadedStack } from '../../stack';
 import { beforeDeploy, checkStackName, readStack, SourceDocument } from '../../stack';
 import { variablesIn } from '../../stack/compose/template';
-import { unsetVariables, variablesBehind } from '../../trials/plan/unset-variables';
+import { unsetVariables, variablesCausingRefusal } from '../../trials/plan/unset-variables';
 import { t } from '../../views/model/l10n';
 import { inSlices } from '../slices';
 import type { StackDocuments } from '../stack-files/documents';
@@ -23,7 +23,7 @@ export async function chooseFile(documents: StackDocuments, call: StackCall): Pr
   if (call.file) return call.file;
   const known = call.stack === undefined ? undefined : documents.names.fileOf(call.stack);
   // Check that the remembered file still exists, because it may have been renamed.
-  if (known && (call.isProgram || (await readerFor(known)(nameOf(known)).catch(() => undefined)))) return known;
+  if (known && (call.isProgram || (await readerFor(known)(pathOfUri(known)).catch(() => undefined)))) return known;
   if (call.isProgram) throw new Error('"file" is missing: the path of a stack file');
   const { activeTextEditor, visibleTextEditors } = vscode.window;
   const shown = new Set((activeTextEditor ? [activeTextEditor] : visibleTextEditors).map(({ document }) => document));
@@ -55,7 +55,7 @@ async function filesOfStack(
   const ratingOf = fileRating(stack, documents.runningServices());
   const rate = async (file: vscode.Uri) => {
     if ((documents.names.known(file) ?? stack) !== stack) return 0;
-    const text = await readerFor(file)(nameOf(file)).then(textOf, () => '');
+    const text = await readerFor(file)(pathOfUri(file)).then(decodeTextFile, () => '');
     if (!/(?:^|[{,])\s{0,8}["']?services["']? *:/m.test(text)) return 0;
     const document = await inSlices(SourceDocument.parseInSteps(text), () => true);
     return ratingOf(file.path, document?.value);
@@ -132,7 +132,7 @@ const codes: Readonly<Record<string, string>> = {
   FileIsADirectory: 'EISDIR',
 };
 
-export const nameOf = (file: vscode.Uri): string => (file.scheme === 'file' ? file.fsPath : file.path);
+export const pathOfUri = (file: vscode.Uri): string => (file.scheme === 'file' ? file.fsPath : file.path);
 
 /** Reads a stack file as `docker stack deploy` does in this environment. */
 export function loadFile(
@@ -140,7 +140,7 @@ export function loadFile(
   env: Readonly<Record<string, string>>,
   read = readerFor(file),
 ): Promise<LoadedStack> {
-  const name = nameOf(file);
+  const name = pathOfUri(file);
   return readStack([name], { folder: path.dirname(name), env, read });
 }
 
@@ -152,6 +152,6 @@ export const usesVariables = (loaded: LoadedStack): boolean =>
 export async function throwRefusal(loaded: LoadedStack, env: Readonly<Record<string, string>>): Promise<void> {
   const { refusal } = beforeDeploy(loaded);
   if (refusal === undefined) return;
-  const cause = await variablesBehind(refusal, loaded, env);
+  const cause = await variablesCausingRefusal(refusal, loaded, env);
   throw new Error([refusal.trimEnd(), ...(cause ? [formatMessage(cause, t)] : [])].join('\n'));
 }

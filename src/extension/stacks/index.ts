@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { stackLabel } from '../../stack';
 import { t } from '../../views/model/l10n';
 import { selectedRows } from '../../views/model/rows/row-tree';
-import { stackOf } from '../../views/model/rows/stack-rows';
+import { stackNameOfRow } from '../../views/model/rows/stack-rows';
 import type { App } from '../app';
 import { isExample } from '../examples/files';
 import type { StackDocuments } from '../stack-files/documents';
@@ -31,7 +31,7 @@ export function registerStacks(app: App, documents: StackDocuments): void {
         if (opens) await app.start(true);
         return await run(
           call,
-          selectedRows(argument, selection).flatMap((row) => stackOf(row) ?? []),
+          selectedRows(argument, selection).flatMap((row) => stackNameOfRow(row) ?? []),
         );
       } catch (error) {
         if (call.isProgram) throw error;

@@ -4,8 +4,8 @@ import type { StackView } from '../../stack/checks/stack-view';
 import { deployedService } from '../../stack/language';
 import { isGlobal } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';
-import { describe } from '../../views/model/rows/rows';
-import { reasonOf, replicasOf } from '../../views/model/rows/service-rows';
+import { joinDescription } from '../../views/model/rows/rows';
+import { replicasOf, serviceProblemText } from '../../views/model/rows/service-rows';
 import { stackCount } from '../../views/model/rows/stack-rows';
 import { outageText } from '../../views/model/status';
 import type { App } from '../app';
@@ -77,7 +77,10 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
         ? [
             lens(t('Remove'), 'removeStack', t('Remove the stack {0} from the swarm', stack)),
             new vscode.CodeLens(range, {
-              title: describe(t('{0} tasks run', stackCount(this.app.model, services)), outageText(this.app.model)),
+              title: joinDescription(
+                t('{0} tasks run', stackCount(this.app.model, services)),
+                outageText(this.app.model),
+              ),
               command: 'swarmscope.revealRow',
               tooltip: t('Show {0}', stack),
               arguments: [{ type: 'stack', id: stack }],
@@ -97,9 +100,9 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
       // Pass the service in the same form as a webview's context menu does.
       const call = [{ webview: 'stack', row }];
       const state = new vscode.CodeLens(range, {
-        title: describe(
+        title: joinDescription(
           t('running {0}', replicasOf(this.app.model, service)),
-          outageText(this.app.model) ?? reasonOf(this.app.model, service),
+          outageText(this.app.model) ?? serviceProblemText(this.app.model, service),
         ),
         command: 'swarmscope.showLogs',
         tooltip: t('Show the logs'),

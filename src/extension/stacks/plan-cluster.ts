@@ -6,7 +6,7 @@ import type { DockerContext } from '../../client/node/docker-contexts';
 import { listDockerContexts } from '../../client/node/docker-contexts';
 import { ReadOnlyTransport } from '../../client/read-only-transport';
 import { disk } from '../../client/user-files/node/disk';
-import { plainTextOf, textOf } from '../../formats/text';
+import { decodeStrictText, decodeTextFile } from '../../formats/text';
 import type { ClusterView } from '../../stack/checks';
 import { readCluster as readDescription } from '../../stack/checks';
 import type { ComposeConfig } from '../../stack/compose/types';
@@ -18,7 +18,7 @@ import type { App } from '../app';
 import { profileOf } from '../cluster/profile';
 import { openReal } from '../cluster/real';
 import type { SwarmIdentity } from '../stack-files/variables';
-import { currentSwarm, realSwarm } from '../stack-files/variables';
+import { currentSwarm, realSwarmIdentity } from '../stack-files/variables';
 import { readerFor } from './files';
 
 /** The cluster to plan against: the active one, a Docker context's, or a saved snapshot. */
@@ -91,8 +91,8 @@ export async function planCluster(app: App, asks: boolean): Promise<PlanCluster 
     return {
       name: swarm.name,
       swarm,
-      cluster: readDescription(plainTextOf(bytes)),
-      snapshot: { file, text: textOf(bytes) },
+      cluster: readDescription(decodeStrictText(bytes)),
+      snapshot: { file, text: decodeTextFile(bytes) },
     };
   }
   const context = (await listDockerContexts()).find((candidate) => candidate.name === name);
@@ -111,7 +111,7 @@ export async function planCluster(app: App, asks: boolean): Promise<PlanCluster 
   );
   return {
     name,
-    swarm: realSwarm(name),
+    swarm: realSwarmIdentity(name),
     cluster,
     profile,
     ask: (config) => withReadOnlyClient((client) => queryRegistries(client, config, cluster)),

@@ -47,7 +47,7 @@ vi.mock('vscode', () => {
 
 const vscode = await import('vscode');
 const { PlanInputs } = await import('./plan-inputs');
-const { StackVariables, simulation: swarm } = await import('../stack-files/variables');
+const { StackVariables, simulationIdentity: swarm } = await import('../stack-files/variables');
 
 let simulation: OpenSimulation;
 let client: EngineClient;

@@ -1,13 +1,13 @@
 import type * as vscode from 'vscode';
-import { textOf } from '../../formats/text';
-import { wordsOf } from '../../views/model/connection';
+import { decodeTextFile } from '../../formats/text';
+import { describeOutage } from '../../views/model/connection';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { FileWatch } from '../stack-files/file-watch';
 import type { StackVariables, Variables } from '../stack-files/variables';
 import { currentSwarm } from '../stack-files/variables';
 import { eachSecond } from '../ui/each-second';
-import { baseName, fileBeside, nameOf, readerFor } from './files';
+import { baseName, fileBeside, pathOfUri, readerFor } from './files';
 import { hasSwarmChanged } from './model/swarm-changes';
 import type { PlanCluster } from './plan-cluster';
 
@@ -25,7 +25,7 @@ export class PlanInputs implements vscode.Disposable {
     private readonly variables: Variables,
     readonly target: PlanCluster,
   ) {
-    if (target.snapshot) this.#texts.set(nameOf(target.snapshot.file), target.snapshot);
+    if (target.snapshot) this.#texts.set(pathOfUri(target.snapshot.file), target.snapshot);
   }
 
   /** Reads a file for the plan. */
@@ -34,7 +34,7 @@ export class PlanInputs implements vscode.Disposable {
     const keep = (text: string | undefined) => {
       if (!this.#texts.has(name)) this.#texts.set(name, { file: fileBeside(this.file, name), text });
     };
-    void bytes.then(textOf, () => undefined).then(keep);
+    void bytes.then(decodeTextFile, () => undefined).then(keep);
     return bytes;
   };
 
@@ -74,7 +74,7 @@ export class PlanInputs implements vscode.Disposable {
   async #changedFiles(): Promise<string[]> {
     const changes: string[] = [];
     for (const { file, text } of this.#texts.values()) {
-      const now = await readerFor(file)(nameOf(file)).then(textOf, () => undefined);
+      const now = await readerFor(file)(pathOfUri(file)).then(decodeTextFile, () => undefined);
       if (now !== text) changes.push(t('{0} has changed.', baseName(file)));
     }
     const { env } = await this.store.of(this.file, this.target.swarm);
@@ -87,7 +87,7 @@ export class PlanInputs implements vscode.Disposable {
     const { model } = this.app;
     if (!this.isCurrentSwarm) return this.target.name === undefined ? [t('The editor shows another swarm now.')] : [];
     const { outage } = model.connection;
-    if (outage) return [wordsOf(outage)[1]];
+    if (outage) return [describeOutage(outage)[1]];
     if (model.state !== 'running') return [t('The editor isn’t connected to the swarm.')];
     return hasSwarmChanged(this.target.cluster, model) ? [t('The swarm has changed.')] : [];
   }

@@ -9,7 +9,7 @@ import type { StackDocuments } from '../stack-files/documents';
 import { notify } from '../ui/notify';
 import type { StackCall } from './call';
 import { chooseFile } from './files';
-import { snapshot } from './restore';
+import { snapshotStack } from './restore';
 
 /**
  * A network can't be removed until its last container has left. These are the number of retries and their delay in
@@ -26,7 +26,7 @@ export async function remove(
   const stack = call.stack ?? (await stackOfFile(documents, call));
   if (stack === undefined) return undefined;
   const client = app.session.clientForCommand();
-  const { services, networks, secrets, configs } = await snapshot(client, stack);
+  const { services, networks, secrets, configs } = await snapshotStack(client, stack);
   const all = services.length + networks.length + secrets.length + configs.length;
   if (all === 0) throw new Error(`Nothing found in stack: ${stack}`);
   const warning = t(

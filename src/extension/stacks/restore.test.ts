@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { deployStack, loadStack } from '../../stack';
 import { TrialCluster } from '../../trials/copy/trial-cluster';
-import { restore, snapshot } from './restore';
+import { restoreStack, snapshotStack } from './restore';
 
 let trial: TrialCluster;
 beforeAll(async () => {
@@ -18,7 +18,7 @@ async function deploy(text: string, prune = false): Promise<void> {
 }
 
 const described = async () => {
-  const { services, networks, secrets, configs } = await snapshot(trial.client, 'shop');
+  const { services, networks, secrets, configs } = await snapshotStack(trial.client, 'shop');
   const names = [...secrets, ...configs].map(({ Spec }) => Spec.Name);
   const specs = services.map(({ Spec }) => Spec).sort((a, b) => (a.Name < b.Name ? -1 : 1));
   return { specs, objects: [...networks.map(({ Name }) => Name), ...names].sort() };
@@ -28,7 +28,7 @@ it("restoring a stack's snapshot reverts changed, pruned and new services, netwo
   await deploy(
     'services:\n  web: {image: "nginx:1.27", networks: [a]}\n  old: {image: redis, networks: [a]}\nnetworks:\n  a:\n',
   );
-  const [before, wanted] = [await snapshot(trial.client, 'shop'), await described()];
+  const [before, wanted] = [await snapshotStack(trial.client, 'shop'), await described()];
   await deploy(
     `services:
   web: {image: "nginx:1.28", networks: [a, b], secrets: [s]}
@@ -39,14 +39,14 @@ secrets: {s: {file: ./s}}
     true,
   );
   expect((await described()).objects).toEqual(['shop_a', 'shop_b', 'shop_s']);
-  await restore(trial.client, 'shop', before, () => trial.pass(5_000));
+  await restoreStack(trial.client, 'shop', before, () => trial.pass(5_000));
   // A node keeps a removed network until its containers have left it.
   await trial.pass(60_000);
   expect(await described()).toEqual(wanted);
 });
 
 it("restoring a snapshot from before a stack's first deployment removes the whole stack", async () => {
-  const before = await snapshot(trial.client, 'other');
+  const before = await snapshotStack(trial.client, 'other');
   const { config } = loadStack({
     files: [{ name: 's.yml', text: 'services: {x: {image: redis}}' }],
     folder: '/',
@@ -54,7 +54,7 @@ it("restoring a snapshot from before a stack's first deployment removes the whol
   });
   const host = { read: () => Promise.reject(new Error('none')), out: () => {}, err: () => {} };
   await deployStack(trial.client, config, { stack: 'other' }, host);
-  await restore(trial.client, 'other', before, () => trial.pass(5_000));
-  const after = await snapshot(trial.client, 'other');
+  await restoreStack(trial.client, 'other', before, () => trial.pass(5_000));
+  const after = await snapshotStack(trial.client, 'other');
   expect(Object.values(after).flat()).toEqual([]);
 });

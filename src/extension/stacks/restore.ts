@@ -9,7 +9,7 @@ export interface StackSnapshot {
   readonly configs: readonly Config[];
 }
 
-export async function snapshot(client: EngineClient, stack: string): Promise<StackSnapshot> {
+export async function snapshotStack(client: EngineClient, stack: string): Promise<StackSnapshot> {
   const filters = { label: [`${stackLabel}=${stack}`] };
   const [services, networks, secrets, configs] = await Promise.all([
     client.services.list({ filters }),
@@ -21,7 +21,7 @@ export async function snapshot(client: EngineClient, stack: string): Promise<Sta
 }
 
 /** Restores a stack's state from before a deployment: removes new objects, and gives services their former specs. */
-export async function restore(
+export async function restoreStack(
   client: EngineClient,
   stack: string,
   before: StackSnapshot,
@@ -29,7 +29,7 @@ export async function restore(
   registryAuth?: (image: string) => string | undefined,
 ): Promise<void> {
   const authOf = ({ TaskTemplate }: Service['Spec']) => registryAuth?.(TaskTemplate.ContainerSpec?.Image ?? '');
-  const now = await snapshot(client, stack);
+  const now = await snapshotStack(client, stack);
   const former = new Map(before.services.map((service) => [service.Spec.Name, service]));
   for (const { ID, Version, Spec } of now.services) {
     const old = former.get(Spec.Name);

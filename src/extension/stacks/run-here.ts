@@ -2,18 +2,18 @@ import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { stackLabel } from '../../stack';
 import type { CompleteStack } from '../../trials/fitting/complete-stack';
-import { completeStack, isMissing, missingText } from '../../trials/fitting/complete-stack';
+import { completeStack, hasMissingInputs, missingText } from '../../trials/fitting/complete-stack';
 import { missingPrerequisites } from '../../trials/fitting/prerequisites';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import type { StackDocuments } from '../stack-files/documents';
-import { simulation } from '../stack-files/variables';
+import { simulationIdentity } from '../stack-files/variables';
 import { readAnswers, rememberAnswers } from './answers';
 import type { StackCall } from './call';
 import { isSecretName } from './choose-variables';
 import type { DeployResult } from './deploy';
 import { deploy } from './deploy';
-import { baseName, chooseFile, nameOf, readerFor, throwRefusal } from './files';
+import { baseName, chooseFile, pathOfUri, readerFor, throwRefusal } from './files';
 import { removeWithRetry } from './restore';
 import { askInForm } from './run-form/panel';
 
@@ -33,9 +33,9 @@ export async function runHere(app: App, documents: StackDocuments, call: StackCa
   const { context } = app;
   const known = await readAnswers(context);
   const again = known.stacks.includes(stack) && isRunning(app, stack);
-  const { source, env } = await documents.variables.usable(file, simulation);
+  const { source, env } = await documents.variables.usable(file, simulationIdentity);
   let complete = await loadCompleted(file, env, !call.isProgram);
-  if (isMissing(complete.missing)) throw new Error(missingText(complete.missing));
+  if (hasMissingInputs(complete.missing)) throw new Error(missingText(complete.missing));
   await throwRefusal(complete.loaded, complete.env);
   let lacking = await missingPrerequisites(client, complete.loaded.config, stack);
   let values = Object.fromEntries(complete.gaps.variables.map(({ name, example }) => [name, example]));
@@ -67,7 +67,7 @@ export async function runHere(app: App, documents: StackDocuments, call: StackCa
     }
   }
   if (Object.keys(values).length > 0)
-    await documents.variables.choose(file, simulation, { ...source, values: { ...source.values, ...values } });
+    await documents.variables.choose(file, simulationIdentity, { ...source, values: { ...source.values, ...values } });
   const added: (() => Promise<unknown>)[] = [];
   for (const { add } of lacking) added.unshift(await add());
   const undo = async () => {
@@ -102,7 +102,7 @@ export async function deployOrUpdate(
  * Loads a stack file and fills in its missing parts. With `fillsAll`, everything that is missing gets an example value.
  */
 function loadCompleted(file: vscode.Uri, env: CompleteStack['env'], fillsAll: boolean): Promise<CompleteStack> {
-  const name = nameOf(file);
+  const name = pathOfUri(file);
   return completeStack(
     [name],
     { folder: path.dirname(name), env, read: readerFor(file) },

@@ -3,7 +3,7 @@ import { t } from '../../views/model/l10n';
 import { hostname } from '../../views/model/rows/node-rows';
 import type { App } from '../app';
 import type { CommandInput } from '../commands/command';
-import { registerAll, target } from '../commands/command';
+import { commandTarget, registerAll } from '../commands/command';
 import { registerScripts } from '../scripts';
 import { setStatusPart } from '../status-bar';
 import { showError } from '../ui/errors';
@@ -32,14 +32,14 @@ export function registerTerminals(app: App): { close(): Promise<void> } {
     {
       id: 'useNodeInTerminals',
       async run(_app, input) {
-        const object = await target(app, 'node', input);
+        const object = await commandTarget(app, 'node', input);
         return object && use(app, terminals, input, object.name);
       },
     },
     {
       id: 'openTerminalHere',
       async run(_app, input) {
-        const object = await target(app, 'node', input);
+        const object = await commandTarget(app, 'node', input);
         return object && openTerminal(terminals, object.name);
       },
     },

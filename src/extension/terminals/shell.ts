@@ -7,7 +7,7 @@ import type { RowObject } from '../../views/model/rows/rows';
 import { nodeName, taskName } from '../../views/model/rows/task-rows';
 import type { App } from '../app';
 import type { CommandInput } from '../commands/command';
-import { target } from '../commands/command';
+import { commandTarget } from '../commands/command';
 import { notify } from '../ui/notify';
 
 interface ShellTarget {
@@ -55,7 +55,7 @@ async function pickTask(app: App, input: CommandInput): Promise<RowObject | unde
     ];
   });
   if (input.form) {
-    const object = await target(app, 'task', input);
+    const object = await commandTarget(app, 'task', input);
     const found = rows.find(({ id }) => id === object?.id);
     if (!found) throw new Error(t('The task {0} has no running container.', object?.name ?? ''));
     return found;

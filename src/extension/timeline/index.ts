@@ -2,10 +2,10 @@ import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
 import type { ObjectType } from '../../views/model/rows/rows';
 import { clockTime } from '../../views/model/status';
-import { eventText, whyText } from '../../views/timeline/model/texts';
+import { eventCauseText, eventText } from '../../views/timeline/model/texts';
 import type { App } from '../app';
 import type { Command } from '../commands/command';
-import { registerAll, target } from '../commands/command';
+import { commandTarget, registerAll } from '../commands/command';
 import { anyTarget } from '../commands/inspect';
 import { notify } from '../ui/notify';
 import { removeHistories } from './histories';
@@ -68,7 +68,9 @@ async function continueHere(app: App): Promise<unknown> {
 /** Lets the user pick one of an object's events, then opens the timeline filtered to that object. */
 async function showHistory(app: App, panel: TimelinePanel, input: Parameters<Command['run']>[1]): Promise<unknown> {
   const type = (input.text('type') ?? 'task') as ObjectType;
-  const object = await (input.form ? target(app, type, input) : anyTarget(app, input, ['service', 'node', 'task']));
+  const object = await (input.form
+    ? commandTarget(app, type, input)
+    : anyTarget(app, input, ['service', 'node', 'task']));
   if (!object) return undefined;
   const { events } = await app.client.lab.timeline({ of: object.id, limit: 100, detail: object.type === 'task' });
   if (input.form) return events;
@@ -78,7 +80,7 @@ async function showHistory(app: App, panel: TimelinePanel, input: Parameters<Com
       ...[...events].reverse().map((event) => ({
         label: eventText(event),
         description: clockTime(event.at),
-        detail: whyText(event),
+        detail: eventCauseText(event),
         moment: event.moment,
       })),
       all,

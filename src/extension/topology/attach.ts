@@ -4,7 +4,7 @@ import { networkRequest, withNetwork } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';
 import type { RowObject } from '../../views/model/rows/rows';
 import type { App } from '../app';
-import { namesOf } from '../commands/command';
+import { joinObjectNames } from '../commands/command';
 import { sendWrite, undoWrite } from '../commands/confirm-write';
 import { showConvergence, showProgress } from '../ui/convergence';
 
@@ -37,7 +37,7 @@ export async function attachNetwork(app: App, service: RowObject, network: RowOb
  * Creates an overlay network and adds services to it. Asks first on a real swarm; returns false if the user declines.
  */
 export async function attachNewNetwork(app: App, name: string, services: readonly RowObject[]): Promise<boolean> {
-  const names = namesOf(services);
+  const names = joinObjectNames(services);
   const ids = services.map(({ id }) => id);
   const confirmation = { question: t('Create the network {0} and connect {1}?', name, names), button: t('Create') };
   const isSent = await sendWrite(app, app.session.clientForCommand(), confirmation, async (to) => {

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
 import { TreeElement } from '../../views/model/rows/row-tree';
-import { markText } from '../../views/model/status';
+import { viewTitleMarks } from '../../views/model/status';
 import { dropCommands, emptyStateOf, TopologyHost } from '../../views/topology/host';
 import { topologyHtml } from '../../views/topology/html';
 import type { Action, FromPage, ToPage } from '../../views/topology/protocol';
@@ -79,7 +79,7 @@ export class TopologyPanel implements vscode.Disposable {
 
   /** Names the displayed swarm in the tab's title, which stays visible behind other tabs. */
   #updateTitle(): void {
-    const title = [t('Topology'), markText(this.#app)].filter(Boolean).join(' · ');
+    const title = [t('Topology'), viewTitleMarks(this.#app)].filter(Boolean).join(' · ');
     if (this.#panel.title !== title) this.#panel.title = title;
   }
 

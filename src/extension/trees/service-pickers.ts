@@ -6,13 +6,13 @@ import { isSick } from '../../views/model/rows/service-rows';
 import { matchesText, searchText } from '../../views/model/rows/service-search';
 import type { ServiceFilter } from '../../views/model/rows/service-tree';
 import type { App } from '../app';
-import { candidates } from '../commands/command';
+import { pickerCandidates } from '../commands/command';
 
 const searchHint = (): string => t('Type a name, an image, a port or an address');
 
 /** Prompts for a service, in a list that also searches images, ports and addresses. */
 export async function searchService(app: App): Promise<RowObject | undefined> {
-  const items = candidates(app, 'service').map((item) => ({
+  const items = pickerCandidates(app, 'service').map((item) => ({
     ...item,
     detail: searchText(app.model, app.model.objects.services.get(item.object.id)!),
   }));

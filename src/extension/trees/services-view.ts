@@ -1,11 +1,11 @@
 import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
-import { describe } from '../../views/model/rows/rows';
+import { joinDescription } from '../../views/model/rows/rows';
 import type { ServiceFilter } from '../../views/model/rows/service-tree';
 import { filterText, ServiceTree } from '../../views/model/rows/service-tree';
 import type { App } from '../app';
 import type { Command, CommandInput } from '../commands/command';
-import { target } from '../commands/command';
+import { commandTarget } from '../commands/command';
 import { onProgress } from '../ui/convergence';
 import { askFilter, searchService } from './service-pickers';
 import { ClusterTree } from './tree-view';
@@ -98,7 +98,7 @@ export class ServicesView implements vscode.Disposable {
 
   async #goTo(input: CommandInput): Promise<{ service: string } | undefined> {
     const object = await (input.form || this.app.model.objects.services.size === 0
-      ? target(this.app, 'service', input)
+      ? commandTarget(this.app, 'service', input)
       : searchService(this.app));
     return object && (await this.reveal('service', object.id)) ? { service: object.id } : undefined;
   }
@@ -128,7 +128,7 @@ export class ServicesView implements vscode.Disposable {
 
   #showState(): void {
     const { view } = this.tree;
-    this.tree.showNote(describe(filterText(this.source.filter), this.#progress));
+    this.tree.showNote(joinDescription(filterText(this.source.filter), this.#progress));
     const value = this.app.model.health.sick;
     if (value === (view.badge?.value ?? 0)) return;
     const tooltip = value === 1 ? t('1 sick service') : t('{0} sick services', value);

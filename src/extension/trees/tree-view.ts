@@ -5,9 +5,9 @@ import { OutageRows, outageNote, outageRowID } from '../../views/model/rows/outa
 import type { TreeElement } from '../../views/model/rows/row-tree';
 import { RowTree } from '../../views/model/rows/row-tree';
 import type { RowSource } from '../../views/model/rows/rows';
-import { describe } from '../../views/model/rows/rows';
+import { joinDescription } from '../../views/model/rows/rows';
 import { sicknessText } from '../../views/model/sickness';
-import { markText } from '../../views/model/status';
+import { viewTitleMarks } from '../../views/model/status';
 import type { App } from '../app';
 import { remedyButtons, remedyCommand } from '../commands/remedies';
 
@@ -147,7 +147,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
 
   showNote(text: string): void {
     this.#note = text;
-    const description = describe(text, markText(this.#app));
+    const description = joinDescription(text, viewTitleMarks(this.#app));
     if ((this.view.description ?? '') !== description) this.view.description = description;
   }
 

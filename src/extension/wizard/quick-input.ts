@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { messageOf } from '../../api/errors';
-import { plainWords } from '../../views/model/forms/plain-words';
+import { rewordEngineError } from '../../views/model/forms/plain-words';
 import { t } from '../../views/model/l10n';
 import { plainText } from '../../views/model/markdown';
 import type { DockerCommand } from '../forms/docker-command';
@@ -44,7 +44,7 @@ export const quickInput: WizardUi = {
         message: `${corrected.why} ${t('Press Enter to use {0}.', corrected.text)}`,
         severity: vscode.InputBoxValidationSeverity.Info,
       };
-      box.validationMessage = problem ? plainWords(problem) : offer;
+      box.validationMessage = problem ? rewordEngineError(problem) : offer;
       return error === undefined;
     };
     // Don't validate an empty box yet, so that its prompt shows first.
@@ -80,7 +80,7 @@ export const quickInput: WizardUi = {
     // Empty `activeItems` would take the focus from the first row, and Enter would do nothing.
     else if (picked.length > 0) list.activeItems = picked;
     if (request.typed) offerTyped(list, request.typed);
-    if (request.refusal) showPickError(list, request.title, plainWords(request.refusal));
+    if (request.refusal) showPickError(list, request.title, rewordEngineError(request.refusal));
     else if (request.command) {
       const explain = () => showPickPrompt(list, request.title, commandLine(command()));
       explain();
@@ -98,7 +98,7 @@ export const quickInput: WizardUi = {
         if (text && (values[0] ?? typedValue) === typedValue) values = [typedValue, text];
         if (!request.many && values.length === 0) return;
         const error = request.check(values);
-        if (error) showPickError(list, request.title, plainWords(error));
+        if (error) showPickError(list, request.title, rewordEngineError(error));
         else end({ go: 'on', value: values });
       });
       onBack(list, () => end({ go: 'back' }));
@@ -121,7 +121,7 @@ export const quickInput: WizardUi = {
     list.value = request.value;
     let problem: string | undefined;
     const explain = (): void => {
-      if (problem !== undefined) showPickError(list, request.title, plainWords(problem));
+      if (problem !== undefined) showPickError(list, request.title, rewordEngineError(problem));
       else {
         const parts = [plainText(chosen()?.hint ?? request.prompt), list.value && commandLine(command())];
         showPickPrompt(list, request.title, parts.filter(Boolean).join(' — '));
@@ -152,7 +152,7 @@ export const quickInput: WizardUi = {
         const { value: picked, label, isFix } = chosen(selected) ?? {};
         if (picked === undefined || (isFix && label !== selected[0]?.label)) return;
         const error = request.check(list.value, picked);
-        if (error) showPickError(list, request.title, plainWords(error));
+        if (error) showPickError(list, request.title, rewordEngineError(error));
         else end({ go: 'on', value: { text: list.value, picked } });
       });
       onBack(list, () => end({ go: 'back', draft: { text: list.value, picked: '' } }));

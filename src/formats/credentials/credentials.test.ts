@@ -1,5 +1,13 @@
 import { expect, it } from 'vitest';
-import { knownFrom, shownOption, shownOutput, shownText, shownVariable, shownWords, withoutCredentials } from '.';
+import {
+  credentialContextOf,
+  shownOption,
+  shownOutput,
+  shownText,
+  shownVariable,
+  shownWords,
+  withoutCredentials,
+} from '.';
 
 const lines = (text: string) => text.trim().split('\n');
 const filled = (text: string, value: string) => text.replaceAll('§', () => value);
@@ -188,7 +196,7 @@ const template = {
 };
 
 it("redaction hides a spec's passwords in any text, but keeps its image and secret names", () => {
-  const shown = (text: string) => shownOutput(text, knownFrom(template));
+  const shown = (text: string) => shownOutput(text, credentialContextOf(template));
   expect(shown('tried open sesame/1, open%20sesame%2F1, s@fe and pass')).toBe(
     filled('tried §, §, § and §', '(hidden)'),
   );

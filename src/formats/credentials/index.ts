@@ -4,7 +4,7 @@
 import { isHarmless, isWordy } from './harmless';
 import { credentialsIn } from './in-text';
 import type { CredentialContext } from './known';
-import { namesIn, nothingKnown, spellingsOf } from './known';
+import { emptyCredentialContext, namesIn, spellingsOf } from './known';
 import { isCredentialOption, isNamedCredential } from './names';
 import type { Span } from './span';
 
@@ -19,17 +19,17 @@ export type Hide = (credential: string, isInUrl?: boolean) => string;
 const hidden: Hide = () => hiddenValue;
 
 /** Returns true if a variable holds the plain name of a host, user, database or the like. */
-export const isNaming = (name: string, value: string): boolean =>
+export const holdsPlainName = (name: string, value: string): boolean =>
   /(?:database|db|host|name|user|interface)$/i.test(name) && value.length < 64 && isWordy(value);
 
 /** Returns true if a variable must be hidden: its name suggests a credential, or its value isn't plainly harmless. */
 export function isHiddenVariable(name: string, value: string): boolean {
   const filled = value.replace(/\{\{ ?\.[A-Za-z.]+ ?\}\}/g, 'x');
-  return isNamedCredential(name, value) || !(isHarmless(filled) || isNaming(name, filled));
+  return isNamedCredential(name, value) || !(isHarmless(filled) || holdsPlainName(name, filled));
 }
 
 /** Returns `NAME=value` with the value hidden if necessary. Also accepts a mistyped separator after the name. */
-export const shownVariable = (variable: string, hide = hidden, known = nothingKnown): string =>
+export const shownVariable = (variable: string, hide = hidden, known = emptyCredentialContext): string =>
   variable.replace(/^([^=:\s]*)(\s*[=:]|\s)(.*)/s, (all, name, sign, value) =>
     isHiddenVariable(name, value) || (known.values.has(value) && !known.names.has(value))
       ? name + sign + hide(value)
@@ -71,7 +71,7 @@ function replaceSpans(text: string, credentials: readonly Span[], hide: Hide): s
 }
 
 /** Returns a command line or message with its credentials hidden. */
-export const shownText = (text: string, hide = hidden, known = nothingKnown): string =>
+export const shownText = (text: string, hide = hidden, known = emptyCredentialContext): string =>
   replaceSpans(text, credentialsIn(text, known), hide);
 
 /** Matches terminal control sequences, also as escaped by JSON and Go. */
@@ -85,7 +85,7 @@ const userPart = /(?<=:\/\/)(?:[^\s/:]{0,200}:\(hidden\)|[^\s/:?#"',@]{1,200})(?
  * Returns a program's or engine's output without credentials. Drops colours first, as they may separate a name from its
  * value. Hides a URL's whole user part, as the name may be a token.
  */
-export const shownOutput = (text: string, known = nothingKnown): string =>
+export const shownOutput = (text: string, known = emptyCredentialContext): string =>
   shownText(text.replace(colours, ''), hidden, known).replace(userPart, hiddenValue);
 
 /**
@@ -96,7 +96,7 @@ export function shownWords(
   words: readonly string[],
   hide = hidden,
   program: readonly string[] = [],
-  known = nothingKnown,
+  known = emptyCredentialContext,
 ): string[] {
   const line = ['', ...program, ...words].map((word) => word.replaceAll('\0', '')).join('\0');
   return shownText(line, hide, known)
@@ -105,13 +105,13 @@ export function shownWords(
 }
 
 /** Returns the value of a label or driver option with credentials hidden. */
-export function shownOption(name: string, value: string, hide = hidden, known = nothingKnown): string {
+export function shownOption(name: string, value: string, hide = hidden, known = emptyCredentialContext): string {
   if (/(?:(?:basic|digest)_?auth|auth\.basic)(?:\.users)?$|\.users$/i.test(name) && value.includes(':'))
     return value.replace(/(?<=:)[^,]+/g, (password) => hide(password));
   if (isCredentialOption(name, value)) return hide(value);
   const identifies =
     /^(?:com\.docker\.|image$)|(?:\b|_)(?:id|name|revision|commit|sha|hash|digest|checksum|version)$/i.test(name);
-  return replaceSpans(value, credentialsIn(value, identifies ? nothingKnown : known, !identifies), hide);
+  return replaceSpans(value, credentialsIn(value, identifies ? emptyCredentialContext : known, !identifies), hide);
 }
 
 const isWords = (value: unknown): value is string[] =>
@@ -123,7 +123,7 @@ type Owner = Readonly<Record<string, unknown>>;
  * Returns a field of an Engine API object with credentials hidden, or undefined if it isn't a command, labels or
  * options.
  */
-export function shownMember(owner: Owner, key: string, hide = hidden, known = nothingKnown): unknown {
+export function shownMember(owner: Owner, key: string, hide = hidden, known = emptyCredentialContext): unknown {
   const value = owner[key];
   if (typeof value !== 'object' || value === null) return undefined;
   if (/^(?:args|cmd|command|entrypoint|test)$/i.test(key) && isWords(value)) {
@@ -166,14 +166,14 @@ function hideInData<T>(
 }
 
 /** Collects the hidden values and the names in specs, and adds those of `others`. */
-export function knownFrom(specs: unknown, others = nothingKnown): CredentialContext {
+export function credentialContextOf(specs: unknown, others = emptyCredentialContext): CredentialContext {
   const found = new Set(others.values);
   const note = (credential: string): string => {
     found.add(credential);
     return credential;
   };
   const names = namesIn(specs, new Set(others.names));
-  hideInData(specs, note, { ...nothingKnown, names });
+  hideInData(specs, note, { ...emptyCredentialContext, names });
   // Also collects the password inside each hidden URL, because a log may print that password by itself.
   for (const value of [...found]) shownText(value, note);
   found.delete(hiddenValue);
@@ -185,8 +185,8 @@ export function knownFrom(specs: unknown, others = nothingKnown): CredentialCont
  */
 export const withoutCredentials = <T>(data: T, hide = hidden): T =>
   // Each task spec and service template is redacted with its own context, so that equal specs stay equal.
-  hideInData(data, hide, nothingKnown, (owner) =>
+  hideInData(data, hide, emptyCredentialContext, (owner) =>
     'ContainerSpec' in owner || 'TaskTemplate' in owner || (owner.Status as Owner | undefined)?.Err
-      ? knownFrom(owner)
+      ? credentialContextOf(owner)
       : undefined,
   );

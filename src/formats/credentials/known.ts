@@ -8,7 +8,7 @@ export interface CredentialContext {
   readonly names: ReadonlySet<string>;
 }
 
-export const nothingKnown: CredentialContext = { values: new Set(), names: new Set() };
+export const emptyCredentialContext: CredentialContext = { values: new Set(), names: new Set() };
 
 /** The minimum length of a known value. Shorter values would also match ordinary words. */
 const shortest = 4;

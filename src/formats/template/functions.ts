@@ -1,6 +1,6 @@
 import { GoBytes, GoDuration, GoNil, GoNumber, GoPointer, listType, valueOfMissing } from './go-value';
 import { printf } from './printf';
-import { isMap, isTrue, show, toJson, typeName } from './values';
+import { formatGoValue, isMap, isTrue, toJson, typeName } from './values';
 
 /** The Go type that a template function's parameter must have. */
 export type ParameterType = 'any' | 'string' | 'int' | '[]string';
@@ -16,7 +16,7 @@ export interface TemplateFunction {
 }
 
 /** Returns true if a value is a valid argument for a parameter of this type. */
-export function fits(type: ParameterType, value: unknown): boolean {
+export function matchesParameterType(type: ParameterType, value: unknown): boolean {
   switch (type) {
     case 'any':
       return true;
@@ -112,7 +112,7 @@ function print(...values: unknown[]): string {
   return values
     .map((value, place) => {
       const before = values[place - 1];
-      return (place > 0 && typeof value !== 'string' && typeof before !== 'string' ? ' ' : '') + show(value);
+      return (place > 0 && typeof value !== 'string' && typeof before !== 'string' ? ' ' : '') + formatGoValue(value);
     })
     .join('');
 }
@@ -170,7 +170,7 @@ export const goFunctions: Readonly<Record<string, TemplateFunction>> = {
   len: define(['any'], length),
   print: define([], print, 'more'),
   printf: define(['string'], (format, ...values) => printf(format as string, values), 'more'),
-  println: define([], (...values) => `${values.map(show).join(' ')}\n`, 'more'),
+  println: define([], (...values) => `${values.map(formatGoValue).join(' ')}\n`, 'more'),
   html: define([], (...values) => escapeHtml(print(...values)), 'more'),
   js: define([], (...values) => escapeScript(print(...values)), 'more'),
   urlquery: define([], (...values) => encodeURIComponent(print(...values)).replaceAll('%20', '+'), 'more'),
@@ -186,7 +186,7 @@ export const dockerFunctions: Readonly<Record<string, TemplateFunction>> = {
   split: define(['string', 'string'], (text, separator) => (text as string).split(separator as string)),
   join: define(['[]string', 'string'], (list, separator) =>
     listOf(list)
-      .map(show)
+      .map(formatGoValue)
       .join(separator as string),
   ),
   title: define(['string'], (text) => title(text as string)),

@@ -59,7 +59,7 @@ export class GoStruct extends GoValue {
   }
 
   show(print: (value: unknown) => string): string {
-    return `{${this.values.map((value) => shownInside(value, print)).join(' ')}}`;
+    return `{${this.values.map((value) => formatNestedValue(value, print)).join(' ')}}`;
   }
 
   toJSON(): Readonly<Record<string, unknown>> {
@@ -78,7 +78,7 @@ const address = '0xc000010000';
 /**
  * Formats a member of a struct or slice. Go prints a nested pointer as its address, which differs in every real run.
  */
-export const shownInside = (value: unknown, print: (value: unknown) => string): string =>
+export const formatNestedValue = (value: unknown, print: (value: unknown) => string): string =>
   value instanceof GoStruct && value.typeName.startsWith('*') ? address : print(value);
 
 function isEmpty(value: unknown): boolean {
@@ -130,7 +130,7 @@ export class GoPointer extends GoValue {
   }
 }
 
-export const followed = (value: unknown): unknown => (value instanceof GoPointer ? value.target : value);
+export const dereferenced = (value: unknown): unknown => (value instanceof GoPointer ? value.target : value);
 
 /** A JSON number that Go decoded without a type. Templates compare it as a string. */
 export class GoNumber extends GoValue {

@@ -48,7 +48,7 @@ const words: readonly (readonly [Token['kind'], RegExp])[] = [
 ];
 
 /** Returns an offset's line (from 1) and column (in UTF-8 bytes, from 0), as Go counts them. */
-export function placeOf(text: string, at: number): { readonly line: number; readonly column: number } {
+export function lineAndColumnAt(text: string, at: number): { readonly line: number; readonly column: number } {
   const before = text.slice(0, at);
   const start = before.lastIndexOf('\n') + 1;
   return { line: before.split('\n').length, column: new TextEncoder().encode(before.slice(start)).length };

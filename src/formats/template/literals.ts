@@ -9,7 +9,7 @@ const escapes: Readonly<Record<string, string>> = {
 };
 
 /** Returns the value of a Go string literal, quoted or raw. */
-export function stringOf(literal: string): string {
+export function parseGoString(literal: string): string {
   const inside = literal.slice(1, -1);
   if (literal.startsWith('`')) return inside;
   return inside.replace(
@@ -22,8 +22,8 @@ export function stringOf(literal: string): string {
 }
 
 /** Returns the code point of a Go character constant. */
-export function characterOf(literal: string): number {
-  return stringOf(literal).codePointAt(0) ?? 0;
+export function parseGoRune(literal: string): number {
+  return parseGoString(literal).codePointAt(0) ?? 0;
 }
 
 /** Quotes a string as Go's %q does. */
@@ -34,6 +34,6 @@ export function goQuote(text: string): string {
 }
 
 /** Returns the error message of Go's strconv for invalid text. `reader` is the function's name, such as `Atoi`. */
-export function unreadable(reader: string, text: string, why = 'invalid syntax'): string {
+export function strconvError(reader: string, text: string, why = 'invalid syntax'): string {
   return `strconv.${reader}: parsing ${goQuote(text)}: ${why}`;
 }

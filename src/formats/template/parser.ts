@@ -1,6 +1,6 @@
 import type { Token } from './lexer';
-import { placeOf, TemplateError, tokenize } from './lexer';
-import { characterOf, stringOf } from './literals';
+import { lineAndColumnAt, TemplateError, tokenize } from './lexer';
+import { parseGoRune, parseGoString } from './literals';
 import type { Command, Definitions, Node, Operand, Pipeline } from './syntax';
 
 const keywords = new Set(['if', 'else', 'end', 'range', 'with', 'template', 'block', 'define', 'break', 'continue']);
@@ -131,7 +131,7 @@ class Parser {
     this.#blanks();
     const token = this.#next();
     if (token.kind !== 'string') this.#unexpected(token, context);
-    return stringOf(token.text);
+    return parseGoString(token.text);
   }
 
   /** Parses a pipeline, including its closing braces or parenthesis. */
@@ -214,10 +214,10 @@ class Parser {
     const { at, text } = token;
     switch (token.kind) {
       case 'string':
-        return { kind: 'literal', value: stringOf(text), source: text, at };
+        return { kind: 'literal', value: parseGoString(text), source: text, at };
       case 'char':
         if (/^'[^\\].+'$/u.test(text)) this.#fail(`malformed character constant: ${text}`);
-        return { kind: 'literal', value: characterOf(text), source: text, at };
+        return { kind: 'literal', value: parseGoRune(text), source: text, at };
       case 'number':
         return { kind: 'literal', value: Number(text.replaceAll('_', '')), source: text, at };
       case 'identifier':
@@ -283,8 +283,8 @@ class Parser {
     const token = this.#tokens[this.#place]!;
     if (token.kind !== 'error') return token;
     const opened = this.#tokens.findLast(({ kind }) => kind === 'open')?.at ?? 0;
-    const { line } = placeOf(this.text, opened);
-    const isFar = token.text === 'unclosed action' && line !== placeOf(this.text, token.at).line;
+    const { line } = lineAndColumnAt(this.text, opened);
+    const isFar = token.text === 'unclosed action' && line !== lineAndColumnAt(this.text, token.at).line;
     return this.#fail(isFar ? `${token.text} started at ${this.name}:${line}` : token.text, token);
   }
 
@@ -301,6 +301,6 @@ class Parser {
   }
 
   #fail(why: string, token = this.#tokens[Math.max(0, this.#place - 1)]!): never {
-    throw new TemplateError(`template: ${this.name}:${placeOf(this.text, token.at).line}: ${why}`);
+    throw new TemplateError(`template: ${this.name}:${lineAndColumnAt(this.text, token.at).line}: ${why}`);
   }
 }

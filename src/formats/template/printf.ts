@@ -1,6 +1,6 @@
 import { GoBytes, GoDuration, GoPointer } from './go-value';
 import { goQuote } from './literals';
-import { isMap, show, sortedKeys, typeName } from './values';
+import { formatGoValue, isMap, sortedKeys, typeName } from './values';
 
 const directive = /%([-+# 0]*)(\*|\d+)?(?:\.(\*|\d+)?)?([a-zA-Z%])/g;
 
@@ -22,7 +22,7 @@ export function printf(format: string, values: readonly unknown[]): string {
     if (next >= values.length) return `%!${verb}(MISSING)`;
     const value = take();
     const shown = formatted(verb!, value, flags, precise);
-    if (shown === undefined) return `%!${verb}(${typeName(value)}=${show(value)})`;
+    if (shown === undefined) return `%!${verb}(${typeName(value)}=${formatGoValue(value)})`;
     return padded(
       shown,
       Math.abs(wide),
@@ -30,7 +30,7 @@ export function printf(format: string, values: readonly unknown[]): string {
       flags.includes('0') && typeof value === 'number',
     );
   });
-  const extra = values.slice(next).map((value) => `${typeName(value)}=${show(value)}`);
+  const extra = values.slice(next).map((value) => `${typeName(value)}=${formatGoValue(value)}`);
   return extra.length > 0 ? `${text}%!(EXTRA ${extra.join(', ')})` : text;
 }
 
@@ -40,14 +40,14 @@ function formatted(verb: string, given: unknown, flags: string, precision: numbe
   const value = plain instanceof GoBytes && /[sqxX]/.test(verb) ? plain.said : plain;
   switch (verb) {
     case 'v':
-      return flags.includes('#') ? sourceForm(value) : signed(show(value), value, flags);
+      return flags.includes('#') ? sourceForm(value) : signed(formatGoValue(value), value, flags);
     case 'T':
       return typeName(value);
     case 's':
       return typeof value === 'string'
         ? clipped(value, precision)
         : typeof value === 'object'
-          ? show(value)
+          ? formatGoValue(value)
           : undefined;
     case 'q':
       if (typeof value === 'string') return goQuote(value);
@@ -87,7 +87,11 @@ function numeric(verb: string, value: number, flags: string, precision: number |
     case 'e':
       return signed(value.toExponential(precision ?? 6).replace(/e([+-])(\d)$/, 'e$10$2'), value, flags);
     case 'g':
-      return signed(show(precision === undefined ? value : Number(value.toPrecision(precision || 1))), value, flags);
+      return signed(
+        formatGoValue(precision === undefined ? value : Number(value.toPrecision(precision || 1))),
+        value,
+        flags,
+      );
     default:
       return undefined;
   }
@@ -126,5 +130,5 @@ function sourceForm(value: unknown): string {
     const pairs = sortedKeys(value).map((key) => `${goQuote(key)}:${sourceForm(value[key])}`);
     return `map[string]interface {}{${pairs.join(', ')}}`;
   }
-  return value === null || value === undefined ? 'interface {}(nil)' : show(value);
+  return value === null || value === undefined ? 'interface {}(nil)' : formatGoValue(value);
 }

@@ -1,11 +1,11 @@
 import type { ParameterType, TemplateFunction } from './functions';
-import { dockerFunctions, fits, goFunctions } from './functions';
+import { dockerFunctions, goFunctions, matchesParameterType } from './functions';
 import type { GoMethod } from './go-value';
-import { followed, GoNil, GoObject, GoStruct, GoValue } from './go-value';
-import { placeOf, TemplateError } from './lexer';
+import { dereferenced, GoNil, GoObject, GoStruct, GoValue } from './go-value';
+import { lineAndColumnAt, TemplateError } from './lexer';
 import { parseTemplate } from './parser';
 import type { Command, Definitions, Node, Operand, Pipeline } from './syntax';
-import { isMap, isTrue, show, sortedKeys, typeName } from './values';
+import { formatGoValue, isMap, isTrue, sortedKeys, typeName } from './values';
 
 export interface TemplateOptions {
   /** The template's name in error messages. Most templates have none. */
@@ -88,7 +88,7 @@ class Run {
       case 'action': {
         const value = this.#pipeline(node.pipeline, dot);
         if (node.pipeline.declares.length === 0)
-          this.#output += value === undefined || value === null ? '<no value>' : show(followed(value));
+          this.#output += value === undefined || value === null ? '<no value>' : formatGoValue(dereferenced(value));
         return;
       }
       case 'break':
@@ -144,7 +144,7 @@ class Run {
     if (isMap(value)) return sortedKeys(value).map((key) => [key, value[key]] as const);
     if (typeof value === 'number' && Number.isInteger(value))
       return Array.from({ length: Math.max(0, Math.min(value, 1e6)) }, (_, place) => [place, place] as const);
-    return this.#fail(pipeline, this.#source(pipeline), `range can't iterate over ${show(value)}`);
+    return this.#fail(pipeline, this.#source(pipeline), `range can't iterate over ${formatGoValue(value)}`);
   }
 
   #call({ name, pipeline, at }: Extract<Node, { kind: 'template' }>, dot: unknown): void {
@@ -256,7 +256,7 @@ class Run {
     const typeAt = (place: number) => wanted.parameters[place] ?? wanted.moreOf ?? 'any';
     const values = rest.map((operand, place) => this.#argument(operand, typeAt(place), dot));
     const given = typeAt(rest.length);
-    if (last.length > 0 && !fits(given, last[0]))
+    if (last.length > 0 && !matchesParameterType(given, last[0]))
       this.#fail(first, name, `wrong type for value; expected ${given}; got ${typeName(last[0])}`);
     try {
       return wanted.run(...values, ...last);
@@ -274,8 +274,8 @@ class Run {
 
   #argument(operand: Operand, type: ParameterType, dot: unknown): unknown {
     const value = this.#operand(operand, dot);
-    if (fits(type, value)) return value;
-    if (fits(type, followed(value))) return followed(value);
+    if (matchesParameterType(type, value)) return value;
+    if (matchesParameterType(type, dereferenced(value))) return dereferenced(value);
     if (operand.kind === 'literal') {
       const why =
         type === '[]string'
@@ -353,7 +353,7 @@ class Run {
   }
 
   #fail({ at }: { readonly at: number }, source: string, why: string): never {
-    const { line, column } = placeOf(this.text, at);
+    const { line, column } = lineAndColumnAt(this.text, at);
     const { name = '' } = this.options;
     throw new TemplateError(
       `template: ${name}:${line}:${column}: executing ${JSON.stringify(name)} at <${source}>: ${why}`,

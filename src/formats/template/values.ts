@@ -1,4 +1,4 @@
-import { GoObject, GoStruct, GoValue, listType, shownInside } from './go-value';
+import { formatNestedValue, GoObject, GoStruct, GoValue, listType } from './go-value';
 
 /** Returns a value's truth in `if`, `with`, `and`, `or` and `not`. Empty values are false. */
 export function isTrue(value: unknown): boolean {
@@ -29,13 +29,13 @@ export function typeName(value: unknown): string {
 }
 
 /** Formats a value as `print` and an action such as `{{.}}` do. */
-export function show(value: unknown): string {
+export function formatGoValue(value: unknown): string {
   if (value === undefined || value === null) return '<nil>';
-  if (value instanceof GoValue) return value.show(show);
-  if (Array.isArray(value)) return `[${value.map((one) => shownInside(one, show)).join(' ')}]`;
+  if (value instanceof GoValue) return value.show(formatGoValue);
+  if (Array.isArray(value)) return `[${value.map((one) => formatNestedValue(one, formatGoValue)).join(' ')}]`;
   if (isMap(value))
     return `map[${sortedKeys(value)
-      .map((key) => `${key}:${show(value[key])}`)
+      .map((key) => `${key}:${formatGoValue(value[key])}`)
       .join(' ')}]`;
   if (typeof value === 'number') return showNumber(value);
   return String(value);

@@ -4,7 +4,7 @@ import { cronDaemon, crontab as keep } from '../../simulation/unix/programs/proc
 import type { Run } from '../../simulation/unix/run-command';
 import { call, derive, finish } from '../../simulation/unix/run-command';
 import { startJob } from '../../simulation/unix/shell/jobs';
-import { environment } from './systemd/units';
+import { unitEnvironment } from './systemd/units';
 
 const folder = '/var/spool/cron/crontabs';
 const pidFile = '/run/systemd/cron.pid';
@@ -20,7 +20,7 @@ export const crontab: Program = function* (process): Run {
   const status = yield* finish(keep, process);
   const isRunning = processes.get(Number(fs.read(pidFile)))?.argv[0] === 'cron';
   if (isRunning || !fs.isFolder(folder)) return status;
-  const own = { argv: ['cron'], env: environment(process, 'cron') };
+  const own = { argv: ['cron'], env: unitEnvironment(process, 'cron') };
   fs.write(
     pidFile,
     `${startJob(cronDaemon(folder, false, unitMark('cron', 'stopped')), derive(process, { descriptors: new Map() }), own).pid}`,

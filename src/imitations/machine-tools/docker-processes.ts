@@ -7,11 +7,11 @@ import { enginePid } from '../../simulation/unix/programs/network/listeners';
 import type { Run } from '../../simulation/unix/run-command';
 import { call, derive, finish } from '../../simulation/unix/run-command';
 import { bootTime } from '../../terminal/shell/descriptors';
-import { isCalled } from '../../terminal/shell/engines';
+import { hasHostname } from '../../terminal/shell/engines';
 import { waitFor } from '../../terminal/shell/wait-for';
-import { mistakeIn } from '../../terminal/tools/daemon-json';
-import { engineCommand, validate, whyNoStart } from '../../terminal/tools/engine-start';
-import { keep } from '../../terminal/tools/login';
+import { daemonJsonError } from '../../terminal/tools/daemon-json';
+import { engineCommand, engineStartError, validateDaemonConfig } from '../../terminal/tools/engine-start';
+import { storeWrittenFiles } from '../../terminal/tools/login';
 import { labOf, outsideOf, ownMachine, switchEngine } from '../../terminal/tools/own-machine';
 
 export const dockerd = {
@@ -26,13 +26,13 @@ export const dockerd = {
  */
 export function* signalEngine(process: Process, number: number): Run<void> {
   const own = yield* ownMachine(process);
-  if (own?.power === 'on' && number === 1 && mistakeIn(process.fs.read(settingsFile) ?? '') === undefined) {
-    yield* keep(process, process.hostname);
+  if (own?.power === 'on' && number === 1 && daemonJsonError(process.fs.read(settingsFile) ?? '') === undefined) {
+    yield* storeWrittenFiles(process, process.hostname);
     yield* waitFor(labOf(process).storeFiles(process.hostname, { [reloadMark]: '' }));
   }
   if (own?.power !== 'on' || ![2, 3, 6, 9, 11, 15].includes(number)) return;
   const end = number === 2 || number === 15 ? 'stopped' : 'killed';
-  yield* switchEngine(process, own.hasNat || (yield* whyNoStart(process)) ? [end] : [end, 'on']);
+  yield* switchEngine(process, own.hasNat || (yield* engineStartError(process)) ? [end] : [end, 'on']);
 }
 
 /** Imitates `dockerd --version` and `--validate`. It starts no engine: only the machine's service does. */
@@ -40,7 +40,7 @@ export const engineProgram: Program = function* (process) {
   const { argv, stderr } = process;
   if (argv.includes('--version') || argv.includes('-v'))
     return yield* call(derive(process, { argv: ['docker', '--version'] }));
-  if (argv.includes('--validate')) return validate(process);
+  if (argv.includes('--validate')) return validateDaemonConfig(process);
   if (!argv.includes('--help') && (yield* ownMachine(process))?.power === 'on')
     stderr(
       `failed to start daemon, ensure docker is not running or delete /var/run/docker.pid: process with PID ${dockerd.pid} is still running\n`,
@@ -65,7 +65,7 @@ export const withDockerProcesses = (program: Program): Program =>
     const given = new Map<number, number>();
     for (const one of [...ofContainers, ...ofEngine])
       table.add({ ...one, signal: (number) => given.set(one.pid, number), vanish: () => {} });
-    const isHere = (name = hostname) => name === hostname || !own || isCalled(own, name);
+    const isHere = (name = hostname) => name === hostname || !own || hasHostname(own, name);
     for (const one of processes.list())
       if (one.far && isHere(one.far.machine)) table.add({ ...one, argv: one.far.argv });
       else if (isHere(one.machine)) table.add(one.pid === 1 ? init : one);

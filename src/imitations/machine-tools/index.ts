@@ -16,12 +16,12 @@ import { crontab } from './crontab';
 import { engineProgram, withDockerProcesses } from './docker-processes';
 import { firewallCommand } from './firewall/firewall-cmd';
 import { iptables, iptablesSave } from './firewall/iptables';
-import { restoreFilter, stopOf } from './firewall/packet-filter';
+import { blockingVerdict, restoreFilter } from './firewall/packet-filter';
 import { ufw } from './firewall/ufw';
 import { git } from './git';
 import { Repository } from './git/repository';
 import { gpg } from './gpg';
-import { brctl, bridge, ofMachine, withPeers } from './interfaces';
+import { brctl, bridge, withMachineInterfaces, withPeers } from './interfaces';
 import { interpreter } from './interpreters';
 import { machineReports } from './machine-reports';
 import { make } from './make';
@@ -49,10 +49,10 @@ import {
   hostname,
   hostnamectl,
   initScript,
+  noOpProgram,
   passwd,
   powerSwitch,
   serviceManager,
-  setting,
   usermod,
 } from './systemd/service-manager';
 import { isAlpine } from './systemd/service-state';
@@ -66,18 +66,18 @@ const programs: MachineTools['programs'] = {
   git,
   make,
   mc,
-  hostname: ofMachine(hostname),
-  ifconfig: ofMachine(ifconfig),
-  ifdown: ofMachine(setting),
-  ifup: ofMachine(setting),
-  ip: withNetns(withPeers(ofMachine(ip))),
+  hostname: withMachineInterfaces(hostname),
+  ifconfig: withMachineInterfaces(ifconfig),
+  ifdown: withMachineInterfaces(noOpProgram),
+  ifup: withMachineInterfaces(noOpProgram),
+  ip: withNetns(withPeers(withMachineInterfaces(ip))),
   dockerd: engineProgram,
   journalctl,
   logger,
   netplan,
-  netstat: ofMachine(netstat),
-  route: ofMachine(route),
-  ethtool: ofMachine(ethtool),
+  netstat: withMachineInterfaces(netstat),
+  route: withMachineInterfaces(route),
+  ethtool: withMachineInterfaces(ethtool),
   brctl,
   bridge,
   ...Object.fromEntries(
@@ -90,7 +90,7 @@ const programs: MachineTools['programs'] = {
   ...named('amazon-linux-extras apt-get apt yum dnf apk pacman zypper', packageManager),
   ...named(
     'add-apt-repository apt-add-repository chsh debconf-communicate debconf-set-selections dpkg-reconfigure ip6tables ip6tables-restore ip6tables-save locale-gen localectl loginctl mkfs.ext4 mkfs.xfs mkswap netfilter-persistent ntpdate open setenforce setup-apkrepos swapoff swapon tce-load update-alternatives update-grub update-locale wall xdg-open',
-    setting,
+    noOpProgram,
   ),
   ...systemFacts,
   ...machineReports,
@@ -143,6 +143,6 @@ export const machineTools: MachineTools = {
   hides: (name, process) =>
     (/^(?:rc-|setup-apk)/.test(name) && !isAlpine(process.fs)) ||
     (/^(?:dialog|whiptail)$/.test(name) && !terminalOf(process)),
-  stopOf,
+  stopOf: blockingVerdict,
   cloneOf: (place, process) => Repository.at(place, process)?.folder,
 };

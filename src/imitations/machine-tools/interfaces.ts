@@ -1,6 +1,6 @@
 import type { LabNode } from '../../api';
 import { readCard } from '../../api';
-import { hostOf } from '../../simulation/network/address';
+import { stripPrefixLength } from '../../simulation/network/address';
 import type { Sandbox } from '../../simulation/network/libnetwork';
 import type { Process, Program } from '../../simulation/unix';
 import { optionValue } from '../../simulation/unix/option-value';
@@ -8,8 +8,8 @@ import { neighbourMac } from '../../simulation/unix/programs/network/ip';
 import { machineLinks } from '../../simulation/unix/programs/network/machine-links';
 import type { Run } from '../../simulation/unix/run-command';
 import { derive, finish } from '../../simulation/unix/run-command';
-import { linksOf, portsOf } from '../../terminal/tools/namespace-links';
-import { enteredBy, namespaceOf } from '../../terminal/tools/namespaces';
+import { bridgeVethInterfaces, overlayInterfaces } from '../../terminal/tools/namespace-links';
+import { enteredNamespace, namespaceOf } from '../../terminal/tools/namespaces';
 import { cutsBy, ownMachine, setCard, setLink } from '../../terminal/tools/own-machine';
 
 /** Common names of a machine's network interface on different systems. */
@@ -33,7 +33,7 @@ const parting =
 function* changed(process: Process, own: LabNode): Run<number | undefined> {
   const line = process.argv.join(' ');
   const [, first, state, way = state, name = first ?? ''] = switching.exec(line) ?? [];
-  const isOwn = (card: string) => !enteredBy(process) && (own.hasNat ? card === 'eth1' : usual.test(card));
+  const isOwn = (card: string) => !enteredNamespace(process) && (own.hasNat ? card === 'eth1' : usual.test(card));
   const [, mtu] = /^(?:ip (?:-\S+ )*l\w* se?t?|ifconfig) (?:.* )?mtu (\d+)/.exec(line) ?? [];
   const [, offloads] =
     /^ethtool (?:-K|--offload|--features) .* tx(?:-checksum-ip-generic|-checksumming)? (on|off)\b/.exec(line) ?? [];
@@ -43,7 +43,8 @@ function* changed(process: Process, own: LabNode): Run<number | undefined> {
   }
   if (isOwn(name)) return yield* setLink(process, way === 'up');
   const isDockers = own.power === 'on' && / (?:docker0|docker_gwbridge|br-[0-9a-f]{12})(?: |$)/.test(line);
-  const isNeeded = isDockers || usual.test(name) || enteredBy(process) || line.split(/[ /]/).includes(own.Address);
+  const isNeeded =
+    isDockers || usual.test(name) || enteredNamespace(process) || line.split(/[ /]/).includes(own.Address);
   if (parting.test(line) || (isNeeded && (way === 'down' || /^ip (?:-\S+ )*[al]\w* del/.test(line))))
     throw new Error(
       `this change isn't simulated. To cut a machine off, use: ip link set eth${own.hasNat ? 1 : 0} down`,
@@ -55,13 +56,13 @@ function* changed(process: Process, own: LabNode): Run<number | undefined> {
  * Wraps a program that shows or changes network interfaces, for a simulated machine. The first interface is `eth0` (or
  * the name that the script uses) with the machine's address; the engine's bridges follow.
  */
-export function ofMachine(program: Program): Program {
+export function withMachineInterfaces(program: Program): Program {
   return function* (process) {
     const { argv } = process;
     const own = argv.length > 1 || /^(?:ifconfig|route)$/.test(argv[0] ?? '') ? yield* ownMachine(process) : undefined;
     const status = own && (yield* changed(process, own));
     if (status !== undefined) return status;
-    if (!own || enteredBy(process)) return yield* finish(program, process);
+    if (!own || enteredNamespace(process)) return yield* finish(program, process);
     const { Address, hasNat = false, moreAddresses = [], power } = own;
     const name = argv.find((word) => usual.test(word) && !(hasNat && word === 'eth0'));
     const isDown = (yield* cutsBy(process, 'ip')).length > 0;
@@ -69,12 +70,12 @@ export function ofMachine(program: Program): Program {
     const cards = moreAddresses.map((address, at) => ({ name: `extra${at}`, address }));
     const endpoints = machineLinks(Address, [...cards, ...bridges], hasNat, name).map((link) => ({
       ...link,
-      mtu: (hostOf(link.address) === Address && readCard(process.fs).mtu) || link.mtu,
-      isDown: isDown && hostOf(link.address) === Address,
+      mtu: (stripPrefixLength(link.address) === Address && readCard(process.fs).mtu) || link.mtu,
+      isDown: isDown && stripPrefixLength(link.address) === Address,
       isIdle: bridges.find((one) => one.name === link.interfaceName)?.endpoints.length === 0,
     }));
     const sandbox = {
-      endpoints: [...endpoints, ...portsOf(bridges)],
+      endpoints: [...endpoints, ...bridgeVethInterfaces(bridges)],
       gatewayEndpoint: undefined,
       defaultRoute: endpoints[0],
     };
@@ -99,7 +100,9 @@ export const withPeers = (ip: Program): Program =>
 export const bridge: Program = function* (process) {
   const namespace = yield* namespaceOf(process);
   if (!namespace && /^link(?: show)?$/.test(process.argv.slice(1).join(' '))) {
-    for (const { interfaceName, interfaceIndex, pair } of portsOf(yield* process.outside!.bridges(process)))
+    for (const { interfaceName, interfaceIndex, pair } of bridgeVethInterfaces(
+      yield* process.outside!.bridges(process),
+    ))
       process.stdout(
         `${interfaceIndex}: ${interfaceName}@if${pair.index}: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 master ${pair.bridge} state forwarding priority 32 cost 2 \n`,
       );
@@ -115,7 +118,7 @@ export const bridge: Program = function* (process) {
   const entry = (mac: string, device: string, text: string): void => {
     if ((only ?? device) === device) process.stdout(`${mac} ${only ? '' : `dev ${device} `}${text} permanent\n`);
   };
-  for (const { macAddress, interfaceName } of linksOf(namespace).slice(1)) {
+  for (const { macAddress, interfaceName } of overlayInterfaces(namespace).slice(1)) {
     entry(macAddress, interfaceName, 'master br0');
     for (const { address, node } of interfaceName === 'vxlan0' ? namespace.peers : [])
       entry(neighbourMac(address), 'vxlan0', `dst ${node} link-netnsid 0 self`);
@@ -132,13 +135,13 @@ export const brctl: Program = function* (process) {
   process.stdout('bridge name\tbridge id\t\tSTP enabled\tinterfaces\n');
   const namespace = yield* namespaceOf(process);
   if (namespace?.kind === 'overlay') {
-    const [own, ...ports] = linksOf(namespace);
+    const [own, ...ports] = overlayInterfaces(namespace);
     const plugged = ports.map(({ interfaceName }) => interfaceName).sort();
     process.stdout(`br0\t\t8000.${own!.macAddress.replaceAll(':', '')}\tno\t\t${plugged.join('\n\t\t\t\t\t\t\t')}\n`);
   }
   for (const { name, address, endpoints } of namespace ? [] : yield* process.outside!.bridges(process)) {
     if (name !== (process.argv[2] ?? name)) continue;
-    const id = `8000.${neighbourMac(hostOf(address)).replaceAll(':', '')}`;
+    const id = `8000.${neighbourMac(stripPrefixLength(address)).replaceAll(':', '')}`;
     const plugged = endpoints.map((endpoint) => `veth${endpoint.id.slice(0, 7)}`).join('\n\t\t\t\t\t\t\t');
     process.stdout(`${name}${name.length < 8 ? '\t' : ''}\t${id}\tno\t\t${plugged}\n`);
   }

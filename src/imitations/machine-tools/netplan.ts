@@ -1,10 +1,10 @@
 import { parseDocument, visit } from 'yaml';
 import { addressesFile } from '../../formats/paths';
-import { hostOf } from '../../simulation/network/address';
+import { stripPrefixLength } from '../../simulation/network/address';
 import type { Program } from '../../simulation/unix';
-import { hasAddress, isCalled } from '../../terminal/shell/engines';
+import { hasAddress, hasHostname } from '../../terminal/shell/engines';
 import { waitFor } from '../../terminal/shell/wait-for';
-import { isInLogin, keep } from '../../terminal/tools/login';
+import { isInLogin, storeWrittenFiles } from '../../terminal/tools/login';
 import { labOf } from '../../terminal/tools/own-machine';
 
 const folder = '/etc/netplan';
@@ -32,14 +32,14 @@ export const netplan: Program = function* (process) {
   const applies = argv.some((word) => /^(?:apply|try)$/.test(word)) && isInLogin(process) && fs.isFolder(folder);
   if (!applies) return 0;
   const machines = yield* waitFor(labOf(process).nodes());
-  if (!machines.some((one) => isCalled(one, hostname))) return 0;
+  if (!machines.some((one) => hasHostname(one, hostname))) return 0;
   const isFree = (address: string) =>
     !machines.some((one) => (one.Hostname === hostname ? one.Address === address : hasAddress(one, address)));
   const addresses = fs
     .list(folder)
     .flatMap((name) => (name.endsWith('.yaml') ? addressesIn(fs.read(`${folder}/${name}`) ?? '') : []))
-    .filter((one) => isFree(hostOf(one)));
+    .filter((one) => isFree(stripPrefixLength(one)));
   fs.write(addressesFile, [...new Set(addresses)].join('\n'));
-  yield* keep(process, hostname);
+  yield* storeWrittenFiles(process, hostname);
   return 0;
 };

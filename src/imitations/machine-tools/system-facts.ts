@@ -3,7 +3,7 @@ import type { Program } from '../../simulation/unix';
 import { normalizePath } from '../../simulation/unix/files/file-system';
 import { usualMachine } from '../../simulation/unix/machine';
 import { readOptions } from '../../simulation/unix/options';
-import { clockStays, formattedTime } from '../../simulation/unix/programs/system/date';
+import { clockUnchangedNotice, formattedTime } from '../../simulation/unix/programs/system/date';
 import { free } from '../../simulation/unix/programs/system/free';
 import { zoneOf } from '../../simulation/unix/programs/system/time-zone';
 import type { Run } from '../../simulation/unix/run-command';
@@ -30,7 +30,7 @@ const timedatectl: Program = function* (process) {
   if (verb === 'set-timezone' && wanted && (yield* ownMachine(process))) fs.write('/etc/timezone', `${wanted}\n`);
   const name = fs.read('/etc/timezone')?.trim() || 'Etc/UTC';
   const local = (format: string) => formattedTime(sim.now, format, zoneOf(process, sim.now, name));
-  if (verb === 'set-time') stderr(clockStays);
+  if (verb === 'set-time') stderr(clockUnchangedNotice);
   const time = formattedTime(sim.now, '%a %F %T');
   if (verb === 'show') stdout(shownProperties(argv, { Timezone: name, NTP: 'yes', NTPSynchronized: 'yes' }));
   if (verb !== 'status') return 0;

@@ -3,8 +3,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { runShell, scriptFolder } from '../../program/sh/testing/run';
-import { scriptOf } from './machines/called-scripts';
-import { keptHere } from './machines/one-machine';
+import { readScriptWithCalls } from './machines/called-scripts';
+import { expectedOnOwnMachine } from './machines/one-machine';
 
 const { cwd } = scriptFolder();
 
@@ -76,7 +76,7 @@ it.each([
 ])('detects whether a script was written for a swarm of one machine: %j', (lines, kept) => {
   fs.writeFileSync(path.join(cwd, 's.yml'), 'services:\n  db: {image: nginx, volumes: ["/srv/html:/html"]}\n');
   fs.writeFileSync(path.join(cwd, 'one.sh'), `#!/bin/bash\ndocker stack deploy -c s.yml app\n${lines}\n`);
-  expect(keptHere(scriptOf(['bash', 'one.sh'], cwd))).toBe(kept);
+  expect(expectedOnOwnMachine(readScriptWithCalls(['bash', 'one.sh'], cwd))).toBe(kept);
 });
 
 it('a script that creates a network in the same if branch as its swarm init starts without a swarm', async () => {

@@ -5,16 +5,16 @@ import type { Files } from '../../simulation/unix/files';
 import { normalizePath } from '../../simulation/unix/files/paths';
 import { moveHome } from '../../simulation/unix/programs/accounts/sudo';
 import { isAddress } from '../../simulation/unix/programs/dns/dns-client';
-import { settingsOf } from '../../terminal/docker/system/registry';
+import { loggedInConfigJson } from '../../terminal/docker/system/registry';
 import type { Engines } from '../../terminal/shell/engines';
 import { engineAt } from '../../terminal/shell/engines';
 import type { ShellMachine } from '../../terminal/shell/machine';
 import type { ShellOptions } from '../../terminal/shell/shell';
-import { isForeign } from './commands/author-addresses';
-import { homesIn, pageOf, scriptOf } from './machines/called-scripts';
-import { expectedBy, notesOn } from './machines/expectations';
+import { isAuthorsAddress } from './commands/author-addresses';
+import { homesIn, readScriptWithCalls, readTutorialText } from './machines/called-scripts';
+import { expectedMachines, machineChangeNotes } from './machines/expectations';
 import type { Expected, Given } from './machines/expected';
-import { createsAll } from './machines/own-swarm';
+import { createsMachinesAndSwarm } from './machines/own-swarm';
 import type { Home } from './machines/page-home';
 import { homeOfPage, withHome } from './machines/page-home';
 import type { Place, SwarmGuesses } from './machines/swarm-guesses';
@@ -45,7 +45,7 @@ export class FittedScript {
   /**
    * Docker's client settings, with a login. Scripts that push images assume that their author has already logged in.
    */
-  readonly settings = settingsOf(userName());
+  readonly settings = loggedInConfigJson(userName());
   /** Additional folders that containers can mount. */
   readonly folders: readonly string[];
   readonly #say: Say;
@@ -61,11 +61,11 @@ export class FittedScript {
     print: Say,
   ) {
     this.#say = guessNotes(print);
-    this.#script = scriptOf(given.argv, cwd, piped);
-    this.#page = pageOf(given.argv, cwd, piped);
-    const { note, ...expected } = expectedBy(this.#script, this.#page, given);
+    this.#script = readScriptWithCalls(given.argv, cwd, piped);
+    this.#page = readTutorialText(given.argv, cwd, piped);
+    const { note, ...expected } = expectedMachines(this.#script, this.#page, given);
     this.expected = expected;
-    for (const line of notesOn(given, expected, note)) this.#say(`# ${line}\n`);
+    for (const line of machineChangeNotes(given, expected, note)) this.#say(`# ${line}\n`);
     this.#home = given.host === undefined && !given.writesFiles ? homeOfPage(this.#page, cwd) : undefined;
     this.folders = [vagrantFolder, ...(this.#home ? [this.#home.path] : [])];
   }
@@ -100,12 +100,12 @@ export class FittedScript {
     // Returns true for a machine that the script should have created itself. `default` doesn't count, because Docker
     // Toolbox always provides it.
     const isUnmade = (host: string) =>
-      this.#page === '' && /^(?!default$)[\w-]+$/.test(host) && createsAll(this.#script);
+      this.#page === '' && /^(?!default$)[\w-]+$/.test(host) && createsMachinesAndSwarm(this.#script);
     const meeting: Engines = {
       ...engines,
       addressOf: (host) => placeOf(host, files.read('/etc/hosts')).address,
       meet: async (host) =>
-        isUnmade(host) || (isAddress(host) && !(await isForeign(engines.here, host))) ? undefined : meet(host),
+        isUnmade(host) || (isAddress(host) && !(await isAuthorsAddress(engines.here, host))) ? undefined : meet(host),
     };
     const cwd = shownPath(this.cwd);
     const text = this.#page && (this.piped ?? files.read(normalizePath(shownPath(this.expected.argv[1]!), cwd)));

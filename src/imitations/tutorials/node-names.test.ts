@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { runShell, scriptFolder } from '../../program/sh/testing/run';
-import { standsBeside } from './machines/side-servers';
+import { isServerOutsideSwarm } from './machines/side-servers';
 
 const { cwd } = scriptFolder();
 
@@ -102,11 +102,11 @@ it.each([
   ['ssh nfs1 true\ndocker service create --constraint node.hostname==nfs1 nginx', false],
   ['ssh nfs$i true', false],
 ])('detects whether the host nfs1 is a server outside the swarm in the script %j', (script, isBeside) => {
-  expect(standsBeside(['nfs1'], script)).toBe(isBeside);
+  expect(isServerOutsideSwarm(['nfs1'], script)).toBe(isBeside);
 });
 
 it("a host isn't treated as a jump or NFS server if it is only part of the JUMP or NFS_HOSTS value", () => {
-  expect(standsBeside(['box'], 'JUMP=box:2222; NFS_HOSTS="box other"; ssh box true')).toBe(false);
+  expect(isServerOutsideSwarm(['box'], 'JUMP=box:2222; NFS_HOSTS="box other"; ssh box true')).toBe(false);
 });
 
 it('a script keeps the swarm that it uses when another machine leaves and creates its own', async () => {

@@ -100,7 +100,7 @@ function withFiles(
 }
 
 /** Opens a simulated swarm for this shell alone. */
-export async function simulated(wanted: ShellCommandOptions, around: BackendContext): Promise<ShellBackend> {
+export async function openSimulatedBackend(wanted: ShellCommandOptions, around: BackendContext): Promise<ShellBackend> {
   const { swarm, speed, limit } = wanted;
   const journal = await around.rehearsal?.journalFor(wanted);
   const simulation = await openSimulation({
@@ -151,7 +151,7 @@ export async function simulated(wanted: ShellCommandOptions, around: BackendCont
 }
 
 /** Opens a simulated swarm for an interactive shell. It runs in its own thread, so that typing stays responsive. */
-export async function simulatedInThread(wanted: ShellCommandOptions, around: BackendContext): Promise<ShellBackend> {
+export async function openThreadedBackend(wanted: ShellCommandOptions, around: BackendContext): Promise<ShellBackend> {
   const { swarm, machine: own, speed = 1 } = wanted;
   const simulation = await openInBackground({ config: swarm, speed });
   const { machine, writeBack, files } = withFiles(
@@ -172,7 +172,7 @@ export async function simulatedInThread(wanted: ShellCommandOptions, around: Bac
   };
 }
 
-export async function connected(host: string): Promise<ShellBackend> {
+export async function openConnectedBackend(host: string): Promise<ShellBackend> {
   const here = new EngineClient(await realTransport(host));
   // If the engine doesn't answer, the commands report that later.
   const simulated = await isSimulated(here).catch(() => false);

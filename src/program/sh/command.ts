@@ -18,11 +18,11 @@ import type { ShellMachine } from '../../terminal/shell/machine';
 import { hostPrograms } from '../../terminal/shell/programs';
 import { startShell } from '../../terminal/shell/shell';
 import { checkWritable } from '../write-files';
-import { connected, simulated, simulatedInThread } from './backend';
+import { openConnectedBackend, openSimulatedBackend, openThreadedBackend } from './backend';
 import { interactive } from './interactive';
 import { readShellOptions, shellUsage } from './options';
 import { Rehearsal } from './rehearsal';
-import { pipedScript, withFirstLine } from './script-file';
+import { pipedScript, withShebangOptions } from './script-file';
 import { StandardInput } from './standard-input';
 
 /**
@@ -97,14 +97,14 @@ export async function sh(args: readonly string[], place: ShellIo = here): Promis
   const rehearsal = given.isStrict ? new Rehearsal() : undefined;
   const script = rehearsal ? undefined : new FittedScript(given, place.cwd, piped, say);
   const wanted = { ...given, ...script?.expected, ...(prompts && { speed: given.speed ?? 1 }) };
-  const own = prompts && !rehearsal ? simulatedInThread : simulated;
+  const own = prompts && !rehearsal ? openThreadedBackend : openSimulatedBackend;
   if (!rehearsal) recoverKilledRestores();
   const backup = new Backup(shownPath(place.cwd), wanted.argv[1] ?? 'prompt');
   const guarded = (rehearsal ?? backup).files;
   const world =
     wanted.host === undefined
       ? await own(wanted, { cwd: place.cwd, guarded, rehearsal, script, say })
-      : await connected(wanted.host);
+      : await openConnectedBackend(wanted.host);
   const input = new StandardInput(world.clock.hold);
   const env = environment(world.simulated);
   let hasWarned = false;
@@ -158,7 +158,7 @@ export async function sh(args: readonly string[], place: ShellIo = here): Promis
     isStopped = true;
     shell?.end(143);
   };
-  const words = withFirstLine(wanted.argv, place.cwd, piped);
+  const words = withShebangOptions(wanted.argv, place.cwd, piped);
   const start = { argv: windows ? shellWords(words) : words, env, cwd };
   try {
     // Sync the machine's files before the shell starts. If the engine fails, the first command reports it.

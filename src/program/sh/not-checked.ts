@@ -5,7 +5,7 @@ import { toolName } from '../../simulation/unix';
 import { noteImitated } from '../../simulation/unix/built-program';
 import { derive } from '../../simulation/unix/derive';
 import type { ShellMachine } from '../../terminal/shell/machine';
-import { refusalOf } from '../../terminal/shell/real-engine';
+import { realEngineRefusal } from '../../terminal/shell/real-engine';
 
 const texts: Readonly<Record<LabUnchecked['kind'], (subject: string) => string>> = {
   image: (name) => `image ${name}: taken to exist`,
@@ -34,10 +34,11 @@ const remark = /(?<=^# )(?!.*simulated internet).*(?:\bsimulat|\btakes .* as |is
  * Records a machine tool as unchecked if it only imitates its work. The returned process also records the program's `#`
  * notes, even if the script hides them.
  */
-export function observed(process: Process, machine: ShellMachine): Process {
+export function recordUncheckedWork(process: Process, machine: ShellMachine): Process {
   const { argv, sim } = process;
   const name = toolName(argv[0] ?? '');
-  if (Object.hasOwn(machine.tools.programs, name) && refusalOf(name, argv.slice(1), machine)) noteImitated(process);
+  if (Object.hasOwn(machine.tools.programs, name) && realEngineRefusal(name, argv.slice(1), machine))
+    noteImitated(process);
   const stderr = (text: string): void => {
     // Shorten a quoted command to two words, since it may contain a password.
     for (const line of text.match(remark) ?? [])

@@ -1,7 +1,7 @@
 import { defaultProfile, profileNames } from '../../api';
 import type { Given } from '../../imitations/tutorials/machines/expected';
-import { duration } from '../../simulation/unix/programs/duration';
-import { either, readArguments, readProfile, wholeNumber } from '../arguments';
+import { parseSleepDuration } from '../../simulation/unix/programs/duration';
+import { formatChoices, readArguments, readProfile, wholeNumber } from '../arguments';
 import { readImagesFile } from '../stack-files';
 import { UsageError } from '../usage';
 
@@ -22,7 +22,7 @@ Options:
       --no-init     Start the nodes without a swarm, for docker swarm init and join. This is the default for a
                     script file that runs docker swarm init, unless --strict is given
       --profile NAME
-                    Version of the simulated engine: ${either(profileNames)} (default ${defaultProfile})
+                    Version of the simulated engine: ${formatChoices(profileNames)} (default ${defaultProfile})
       --limit TIME  End a script that has run for this long in the swarm's time (default 12h)
       --images FILE Descriptions of images, as for 'swarmscope serve'
       --seed N      Seed for random numbers (default 1)
@@ -87,7 +87,7 @@ export function readShellOptions(args: readonly string[]): ShellCommandOptions |
   const wrong = names?.find((name, at) => !/^[a-z0-9][a-z0-9.-]*$/i.test(name) || names.indexOf(name) < at);
   if (wrong !== undefined) throw new UsageError(`--nodes: ${wrong} isn't a valid machine name, or appears twice`);
   const nodes = names?.length ?? wholeNumber(values.nodes ?? '3', '--nodes', 1, 2_000);
-  const limit = duration(values.limit ?? '12h');
+  const limit = parseSleepDuration(values.limit ?? '12h');
   if (limit === undefined || limit <= 0) throw new UsageError('--limit must be a time such as 30m or 48h');
   return {
     argv: ['bash', ...args.slice(own)],

@@ -3,7 +3,7 @@ import { MemoryOverlay } from '../../client/user-files/memory-overlay';
 import { disk } from '../../client/user-files/node/disk';
 import { officialImages } from '../../formats/image-names';
 import { oneLine } from '../../formats/one-line';
-import { pathFrom } from '../../formats/paths';
+import { relativeIfInside } from '../../formats/paths';
 import { familiarName, parseReference } from '../../formats/reference';
 import type { Cluster } from '../../simulation/engine/cluster';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
@@ -11,10 +11,10 @@ import { noteUnchecked, uncheckedIn } from '../../simulation/runtime/unchecked';
 import type { Engines } from '../../terminal/shell/engines';
 import { engineAt } from '../../terminal/shell/engines';
 import type { ShellMachine } from '../../terminal/shell/machine';
-import { rowsOf } from '../../terminal/tools/login';
+import { readConfigRows } from '../../terminal/tools/login';
 import { copySwarm } from '../../trials/copy/copy-swarm';
 import { readClusterFile } from '../stack-files';
-import { observed, uncheckedLines } from './not-checked';
+import { recordUncheckedWork, uncheckedLines } from './not-checked';
 import type { ShellCommandOptions } from './options';
 
 const section = (title: string, lines: readonly string[]): string =>
@@ -75,13 +75,14 @@ export class Rehearsal {
   }
 
   onMachine(machine: ShellMachine, engines: Engines): ShellMachine {
-    const addressOf = (host: string) => rowsOf(machine.files, '/etc/hosts').find((row) => row.includes(host))?.[0];
+    const addressOf = (host: string) =>
+      readConfigRows(machine.files, '/etc/hosts').find((row) => row.includes(host))?.[0];
     return {
       ...machine,
       engine: (address, tls) => engineAt({ ...engines, addressOf, heedsDomains: true }, address, tls),
       observe: (program) => (process) => {
         this.#sources.add(process.sim);
-        return program(observed(process, machine));
+        return program(recordUncheckedWork(process, machine));
       },
     };
   }
@@ -95,7 +96,9 @@ export class Rehearsal {
           'other',
           `address ${engine.swarmAddress}: taken to lead to ${engine.name}, which has ${engine.address}`,
         );
-    const files = this.#overlay.changes().map(({ kind, path }) => `${kind} ${pathFrom(disk.resolve(cwd), path)}`);
+    const files = this.#overlay
+      .changes()
+      .map(({ kind, path }) => `${kind} ${relativeIfInside(disk.resolve(cwd), path)}`);
     return (
       (files.length > 0 ? section('Files that the script would have changed', files) : '') +
       section('Not checked', uncheckedLines([...this.#sources].flatMap(uncheckedIn)))

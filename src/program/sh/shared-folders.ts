@@ -2,7 +2,7 @@ import type { EngineClient } from '../../client/engine-client';
 import type { Transport } from '../../client/transport';
 import { userFiles } from '../../client/user-files/node/user-files';
 import type { SendRequest, UserFiles } from '../../client/user-files/user-files';
-import { hasServiceSpec, routeOf } from '../../client/user-files/user-files';
+import { bareRoutePath, hasServiceSpec } from '../../client/user-files/user-files';
 import type { Files } from '../../simulation/unix/files';
 
 /**
@@ -16,7 +16,7 @@ export function sharedFolders(
   files: Files,
 ): (asked: string) => UserFiles['before'] {
   return (asked) => async (method, path, body) => {
-    const route = routeOf(path);
+    const route = bareRoutePath(path);
     if (method !== 'POST' || !(route === '/containers/create' || hasServiceSpec(route))) return;
     const ask: SendRequest = async (method, path, body) => transportFor(asked).request({ method, path, body });
     for (const { Hostname: machine, hasNat } of await lab.nodes())

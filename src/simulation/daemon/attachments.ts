@@ -2,7 +2,7 @@ import type { EndpointSettings } from '../../api';
 import { DaemonError, messageOf } from '../../api/errors';
 import { second } from '../runtime';
 import type { Container } from './containers/container';
-import { targetOf, wantedNetworks } from './containers/network/networking';
+import { networkLookupKey, wantedNetworks } from './containers/network/networking';
 import type { Daemon } from './daemon';
 
 export interface Attachment {
@@ -27,7 +27,7 @@ export class Attachments {
       container.task || !this.daemon.attacher
         ? []
         : wantedNetworks(container)
-            .map((entry) => [targetOf(entry), entry[1]] as const)
+            .map((entry) => [networkLookupKey(entry), entry[1]] as const)
             .filter(
               ([name]) =>
                 !['local', 'global'].includes(

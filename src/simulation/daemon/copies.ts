@@ -9,10 +9,10 @@ type UserFile = LabFiles[string];
 const folderPrint = 'folder';
 
 /** Returns a fingerprint of a file's version. The fingerprint of a regular file starts with its length. */
-export function printOf(file: UserFile): string | undefined {
+export function fileFingerprint(file: UserFile): string | undefined {
   if (file === null) return undefined;
   if (isLink(file)) return `link ${file.link}`;
-  if (typeof file === 'string') return printOf({ text: file, mode: 0o644 });
+  if (typeof file === 'string') return fileFingerprint({ text: file, mode: 0o644 });
   if (file === true || file.text === undefined) return folderPrint;
   const { mode = 0 } = isOwned(file) ? file.facts : file;
   return `${file.text.length} ${hashText(file.text)} ${hashText(file.text, 1)}${mode & 0o111 ? ' program' : ''}`;
@@ -24,11 +24,11 @@ const withoutMode = (print: string | undefined): string | undefined => print?.re
  * Returns true if the file at a path has this fingerprint, ignoring its mode. Without a fingerprint, returns true if
  * the path is missing.
  */
-export function hasPrint(files: Files, path: string, print: string | undefined): boolean {
+export function hasFingerprint(files: Files, path: string, print: string | undefined): boolean {
   if (print === undefined) return files.stat(path, true) === undefined;
   if (print === folderPrint) return files.isFolder(path);
   if (print.startsWith('link ')) return print === `link ${files.readLink(path)}`;
-  return files.stat(path)?.kind === 'file' && printOf(files.read(path) ?? '') === withoutMode(print);
+  return files.stat(path)?.kind === 'file' && fileFingerprint(files.read(path) ?? '') === withoutMode(print);
 }
 
 /**
@@ -61,7 +61,7 @@ export class FileCopies {
    * were added to it.
    */
   isChanged(path: string): boolean {
-    return this.get(path) !== folderPrint && !hasPrint(this.files, path, this.get(path));
+    return this.get(path) !== folderPrint && !hasFingerprint(this.files, path, this.get(path));
   }
 
   at(path: string): LabFingerprints {
@@ -73,7 +73,7 @@ export class FileCopies {
    * path.
    */
   record(path: string, file: UserFile): void {
-    const print = printOf(file);
+    const print = fileFingerprint(file);
     if (print !== undefined) this.#prints.set(path, print);
     else if ((this.#prints.get(path) ?? folderPrint) !== folderPrint) this.#prints.delete(path);
     else for (const tracked of Object.keys(this.at(path))) this.#prints.delete(tracked);
@@ -91,7 +91,7 @@ export class FileCopies {
     if (!this.has(path) && !isInCopy) return false;
     if (kind === 'folder' && this.files.list(path).length > 0) return false;
     const found = link !== undefined ? { link } : kind && (kind === 'folder' || (this.files.read(path) ?? ''));
-    return printOf(found ?? null) === withoutMode(this.#prints.get(path));
+    return fileFingerprint(found ?? null) === withoutMode(this.#prints.get(path));
   }
 
   /**
@@ -104,6 +104,6 @@ export class FileCopies {
     const { known, ...whole } = file;
     if (this.isUntouched(path)) return { mode: 0o644, ...whole };
     const got = Number.parseInt(print, 10);
-    return got > known && printOf(file.text.slice(0, got)) === print ? { ...file, known: got } : file;
+    return got > known && fileFingerprint(file.text.slice(0, got)) === print ? { ...file, known: got } : file;
   }
 }

@@ -1,6 +1,6 @@
 import type { Architecture, EnginePlugin, GenericResource, Labels, NodeDescription, Profile } from '../../api';
 import { serverAt } from '../../formats/machine-servers';
-import { hostOf } from '../network/address';
+import { stripPrefixLength } from '../network/address';
 import type { BackendAffinity, NetworkController } from '../network/libnetwork';
 import type { Micros, Random, Simulation } from '../runtime';
 import { millisecond } from '../runtime';
@@ -477,7 +477,7 @@ export class Daemon implements WireNode {
     const container =
       route.reached && ingress ? this.wire.find([ingress.id], route.containerAddress, this.hostname) : undefined;
     const balancer = ingress && this.networks.endpoints(ingress.id)[`${ingress.name}-sbox`]?.IPv4Address;
-    const client = balancer && hostOf(balancer);
+    const client = balancer && stripPrefixLength(balancer);
     const crossing =
       client && this.wire.tunnels.isTapped
         ? { networkID: ingress.id, sender: this.hostname, own: client, peer: route.containerAddress }

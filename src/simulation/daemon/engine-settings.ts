@@ -117,11 +117,11 @@ export const hasDataRoot = (files: ServiceFiles): boolean =>
   /\s\/var\/lib\/docker\/?\s/.test(files.read('/etc/fstab') ?? '');
 
 /** The file that holds the settings with which a shell last started the engine. */
-export const startedWith = '/run/docker/daemon.json';
+export const activeSettingsFile = '/run/docker/daemon.json';
 
 /** Returns true if the engine was started with `live-restore` and its settings still enable it. */
 export const hasLiveRestore = (files: Pick<FileSystem, 'read'>): boolean =>
-  [startedWith, settingsFile].every((path) => readJson(files.read(path))['live-restore'] === true);
+  [activeSettingsFile, settingsFile].every((path) => readJson(files.read(path))['live-restore'] === true);
 
 export const liveRestoreRefusal = '--live-restore daemon configuration is incompatible with swarm mode';
 

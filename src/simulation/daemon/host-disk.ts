@@ -5,7 +5,7 @@ import {
   addressesFile,
   isAtOrBelow,
   isInVolume,
-  overlap,
+  pathsOverlap,
   raftLogFile,
   reloadMark,
   restoredMark,
@@ -233,10 +233,12 @@ export class HostDisk {
     const serverOf = (address: string, source: string): FileSystem => {
       const server = this.diskAt(address);
       // An NFS server doesn't re-export folders that it has mounted itself, which prevents lookup cycles.
-      return server && !server.#shares.some(({ target }) => overlap(target, source)) ? server.files : new FileSystem();
+      return server && !server.#shares.some(({ target }) => pathsOverlap(target, source))
+        ? server.files
+        : new FileSystem();
     };
     const shares = readShares(this.files.read(mountTable))
-      .filter(({ address, target, source }) => address !== this.address || !overlap(target, source))
+      .filter(({ address, target, source }) => address !== this.address || !pathsOverlap(target, source))
       .map(({ target, address, source }) => ({
         target,
         get files() {

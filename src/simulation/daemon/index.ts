@@ -82,8 +82,8 @@ export {
   manifestOf,
   sharedSizes,
 } from './images/layers';
-export { asBase, withMain, withWritten } from './images/made-image';
-export { identity, Registry, type UserImages } from './images/registry';
+export { asBase, withMainBehaviour, withWrittenFiles } from './images/made-image';
+export { digestFromName, Registry, type UserImages } from './images/registry';
 export type { PluginConfig, PluginPrivilege } from './plugins/plugin-config';
 export { assumedPluginConfig, privilegesOf, readPluginConfig } from './plugins/plugin-config';
 export type { ManagedPlugin } from './plugins/plugin-store';

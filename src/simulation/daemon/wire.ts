@@ -1,4 +1,4 @@
-import { hostOf } from '../network/address';
+import { stripPrefixLength } from '../network/address';
 import type { BackendAffinity, Route } from '../network/libnetwork';
 import type { Store } from '../swarm/store';
 import type { HttpOutcome, HttpRequest } from '../unix';
@@ -133,21 +133,21 @@ export class Wire {
       network = new Map();
       this.#networks.set(networkID, network);
     }
-    network.set(hostOf(address), { container, node });
+    network.set(stripPrefixLength(address), { container, node });
   }
 
   detach(networkID: string, address: string, container: Container): void {
     const network = this.#networks.get(networkID);
-    if (network?.get(hostOf(address))?.container === container) network.delete(hostOf(address));
+    if (network?.get(stripPrefixLength(address))?.container === container) network.delete(stripPrefixLength(address));
   }
 
   /** Returns the container with an address on one of these networks, if the node's packets reach it. */
   find(networkIDs: readonly string[], address: string, fromHostname: string): Container | undefined {
     for (const networkID of networkIDs) {
-      const found = this.#networks.get(networkID)?.get(hostOf(address));
+      const found = this.#networks.get(networkID)?.get(stripPrefixLength(address));
       if (found && this.reachable(fromHostname, found.node.hostname, networkID)) return found.container;
     }
-    return this.wake(hostOf(address), networkIDs) ? this.find(networkIDs, address, fromHostname) : undefined;
+    return this.wake(stripPrefixLength(address), networkIDs) ? this.find(networkIDs, address, fromHostname) : undefined;
   }
 
   nodeOf(networkID: string, address: string): string | undefined {
@@ -163,7 +163,7 @@ export class Wire {
   /** Returns the fraction of packets lost between a node and the container with an address on one of these networks. */
   lostTo(networkIDs: readonly string[], address: string, fromHostname: string): number {
     for (const networkID of networkIDs) {
-      const found = this.#networks.get(networkID)?.get(hostOf(address));
+      const found = this.#networks.get(networkID)?.get(stripPrefixLength(address));
       if (found) return this.lost(fromHostname, found.node.hostname);
     }
     return 0;

@@ -11,7 +11,7 @@ import { Simulation, second } from '../runtime';
 import { hashText } from '../runtime/hash';
 import type { Change } from '../swarm/store';
 import type { ClusterConfig } from './config';
-import { completeNode, machines } from './config';
+import { completeNode, configuredMachines } from './config';
 import { dnsraw } from './dns/raw-program';
 import { EngineError } from './http';
 import type { ClusterControl } from './lab/cluster-control';
@@ -26,7 +26,7 @@ import type { Machine, StoredEngine } from './machines/node-engine';
 import { NodeEngine } from './machines/node-engine';
 import { recordedImageNames, recordedImages } from './machines/recorded-images';
 import { serializeRaftLog } from './managers/backup';
-import { hasService, namesPort } from './managers/service-ports';
+import { hasService, mentionsServicePort } from './managers/service-ports';
 import type { Swarm } from './managers/swarm';
 import { EngineUnreachable } from './request/unreachable';
 import { engineMetrics } from './system/metrics';
@@ -160,7 +160,8 @@ export class Cluster {
     this.wire.lost = (from, to) => this.fabric.lost(from, to);
     this.fabric.wake = (name) => this.#engines.get(name)?.wake();
     this.wire.wake = (address, networkIDs) => this.#wake(address, networkIDs);
-    this.wire.namesPort = (service, port) => [...this.swarms].some(({ store }) => namesPort(store, service, port));
+    this.wire.namesPort = (service, port) =>
+      [...this.swarms].some(({ store }) => mentionsServicePort(store, service, port));
     this.wire.isService = (name) => [...this.swarms].some(({ store }) => hasService(store, name));
     this.wire.renamedTo = (name) => this.engines.find(({ hostname }) => hostname === name)?.address;
     this.wire.advertisedBy = (address) =>
@@ -191,7 +192,7 @@ export class Cluster {
 
   /** Creates the machines and their swarm in small steps. */
   *#fill(): Generator<void> {
-    for (const machine of machines(this.config)) {
+    for (const machine of configuredMachines(this.config)) {
       this.#machines++;
       this.#build(machine);
       if (this.#machines % 8 === 0) yield;
@@ -492,7 +493,7 @@ export class Cluster {
     const members = this.engines.slice(0, init === true ? this.#engines.size : Number(init));
     const [first, ...others] = members;
     if (!first) return;
-    const [machine, ...more] = machines(this.config);
+    const [machine, ...more] = configuredMachines(this.config);
     this.#withNodeID(machine!, () =>
       first.membershipManager.init({ AdvertiseAddr: first.address, DefaultAddrPool: [] }),
     );

@@ -81,7 +81,7 @@ export type Machine = Required<Omit<NodeConfig, OptionalMachineField>> & Pick<No
 type OptionalMachineField = 'hasNat' | 'nodeID' | 'genericResources' | 'csiPlugins' | 'plugins' | 'folders';
 
 /** Returns a configuration's machines with all defaults applied. */
-export function machines(config: ClusterConfig): Machine[] {
+export function configuredMachines(config: ClusterConfig): Machine[] {
   const given = typeof config.nodes === 'number' ? Array.from({ length: config.nodes }, () => ({})) : config.nodes;
   const taken = new Set(given.flatMap(({ address }: NodeConfig) => address ?? []));
   return given.map((node, index) => {

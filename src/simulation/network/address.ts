@@ -1,13 +1,13 @@
 /** Helpers for IP addresses in text form. IPv6 addresses are recognised by their colons. */
 
 /** Strips the prefix length, if any, from a CIDR address. */
-export function hostOf(cidr: string): string {
+export function stripPrefixLength(cidr: string): string {
   const slash = cidr.indexOf('/');
   return slash < 0 ? cidr : cidr.slice(0, slash);
 }
 
 /** Returns the DNS record type for an address. */
-export function familyOf(address: string): 'A' | 'AAAA' {
+export function addressRecordType(address: string): 'A' | 'AAAA' {
   return address.includes(':') ? 'AAAA' : 'A';
 }
 
@@ -16,7 +16,7 @@ const hexBytes = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padS
 
 /** Derives a MAC as libnetwork does: `02:42` and the IPv4 bytes. For IPv6 it uses the hex digits of `fallback`. */
 export function macOf(address: string, fallback: string): string {
-  if (familyOf(address) === 'A')
+  if (addressRecordType(address) === 'A')
     return address.split('.').reduce((mac, byte) => `${mac}:${hexBytes[Number(byte)]}`, '02:42');
   return `02:42:${fallback.slice(0, 8).match(/../g)!.join(':')}`;
 }

@@ -15,7 +15,7 @@ import { Membership } from './gossip/membership';
 import type { NetworkDbEntry, NetworkNamesSnapshot, StoredNetworkNames } from './gossip/networkdb';
 import { NetworkDb } from './gossip/networkdb';
 import type { NetworkController, SandboxEndpoint, Tunnel } from './libnetwork';
-import { destinations } from './loadbalancer/virtual-server';
+import { serviceBackends } from './loadbalancer/virtual-server';
 import type { HostResolvConf } from './resolver/resolv-conf';
 import type { StoredUpstream } from './resolver/upstream';
 import { Upstream } from './resolver/upstream';
@@ -310,7 +310,7 @@ export class NetworkFabric {
   staleRecords(node: string, networkID: string, serviceID: string): readonly Trouble[] {
     const number = this.#number(node);
     if (!this.#db.isMember(networkID, number)) return [];
-    return destinations(this.#db.table(networkID), this.#db.viewOf(networkID, number), serviceID)
+    return serviceBackends(this.#db.table(networkID), this.#db.viewOf(networkID, number), serviceID)
       .filter(({ record }) => record.staleFrom !== undefined && !record.serviceDisabled)
       .map(({ record }) => ({ kind: 'stale-record', node, service: record.serviceName, address: record.endpointIP }));
   }

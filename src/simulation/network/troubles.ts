@@ -10,7 +10,7 @@ export function noteTroubles(find: () => Trouble | readonly Trouble[] | undefine
 }
 
 /** Runs `work`, and returns its result with the causes of failure that were noted meanwhile. */
-export function traced<Result>(work: () => Result): readonly [Result, readonly Trouble[]] {
+export function collectTroubles<Result>(work: () => Result): readonly [Result, readonly Trouble[]] {
   const outer = noted;
   noted = [];
   try {

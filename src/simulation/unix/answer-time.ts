@@ -19,7 +19,7 @@ export function delayAnswer(milliseconds: number): void {
  * Runs a server's request handler. Returns its response, the delay that the server and its upstreams added, and the
  * application that caused the delay.
  */
-export function timed<Answer>(answer: () => Answer): readonly [Answer, Micros, Holder | undefined] {
+export function withAnswerDelay<Answer>(answer: () => Answer): readonly [Answer, Micros, Holder | undefined] {
   const before = waited;
   waited = 0;
   holder = undefined;
@@ -45,7 +45,7 @@ type Answer = Extract<HttpOutcome, { kind: 'answer' }>;
  * Waits for a slow response. Returns undefined if the client times out after `seconds`. If the application's container
  * stops meanwhile, the connection closes without a response, or a proxy in between answers 502.
  */
-export function* awaited(
+export function* awaitSlowAnswer(
   process: Process,
   answer: Answer,
   seconds = Number.POSITIVE_INFINITY,

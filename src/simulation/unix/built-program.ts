@@ -3,17 +3,19 @@ import { noteUnchecked } from '../runtime/unchecked';
 import type { Process } from './process';
 
 /** The prefixes that identify files built by the imitated compilers. */
-export const marks = { go: '\x7fELF go ', java: 'PK java ' };
+export const binaryPrefixes = { go: '\x7fELF go ', java: 'PK java ' };
 
 /** Returns true if a file's content is a placeholder for a program or a download that the simulation doesn't have. */
 export const looksStandIn = (text: string): boolean =>
-  text === '\x7fELF' || text.trimEnd() === assumedText || Object.values(marks).some((mark) => text.startsWith(mark));
+  text === '\x7fELF' ||
+  text.trimEnd() === assumedText ||
+  Object.values(binaryPrefixes).some((mark) => text.startsWith(mark));
 
 /**
  * Marks the process as running an imitated program, so that its container's file changes are never written to the
  * user's real files.
  */
-export function standsIn(process: Process): void {
+export function markStandIn(process: Process): void {
   noteImitated(process);
   if (process.fs.writer) process.fs.writer.standsIn = true;
 }
@@ -34,10 +36,10 @@ export function noteImitated({ argv, sim }: Process): void {
 }
 
 /** Serializes a program's sources as the content of an imitated compiler's output file. */
-export const packed = (mark: string, program: object): string => `${mark}${JSON.stringify(program)}`;
+export const packSources = (mark: string, program: object): string => `${mark}${JSON.stringify(program)}`;
 
-/** Returns the sources stored in a file by `packed`, or undefined for any other file. */
-export function unpacked<Program extends object>(mark: string, text: string | undefined): Program | undefined {
+/** Returns the sources stored in a file by `packSources`, or undefined for any other file. */
+export function unpackSources<Program extends object>(mark: string, text: string | undefined): Program | undefined {
   if (!text?.startsWith(mark)) return undefined;
   try {
     return JSON.parse(text.slice(mark.length)) as Program;

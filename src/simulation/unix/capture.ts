@@ -41,20 +41,20 @@ export function capture(sandbox: Sandbox, listener: Listener): () => void {
 
 export const isCaptured = (sandbox: Sandbox | undefined): boolean => sandbox !== undefined && listeners.has(sandbox);
 
-export function tell(sandbox: Sandbox | undefined, exchange: Exchange): void {
+export function reportExchange(sandbox: Sandbox | undefined, exchange: Exchange): void {
   for (const listener of (sandbox && listeners.get(sandbox)) ?? []) listener(exchange);
 }
 
 /** Runs `connect`, and reports the connection to capture listeners before and after. */
-export function telling(
+export function reportConnection(
   sandbox: Sandbox | undefined,
   way: Pick<Exchange, 'peer' | 'isIncoming'>,
   connection: Connection,
   connect: () => HttpOutcome,
 ): HttpOutcome {
-  tell(sandbox, { ...way, kind: 'request', connection });
+  reportExchange(sandbox, { ...way, kind: 'request', connection });
   connection.outcome = connect();
-  tell(sandbox, { ...way, kind: 'answer', connection });
+  reportExchange(sandbox, { ...way, kind: 'answer', connection });
   return connection.outcome;
 }
 

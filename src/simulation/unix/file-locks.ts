@@ -52,5 +52,5 @@ export function newLock({ processes, hostname }: Process, file: OpenFile, isShar
  * Returns the descriptors that `sudo` and `ssh` pass on. Disk files above descriptor 2 are dropped, and so are their
  * locks.
  */
-export const passedOn = ({ descriptors = new Map() }: Process): ReadonlyMap<number, Descriptor> =>
+export const passedDescriptors = ({ descriptors = new Map() }: Process): ReadonlyMap<number, Descriptor> =>
   new Map([...descriptors].filter(([number, one]) => number < 3 || !one.file));

@@ -16,7 +16,7 @@ export function noteWritten({ processes }: Process, path: string): void {
 }
 
 /** Waits until one of the files is written, or until the timeout `longest`. */
-export function written({ processes, sim }: Process, paths: readonly string[], longest: Micros): Wait {
+export function waitForWrite({ processes, sim }: Process, paths: readonly string[], longest: Micros): Wait {
   return (resume) => {
     const all = watchers.get(processes) ?? new Set();
     const stop = (): void => {

@@ -7,7 +7,7 @@ export const readsScripts = /^(?:[gmn]?awk|bc|cat|jq|sed|tail)$/;
  * Returns the command in a shebang line that names a text tool, or `env -S` with something other than a shell. As in
  * the kernel, everything after the name is one argument.
  */
-export function toolOf(content: string): string[] | undefined {
+export function shebangTool(content: string): string[] | undefined {
   const [, name = '', rest = ''] = /^#![ \t]*(?:\S*\/)?(\S+)[ \t]*(.*)/.exec(content) ?? [];
   const word = rest.trimEnd();
   const isTool =

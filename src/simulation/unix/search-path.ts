@@ -1,6 +1,6 @@
 import { normalizePath } from './files/file-system';
 import type { Process } from './process';
-import { toolOf } from './script-tools';
+import { shebangTool } from './script-tools';
 
 /**
  * Matches the paths of real programs that the shell never runs: system programs, and those that language version
@@ -37,7 +37,7 @@ export function onPath(process: Process, name: string): string | undefined {
     if (outside && stat.size > longestScript) continue;
     if (!outside) return path;
     const text = fs.read(path) ?? '';
-    if (toolOf(text) || /^(?:#!.*\b(?:ba|da|a)?sh\b|[^#\x7f])/.test(text)) return path;
+    if (shebangTool(text) || /^(?:#!.*\b(?:ba|da|a)?sh\b|[^#\x7f])/.test(text)) return path;
   }
   return undefined;
 }

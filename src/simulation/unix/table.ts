@@ -1,17 +1,17 @@
 import { assumedText } from '../../api';
 import { isAtOrBelow } from '../../formats/paths';
-import { standsIn } from './built-program';
+import { markStandIn } from './built-program';
 import { derive } from './derive';
 import { normalizePath } from './files/file-system';
 import { isGnu } from './gnu';
 import { withLongOptions } from './long-options';
 import { isOnNoExec } from './machine';
-import { growing, outgrowsMemory, reading, readsForever } from './memory';
+import { endlessReader, memoryHog, outgrowsMemory, readsForever } from './memory';
 import type { Process, Program } from './process';
 import { unlisted } from './process';
-import { forPerson } from './programs/for-person';
+import { withInteractiveVersion } from './programs/for-person';
 import { runtimeVersion, versionProgram } from './programs/versions';
-import { toolOf } from './script-tools';
+import { shebangTool } from './script-tools';
 import { onPath, reachesPrograms } from './search-path';
 
 /**
@@ -56,7 +56,7 @@ export function toolName(command: string): string {
 
 /** Stands in for a tool that the image has but the simulation doesn't implement. */
 export const unsimulated: Program = (process) => {
-  standsIn(process);
+  markStandIn(process);
   process.stderr(`${process.argv[0]}: is in the image, but what it does is not simulated\n`);
   return 0;
 };
@@ -82,8 +82,8 @@ const programOf = (name: string, process: Process): Program | undefined =>
 const brought = (name: string, process: Process): Program =>
   programOf(name, process) ??
   process.serverFor?.(process.argv, process.takesPlace ?? false) ??
-  forPerson(name, (process) => {
-    standsIn(process);
+  withInteractiveVersion(name, (process) => {
+    markStandIn(process);
     process.stderr(`${process.argv[0]}: what this program does is not simulated\n`);
     // Succeed in builds, because Dockerfiles check a download with `--version`.
     return process.isBuild ? 0 : 126;
@@ -139,7 +139,7 @@ function withAnyFile(program: Program, name: string, { anyFile, isBuild, argv, m
 }
 
 /** Returns the shell options in a script's shebang line, such as `-ex` in `#!/bin/bash -ex`. */
-export function optionsOf(content: string): string[] {
+export function shebangOptions(content: string): string[] {
   const [, options] = /^#!\s*(?:\S*\/env\s+-S\s+)?\S+[ \t]+([-+][^\n]*)/.exec(content) ?? [];
   return options?.trim().split(/\s+/) ?? [];
 }
@@ -211,7 +211,7 @@ export function findProgram(process: Process, asked: string): Program | 'missing
         const lacking = lackingInterpreter(content, process);
         if (lacking !== undefined) return lacking.startsWith('/') ? 'missing' : unknownToEnv(lacking);
         const interpreter = interpreterOf(content);
-        const first = interpreter === undefined ? toolOf(content) : [interpreter];
+        const first = interpreter === undefined ? shebangTool(content) : [interpreter];
         if (first)
           return (inner) => {
             const [tool = ''] = first;
@@ -229,7 +229,7 @@ export function findProgram(process: Process, asked: string): Program | 'missing
             derive(inner, {
               argv: [
                 isBash ? 'bash' : 'sh',
-                ...optionsOf(content),
+                ...shebangOptions(content),
                 found === asked ? inner.argv[0]! : command,
                 ...inner.argv.slice(1),
               ],
@@ -260,14 +260,14 @@ export function findProgram(process: Process, asked: string): Program | 'missing
       return process.serverFor?.(process.argv, process.takesPlace ?? false) ?? unsimulated;
     return programs.has(name) && isOfMachine(process, command) ? brought(name, process) : 'missing';
   }
-  if (outgrowsMemory(name, process)) return growing;
-  if (readsForever(name, process.argv.slice(1))) return reading;
+  if (outgrowsMemory(name, process)) return memoryHog;
+  if (readsForever(name, process.argv.slice(1))) return endlessReader;
   // Apache's `httpd` has the same name as BusyBox's server.
   const simulated = name === 'httpd' && process.env.has('HTTPD_VERSION') ? undefined : programOf(name, process);
   return (
     versionProgram(process.argv) ??
     (simulated && withAnyFile(simulated, name, process)) ??
-    forPerson(
+    withInteractiveVersion(
       name,
       process.serverFor?.(process.argv, process.takesPlace ?? false) ?? interpreted(process) ?? unsimulated,
     )

@@ -93,7 +93,7 @@ function handleMessage(message: FromWorker): void {
       if (confirm(message.question)) send(message.yes);
       break;
     case 'keep':
-      kept.write(message.journal);
+      kept.storeTabJournal(message.journal);
       break;
     case 'told':
       element('told').textContent = message.message;
@@ -134,7 +134,7 @@ worker.onmessage = ({ data }: MessageEvent<FromWorker>) => handleMessage(data);
 worker.onerror = ({ message }) => {
   element('told').textContent = say('ended', message);
 };
-send({ kind: 'begin', language: navigator.language, link: location.hash, ...kept.read() });
+send({ kind: 'begin', language: navigator.language, link: location.hash, ...kept.readStoredJournal() });
 for (const picture of viewNames) connect(picture);
 for (const tab of panelTabs) tab.addEventListener('click', () => showPanel(tab.getAttribute('aria-controls')));
 // A link to an earlier moment opens the timeline, which leads back to the present.

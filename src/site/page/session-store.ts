@@ -3,7 +3,7 @@
 const key = 'swarmscope.swarm';
 
 /** Stores the journal together with the current URL fragment, so that it isn't restored for a link to another swarm. */
-export function write(journal: string): void {
+export function storeTabJournal(journal: string): void {
   try {
     sessionStorage.setItem(key, JSON.stringify({ link: location.hash, journal }));
   } catch {
@@ -12,7 +12,7 @@ export function write(journal: string): void {
   }
 }
 
-export function read(): { readonly journal?: string } {
+export function readStoredJournal(): { readonly journal?: string } {
   try {
     const { link, journal } = JSON.parse(sessionStorage.getItem(key) ?? '{}') as Record<string, unknown>;
     return link === location.hash && typeof journal === 'string' ? { journal } : {};

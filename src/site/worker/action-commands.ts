@@ -82,7 +82,7 @@ export function commandFor(action: string, object: RowObject): ActionCommand | u
   return Object.hasOwn(builders, action) ? builders[action]!(object) : undefined;
 }
 
-export const isOffered = (action: string): boolean =>
+export const isSiteAction = (action: string): boolean =>
   Object.hasOwn(builders, action) || powerChangeOf(action) !== undefined;
 
 export function powerChangeOf(action: string): 'on' | 'off' | undefined {

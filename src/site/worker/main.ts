@@ -1,9 +1,9 @@
 /** The site's web worker. It runs the simulated swarm, its shells, the views' hosts and the lessons. */
 import type { FrozenModule } from '../../simulation/engine/listeners/former/frozen';
-import { packed } from '../../simulation/engine/listeners/former/frozen';
+import { frozenModuleLoader } from '../../simulation/engine/listeners/former/frozen';
 import type { LibraryFactory } from '../../simulation/unix/library/library';
 import { provideShellLibrary } from '../../simulation/unix/library/library';
-import { fill, useTranslator } from '../../views/model/l10n';
+import { fillMessagePlaceholders, useTranslator } from '../../views/model/l10n';
 import { Session } from '../../views/session';
 import { fromFile, toFile } from '../../views/sharing/file';
 import type { ViewContext } from '../../views/view-context';
@@ -52,7 +52,7 @@ const post = (message: FromWorker): void => self.postMessage(message);
 const failed = (error: unknown): void =>
   post({ kind: 'told', message: error instanceof Error ? error.message : String(error) });
 
-packed.load = () => {
+frozenModuleLoader.load = () => {
   self.importScripts('format-1.js');
   return self.formerProgram!;
 };
@@ -220,7 +220,8 @@ async function begin({ language, link, journal }: Extract<ToWorker, { kind: 'beg
     fetchJson<Content>('content.json'),
     language.startsWith('zh') ? fetchJson<Translation>('zh-cn.json') : undefined,
   ]);
-  if (texts) useTranslator((message, ...values) => fill(texts.strings[message] ?? message, ...values));
+  if (texts)
+    useTranslator((message, ...values) => fillMessagePlaceholders(texts.strings[message] ?? message, ...values));
   const made = new Site(new Session(openCluster), { ...content, ...(texts && { lessons: texts.lessons }) });
   made.begin(link, journal).catch(failed);
   return made;

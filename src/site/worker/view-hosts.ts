@@ -10,7 +10,7 @@ import { readFromPage as readFromTopology } from '../../views/topology/protocol'
 import type { ViewContext } from '../../views/view-context';
 import type { FramePort, ViewName } from '../protocol';
 import type { ActionCommand } from './action-commands';
-import { commandFor, isOffered, joinNetwork, joinNewNetwork, powerChangeOf } from './action-commands';
+import { commandFor, isSiteAction, joinNetwork, joinNewNetwork, powerChangeOf } from './action-commands';
 
 export interface ViewHostsOptions {
   readonly shown: ViewContext;
@@ -99,7 +99,7 @@ export class ViewHosts {
     this.#topology = new TopologyHost(this.#options.shown, {
       visible: true,
       post: (message) => port.postMessage(message),
-      offer: (actions) => actions.filter(({ id }) => isOffered(id)),
+      offer: (actions) => actions.filter(({ id }) => isSiteAction(id)),
       colorSchemes: undefined,
       saveColorSchemes: () => {},
     });

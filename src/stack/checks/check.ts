@@ -1,7 +1,7 @@
 import type { ProfileName } from '../../api';
 import { defaultProfile, profileFor, profiles } from '../../api';
-import { codesIn } from '../../diagnosis/causes';
-import { finish } from '../../formats/steps';
+import { causeCodesFor } from '../../diagnosis/causes';
+import { runToCompletion } from '../../formats/steps';
 import type { DotEnv } from '../compose/dotenv';
 import type { LoadedStack } from '../compose/load';
 import { reportBaseFile } from './base-file';
@@ -74,7 +74,7 @@ export interface CheckOptions {
  * cluster, but not to be deployed at the same time.
  */
 export function checkStacks(stacks: readonly StackToCheck[], options: CheckOptions = {}): Diagnostic[] {
-  return finish(checkStacksInSteps(stacks, options));
+  return runToCompletion(checkStacksInSteps(stacks, options));
 }
 
 type Rule = (view: StackView, report: Report) => void;
@@ -151,7 +151,7 @@ export function* checkStacksInSteps(
     const silenced = new Map(
       view.loaded.sources.map(({ name, document }) => [
         name,
-        [...ignore, ...silencedIn(document.text)].flatMap((code) => codesIn('check', code)),
+        [...ignore, ...silencedIn(document.text)].flatMap((code) => causeCodesFor('check', code)),
       ]),
     );
     const isShown = (finding: Diagnostic) =>

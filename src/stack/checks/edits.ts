@@ -33,7 +33,7 @@ function valueEdit(text: string, start: number, end: number, value: string): Tex
 }
 
 /** Returns edits that delete an entry of a mapping or list, including any lines that hold nothing else. */
-export function removal(document: SourceDocument, path: Path): TextEdit[] {
+export function removalEdits(document: SourceDocument, path: Path): TextEdit[] {
   const { text } = document;
   const { key, value } = document.locate(path);
   const start = key?.start ?? value.start;
@@ -54,7 +54,7 @@ export function removal(document: SourceDocument, path: Path): TextEdit[] {
 }
 
 /** Returns edits that replace a value, including its quotes, with one line of YAML. */
-export function replacement(document: SourceDocument, path: Path, yaml: string): TextEdit[] {
+export function replacementEdits(document: SourceDocument, path: Path, yaml: string): TextEdit[] {
   if (!document.has(path)) return [];
   const { text } = document;
   const { start, end } = document.locate(path).value;
@@ -87,13 +87,13 @@ export function itemBefore(document: SourceDocument, path: Path, item: string): 
 }
 
 /** Returns edits that rename a mapping's key, or none if the new key already exists. */
-export function renaming(document: SourceDocument, path: Path, name: string): TextEdit[] {
+export function renamingEdits(document: SourceDocument, path: Path, name: string): TextEdit[] {
   const { key } = document.locate(path);
   return key && !document.has([...path.slice(0, -1), name]) ? [{ ...key, text: name }] : [];
 }
 
 /** Returns edits that add an entry to a top-level section such as `networks`, creating the section if needed. */
-export function declaration(document: SourceDocument, section: string, entry: string): TextEdit[] {
+export function declarationEdits(document: SourceDocument, section: string, entry: string): TextEdit[] {
   const { text } = document;
   const whole = entry.replace(/:$/, ': {}');
   if (!document.has([section])) {
@@ -104,7 +104,7 @@ export function declaration(document: SourceDocument, section: string, entry: st
     return [{ start: text.length, end: text.length, text: `${gap}${section}:\n  ${entry}\n` }];
   }
   const [first] = Object.keys((document.value as Record<string, object | null>)[section] ?? {});
-  if (first === undefined) return replacement(document, [section], `{${whole}}`);
+  if (first === undefined) return replacementEdits(document, [section], `{${whole}}`);
   return entryBefore(document, [section, first], isInBrackets(document, [section, first]) ? whole : entry);
 }
 

@@ -1,7 +1,7 @@
 // Redacts quick fixes for printing: they must not repeat a credential, but must still produce the right file.
 import { isRecord } from '../../formats/collections';
 import type { CredentialContext } from '../../formats/credentials';
-import { knownFrom, shownText } from '../../formats/credentials';
+import { credentialContextOf, shownText } from '../../formats/credentials';
 import type { SourceDocument } from '../yaml/source';
 import type { Fix, TextEdit } from './diagnostic';
 
@@ -41,7 +41,7 @@ function narrowed(file: string, { start, end, text }: TextEdit, kept: readonly s
 /** Returns the fix without credentials. The edits are narrowed to avoid them, or dropped if that is impossible. */
 export function redactedFix(document: SourceDocument, fix: Fix): Fix {
   const { title, edits } = fix;
-  const known = knownByFile.get(document) ?? knownFrom(partsOf(document.value));
+  const known = knownByFile.get(document) ?? credentialContextOf(partsOf(document.value));
   knownByFile.set(document, known);
   const secrets = [...known.values].filter((value) => !known.names.has(value)).map(lettersOf);
   const leaks = ({ text }: TextEdit): boolean => {

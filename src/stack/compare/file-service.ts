@@ -1,5 +1,5 @@
 import type { ServiceSpec } from '../../api';
-import { plainOf } from '../compose/shape';
+import { printedToYaml } from '../compose/shape';
 import { service as serviceShape } from '../compose/shapes';
 import type { ComposeService } from '../compose/types';
 import type { FileNames } from '../export/compose-service';
@@ -11,5 +11,5 @@ export function fileService(spec: ServiceSpec, names: FileNames): YamlMap {
 }
 
 export function plainService(service: ComposeService): YamlMap {
-  return plainOf(serviceShape.print(service)) as YamlMap;
+  return printedToYaml(serviceShape.print(service)) as YamlMap;
 }

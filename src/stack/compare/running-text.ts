@@ -1,7 +1,7 @@
 import { withoutCredentials } from '../../formats/credentials';
 import type { ClusterView } from '../checks';
 import type { TextEdit } from '../checks/diagnostic';
-import { declaration, entryBefore, removal } from '../checks/edits';
+import { declarationEdits, entryBefore, removalEdits } from '../checks/edits';
 import type { LoadedStack } from '../compose/load';
 import { scopedName } from '../convert/namespace';
 import { escapeDollars, exportStack } from '../export/export-stack';
@@ -25,14 +25,16 @@ export function runningText(view: ClusterView, { config, sources }: LoadedStack,
   for (const { service, change, fields } of compareStack(view, config, stack)) {
     const path: Path = ['services', service];
     if (change === 'create') {
-      if (document.has(path)) edits.push(...removal(document, path));
+      if (document.has(path)) edits.push(...removalEdits(document, path));
       continue;
     }
     if (change === 'remove') {
       const whole = exportStack({ ...view, services: withoutCredentials(view.services) }, stack).config.services[
         service
       ]!;
-      edits.push(...declaration(document, 'services', `${service}: ${flowYaml(escapeDollars(plainService(whole)))}`));
+      edits.push(
+        ...declarationEdits(document, 'services', `${service}: ${flowYaml(escapeDollars(plainService(whole)))}`),
+      );
       continue;
     }
     const runs = escapeDollars(fileService(withoutCredentials(specs.get(scopedName(stack, service))!), names));
@@ -50,7 +52,7 @@ function valueAt(value: YamlValue, path: Path): YamlValue | undefined {
 function editsToSet(document: SourceDocument, service: Path, path: Path, value: YamlValue | undefined): TextEdit[] {
   const full = [...service, ...path];
   if (document.has(full)) {
-    if (value === undefined) return removal(document, full);
+    if (value === undefined) return removalEdits(document, full);
     const { key, value: place } = document.locate(full);
     // A multi-line value's range includes trailing whitespace, so trim it.
     const end = place.start + document.text.slice(place.start, place.end).trimEnd().length;

@@ -20,13 +20,13 @@ export const toBoolean: Cast = (text) => {
 /** The type conversions by path pattern: `*` matches any name, `[]` any list item. */
 export type Casts = ReadonlyMap<string, Cast>;
 
-export function under(prefix: string, cast: Cast, paths: readonly string[]): (readonly [string, Cast])[] {
+export function castsUnderPrefix(prefix: string, cast: Cast, paths: readonly string[]): (readonly [string, Cast])[] {
   return paths.map((path) => [prefix + path, cast]);
 }
 
 /** The string-to-type conversions shared by all tools that read stack files. Each tool adds its own. */
 export const commonCasts: Casts = new Map([
-  ...under('services.*.', toInteger, [
+  ...castsUnderPrefix('services.*.', toInteger, [
     'healthcheck.retries',
     'deploy.replicas',
     'deploy.update_config.parallelism',
@@ -39,11 +39,11 @@ export const commonCasts: Casts = new Map([
     'ulimits.*.soft',
     'oom_score_adj',
   ]),
-  ...under('services.*.', toNumber, [
+  ...castsUnderPrefix('services.*.', toNumber, [
     'deploy.update_config.max_failure_ratio',
     'deploy.rollback_config.max_failure_ratio',
   ]),
-  ...under('services.*.', toBoolean, [
+  ...castsUnderPrefix('services.*.', toBoolean, [
     'healthcheck.disable',
     'privileged',
     'read_only',
@@ -52,7 +52,7 @@ export const commonCasts: Casts = new Map([
     'volumes.[].read_only',
     'volumes.[].volume.nocopy',
   ]),
-  ...under('', toBoolean, [
+  ...castsUnderPrefix('', toBoolean, [
     'networks.*.external',
     'networks.*.internal',
     'networks.*.attachable',

@@ -1,4 +1,4 @@
-import { isSureName, missingEquals } from '../../formats/env-file';
+import { isPlainVariableName, missingEquals } from '../../formats/env-file';
 import { isUtf16 } from '../../formats/text';
 import { BadTemplate, MissingVariable, substitute } from './substitute';
 import type { Lookup } from './template';
@@ -55,7 +55,8 @@ function expanded(value: string, lookup: Lookup, line: number, subject: string, 
   let bare: Set<string> | undefined;
   const bareNames = () => (bare ??= new Set(value.match(/(?<=\$)\w+/g)));
   // Only the form `${UPPER_CASE}` is certainly a variable, and not part of a password.
-  const isReference = (name: string) => isSureName(name) && name === name.toUpperCase() && !bareNames().has(name);
+  const isReference = (name: string) =>
+    isPlainVariableName(name) && name === name.toUpperCase() && !bareNames().has(name);
   const usesUnset = `${subject} uses a variable that isn't set; ${quoteAdvice}`;
   try {
     return substitute(value, lookup, (name) =>
@@ -114,7 +115,7 @@ function read(text: string, lookup: Lookup, result: Record<string, string>, unse
       if (value !== undefined) result[name] = value;
       continue;
     }
-    const subject = isOwnLine && sign === '=' && isSureName(name) ? `the value of ${name}` : 'the value';
+    const subject = isOwnLine && sign === '=' && isPlainVariableName(name) ? `the value of ${name}` : 'the value';
     const quote = source[at];
     if (quote !== '"' && quote !== "'") {
       const [value] = take(/[^\n]*/y)!;

@@ -2,7 +2,7 @@ import { goText } from '../yaml/scalars';
 import { changeTexts } from '../yaml/texts';
 import type { Path, YamlMap, YamlValue } from '../yaml/values';
 import type { Casts } from './casts';
-import { castAt, commonCasts, placeText, toInteger, under } from './casts';
+import { castAt, castsUnderPrefix, commonCasts, placeText, toInteger } from './casts';
 import type { DecodeError } from './shape';
 import type { Lookup, VariableUse } from './template';
 import { substitute, TemplateError, variablesIn } from './template';
@@ -10,7 +10,7 @@ import { substitute, TemplateError, variablesIn } from './template';
 /** The paths at which interpolated text is converted to a number or boolean. */
 const casts: Casts = new Map([
   ...commonCasts,
-  ...under('services.*.', toInteger, ['configs.[].mode', 'secrets.[].mode', 'ports.[].published']),
+  ...castsUnderPrefix('services.*.', toInteger, ['configs.[].mode', 'secrets.[].mode', 'ports.[].published']),
 ]);
 
 export interface UnsetVariable {

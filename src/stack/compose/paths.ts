@@ -7,7 +7,7 @@ export function isAbsolute(path: string): boolean {
 }
 
 /** Resolves a relative path against `folder`, removing `.` and `..`. An absolute path is returned unchanged. */
-export function absolute(folder: string, path: string): string {
+export function toAbsolutePath(folder: string, path: string): string {
   if (isAbsolute(path)) return path;
   const separator = windows.test(folder) && folder.includes('\\') ? '\\' : '/';
   const parts: string[] = [];

@@ -16,7 +16,7 @@ export function printConfig(config: ComposeConfig): string {
       ...section('volumes', config.volumes, shapes.volume as Shape<never>),
       ...section('secrets', config.secrets, shapes.fileObject as Shape<never>),
       ...section('configs', config.configs, shapes.fileObject as Shape<never>),
-      ...extras(config),
+      ...printExtras(config),
     ]),
   );
 }
@@ -24,10 +24,10 @@ export function printConfig(config: ComposeConfig): string {
 /** Prints a section's objects by name, each with its `x-` entries last. */
 export function printObjects<T extends object>(objects: Readonly<Record<string, T>>, shape: Shape<never>): Printed {
   return printMap(objects, (object) => {
-    return new Map([...(shape.print(object as never) as ReadonlyMap<string, Printed>), ...extras(object)]);
+    return new Map([...(shape.print(object as never) as ReadonlyMap<string, Printed>), ...printExtras(object)]);
   });
 }
 
-export function extras(object: { readonly extras?: Parameters<typeof printPlain>[0] }): [string, Printed][] {
+export function printExtras(object: { readonly extras?: Parameters<typeof printPlain>[0] }): [string, Printed][] {
   return object.extras === undefined ? [] : [...(printPlain(object.extras) as ReadonlyMap<string, Printed>)];
 }

@@ -2,7 +2,7 @@ import { parseEnvFile } from '../../formats/env-file';
 import { withoutDrive } from '../../formats/windows-paths';
 import type { Path, YamlMap } from '../yaml/values';
 import { isMap, newMap } from '../yaml/values';
-import { absolute, isAbsolute } from './paths';
+import { isAbsolute, toAbsolutePath } from './paths';
 import type { DecodeError, Shape } from './shape';
 import { Place } from './shape';
 import type { DeclaredFileObject } from './shapes';
@@ -99,7 +99,7 @@ function readEnvironment(own: ComposeService, path: Path, context: SectionContex
   };
   const fromFiles = newMap<string>();
   for (const name of own.env_file ?? []) {
-    const file = absolute(context.folder, name);
+    const file = toAbsolutePath(context.folder, name);
     const text = context.envFiles?.get(file);
     if (context.envFiles && text === undefined) {
       context.errors.push({ path: [...path, 'env_file'], message: `open ${file}: no such file or directory` });
@@ -126,7 +126,7 @@ function resolveBindSource(mount: ComposeMount, index: number, path: Path, conte
   }
   const home = mount.source.startsWith('~') ? (context.lookup('HOME') ?? context.lookup('USERPROFILE')) : undefined;
   const source = home === undefined ? mount.source : mount.source.replace('~', home);
-  const whole = absolute(context.folder, source);
+  const whole = toAbsolutePath(context.folder, source);
   // Drop the Windows drive from a resolved relative path, for Linux nodes. A path that the file writes as absolute
   // keeps its drive, and fails on the node as in Docker.
   const isForLinux = !isAbsolute(mount.source) && mount.target?.startsWith('/');
@@ -207,5 +207,5 @@ function fileObject(
     }
     return { ...own, ...rest };
   }
-  return { ...own, file: absolute(context.folder, own.file ?? ''), ...rest };
+  return { ...own, file: toAbsolutePath(context.folder, own.file ?? ''), ...rest };
 }

@@ -211,9 +211,9 @@ export function printPlain(value: YamlValue): Printed {
   return value as Printed;
 }
 
-export function plainOf(value: Printed): YamlValue {
-  if (value instanceof Map) return Object.fromEntries([...value].map(([key, item]) => [key, plainOf(item)]));
-  return Array.isArray(value) ? value.map(plainOf) : (value as YamlValue);
+export function printedToYaml(value: Printed): YamlValue {
+  if (value instanceof Map) return Object.fromEntries([...value].map(([key, item]) => [key, printedToYaml(item)]));
+  return Array.isArray(value) ? value.map(printedToYaml) : (value as YamlValue);
 }
 
 /** Compares keys like Go's YAML encoder: runs of digits compare numerically, and letters sort last. */

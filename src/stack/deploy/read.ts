@@ -1,7 +1,7 @@
-import { textOf, utf8Of } from '../../formats/text';
+import { decodeTextFile, decodeUtf8File } from '../../formats/text';
 import type { LoadedStack, StackFile } from '../compose/load';
 import { loadStack } from '../compose/load';
-import { absolute, folderOf } from '../compose/paths';
+import { folderOf, toAbsolutePath } from '../compose/paths';
 import { deprecated, forbidden, propertiesIn, propertyNotes, unsupported } from '../compose/properties';
 import { SourceDocument } from '../yaml/source';
 import { readProblem, StackError } from './errors';
@@ -37,23 +37,23 @@ export async function readStack(
     files.push({ name, text, document });
   }
   const first = names[0] ?? '-';
-  const folder = first === '-' ? from.folder : folderOf(absolute(from.folder, first));
+  const folder = first === '-' ? from.folder : folderOf(toAbsolutePath(from.folder, first));
   const input = { files, folder, env: from.env, ...options };
   const envFiles = new Map<string, string | undefined>();
   const loaded = loadStack(input);
   for (const { env_file: own = [] } of Object.values(loaded.config.services)) {
     for (const name of own) {
-      const path = absolute(folder, name);
-      if (!envFiles.has(path)) envFiles.set(path, await from.read(path).then(utf8Of, () => undefined));
+      const path = toAbsolutePath(folder, name);
+      if (!envFiles.has(path)) envFiles.set(path, await from.read(path).then(decodeUtf8File, () => undefined));
     }
   }
   return envFiles.size === 0 ? loaded : loadStack({ ...input, envFiles });
 }
 
 async function readFile(name: string, from: StackFiles): Promise<string> {
-  if (name === '-') return from.stdin ? textOf(await from.stdin()) : '';
+  if (name === '-') return from.stdin ? decodeTextFile(await from.stdin()) : '';
   try {
-    return textOf(await from.read(absolute(from.folder, name)));
+    return decodeTextFile(await from.read(toAbsolutePath(from.folder, name)));
   } catch (error) {
     throw new StackError(readProblem(name, error), { cause: error });
   }

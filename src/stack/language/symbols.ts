@@ -2,7 +2,7 @@ import type { TextRange } from '../checks/diagnostic';
 import { StackNames } from '../checks/discovery/names';
 import type { Reference } from '../checks/discovery/references';
 import { referencesIn } from '../checks/discovery/references';
-import { textsOf } from '../checks/discovery/texts';
+import { serviceTexts } from '../checks/discovery/texts';
 import type { StackView } from '../checks/stack-view';
 import { entriesAt } from '../checks/stack-view';
 import type { Path, YamlValue } from '../yaml/values';
@@ -88,7 +88,7 @@ class OccurrenceCollector {
       this.#volumes([...path, 'volumes']);
       this.#aliases(path, Object.keys(service.networks ?? {}));
       const own = this.view.networksOf(service);
-      for (const text of textsOf(this.view, name)) {
+      for (const text of serviceTexts(this.view, name)) {
         for (const reference of referencesIn(text, this.names)) this.#host(reference, own);
       }
     }

@@ -1,4 +1,4 @@
-import { durationOf } from '../../formats/duration';
+import { tryParseDuration } from '../../formats/duration';
 import { isPorts } from '../../formats/ports';
 import type { Path, YamlMap, YamlValue } from '../yaml/values';
 import { isList, isMap } from '../yaml/values';
@@ -176,7 +176,7 @@ function checkScalar(
 }
 
 function fits(format: NonNullable<Schema['format']>, text: string): boolean {
-  return format === 'ports' ? isPorts(text) : durationOf(text) !== undefined;
+  return format === 'ports' ? isPorts(text) : tryParseDuration(text) !== undefined;
 }
 
 function hasType({ types }: Schema, value: YamlValue): boolean {

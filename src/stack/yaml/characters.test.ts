@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { textOf } from '../../formats/text';
+import { decodeTextFile } from '../../formats/text';
 import { printYaml } from './print';
 import { SourceDocument } from './source';
 
@@ -16,7 +16,7 @@ it.each([
   [[0x01], 'control characters are not allowed'],
   [[0x00], 'control characters are not allowed'],
 ])("the YAML parser refuses the bytes %j with Docker's message", (wrong, message) => {
-  const { problems } = new SourceDocument(textOf(octets(...wrong)));
+  const { problems } = new SourceDocument(decodeTextFile(octets(...wrong)));
   expect(problems).toMatchObject([{ message: `yaml: ${message}`, start: 4 }]);
 });
 

@@ -1,5 +1,5 @@
 import { bytesOf } from '../../formats/octets';
-import { strayOctet } from '../../formats/text';
+import { invalidByteIndex } from '../../formats/text';
 import type { SyntaxProblem } from './syntax-problems';
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: these are the ones that YAML excludes
@@ -7,7 +7,7 @@ const excluded = /[\0-\x08\x0B\x0C\x0E-\x1F\x7F-\x84\x86-\x9F\uFFFE\uFFFF]/;
 
 /** Finds the first character for which Go's YAML parser refuses a whole file, and returns that parser's message. */
 export function characterProblem(text: string): SyntaxProblem | undefined {
-  const stray = strayOctet(text) ?? Number.POSITIVE_INFINITY;
+  const stray = invalidByteIndex(text) ?? Number.POSITIVE_INFINITY;
   const control = excluded.exec(text)?.index ?? Number.POSITIVE_INFINITY;
   const start = Math.min(stray, control);
   if (start === Number.POSITIVE_INFINITY) return undefined;

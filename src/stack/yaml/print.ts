@@ -1,5 +1,5 @@
 import { bytesOf } from '../../formats/octets';
-import { strayOctet } from '../../formats/text';
+import { invalidByteIndex } from '../../formats/text';
 import { toBase64 } from '../../simulation/runtime/base64';
 import { goText, resolvePlain } from './scalars';
 
@@ -62,7 +62,7 @@ const indicator = /^(?:[#,[\]{}&*!|>'"%@`]|[?:-](?:\s|$)|---|\.\.\.)|:(?:\s|$)|\
 const unprintable = /[\x00-\x08\x0b-\x1f\x7f-\x84\x86-\x9f\ufeff\ud800-\udfff\ufffe\uffff]/u;
 
 function scalar(value: string, indent: string): string {
-  if (strayOctet(value) !== undefined) return binary(value, indent);
+  if (invalidByteIndex(value) !== undefined) return binary(value, indent);
   const special = unprintable.test(value);
   if (value.includes('\n')) {
     const isBlock = !special && !/ $/.test(value) && !/ \n/.test(value);

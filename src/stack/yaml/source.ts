@@ -1,5 +1,5 @@
 import { LineCounter } from 'yaml';
-import { finish } from '../../formats/steps';
+import { runToCompletion } from '../../formats/steps';
 import { characterProblem } from './characters';
 import type { Duplicate, EvaluationProblem } from './evaluator';
 import { isMergeKey, tooLarge, YamlEvaluator } from './evaluator';
@@ -66,7 +66,7 @@ export class SourceDocument {
         return;
       }
     }
-    const { root, errors } = parsed ?? finish(parseThoroughly(text));
+    const { root, errors } = parsed ?? runToCompletion(parseThoroughly(text));
     this.#root = root;
     this.#thorough = this;
     this.#evaluator = new YamlEvaluator(root);
@@ -116,7 +116,7 @@ export class SourceDocument {
 
   /** Returns this document parsed again by `parseThoroughly`, which records every position. */
   #thoroughly(): SourceDocument {
-    this.#thorough ??= new SourceDocument(this.text, finish(parseThoroughly(this.text)));
+    this.#thorough ??= new SourceDocument(this.text, runToCompletion(parseThoroughly(this.text)));
     return this.#thorough;
   }
 

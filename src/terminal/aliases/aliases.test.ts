@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { mistakeIn } from './mistake';
+import { findMissingQuietFlag } from './mistake';
 import { aliasLine } from './shells';
 
 it.each([
@@ -9,7 +9,7 @@ it.each([
   ["alias drmai='docker rmi $(docker images -a)'", "alias drmai='docker rmi $(docker images -aq)'"],
   ['docker service rm $(docker service ls)', 'docker service rm $(docker service ls -q)'],
 ])('TALK-23: the alias check adds the missing -q to %s', (text, right) => {
-  expect(mistakeIn(text)?.right).toBe(right);
+  expect(findMissingQuietFlag(text)?.right).toBe(right);
 });
 
 it.each([
@@ -19,7 +19,7 @@ it.each([
   'docker images -a',
   'echo $(docker images)',
 ])('the alias check finds no missing -q in %s', (text) => {
-  expect(mistakeIn(text)).toBeUndefined();
+  expect(findMissingQuietFlag(text)).toBeUndefined();
 });
 
 it('aliasLine writes an alias in the syntax of bash, fish and PowerShell', () => {

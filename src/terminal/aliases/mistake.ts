@@ -15,7 +15,7 @@ const inner =
 const isPlain = (list: string): boolean => /\s-[a-z]*q|\s--quiet|\s--format\b/.test(list);
 
 /** Finds a table passed in place of IDs in a command or an alias's text. Returns undefined if there is none. */
-export function mistakeIn(text: string): Mistake | undefined {
+export function findMissingQuietFlag(text: string): Mistake | undefined {
   const [whole, command = '', list = ''] = inner.exec(text) ?? [];
   if (whole === undefined || isPlain(list)) return undefined;
   // Turns `-a` into `-aq`, or appends `-q` if the command has no short option.

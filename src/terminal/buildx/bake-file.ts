@@ -120,9 +120,9 @@ export function targetsOf(names: readonly string[], { targets, groups }: BakeFil
 }
 
 /** Returns a target's fields, merged with those of the targets that it inherits from. */
-export function wholeTarget(name: string, file: BakeFile): Fields {
+export function resolveBakeTarget(name: string, file: BakeFile): Fields {
   const own = file.targets[name] ?? {};
-  const parents = Array.isArray(own.inherits) ? own.inherits.map((one) => wholeTarget(String(one), file)) : [];
+  const parents = Array.isArray(own.inherits) ? own.inherits.map((one) => resolveBakeTarget(String(one), file)) : [];
   const all = [...parents, own];
   const args = Object.assign({}, ...all.map((one) => one.args)) as Fields;
   const { inherits: _, ...whole } = Object.assign({}, ...all, { args }) as Record<string, Value>;
@@ -130,7 +130,7 @@ export function wholeTarget(name: string, file: BakeFile): Fields {
 }
 
 /** Returns the arguments of `docker buildx build` for a bake target. */
-export function buildWords(target: Fields): readonly string[] {
+export function bakeBuildArguments(target: Fields): readonly string[] {
   const list = (name: string) => (Array.isArray(target[name]) ? (target[name] as readonly Value[]).map(String) : []);
   const pairs = (name: string) =>
     Object.entries((target[name] ?? {}) as Fields).map(([key, value]) => `${key}=${value}`);

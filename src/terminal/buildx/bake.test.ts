@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { buildWords, readHcl, targetsOf, wholeTarget } from './bake-file';
+import { bakeBuildArguments, readHcl, resolveBakeTarget, targetsOf } from './bake-file';
 
 it("a bake target inherits its parent's fields, and the environment overrides variables", () => {
   const file = readHcl(
@@ -14,7 +14,13 @@ it("a bake target inherits its parent's fields, and the environment overrides va
     { TAG: '2' },
   );
   expect(targetsOf(['default'], file)).toEqual(['web']);
-  expect(buildWords(wholeTarget('web', file))).toEqual(['--tag', 'shop/web:2', '--build-arg', 'V=2', './web']);
+  expect(bakeBuildArguments(resolveBakeTarget('web', file))).toEqual([
+    '--tag',
+    'shop/web:2',
+    '--build-arg',
+    'V=2',
+    './web',
+  ]);
   expect(() => targetsOf(['shop'], file)).toThrow('failed to find target shop');
   expect(() => readHcl('target "x" { tags = [upper("a")] }', {})).toThrow("upper isn't simulated");
 });

@@ -2,7 +2,7 @@ import type { Handler } from '../docker/cli';
 import { CliError } from '../docker/errors';
 import { resolvePath } from '../docker/paths';
 import type { BakeFile } from './bake-file';
-import { buildWords, readHcl, targetsOf, wholeTarget } from './bake-file';
+import { bakeBuildArguments, readHcl, resolveBakeTarget, targetsOf } from './bake-file';
 
 const usualFiles = ['docker-bake.json', 'docker-bake.hcl'];
 const passed = ['load', 'push', 'no-cache', 'pull'];
@@ -36,7 +36,7 @@ export const bake =
       };
       const wanted = targetsOf(operands.length > 0 ? operands : ['default'], file);
       if (flags.is('print')) {
-        const target = Object.fromEntries(wanted.map((name) => [name, wholeTarget(name, file)]));
+        const target = Object.fromEntries(wanted.map((name) => [name, resolveBakeTarget(name, file)]));
         cli.out(`${JSON.stringify({ group: { default: { targets: wanted } }, target }, undefined, 2)}\n`);
         return 0;
       }
@@ -45,7 +45,7 @@ export const bake =
         const status = await build([
           `--builder=${flags.text('builder')}`,
           ...more,
-          ...buildWords(wholeTarget(name, file)),
+          ...bakeBuildArguments(resolveBakeTarget(name, file)),
         ]);
         if (status !== 0) return status;
       }

@@ -7,12 +7,12 @@ import type { AnswerLine } from '../../simulation/daemon/build/buildkit-progress
 import { StepFailure, showBuildProgress, showExportStep } from '../../simulation/daemon/build/buildkit-progress';
 import { readDockerfile } from '../../simulation/daemon/build/dockerfile';
 import type { Plan } from '../../simulation/daemon/build/plan';
-import { planOf, wholeName } from '../../simulation/daemon/build/plan';
+import { planBuildSteps, qualifiedImageName } from '../../simulation/daemon/build/plan';
 import { withSecrets } from '../../simulation/daemon/build/secrets';
 import { readTar, writeTar } from '../../simulation/unix/archive/tar';
 import { docker } from '../docker';
 import type { Cli, Handler } from '../docker/cli';
-import { CliError, interrupted } from '../docker/errors';
+import { CliError, interruptedExitCode } from '../docker/errors';
 import type { FlagValues } from '../docker/flags/flag-values';
 import { prepareBuild } from '../docker/image/build';
 import { imagePath } from '../docker/image/names';
@@ -105,7 +105,7 @@ export const build =
     let digest: string | undefined;
     try {
       const instructions = readDockerfile(text);
-      const plan = planOf(instructions, args, flags.text('target'));
+      const plan = planBuildSteps(instructions, args, flags.text('target'));
       announce(display, { plan, dockerfile, size: data.length, archive: archive.length });
       // Secrets are sent only to a simulated engine: a real one would treat them as files of the build context.
       const hasSecrets = before && prepared.archive && (secrets.size > 0 || text.includes('type=secret'));
@@ -121,7 +121,7 @@ export const build =
         if (!service) cli.error(excerpt(error, dockerfile, text));
       }
       if (error instanceof CliError && error.message.startsWith('ERROR')) throw error;
-      if (cli.process.signal.aborted) throw failure('failed to solve: Canceled: context canceled', interrupted);
+      if (cli.process.signal.aborted) throw failure('failed to solve: Canceled: context canceled', interruptedExitCode);
       throw failure(`failed to solve: ${(error as Error).message}`);
     } finally {
       // Remove the pulled base images from a simulated engine, because BuildKit keeps them in its cache and not in the
@@ -138,7 +138,7 @@ export const build =
         // In containerd's image store, an image's ID isn't the digest of its configuration.
         ...(!(await cli.isNewer()) && { 'containerimage.config.digest': id }),
         'containerimage.digest': digest ?? id,
-        ...(tags.length > 0 && { 'image.name': tags.map(wholeName).join(',') }),
+        ...(tags.length > 0 && { 'image.name': tags.map(qualifiedImageName).join(',') }),
       };
       await cli.process.files.write(file('metadata-file'), JSON.stringify(known, undefined, 2));
     }
@@ -187,7 +187,7 @@ function excerpt({ instruction: { line } }: StepFailure, dockerfile: string, tex
 /** Pushes an image under all its tags. Returns its digest in the first tag's registry. */
 async function pushAll(cli: Cli, display: Display, tags: readonly string[]): Promise<string | undefined> {
   for (const tag of tags) {
-    display.begin(`pushing ${wholeName(tag)} with docker`);
+    display.begin(`pushing ${qualifiedImageName(tag)} with docker`);
     const errors: string[] = [];
     const nowhere = { ...cli.process.stdout, isTerminal: false, write: () => {} };
     const stderr = { ...nowhere, write: (part: string | Uint8Array) => void errors.push(String(part)) };

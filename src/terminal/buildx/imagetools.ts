@@ -1,6 +1,6 @@
 import type { Handler } from '../docker/cli';
 import { CliError } from '../docker/errors';
-import { indexOf } from '../docker/system/registries-only';
+import { fetchImageIndex } from '../docker/system/registries-only';
 
 /**
  * Implements `docker buildx imagetools inspect`, which scripts use to find a tag's digest. `--format` supports only
@@ -8,7 +8,7 @@ import { indexOf } from '../docker/system/registries-only';
  */
 export const inspectImage: Handler = async (call) => {
   const { cli, flags, operands } = call;
-  const { name, descriptor, index } = await indexOf(call, (whole) => `ERROR: ${whole}: not found`);
+  const { name, descriptor, index } = await fetchImageIndex(call, (whole) => `ERROR: ${whole}: not found`);
   const { schemaVersion, mediaType, manifests } = index;
   const { digest } = descriptor;
   const raw = JSON.stringify(index, undefined, 2);

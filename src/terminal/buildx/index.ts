@@ -1,8 +1,8 @@
 import type { DockerPlugin } from '../docker';
 import type { Handlers } from '../docker/cli';
 import { CliError } from '../docker/errors';
-import { pruneWith } from '../docker/image/build-cache';
-import { runOwn } from '../docker/run';
+import { builderPruneHandler } from '../docker/image/build-cache';
+import { runPluginCommand } from '../docker/run';
 import { bake } from './bake';
 import { build } from './build';
 import { builderHandlers } from './builders';
@@ -16,7 +16,7 @@ const handlers: Handlers = {
     return 0;
   },
   'buildx imagetools inspect': inspectImage,
-  'buildx prune': pruneWith('Total:\t'),
+  'buildx prune': builderPruneHandler('Total:\t'),
   'buildx version': async ({ cli }) => {
     cli.out(`github.com/docker/buildx ${version.number} ${version.commit}\n`);
     return 0;
@@ -33,8 +33,8 @@ export const buildxFor = (service = ''): DockerPlugin => ({
   builds: true,
   run(cli, args) {
     const own: Handlers = { ...handlers, 'buildx build': build(service) };
-    const inside = (words: readonly string[]) => runOwn(cli, buildxCommand, own, ['build', ...words]);
-    return runOwn(cli, buildxCommand, { ...own, 'buildx bake': bake(inside) }, args).catch((error) => {
+    const inside = (words: readonly string[]) => runPluginCommand(cli, buildxCommand, own, ['build', ...words]);
+    return runPluginCommand(cli, buildxCommand, { ...own, 'buildx bake': bake(inside) }, args).catch((error) => {
       if (!service || !(error instanceof CliError)) throw error;
       throw new CliError(error.message.replace(/^ERROR: (failed to build: )?/, ''));
     });

@@ -1,7 +1,7 @@
 import { csvFields } from '../../formats/csv';
 import { longestSecret } from '../../simulation/daemon/build/secrets';
 import type { Cli } from '../docker/cli';
-import { cut } from '../docker/flags/lists';
+import { splitOnce } from '../docker/flags/lists';
 import { resolvePath } from '../docker/paths';
 import { readAll } from '../docker/prompt';
 
@@ -11,7 +11,7 @@ export async function readSecrets({ process }: Cli, values: readonly string[]): 
   for (const value of values) {
     const options = new Map<string, string>();
     for (const field of csvFields(value)) {
-      const [name, text] = cut(field, '=');
+      const [name, text] = splitOnce(field, '=');
       const key = name.toLowerCase().replace(/^source$/, 'src');
       if (text === undefined) throw new Error(`invalid field '${field}' must be a key=value pair`);
       if (!/^(?:type|id|src|env)$/.test(key)) throw new Error(`unexpected key '${key}' in '${field}'`);

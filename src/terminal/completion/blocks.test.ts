@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { blocksOf } from './blocks';
+import { scriptBlocks } from './blocks';
 
 it('a script is split at blank lines, but not inside loops, functions, here-documents or quotes', () => {
   const script = [
@@ -33,7 +33,7 @@ it('a script is split at blank lines, but not inside loops, functions, here-docu
     '',
     'echo last',
   ].join('\n');
-  expect(blocksOf(script).map(({ first, last }) => [first, last])).toEqual([
+  expect(scriptBlocks(script).map(({ first, last }) => [first, last])).toEqual([
     [2, 3],
     [5, 8],
     [10, 17],
@@ -45,7 +45,7 @@ it('a script is split at blank lines, but not inside loops, functions, here-docu
 
 it("the talk's example script is split into one block per step", () => {
   const talk = readFileSync(path.resolve('examples/talk/talk.sh'), 'utf8');
-  const blocks = blocksOf(talk);
+  const blocks = scriptBlocks(talk);
   expect(blocks.length).toBeGreaterThan(8);
   expect(blocks[0]!.text).toMatch(/^# An encrypted overlay network[\s\S]*--opt encrypted$/);
 });

@@ -14,7 +14,7 @@ const count = (line: string, expression: RegExp): number => line.match(expressio
  * Splits a shell script into blocks at blank lines, keeping comments with their block. Never splits a loop, a function,
  * a here-document or a multi-line command.
  */
-export function blocksOf(script: string): Block[] {
+export function scriptBlocks(script: string): Block[] {
   const lines = script.split(/\r?\n/);
   const blocks: Block[] = [];
   let first: number | undefined;

@@ -94,7 +94,7 @@ export function commandAt(text: string, at: number): CommandLine {
  * Quotes a completed value for the command line: uses the open quote if there is one, or else escapes special
  * characters.
  */
-export function written(value: string, quote: CommandLine['quote'], open: boolean): string {
+export function quoteCompletion(value: string, quote: CommandLine['quote'], open: boolean): string {
   if (quote !== '') return quote + value + (open ? '' : quote);
   return value.replace(/[\s"'\\$`&|;<>()*?#![\]{}]/g, '\\$&');
 }

@@ -5,9 +5,9 @@ import type { Command, Flag } from '../docker';
 import { dockerCommand, findCommand } from '../docker';
 import type { CompletionContext, Value } from './context';
 import { filteredLists, operandKind, optionKinds, optionStarts, optionWords } from './docker-data';
-import { filesFor } from './files';
+import { fileCompletions } from './files';
 import { composeServices } from './neighbours';
-import { objectsOf } from './objects';
+import { objectCompletions } from './objects';
 
 /** Docker's command tree, including the buildx and compose plugins. */
 const whole: Command = {
@@ -35,7 +35,7 @@ function flagOf(command: Command, word: string): Flag | undefined {
 }
 
 /** Parses the arguments after `docker` to find the subcommand, its operands and any option that awaits a value. */
-export function dockerPlace(words: readonly string[]): DockerPlace {
+export function parsePartialDockerLine(words: readonly string[]): DockerPlace {
   let command = whole;
   const operands: string[] = [];
   for (let index = 0; index < words.length; index++) {
@@ -74,8 +74,8 @@ async function valuesOf(
     return keys.map((key) => ({ text: `${key}=`, open: true }));
   }
   const kind = optionKinds[flag.name];
-  if (kind === 'file') return filesFor(word, context);
-  return kind ? objectsOf(kind, context.engine()) : [];
+  if (kind === 'file') return fileCompletions(word, context);
+  return kind ? objectCompletions(kind, context.engine()) : [];
 }
 
 function flagsFor(command: Command, word: string): Value[] {
@@ -92,7 +92,7 @@ function flagsFor(command: Command, word: string): Value[] {
  * Returns the options of all docker subcommands that start with `word`, each with the commands that accept it. They are
  * listed as a hint, because `docker` itself has few options.
  */
-export function flagsElsewhere(word: string): Value[] {
+export function subcommandFlags(word: string): Value[] {
   const found = new Map<string, string[]>();
   const visit = (command: Command): void => {
     for (const { name, hidden } of command.flags)
@@ -119,7 +119,7 @@ export async function dockerValues(
   word: string,
   context: CompletionContext,
 ): Promise<readonly Value[]> {
-  const { command, flag, operands } = dockerPlace(words);
+  const { command, flag, operands } = parsePartialDockerLine(words);
   if (flag) return valuesOf(flag, command, word, context);
   const [, name, value] = /^--([\w-]+)=(.*)$/s.exec(word) ?? [];
   if (name !== undefined) {
@@ -135,9 +135,9 @@ export async function dockerValues(
       .filter(({ hidden }) => !hidden)
       .map(({ name: text, short }) => ({ text, description: short }));
   const kind = operandKind(command.path, operands.length);
-  if (kind === 'file') return filesFor(word, context);
+  if (kind === 'file') return fileCompletions(word, context);
   if (!kind) return [];
-  const values = await objectsOf(kind, context.engine());
+  const values = await objectCompletions(kind, context.engine());
   if (command.path === 'service scale') return values.map((one) => ({ ...one, text: `${one.text}=`, open: true }));
   return values.filter(({ text }) => !operands.includes(text));
 }

@@ -2,7 +2,7 @@ import { normalizePath } from '../../simulation/unix/files/file-system';
 import type { CompletionContext, Value } from './context';
 
 /** Returns the files and folders that can complete a partly typed path. */
-export function filesFor(
+export function fileCompletions(
   word: string,
   { files, cwd, variable }: Pick<CompletionContext, 'files' | 'cwd' | 'variable'>,
 ): Value[] {

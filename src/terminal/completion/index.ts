@@ -4,10 +4,10 @@ import type { Shell } from '../../simulation/unix/shell/shell';
 import type { ShellMachine } from '../shell/machine';
 import { programsOf } from '../shell/programs';
 import type { CommandLine } from './command-line';
-import { commandAt, written } from './command-line';
+import { commandAt, quoteCompletion } from './command-line';
 import type { CompletionContext, Value } from './context';
-import { dockerPlace, dockerValues, flagsElsewhere } from './docker';
-import { filesFor } from './files';
+import { dockerValues, parsePartialDockerLine, subcommandFlags } from './docker';
+import { fileCompletions } from './files';
 import { composeValues, dnsValues, machineValues } from './neighbours';
 
 export type { CompletionContext } from './context';
@@ -40,9 +40,9 @@ async function valuesFor(line: CommandLine, context: CompletionContext): Promise
   if (variable) return context.variables.map((name) => ({ text: variable[1] + name, open: true }));
   const words = plainWords(line.words, context);
   const [name, ...rest] = words;
-  if (redirected) return filesFor(word, context);
+  if (redirected) return fileCompletions(word, context);
   if (name === undefined)
-    return word.includes('/') ? filesFor(word, context) : context.commands.map((text) => ({ text }));
+    return word.includes('/') ? fileCompletions(word, context) : context.commands.map((text) => ({ text }));
   const source = Object.hasOwn(sources, name) ? sources[name] : undefined;
   if (source) return source(rest, word, context).catch(() => []);
   if (['help', 'man', 'which', 'type', 'watch'].includes(name)) {
@@ -50,14 +50,16 @@ async function valuesFor(line: CommandLine, context: CompletionContext): Promise
     return valuesFor({ ...line, words: rest }, context);
   }
   // `cd` is offered only folders, which are the entries with `open` set.
-  return filesFor(word, context).filter(({ open }) => open || name !== 'cd');
+  return fileCompletions(word, context).filter(({ open }) => open || name !== 'cd');
 }
 
 /** Quotes a completed value for the command line, but leaves a leading or trailing variable unescaped. */
 function withVariable(value: string, quote: CommandLine['quote'], open: boolean): string {
   if (/\$\{?\w*$/.test(value)) return value;
   const [start = ''] = /^\$\{?\w+\}?\//.exec(value) ?? [];
-  return quote === '' ? start + written(value.slice(start.length), quote, open) : written(value, quote, open);
+  return quote === ''
+    ? start + quoteCompletion(value.slice(start.length), quote, open)
+    : quoteCompletion(value, quote, open);
 }
 
 /** Returns the completions for the word at offset `at` of a script. Used by both the terminal and the editor. */
@@ -77,8 +79,8 @@ export async function completeAt(text: string, at: number, context: CompletionCo
   if (choices.length > 0 || !/^--\w/.test(line.word)) return { from: line.from, choices };
   // TALK-19: `docker` itself has no option with this prefix, so list the matching options of its subcommands.
   const [name, ...rest] = plainWords(line.words, context);
-  const nowhere = name === 'docker' && dockerPlace(rest).command.path === '';
-  return { from: line.from, choices: nowhere ? flagsElsewhere(line.word) : [], onlyListed: true };
+  const nowhere = name === 'docker' && parsePartialDockerLine(rest).command.path === '';
+  return { from: line.from, choices: nowhere ? subcommandFlags(line.word) : [], onlyListed: true };
 }
 
 /** Returns the completions at offset `at`, using the commands, variables and aliases of a terminal's shell. */

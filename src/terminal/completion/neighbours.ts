@@ -5,8 +5,8 @@ import type { HostProcess } from '../host-process';
 import { machineCommands } from '../machine/commands';
 import { hostFiles } from '../shell/files';
 import type { CompletionContext, Value } from './context';
-import { filesFor } from './files';
-import { objectsOf } from './objects';
+import { fileCompletions } from './files';
+import { objectCompletions } from './objects';
 
 const optionsOf = (options: readonly ComposeOption[]): Value[] =>
   options.map(({ name, text }) => ({ text: `--${name}`, description: text }));
@@ -29,7 +29,7 @@ export async function composeValues(
     (one, index) => !one.startsWith('-') && !/^(-f|--file|-p|--project-name)$/.test(words[index - 1] ?? ''),
   );
   const command = composeCommands.find(({ name }) => name === words[at]);
-  if (/^(-f|--file|--env-file)$/.test(words.at(-1) ?? '') && !command) return filesFor(word, context);
+  if (/^(-f|--file|--env-file)$/.test(words.at(-1) ?? '') && !command) return fileCompletions(word, context);
   if (!command) {
     if (word.startsWith('-')) return optionsOf(composeOptions);
     return composeCommands.map(({ name, text }) => ({ text: name, description: text }));
@@ -46,7 +46,7 @@ export async function machineValues(
   context: CompletionContext,
 ): Promise<readonly Value[]> {
   if (words.length === 0) return Object.entries(machineCommands).map(([text, description]) => ({ text, description }));
-  return words[0] === 'create' ? [] : objectsOf('machine', context.engine());
+  return words[0] === 'create' ? [] : objectCompletions('machine', context.engine());
 }
 
 /**
@@ -58,7 +58,7 @@ export async function dnsValues(
   word: string,
   context: CompletionContext,
 ): Promise<readonly Value[]> {
-  const services = await objectsOf('service', context.engine());
+  const services = await objectCompletions('service', context.engine());
   const before = word.startsWith('@') ? '@' : word.startsWith('tasks.') ? 'tasks.' : '';
   return services.map((one) => ({ ...one, text: before + one.text }));
 }

@@ -37,7 +37,7 @@ async function containers(client: EngineClient, fits: (state: string) => boolean
 }
 
 /** Returns the sorted names of the engine's objects of one kind, as a user would type them. */
-export async function objectsOf(kind: Kind, client: EngineClient): Promise<readonly Value[]> {
+export async function objectCompletions(kind: Kind, client: EngineClient): Promise<readonly Value[]> {
   return [...(await listed(kind, client))].sort((a, b) => (a.text < b.text ? -1 : 1));
 }
 

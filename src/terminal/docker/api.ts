@@ -31,7 +31,7 @@ interface Options {
 }
 
 /** Encodes one segment of a URL path. Escapes `.` and `..` too, which would otherwise change the path. */
-export function part(name: string): string {
+export function encodePathSegment(name: string): string {
   return /^\.+$/.test(name) ? name.replaceAll('.', '%2E') : encodeURIComponent(name);
 }
 

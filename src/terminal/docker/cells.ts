@@ -10,7 +10,7 @@ export function ago(cli: Cli, time: string | number): string {
 }
 
 /** Capitalizes the first letter and lowercases the rest. */
-export function titled(text: string): string {
+export function capitalizeFirst(text: string): string {
   return text.length < 2 ? text.toLowerCase() : text[0]!.toUpperCase() + text.slice(1).toLowerCase();
 }
 

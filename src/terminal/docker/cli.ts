@@ -1,6 +1,6 @@
 import { EngineClient } from '../../client/engine-client';
 import { VersionedTransport } from '../../client/versioned-transport';
-import { callersSettings } from '../../simulation/unix/programs/accounts/sudo';
+import { callerDockerConfigVariable } from '../../simulation/unix/programs/accounts/sudo';
 import type { HostProcess } from '../host-process';
 import { Api } from './api';
 import { cli28, cliFor } from './cli-version';
@@ -15,7 +15,7 @@ import type { CliOutput } from './output';
 import { defaultHost, fileError, inFolder, resolvePath } from './paths';
 import type { Settings } from './settings';
 import { readSettings } from './settings';
-import { contextTls, givenTls } from './tls';
+import { contextTls, tlsFromFlags } from './tls';
 
 /** The context of a running docker command: its process, global flags, settings and engine connection. */
 export class Cli implements CliOutput {
@@ -100,7 +100,7 @@ export class Cli implements CliOutput {
     const { env, files } = this.process;
     const named = this.globals.text('config') || env.DOCKER_CONFIG;
     const own = await readSettings(this.configFolder, named || this.configFolder, files, this);
-    const other = env[callersSettings];
+    const other = env[callerDockerConfigVariable];
     if (named || own.auths || !other) return own;
     const { auths } = await readSettings(other, other, files, this);
     return { ...own, ...(auths && { auths }) };
@@ -129,7 +129,7 @@ export class Cli implements CliOutput {
     const given = context === 'default' ? givenHost(this) : await this.#hostOf(context);
     try {
       const host = parseHost(given);
-      const tls = await (context === 'default' ? givenTls(this) : contextTls(this, context));
+      const tls = await (context === 'default' ? tlsFromFlags(this) : contextTls(this, context));
       const { transport } = this.process.engine(host, tls);
       const engine = new EngineClient(new VersionedTransport(transport, () => this.#version()));
       // In an ssh login, error messages show the machine's own engine as being at the default socket.

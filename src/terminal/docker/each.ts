@@ -1,7 +1,10 @@
 import { CliError } from './errors';
 
 /** Runs `act` for each name, continuing after a CliError. Throws all collected error messages at the end. */
-export async function eachOf(names: readonly string[], act: (name: string) => Promise<void>): Promise<number> {
+export async function forEachCollectingErrors(
+  names: readonly string[],
+  act: (name: string) => Promise<void>,
+): Promise<number> {
   const errors: string[] = [];
   for (const name of names) {
     try {

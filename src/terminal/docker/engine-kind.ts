@@ -16,7 +16,7 @@ export interface EngineKind {
 }
 
 /** Returns true if help should list a command or flag with these requirements for this engine. */
-export function isShown(needs: Needs, engine: EngineKind): boolean {
+export function isShownInHelp(needs: Needs, engine: EngineKind): boolean {
   if (needs.experimental && !engine.experimental) return false;
   if (needs.os && engine.os !== '' && needs.os !== engine.os) return false;
   if (needs.swarm && engine.swarm) {

@@ -1,15 +1,16 @@
-import { terminated } from '../host-process';
+import { terminatedReason } from '../host-process';
 import type { Command } from './command';
 import { commandLine, usageLine } from './usage';
 
 /** The exit code of a program that was ended by Ctrl-C. */
-export const interrupted = 130;
+export const interruptedExitCode = 130;
 
 /**
  * Returns the exit code of a docker command after a signal: 143 for SIGTERM, else 130. Compose uses one code for all
  * signals.
  */
-export const stoppedBy = (signal: AbortSignal): number => (signal.reason === terminated ? 143 : interrupted);
+export const exitCodeAfterSignal = (signal: AbortSignal): number =>
+  signal.reason === terminatedReason ? 143 : interruptedExitCode;
 
 /** An error that ends the command with an exit code. Its message is printed to stderr unless it is empty. */
 export class CliError extends Error {

@@ -7,7 +7,7 @@ import { pluginHandlers } from './plugin';
 import { serviceHandlers } from './service';
 import { stackHandlers } from './stack';
 import { clusterHandlers } from './swarm/cluster';
-import { keptHandlers } from './swarm/kept';
+import { secretAndConfigHandlers } from './swarm/kept';
 import { nodeHandlers } from './swarm/nodes';
 import { systemHandlers } from './system';
 import { volumeHandlers } from './volume';
@@ -18,7 +18,7 @@ export const handlers: Handlers = {
   ...containerHandlers,
   ...contextHandlers,
   ...imageHandlers,
-  ...keptHandlers,
+  ...secretAndConfigHandlers,
   ...networkHandlers,
   ...nodeHandlers,
   ...pluginHandlers,

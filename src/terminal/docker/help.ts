@@ -1,7 +1,7 @@
 import type { Command, Flag } from './command';
 import { isCommon } from './command';
 import type { EngineKind } from './engine-kind';
-import { isShown } from './engine-kind';
+import { isShownInHelp } from './engine-kind';
 import { longTexts } from './tree/long-texts';
 import { commonCommands } from './tree/top-level';
 import { commandLine, usageLine } from './usage';
@@ -25,7 +25,7 @@ export function helpText(command: Command, options: HelpOptions): string {
   if (command.path.startsWith('manifest')) parts.push(experimental(command));
   if (command.alsoKnownAs) parts.push(`Aliases:\n  ${command.alsoKnownAs}`);
   const flags = command.flags
-    .filter((flag) => !flag.hidden && isShown(flag.needs, options.engine))
+    .filter((flag) => !flag.hidden && isShownInHelp(flag.needs, options.engine))
     .map((flag) => ({ ...flag, usage: flag.usage.replaceAll('$CONFIG', options.configFolder) }));
   if (!root && flags.length > 0) parts.push(`Options:\n${flagUsages(flags, options.width)}`);
   parts.push(...sections(command, options.engine, root ? (options.plugins ?? []) : []));
@@ -52,7 +52,7 @@ function experimental(command: Command): string {
 }
 
 function sections(group: Command, engine: EngineKind, plugins: readonly Command[]): string[] {
-  const shown = group.commands.filter((one) => !one.hidden && isShown(one.needs, engine));
+  const shown = group.commands.filter((one) => !one.hidden && isShownInHelp(one.needs, engine));
   const groups = shown.filter((one) => one.commands.length > 0);
   const root = group.path === '';
   const isSwarm = (one: Command) => one.path === 'swarm' || one.needs.swarm !== undefined;

@@ -38,7 +38,7 @@ export async function chosenFormat(cli: Cli, flags: FlagValues, setting: string)
 }
 
 /** Expands the format names `table` and `raw` to their templates. Returns any other format unchanged. */
-export function formatOf(listing: Listing, chosen: string, quiet: boolean): string {
+export function expandFormat(listing: Listing, chosen: string, quiet: boolean): string {
   if (chosen === 'table') return quiet ? (listing.quiet ?? '{{.ID}}') : `table ${listing.table}`;
   if (chosen === 'raw' && listing.raw !== undefined) return quiet ? (listing.rawQuiet ?? '') : listing.raw;
   return chosen;

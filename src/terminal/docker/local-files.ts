@@ -37,11 +37,11 @@ export async function replaceFile({ files, isReal }: HostProcess, path: string, 
 }
 
 /** Returns true if a path is a device, a socket or a named pipe. */
-export const isSpecial = ({ near }: HostFiles, path: string): boolean =>
+export const isSpecialFile = ({ near }: HostFiles, path: string): boolean =>
   !['file', 'folder', undefined].includes(near?.stat(path)?.kind);
 
 /** Follows a chain of symbolic links and returns the final path, which needn't exist. */
-export function behindLinks({ near }: HostFiles, given: string): string {
+export function followLinkChain({ near }: HostFiles, given: string): string {
   let path = given;
   for (let count = 0; count < 40; count++) {
     const target = near?.readLink(path);
@@ -93,7 +93,11 @@ export async function unpack(process: HostProcess, entries: readonly NearEntry[]
  * Returns a real file's mode, time and owner for a tar entry. Returns nothing in a simulation, so that its archives are
  * identical on every machine and run.
  */
-export function realFacts({ process: { files, isReal } }: Cli, path: string, isLink = false): Partial<TarEntry> {
+export function realTarAttributes(
+  { process: { files, isReal } }: Cli,
+  path: string,
+  isLink = false,
+): Partial<TarEntry> {
   const facts = isReal ? files.near?.stat(path, isLink) : undefined;
   if (!facts) return {};
   const { mode, uid, gid, modified } = facts;

@@ -24,7 +24,7 @@ export interface ProgressDetail {
 /** The progress bar is drawn only if the terminal has more columns than this. */
 const narrow = 110;
 /** The width in columns that is assumed when there is no terminal. */
-export const assumed = 200;
+export const defaultProgressWidth = 200;
 
 /** Prints progress messages: redrawn in place on a terminal, otherwise line by line. */
 export class ProgressDisplay {
@@ -50,7 +50,7 @@ export class ProgressDisplay {
   }
 
   #print({ stream = '', status = '', id = '', progressDetail }: ProgressMessage, inPlace: boolean): void {
-    const bar = progressDetail ? progressText(progressDetail, this.output.size?.columns ?? assumed) : '';
+    const bar = progressDetail ? progressText(progressDetail, this.output.size?.columns ?? defaultProgressWidth) : '';
     const redrawn = inPlace && stream === '' && progressDetail !== undefined;
     if (!redrawn && bar !== '') return;
     const name = id === '' ? '' : `${id}: `;

@@ -1,6 +1,6 @@
 import type { Node, Service } from '../../api';
 import type { Api } from './api';
-import { part } from './api';
+import { encodePathSegment } from './api';
 import { CliError } from './errors';
 
 /** Resolves node and service IDs to names, with a cache. An ID that can't be resolved is returned as is. */
@@ -15,13 +15,13 @@ export class Names {
 
   node(id: string): Promise<string> {
     return this.#find(id, async () => {
-      const { Spec, Description } = await this.api.get<Node>(`/nodes/${part(id)}`);
+      const { Spec, Description } = await this.api.get<Node>(`/nodes/${encodePathSegment(id)}`);
       return Spec.Name || Description?.Hostname || id;
     });
   }
 
   service(id: string): Promise<string> {
-    return this.#find(id, async () => (await this.api.get<Service>(`/services/${part(id)}`)).Spec.Name);
+    return this.#find(id, async () => (await this.api.get<Service>(`/services/${encodePathSegment(id)}`)).Spec.Name);
   }
 
   async #find(id: string, ask: () => Promise<string>): Promise<string> {
@@ -48,7 +48,7 @@ export async function nodeReference(api: Api, name: string): Promise<string> {
 }
 
 /** Returns a name or ID, trimmed. Throws if it is empty. */
-export function nonEmpty(kind: string, id: string): string {
+export function requireNameOrId(kind: string, id: string): string {
   if (id.trim() === '') throw new CliError(`invalid ${kind} name or ID: value is empty`);
   return id.trim();
 }

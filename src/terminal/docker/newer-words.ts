@@ -40,7 +40,7 @@ const changed: readonly (readonly [older: RegExp, newer: string])[] = [
 const small = (text: string) => text.replace(/^(?:Error: )?\w/, (begin) => begin.toLowerCase());
 
 /** Converts an error message of CLI 28 to the wording of CLI 29. */
-export function newerWords(message: string): string {
+export function wordForCli29(message: string): string {
   return message
     .split('\n')
     .map((line) => {

@@ -1,5 +1,5 @@
 import type { Cli } from './cli';
-import { cut } from './flags/lists';
+import { splitOnce } from './flags/lists';
 
 /**
  * Adds the settings' `pruneFilters` to the given filters. A label filter from the settings is skipped if the command
@@ -8,7 +8,7 @@ import { cut } from './flags/lists';
 export async function pruneFilters(cli: Cli, given: Record<string, string[]>): Promise<Record<string, string[]>> {
   const filters = { ...given };
   for (const filter of (await cli.settings()).pruneFilters ?? []) {
-    const [key, value] = cut(filter, '=');
+    const [key, value] = splitOnce(filter, '=');
     if (value === undefined) continue;
     const opposite = key === 'label' ? 'label!' : key === 'label!' ? 'label' : undefined;
     if (opposite !== undefined && filters[opposite]?.includes(value)) continue;

@@ -4,14 +4,14 @@ import { Cli } from './cli';
 import type { Command } from './command';
 import { dockerCommand, findCommand } from './command';
 import { checkSupport } from './engine-kind';
-import { CliError, checkOperands, flagError, stoppedBy, unknownCommand } from './errors';
+import { CliError, checkOperands, exitCodeAfterSignal, flagError, unknownCommand } from './errors';
 import { FlagValues } from './flags/flag-values';
 import type { Parsed } from './flags/parse';
 import { parseArguments } from './flags/parse';
 import { handlers } from './handlers';
 import { help } from './help-command';
-import { builderArguments, tellAboutBuilder } from './image/builder-notice';
-import { newerWords } from './newer-words';
+import { builderArguments, warnOfLegacyBuilder } from './image/builder-notice';
+import { wordForCli29 } from './newer-words';
 
 /** A CLI plugin: a command that is added to docker and handles all arguments after its name. */
 export interface DockerPlugin {
@@ -27,7 +27,12 @@ export interface DockerPlugin {
 }
 
 /** Runs a plugin's command through docker's own parser and dispatcher, with the plugin's command tree and handlers. */
-export async function runOwn(cli: Cli, group: Command, own: Handlers, args: readonly string[]): Promise<number> {
+export async function runPluginCommand(
+  cli: Cli,
+  group: Command,
+  own: Handlers,
+  args: readonly string[],
+): Promise<number> {
   return (await walk(cli, [dockerCommand, group], args, { wantsHelp: false, handlers: own })) ?? 0;
 }
 
@@ -45,7 +50,7 @@ export async function runDocker(process: HostProcess, all: readonly DockerPlugin
     cli = new Cli(process, globals.values, listed);
     return (await dispatch(cli, globals.operands, plugins)) ?? 0;
   } catch (error) {
-    if (process.signal.aborted && !(error instanceof CliError)) return stoppedBy(process.signal);
+    if (process.signal.aborted && !(error instanceof CliError)) return exitCodeAfterSignal(process.signal);
     if (!(error instanceof CliError)) throw error;
     if (error.message !== '') cli.error(`${await worded(cli, error.message)}\n`);
     return error.status;
@@ -56,7 +61,7 @@ export async function runDocker(process: HostProcess, all: readonly DockerPlugin
 
 /** Words an error message for the imitated CLI version. Asks the engine for its version only if the wordings differ. */
 async function worded(cli: Cli, message: string): Promise<string> {
-  const newer = newerWords(message);
+  const newer = wordForCli29(message);
   return newer !== message && (await cli.isNewer()) ? newer : message;
 }
 
@@ -87,7 +92,7 @@ async function dispatch(
   const builder = plugins.find(({ builds }) => builds);
   const forwarded = builder && (await builderArguments(cli, args));
   if (forwarded) return builder.run(cli, forwarded);
-  await tellAboutBuilder(cli, args);
+  await warnOfLegacyBuilder(cli, args);
   if (args[0] === 'help') return helpAbout(cli, args.slice(1));
   return walk(cli, [dockerCommand], args, { wantsHelp: globals.is('help'), handlers });
 }

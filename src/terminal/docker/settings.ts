@@ -1,7 +1,7 @@
 import type { HostFiles } from '../host-process';
 import type { Cli } from './cli';
 import { CliError } from './errors';
-import { behindLinks, replaceFile } from './local-files';
+import { followLinkChain, replaceFile } from './local-files';
 import type { CliOutput } from './output';
 import { fileError, inFolder } from './paths';
 
@@ -74,7 +74,7 @@ export function proxyVariables({ proxies }: Settings, host: string, given: Reado
 /** Writes `config.json`, including its unknown fields, indented as the docker CLI does. A new file gets mode 0600. */
 export async function writeSettings({ process, configFolder }: Cli, settings: Settings): Promise<void> {
   const { files } = process;
-  const path = behindLinks(files, inFolder(configFolder, 'config.json'));
+  const path = followLinkChain(files, inFolder(configFolder, 'config.json'));
   if (process.isReal && (await files.kind(path))) {
     try {
       JSON.parse(new TextDecoder().decode(await files.read(path)).trim() || '{}');

@@ -9,7 +9,7 @@ const names = ['ca', 'cert', 'key'] as const;
  * Reads the TLS certificates for an engine given by address, from `--tlscacert` and related flags or from the
  * DOCKER_CERT_PATH folder. Throws with Docker's error message if a required file is missing.
  */
-export async function givenTls(cli: Cli): Promise<EngineTls | undefined> {
+export async function tlsFromFlags(cli: Cli): Promise<EngineTls | undefined> {
   const { globals } = cli;
   const { env } = cli.process;
   const asked = globals.anyChanged('tls', 'tlsverify') && (globals.is('tls') || globals.changed('tlsverify'));

@@ -64,7 +64,7 @@ export async function askEngine(
 }
 
 /** Sends an HTTP request to an engine on behalf of a machine's program. A stream is closed when the program ends. */
-export function* fromEngine(
+export function* engineHttpOutcome(
   engine: EngineClient,
   request: HttpRequest,
   clock: HostClock,

@@ -1,5 +1,5 @@
 import type { EngineClient } from '../../client/engine-client';
-import { hostOf } from '../../simulation/network/address';
+import { stripPrefixLength } from '../../simulation/network/address';
 import { mtuOf } from '../../simulation/network/controller/endpoint';
 import { formatAddress, parsePrefix } from '../../simulation/network/ipam/prefix';
 import type { Bridge } from '../../simulation/unix/outside';
@@ -27,7 +27,7 @@ export async function bridgesOf(
       endpoints: Object.values(Containers ?? {}).map(({ EndpointID, IPv4Address }) => ({
         id: EndpointID,
         index: numbers[EndpointID] ?? 0,
-        address: hostOf(IPv4Address),
+        address: stripPrefixLength(IPv4Address),
       })),
     };
   });

@@ -1,7 +1,7 @@
 import type { NetworkResource, PortConfig } from '../../api';
 import { balancerNamespace } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import { hostOf } from '../../simulation/network/address';
+import { stripPrefixLength } from '../../simulation/network/address';
 import { mtuOf } from '../../simulation/network/controller/endpoint';
 import type { Balancer, ContainerNamespace, Forward, Kernel, MeshPort, Namespace } from '../../simulation/unix/outside';
 import { bridgesOf } from './bridges';
@@ -96,7 +96,9 @@ export async function kernelOf(client: EngineClient): Promise<Kernel> {
   );
   const running = (await client.containers.list()).reverse();
   const forwards = running.flatMap(({ Id, Ports, NetworkSettings }) => {
-    const to = hostOf(gateway?.[Id]?.IPv4Address ?? Object.values(NetworkSettings.Networks)[0]?.IPAddress ?? '');
+    const to = stripPrefixLength(
+      gateway?.[Id]?.IPv4Address ?? Object.values(NetworkSettings.Networks)[0]?.IPAddress ?? '',
+    );
     return Ports.flatMap(({ IP = '0.0.0.0', PublicPort, PrivatePort, Type }): Forward[] =>
       PublicPort === undefined || IP.includes(':')
         ? []

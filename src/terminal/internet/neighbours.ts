@@ -1,9 +1,9 @@
 import type { LabNode } from '../../api';
-import { isBetween } from '../../api';
+import { cutSeparates } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import type { Process } from '../../simulation/unix';
 import type { Neighbour } from '../../simulation/unix/outside';
-import { hasAddress, isCalled, isOn } from '../shell/engines';
+import { hasAddress, hasHostname, isOn } from '../shell/engines';
 
 /** Returns true for a loopback address, and for 0.0.0.0, which also connects to the local machine. */
 export const isOwnAddress = (address: string): boolean => address.startsWith('127.') || address === '0.0.0.0';
@@ -25,8 +25,10 @@ export async function machineAt(
   const nodes = await lab.nodes();
   const named = nodes.find((node) =>
     isOwn
-      ? isCalled(node, here)
-      : hasAddress(node, host) || isCalled(node, host) || (ignoresDomains && isCalled(node, host.replace(/\..*/, ''))),
+      ? hasHostname(node, here)
+      : hasAddress(node, host) ||
+        hasHostname(node, host) ||
+        (ignoresDomains && hasHostname(node, host.replace(/\..*/, ''))),
   );
   // As with a DNS search domain, a short name also matches a fully qualified one.
   const found = named ?? nodes.find(({ Hostname, renamed = Hostname }) => renamed.startsWith(`${host}.`));
@@ -37,5 +39,5 @@ export async function machineAt(
 
 /** Returns true if the link between a process's machine and another machine is cut. */
 export async function isLinkCut({ lab }: EngineClient, { hostname }: Process, { Hostname }: LabNode): Promise<boolean> {
-  return (await lab.faults()).some((one) => one.kind === 'cut' && !one.plane && isBetween(one, hostname, Hostname));
+  return (await lab.faults()).some((one) => one.kind === 'cut' && !one.plane && cutSeparates(one, hostname, Hostname));
 }

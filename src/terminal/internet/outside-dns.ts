@@ -4,12 +4,12 @@ import { publicResolvers, siteAddress, wildcardAddress } from '../../simulation/
 import { noteUnchecked } from '../../simulation/runtime/unchecked';
 import type { Process } from '../../simulation/unix';
 import type { Outside } from '../../simulation/unix/outside';
-import { isCalled, isSimulated } from '../shell/engines';
+import { hasHostname, isSimulated } from '../shell/engines';
 import type { ShellGuesses } from '../shell/guesses';
 import type { ShellMachine } from '../shell/machine';
 import { waitFor } from '../shell/wait-for';
 import { machineAt, machineNamePattern } from './neighbours';
-import { addressOf } from './pages';
+import { simulatedSiteAddress } from './pages';
 import { speaksHttp } from './real-http';
 
 /** The DNS server address that is shown for queries that name no server. */
@@ -60,13 +60,16 @@ async function ownReply(
   ignoresDomains = false,
 ): Promise<DnsReply> {
   const bare = name.replace(/\.$/, '').toLowerCase();
-  const short = machineNamePattern.exec(bare)?.[1] ?? (addressOf(bare) ? bare : bare.replace(/\..*/, ''));
+  const short = machineNamePattern.exec(bare)?.[1] ?? (simulatedSiteAddress(bare) ? bare : bare.replace(/\..*/, ''));
   const machine = (await client.lab.nodes()).find(
-    (node) => isCalled(node, bare) || (ignoresDomains && isCalled(node, short)),
+    (node) => hasHostname(node, bare) || (ignoresDomains && hasHostname(node, short)),
   );
   // For `curl` and `wget`, a site that isn't simulated gets no address, so that they fail at once.
   const address =
-    wildcardAddress(bare) ?? machine?.Address ?? addressOf(bare) ?? (loads ? undefined : siteAddress(`${bare}.`));
+    wildcardAddress(bare) ??
+    machine?.Address ??
+    simulatedSiteAddress(bare) ??
+    (loads ? undefined : siteAddress(`${bare}.`));
   const { records } = await client.lab.upstream();
   const known = records.filter((record) => record.name.replace(/\.$/, '').toLowerCase() === bare);
   const answers = known
@@ -107,7 +110,7 @@ export function outsideDns(
       if (!(yield* waitFor(isSimulated(client)))) {
         if (!real || !speaksHttp(process))
           throw new Error('asks the resolvers of simulated swarms; this engine is a real one: use docker exec');
-        const data = yield* waitFor(real().then((network) => network.addressOf(name)));
+        const data = yield* waitFor(real().then((network) => network.resolveRealHost(name)));
         const answers = data === undefined ? [] : [{ name, ttl: 0, type, data }];
         return { reply: replyOf(name, type, answers, data !== undefined), forwarded: true, took: 0 };
       }

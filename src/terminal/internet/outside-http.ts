@@ -10,17 +10,17 @@ import { normalizePath } from '../../simulation/unix/files/file-system';
 import type { Outside } from '../../simulation/unix/outside';
 import type { Holder } from '../../simulation/unix/programs/http/http';
 import type { Run } from '../../simulation/unix/run-command';
-import { hasAddress, isCalled, isOn, isSimulated } from '../shell/engines';
+import { hasAddress, hasHostname, isOn, isSimulated } from '../shell/engines';
 import type { ShellGuesses } from '../shell/guesses';
 import type { MachineTools, ShellMachine } from '../shell/machine';
-import { endOf } from '../shell/tunnels';
+import { tunnelEndOf } from '../shell/tunnels';
 import { waitFor } from '../shell/wait-for';
-import { fromEngine } from './ask-engine';
+import { engineHttpOutcome } from './ask-engine';
 import { isInternetAddress, isLinkCut, isOwnAddress } from './neighbours';
 import type { Page } from './pages';
 import { pageAt } from './pages';
 import { realHttp } from './real-http';
-import { fileAt } from './repositories';
+import { parseRawGitHubUrl } from './repositories';
 
 /** Adds `runs` to a container that is delaying a request. It checks that the container is still running. */
 const watched = (holder: LabDelayingContainer, engine: EngineClient): Holder => ({
@@ -75,7 +75,7 @@ function outcomeOf(answer: LabHttpResponse, engineOf: (hostname: string) => Engi
 
 /** Serves a raw GitHub URL from the local clone of that repository, if the script runs inside one. */
 function publishedFile(process: Process, url: string, tools: MachineTools): Page | undefined {
-  const file = fileAt(url);
+  const file = parseRawGitHubUrl(url);
   const here = file && tools.cloneOf(file.place, process);
   const body = here && process.fs.read(normalizePath(file.path, here));
   return body === undefined ? undefined : { url, body };
@@ -139,7 +139,7 @@ export function outsideHttp(
     const client = engine(process);
     if (!(yield* waitFor(isSimulated(client)))) return yield* realHttp(process, real, address, port, request);
     const machines = yield* waitFor(client.lab.nodes());
-    const own = machines.find((node) => isCalled(node, process.hostname));
+    const own = machines.find((node) => hasHostname(node, process.hostname));
     if (isInternetAddress(address)) return fromInternet(process, request, own?.Address ?? address, tools);
     if (sync) yield* waitFor(sync());
     // Find the machine at this address. Any node answers on the ports that the swarm publishes.
@@ -160,7 +160,7 @@ export function outsideHttp(
   const lastWays = new WeakMap<Process, { readonly until: Micros; readonly way: Way }>();
   return {
     *http(process, asked, askedPort, request) {
-      const [address, port] = endOf(process, asked, askedPort);
+      const [address, port] = tunnelEndOf(process, asked, askedPort);
       const client = engine(process);
       const last = lastWays.get(process);
       const way = last && process.sim.now < last.until ? last.way : yield* wayOf(process, address, port, request);
@@ -178,7 +178,7 @@ export function outsideHttp(
       let ofEngine: string | undefined;
       const ask = async (): Promise<HttpOutcome> => {
         const isAsked = (name: string) =>
-          target ? isCalled(target, name) : isOwnAddress(address) && name === process.hostname;
+          target ? hasHostname(target, name) : isOwnAddress(address) && name === process.hostname;
         const server = [...servers].findLast((one) => one.port === port && isAsked(one.hostname));
         if (server) return { kind: 'answer', hops: [], ...server.answer(request) };
         const answer = await client.lab.http({
@@ -205,7 +205,7 @@ export function outsideHttp(
       const outcome =
         isProbe || !guesses.answer ? yield* waitFor(ask()) : yield* guesses.answer(process, ask, request.maxTime);
       if (ofEngine !== undefined && !isProbe)
-        return yield* fromEngine(engineOf(ofEngine), request, clock, process.stdout);
+        return yield* engineHttpOutcome(engineOf(ofEngine), request, clock, process.stdout);
       // Sync the files, because a web server on this machine may have written to its log.
       if (sync && way.hasServer) yield* waitFor(sync());
       return outcome;

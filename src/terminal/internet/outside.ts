@@ -1,7 +1,7 @@
 import type { EngineClient } from '../../client/engine-client';
 import { DiskReader, randomName } from '../../client/user-files/disk-watch';
 import { serverPorts, storagePorts } from '../../formats/machine-servers';
-import { hostOf } from '../../simulation/network/address';
+import { stripPrefixLength } from '../../simulation/network/address';
 import type { Process } from '../../simulation/unix';
 import type { Outside } from '../../simulation/unix/outside';
 import { httpRequest, tlsHello } from '../../simulation/unix/programs/http/http';
@@ -9,9 +9,9 @@ import { hasAddress, isOn, isSimulated } from '../shell/engines';
 import type { ShellGuesses } from '../shell/guesses';
 import type { ShellMachine } from '../shell/machine';
 import { waitFor } from '../shell/wait-for';
-import { enginePlaces } from '../tools/engine-start';
-import { checked } from '../tools/openssl/trust';
-import { fromEngine } from './ask-engine';
+import { engineListenAddresses } from '../tools/engine-start';
+import { checkServerCertificates } from '../tools/openssl/trust';
+import { engineHttpOutcome } from './ask-engine';
 import { bridgesOf } from './bridges';
 import { kernelOf } from './kernel';
 import { listenersOf } from './listeners';
@@ -22,7 +22,8 @@ import { outsideHttp } from './outside-http';
 /** Returns true if an address belongs to one of the machine's bridges or to a container on one. */
 async function isNear(client: EngineClient, address: string): Promise<boolean> {
   return (await bridgesOf(client).catch(() => [])).some(
-    ({ address: own, endpoints }) => hostOf(own) === address || endpoints.some((one) => one.address === address),
+    ({ address: own, endpoints }) =>
+      stripPrefixLength(own) === address || endpoints.some((one) => one.address === address),
   );
 }
 
@@ -34,7 +35,7 @@ const site = /(?:^|\.)(?:github|gitlab|bitbucket)\.(?:com|org)$/i;
  * internet, or the real network. `sync` first copies changes in shared folders into the simulation, for the servers
  * that serve them.
  */
-export function outside(
+export function shellNetwork(
   folder: string,
   engine: (process: Process) => EngineClient,
   guesses: ShellGuesses,
@@ -65,11 +66,11 @@ export function outside(
       if (isInternetAddress(address) || !(yield* waitFor(isSimulated(engine(process))))) return undefined;
       const hello = httpRequest('/', { method: tlsHello, headers: { host } });
       const outcome = yield* this.http(process, address, port, hello);
-      return outcome.kind === 'answer' ? checked(process, outcome.body, host, authorities) : undefined;
+      return outcome.kind === 'answer' ? checkServerCertificates(process, outcome.body, host, authorities) : undefined;
     },
     *socket(process, socket, request) {
       if (!/\/docker\.sock$/.test(socket)) return { kind: 'refused', hops: [] };
-      return yield* fromEngine(engine(process), request, clock, process.stdout);
+      return yield* engineHttpOutcome(engine(process), request, clock, process.stdout);
     },
     *machine(process, host, isAsking) {
       const client = engine(process);
@@ -122,7 +123,7 @@ export function outside(
       const own = [...serverPorts(process.fs), ...storagePorts(process.fs)].map(
         ({ name, port }) => ({ protocol: 'tcp', address: '0.0.0.0', port, by: { pid: 905, name } }) as const,
       );
-      return [...(yield* waitFor(listenersOf(client, enginePlaces(process)))), ...own];
+      return [...(yield* waitFor(listenersOf(client, engineListenAddresses(process)))), ...own];
     },
   };
 }

@@ -95,7 +95,7 @@ const tellers: Readonly<Record<string, string>> = {
  * Returns a simulated site's address, from the range reserved for documentation (RFC 5737), or undefined for an unknown
  * host.
  */
-export function addressOf(host: string): string | undefined {
+export function simulatedSiteAddress(host: string): string | undefined {
   const hostOf = (url: string) => url.slice(0, url.indexOf('/'));
   const hosts = [
     ...new Set([

@@ -29,8 +29,8 @@ export function* realHttp(
   const authorities = file === undefined ? undefined : (process.fs.read(normalizePath(file, process.cwd)) ?? '');
   const over = new AbortController();
   try {
-    const { ask } = yield* waitFor(network());
-    return yield* waitFor(ask(address, port, request, { signal: over.signal, authorities }));
+    const { sendRealRequest } = yield* waitFor(network());
+    return yield* waitFor(sendRealRequest(address, port, request, { signal: over.signal, authorities }));
   } finally {
     over.abort();
   }

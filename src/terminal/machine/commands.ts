@@ -43,7 +43,7 @@ Run 'docker-machine COMMAND --help' for more information on a command.
 `;
 
 /** The options of `docker-machine create` and its drivers that take no value. */
-export const switches: ReadonlySet<string> = new Set(
+export const createFlagsWithoutValue: ReadonlySet<string> = new Set(
   `swarm swarm-experimental swarm-master
   amazonec2-insecure-transport amazonec2-monitoring amazonec2-private-address-only amazonec2-request-spot-instance
   amazonec2-use-ebs-optimized-instance amazonec2-use-private-address azure-no-public-ip azure-static-public-ip azure-use-private-ip

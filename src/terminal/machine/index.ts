@@ -5,27 +5,34 @@ import { Template, TemplateError } from '../../formats/template';
 import { optionValue } from '../../simulation/unix/option-value';
 import type { HostProcess, HostProgram } from '../host-process';
 import { hasAddress, isOn } from '../shell/engines';
-import { machineCommands, machineHelp, notSimulated, sshUserOf, switches, withoutGlobals } from './commands';
+import {
+  createFlagsWithoutValue,
+  machineCommands,
+  machineHelp,
+  notSimulated,
+  sshUserOf,
+  withoutGlobals,
+} from './commands';
 import { environmentText } from './environment';
 import { list } from './list';
 import {
   driverOf,
   inspectedMachine,
   isActive,
-  isMade,
+  isToolCreated,
   keepNotes,
   MachineError,
   machine,
+  machineEngineUrl,
+  machineStateText,
   machines,
-  missing,
+  missingMachineError,
   notesOf,
-  pairsOf,
-  sizeOf,
-  stateOf,
-  urlOf,
+  optionPairs,
+  parseMachineSize,
   usedMachine,
 } from './machines';
-import { boot, switchInOrder } from './power';
+import { boot, switchPowerCleanly } from './power';
 
 /** Returns the folder that holds a machine's keys. In a simulation, `~/.docker` isn't the user's real folder. */
 const storeOf = ({ env }: HostProcess, { Hostname }: Pick<LabNode, 'Hostname'>): string =>
@@ -66,7 +73,7 @@ function environment(process: HostProcess, words: readonly string[]): Promise<nu
   const print = (node?: LabNode): number => {
     const noProxy =
       node && words.includes('--no-proxy') ? [process.env.NO_PROXY || [], node.Address].flat().join() : undefined;
-    const own = node && { name: node.Hostname, url: urlOf(node), folder: storeOf(process, node) };
+    const own = node && { name: node.Hostname, url: machineEngineUrl(node), folder: storeOf(process, node) };
     process.stdout.write(environmentText(own, shell, noProxy));
     return 0;
   };
@@ -82,14 +89,16 @@ function environment(process: HostProcess, words: readonly string[]): Promise<nu
 function names(words: readonly string[]): string[] {
   return words.filter((word, index) => {
     const before = words[index - 1] ?? '';
-    return !word.startsWith('-') && (!before.startsWith('-') || before.includes('=') || switches.has(before));
+    return (
+      !word.startsWith('-') && (!before.startsWith('-') || before.includes('=') || createFlagsWithoutValue.has(before))
+    );
   });
 }
 
 /** Returns true if docker-machine knows a machine of this name: one that it created, or a node of the swarm. */
 async function exists(process: HostProcess, name: string): Promise<boolean> {
   const found = (await machines(process)).find(({ Hostname }) => Hostname === name);
-  return found !== undefined && (found.ID !== undefined || isMade(found));
+  return found !== undefined && (found.ID !== undefined || isToolCreated(found));
 }
 
 /** Picks a new machine's address: the requested one if it is free, or else the first free one in VirtualBox's range. */
@@ -109,7 +118,7 @@ const isForce = (word: string): boolean => /^--?f(?:orce)?$/.test(word);
 /** Converts the `--engine-*` options of `docker-machine create` into dockerd flags. */
 const engineFlags = (words: readonly string[]): string[] =>
   ['insecure-registry', 'registry-mirror', 'opt'].flatMap((option) =>
-    pairsOf(words, `--engine-${option}`).map(
+    optionPairs(words, `--engine-${option}`).map(
       ([name, value]) => `--${option === 'opt' ? `${name} ${value}` : `${option} ${name}`}`,
     ),
   );
@@ -135,16 +144,16 @@ async function create(process: HostProcess, words: readonly string[]): Promise<n
   if (await exists(process, name)) throw new MachineError(`Docker machine "${name}" already exists`);
   const there = await machines(process);
   process.stdout.write('Running pre-create checks...\nCreating machine...\n');
-  const genericResources = pairsOf(words, '--engine-opt').flatMap(([option, value]) => {
+  const genericResources = optionPairs(words, '--engine-opt').flatMap(([option, value]) => {
     const [kind, count] = option === 'node-generic-resource' ? value.split('=') : [];
     return kind && Number(count) > 0 ? [{ DiscreteResourceSpec: { Kind: kind, Value: Number(count) } }] : [];
   });
-  const given = pairsOf(words, '--engine-label');
+  const given = optionPairs(words, '--engine-label');
   const labels = { ...Object.fromEntries(given), provider: driver };
   const isLocal = /^(?:hyperv|virtualbox)$/.test(driver);
   const cpus = optionValue(words, `--${driver}-cpu-count`) ?? (env.VIRTUALBOX_CPU_COUNT || '1');
   const memory = optionValue(words, `--${driver}-memory`) ?? (env.VIRTUALBOX_MEMORY_SIZE || '1024');
-  const size = isLocal ? sizeOf(cpus, `${memory}m`) : {};
+  const size = isLocal ? parseMachineSize(cpus, `${memory}m`) : {};
   const { lab } = process.engine();
   const place = { ...freeAddress(there, words), ...(driver === 'virtualbox' && { hasNat: true }) };
   if (!there.some(({ Hostname }) => Hostname === name))
@@ -184,7 +193,7 @@ async function remove(process: HostProcess, words: readonly string[]): Promise<n
   let status = 0;
   for (const name of wanted) {
     if (!(await exists(process, name))) {
-      stderr.write(`Error removing host "${name}": ${missing(name).message}\n`);
+      stderr.write(`Error removing host "${name}": ${missingMachineError(name).message}\n`);
       if (isForced) stderr.write(`Can't remove "${name}"\n`);
       else status = 1;
       continue;
@@ -216,14 +225,14 @@ function power(to: readonly ('on' | 'off')[], doing: string, done: string) {
       stdout.write(`${doing} "${name}"...\n`);
       // Report "already running" or "already stopped" only for machines that docker-machine created. A script that
       // starts an earlier script's machines expects them to be off.
-      if (to.every((state) => (state === 'on') === isOn(node)) && isMade(node)) {
-        stderr.write(`Machine "${name}" is already ${stateOf(node).toLowerCase()}.\n`);
+      if (to.every((state) => (state === 'on') === isOn(node)) && isToolCreated(node)) {
+        stderr.write(`Machine "${name}" is already ${machineStateText(node).toLowerCase()}.\n`);
         status = 1;
         continue;
       }
       const { lab } = process.engine();
       for (const state of to)
-        await (done === 'killed' ? lab.power(node.Hostname, state) : switchInOrder(lab, node.Hostname, state));
+        await (done === 'killed' ? lab.power(node.Hostname, state) : switchPowerCleanly(lab, node.Hostname, state));
       if (to.includes('on')) await boot(process);
       if (to.length === 1) stdout.write(`Machine "${name}" was ${done}.\n`);
       if (to.includes('on')) stdout.write(reached);
@@ -262,15 +271,15 @@ function each(line: (node: LabNode) => string, stopped?: string) {
 const commands: Readonly<Record<string, (process: HostProcess, words: readonly string[]) => Promise<number>>> = {
   ls: list,
   ip: each(({ Address }) => Address, 'Error getting IP address: Host is not running'),
-  url: each(urlOf, 'Host is not running'),
-  status: each(stateOf),
+  url: each(machineEngineUrl, 'Host is not running'),
+  status: each(machineStateText),
   async config(process, [name]) {
     const node = await usedMachine(process, name);
     if (!isOn(node)) throw new MachineError('Error running connection boilerplate: Host is not running');
     const folder = storeOf(process, node);
     await writeCertificates(process, folder);
     const files = `--tlscacert="${folder}/ca.pem"\n--tlscert="${folder}/cert.pem"\n--tlskey="${folder}/key.pem"`;
-    process.stdout.write(`--tlsverify\n${files}\n-H=${urlOf(node)}\n`);
+    process.stdout.write(`--tlsverify\n${files}\n-H=${machineEngineUrl(node)}\n`);
     return 0;
   },
   async inspect(process, words) {
@@ -324,7 +333,7 @@ const commands: Readonly<Record<string, (process: HostProcess, words: readonly s
     return 0;
   },
   async version(process, [name]) {
-    const engine = name && process.engine(urlOf(await usedMachine(process, name)));
+    const engine = name && process.engine(machineEngineUrl(await usedMachine(process, name)));
     const version = engine ? (await engine.system.info()).ServerVersion : 'docker-machine version 0.16.2, simulated';
     process.stdout.write(`${version}\n`);
     return 0;

@@ -4,17 +4,27 @@ import { Template } from '../../formats/template';
 import { optionValue } from '../../simulation/unix/option-value';
 import type { HostProcess } from '../host-process';
 import { isOn } from '../shell/engines';
-import { driverOf, isActive, isMade, listed, MachineError, notesOf, pairsOf, stateOf, urlOf } from './machines';
+import {
+  driverOf,
+  isActive,
+  isToolCreated,
+  listedMachines,
+  MachineError,
+  machineEngineUrl,
+  machineStateText,
+  notesOf,
+  optionPairs,
+} from './machines';
 
 /** Parses the `--filter` options into a predicate. A machine must match at least one filter of each kind. */
 function filterOf(words: readonly string[]): (node: LabNode) => boolean {
-  const filters = pairsOf(words, '--filter').map(([kind, pattern]) => [kind.toLowerCase(), pattern] as const);
+  const filters = optionPairs(words, '--filter').map(([kind, pattern]) => [kind.toLowerCase(), pattern] as const);
   const [unknown] = filters.find(([kind]) => !/^(?:driver|label|name|state|swarm)$/.test(kind)) ?? [];
   if (unknown !== undefined) throw new MachineError(`Unsupported filter key '${unknown}'`);
   return (node) => {
     const { labels = [] } = notesOf(node);
     const facts: Readonly<Record<string, readonly string[]>> = {
-      state: [stateOf(node)],
+      state: [machineStateText(node)],
       driver: [driverOf(node)],
       label: labels,
     };
@@ -44,9 +54,9 @@ const usualFormat =
 /** Implements `docker-machine ls`. */
 export async function list(process: HostProcess, words: readonly string[]): Promise<number> {
   const isQuiet = words.includes('-q') || words.includes('--quiet');
-  const all = (await listed(process))
+  const all = (await listedMachines(process))
     // A node that a script has renamed is listed as if it had always had that name.
-    .map((node) => (isMade(node) ? node : { ...node, Hostname: node.renamed ?? node.Hostname }))
+    .map((node) => (isToolCreated(node) ? node : { ...node, Hostname: node.renamed ?? node.Hostname }))
     .filter(filterOf(words))
     .sort((a, b) => a.Hostname.localeCompare(b.Hostname, 'en', { numeric: !isQuiet }));
   if (isQuiet) {
@@ -56,14 +66,14 @@ export async function list(process: HostProcess, words: readonly string[]): Prom
   // All machines have the same Docker version. Ask a running one, since the terminal's own machine may be off or
   // removed.
   const running = all.find(({ power }) => power === 'on');
-  const version = running && (await process.engine(urlOf(running)).system.info()).ServerVersion;
+  const version = running && (await process.engine(machineEngineUrl(running)).system.info()).ServerVersion;
   const rows = all.map((node) => ({
     Name: node.Hostname,
     Active: isActive(process, node) ? '*' : '-',
     ActiveHost: isActive(process, node),
     DriverName: driverOf(node),
-    State: stateOf(node),
-    URL: isOn(node) ? urlOf(node) : '',
+    State: machineStateText(node),
+    URL: isOn(node) ? machineEngineUrl(node) : '',
     Swarm: '',
     DockerVersion: node.power === 'on' ? `v${version}` : 'Unknown',
     Error: '',

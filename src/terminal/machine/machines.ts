@@ -3,17 +3,17 @@ import { isRefusal } from '../../client/transport';
 import { notesFile } from '../../formats/paths';
 import { parseSize } from '../../formats/size';
 import type { HostProcess } from '../host-process';
-import { isCalled, isOn } from '../shell/engines';
+import { hasHostname, isOn } from '../shell/engines';
 
 /** The port on which the engines of docker-machine listen. */
 const port = 2376;
 
-export const urlOf = ({ Address }: LabNode): string => `tcp://${Address}:${port}`;
+export const machineEngineUrl = ({ Address }: LabNode): string => `tcp://${Address}:${port}`;
 
 /** An error with docker-machine's own message. */
 export class MachineError extends Error {}
 
-export function missing(name: string): MachineError {
+export function missingMachineError(name: string): MachineError {
   return new MachineError(
     `Docker machine "${name}" does not exist. Use "docker-machine ls" to list machines. Use "docker-machine create" to add a new one.`,
   );
@@ -30,11 +30,11 @@ export async function machines(process: HostProcess): Promise<readonly LabNode[]
 
 /** Finds a machine by name, or throws. As in docker-machine, the name defaults to `default`. */
 export async function machine(process: HostProcess, name?: string): Promise<LabNode> {
-  const found = (await machines(process)).find((node) => isCalled(node, name ?? 'default'));
+  const found = (await machines(process)).find((node) => hasHostname(node, name ?? 'default'));
   if (found) return found;
   throw name === undefined
     ? new MachineError('Error: No machine name(s) specified and no "default" machine exists')
-    : missing(name);
+    : missingMachineError(name);
 }
 
 /**
@@ -50,7 +50,7 @@ export async function usedMachine(process: HostProcess, name?: string): Promise<
   return machine(process, name);
 }
 
-export const stateOf = (node: LabNode): string => (isOn(node) ? 'Running' : 'Stopped');
+export const machineStateText = (node: LabNode): string => (isOn(node) ? 'Running' : 'Stopped');
 
 /** The options that a machine was created with, and its multipass state while it is off. */
 interface Notes extends Pick<LabAddNode, 'cpus' | 'memoryBytes'> {
@@ -79,12 +79,13 @@ export function notesOf({ notes }: Pick<LabNode, 'notes'>): Notes {
   };
 }
 
-export const isMade = (node: LabNode): boolean => notesOf(node).driver !== undefined;
+export const isToolCreated = (node: LabNode): boolean => notesOf(node).driver !== undefined;
 
 /** The scripts that have created a machine, even one that was since removed. Each is identified by its clock object. */
 const makers = new WeakSet<object>();
 
-const makesOwn = ({ clock }: HostProcess, all: readonly LabNode[]): boolean => makers.has(clock) || all.some(isMade);
+const makesOwn = ({ clock }: HostProcess, all: readonly LabNode[]): boolean =>
+  makers.has(clock) || all.some(isToolCreated);
 
 /** Stores a machine's notes on its disk, so that all shells see them, even after a reload. */
 export function keepNotes({ clock, engine }: HostProcess, name: string, notes: Notes): Promise<void> {
@@ -97,29 +98,33 @@ export function keepNotes({ clock, engine }: HostProcess, name: string, notes: N
  * Returns true for 192.168.99.x addresses below VirtualBox's range, which starts at 100. Built-in machines get these
  * when a script creates its own machines.
  */
-export const isBeside = (address: string): boolean => /^192\.168\.99\.\d\d?$/.test(address);
+export const isBelowVirtualBoxRange = (address: string): boolean => /^192\.168\.99\.\d\d?$/.test(address);
 
 /**
  * Finds the machine for `inspect`. Never creates one for a script that makes its own machines, since that script is
  * checking for existence.
  */
 export async function inspectedMachine(process: HostProcess, name?: string): Promise<LabNode> {
-  const createsOwn = (await machines(process)).some(({ Address }) => isBeside(Address));
+  const createsOwn = (await machines(process)).some(({ Address }) => isBelowVirtualBoxRange(Address));
   return (createsOwn ? machine : usedMachine)(process, name);
 }
 
 /** Returns the machines that list commands show: those that a shell created, and the swarm's nodes. */
-export async function listed(process: HostProcess): Promise<readonly LabNode[]> {
-  const all = (await machines(process)).filter((node) => isMade(node) || !isBeside(node.Address));
-  return makesOwn(process, all) ? all.filter((node) => isMade(node) || node.ID !== undefined) : all;
+export async function listedMachines(process: HostProcess): Promise<readonly LabNode[]> {
+  const all = (await machines(process)).filter((node) => isToolCreated(node) || !isBelowVirtualBoxRange(node.Address));
+  return makesOwn(process, all) ? all.filter((node) => isToolCreated(node) || node.ID !== undefined) : all;
 }
 
-export const isActive = ({ env }: HostProcess, node: LabNode): boolean => isOn(node) && env.DOCKER_HOST === urlOf(node);
+export const isActive = ({ env }: HostProcess, node: LabNode): boolean =>
+  isOn(node) && env.DOCKER_HOST === machineEngineUrl(node);
 
 export const driverOf = (node: LabNode): string => notesOf(node).driver ?? 'simulated';
 
 /** Parses a new machine's CPU count and memory size, ignoring invalid values. */
-export function sizeOf(cpus: string | undefined, memory: string | undefined): Pick<LabAddNode, 'cpus' | 'memoryBytes'> {
+export function parseMachineSize(
+  cpus: string | undefined,
+  memory: string | undefined,
+): Pick<LabAddNode, 'cpus' | 'memoryBytes'> {
   return {
     ...(/^[1-9]\d*$/.test(cpus ?? '') && { cpus: Number(cpus) }),
     ...(/^[1-9][\d.]*[mg](?:i?b)?$/i.test(memory ?? '') && { memoryBytes: parseSize(memory!) }),
@@ -127,7 +132,7 @@ export function sizeOf(cpus: string | undefined, memory: string | undefined): Pi
 }
 
 /** Returns every `NAME=VALUE` pair given for an option, whether after `=` or as the next argument. */
-export function pairsOf(words: readonly string[], option: string): [name: string, value: string][] {
+export function optionPairs(words: readonly string[], option: string): [name: string, value: string][] {
   const values = words.flatMap((word, index) => {
     if (word.startsWith(`${option}=`)) return [word.slice(option.length + 1)];
     return word === option && words[index + 1] !== undefined ? [words[index + 1]!] : [];

@@ -3,10 +3,18 @@ import { isRefusal } from '../../client/transport';
 import { optionValue } from '../../simulation/unix/option-value';
 import type { HostProcess, HostProgram } from '../host-process';
 import { isOn } from '../shell/engines';
-import { keepNotes, listed, MachineError, machines, notesOf, sizeOf, stateOf } from './machines';
+import {
+  keepNotes,
+  listedMachines,
+  MachineError,
+  machineStateText,
+  machines,
+  notesOf,
+  parseMachineSize,
+} from './machines';
 import type { Instance } from './multipass-lists';
 import { instancesText } from './multipass-lists';
-import { boot, switchInOrder } from './power';
+import { boot, switchPowerCleanly } from './power';
 import { releases } from './ubuntu';
 
 /** Matches the multipass options whose value is the next argument. */
@@ -19,7 +27,7 @@ const operandsOf = (words: readonly string[]): string[] =>
 
 /** Returns the machines that multipass lists, which excludes those that docker-machine created. */
 const instances = async (process: HostProcess): Promise<readonly LabNode[]> =>
-  (await listed(process)).filter((node) => (notesOf(node).driver ?? 'multipass') === 'multipass');
+  (await listedMachines(process)).filter((node) => (notesOf(node).driver ?? 'multipass') === 'multipass');
 
 /** The state in which `delete` and `suspend` leave a machine. A deleted machine exists until `purge`. */
 const states: Readonly<Record<string, string>> = { delete: 'Deleted', suspend: 'Suspended' };
@@ -35,7 +43,7 @@ export function releaseOf(words: readonly string[]): readonly [version: string, 
 
 function described(node: LabNode): Instance {
   const { release = '24.04', cpus, state: reason } = notesOf(node);
-  const state = (!isOn(node) && reason) || stateOf(node);
+  const state = (!isOn(node) && reason) || machineStateText(node);
   return { name: node.Hostname, state, ipv4: isOn(node) ? [node.Address] : [], release: `Ubuntu ${release} LTS`, cpus };
 }
 
@@ -97,7 +105,7 @@ async function run(process: HostProcess, command: string, words: readonly string
         throw new MachineError(`Invalid arguments supplied\nInvalid instance name supplied: ${name}`);
       // The `docker` blueprint has more CPUs and memory by default.
       const [cpus, memory] = names.includes('docker') ? ['2', '4g'] : ['1', '1g'];
-      const size = sizeOf(
+      const size = parseMachineSize(
         optionValue(words, '-c', '--cpus') ?? cpus,
         optionValue(words, '-m', '--memory', '--mem') ?? memory,
       );
@@ -157,7 +165,7 @@ async function run(process: HostProcess, command: string, words: readonly string
       if (isAll || !power.includes('on')) continue;
       throw new MachineError(`instance "${name}" is deleted`);
     }
-    for (const to of purges ? powers.purge! : power) await switchInOrder(lab, name, to);
+    for (const to of purges ? powers.purge! : power) await switchPowerCleanly(lab, name, to);
     if (!purges && notes.state !== states[command])
       await keepNotes(process, name, { ...notes, state: states[command] });
   }

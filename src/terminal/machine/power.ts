@@ -4,7 +4,7 @@ import type { HostProcess } from '../host-process';
 /**
  * Powers a machine on or off, or removes it, as a hypervisor does. A clean shutdown stops the engine first (ORCH-109).
  */
-export async function switchInOrder(
+export async function switchPowerCleanly(
   lab: EngineClient['lab'],
   node: string,
   to: 'off' | 'on' | 'remove',

@@ -4,10 +4,10 @@
 import type { LabNode } from '../../api';
 import type { HostProcess, HostProgram } from '../host-process';
 import { withoutGlobals } from '../machine/commands';
-import { driverOf, isMade } from '../machine/machines';
-import { isCalled } from '../shell/engines';
+import { driverOf, isToolCreated } from '../machine/machines';
+import { hasHostname } from '../shell/engines';
 import type { ShellMachine } from '../shell/machine';
-import { dimmed, onOwnMachine } from './docker-hints';
+import { dimmed, ownMachineHints } from './docker-hints';
 
 /** The arguments with which each tool removes machines permanently. */
 const removals = { 'docker-machine': 'rm -f', multipass: 'delete --purge' };
@@ -76,8 +76,8 @@ export class BuiltInMachines {
     const left = this.#spare(tool, process, command, words, before);
     const status = left ? await run([command, ...left]) : 0;
     const { hostname } = this.#machine;
-    const hasOwn = (all: readonly LabNode[]) => all.some((node) => isCalled(node, hostname));
-    if (hasOwn(before) && !hasOwn(await nodes())) this.#say(process, 'own', onOwnMachine([], hostname));
+    const hasOwn = (all: readonly LabNode[]) => all.some((node) => hasHostname(node, hostname));
+    if (hasOwn(before) && !hasOwn(await nodes())) this.#say(process, 'own', ownMachineHints([], hostname));
     return status;
   }
 
@@ -86,25 +86,27 @@ export class BuiltInMachines {
    * undefined if no machine is left.
    */
   #spare(tool: Tool, process: HostProcess, command: string, words: readonly string[], all: readonly LabNode[]) {
-    const builtIn = all.filter((node) => !isMade(node));
+    const builtIn = all.filter((node) => !isToolCreated(node));
     const isAll = tool === 'multipass' && command !== 'purge' && words.includes('--all');
     // Allow a loop to stop built-in machines if the user has created none: it is then a deliberate failure test, not a
     // teardown.
-    const isSweep = this.#isListed && (/^(?:delete|rm)$/.test(command) || all.some(isMade));
-    const isSpared = (word: string) => !this.#typed.includes(word) && builtIn.some((node) => isCalled(node, word));
+    const isSweep = this.#isListed && (/^(?:delete|rm)$/.test(command) || all.some(isToolCreated));
+    const isSpared = (word: string) => !this.#typed.includes(word) && builtIn.some((node) => hasHostname(node, word));
     const spared = isAll ? builtIn[0]?.Hostname : isSweep ? words.find(isSpared) : undefined;
     if (spared === undefined) return words;
     const way = `To ${command === 'rm' ? 'remove' : command} one, type its name: ${tool} ${command} NAME`;
     this.#say(process, 'spared', [`The built-in machines, such as ${spared}, stay as they are. ${way}`]);
     const launched = all.filter((node) => driverOf(node) === 'multipass').map(({ Hostname }) => Hostname);
     const left = words.flatMap((word) => (isAll && word === '--all' ? launched : isSpared(word) ? [] : word));
-    return left.some((word) => all.some((node) => isCalled(node, word))) ? left : undefined;
+    return left.some((word) => all.some((node) => hasHostname(node, word))) ? left : undefined;
   }
 
   /** Prints a hint when creating a machine failed because a built-in machine has that name. */
   #onName(tool: Tool, process: HostProcess, all: readonly LabNode[]): void {
     // docker-machine adopts a machine that isn't in a swarm, so its name is no conflict.
-    const names = all.flatMap((node) => (!isMade(node) && (tool === 'multipass' || node.ID) ? node.Hostname : []));
+    const names = all.flatMap((node) =>
+      !isToolCreated(node) && (tool === 'multipass' || node.ID) ? node.Hostname : [],
+    );
     const name = process.args.flatMap((word) => word.split('=')).find((word) => names.includes(word));
     if (name === undefined) return;
     this.#say(process, 'name', [
@@ -117,7 +119,7 @@ export class BuiltInMachines {
   #onAddress(process: HostProcess, before: readonly LabNode[], after: readonly LabNode[]): void {
     const made = after.find(({ Hostname }) => !before.some((node) => node.Hostname === Hostname));
     if (!made?.hasNat || this.#knowsAddresses) return;
-    const passed = before.find((node) => !isMade(node) && numberOf(node) < numberOf(made));
+    const passed = before.find((node) => !isToolCreated(node) && numberOf(node) < numberOf(made));
     if (!passed) return;
     this.#knowsAddresses = this.#say(process, 'address', [
       `${made.Hostname} has ${made.Address}, as ${passed.Address} belongs to the built-in ${passed.Hostname}. In place of a page's address, type: $(docker-machine ip NAME)`,

@@ -5,7 +5,7 @@ import type { LabNode } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { stackLabel } from '../../stack/convert/namespace';
 import type { HostOutput, HostProgram } from '../host-process';
-import { isCalled, isOn } from '../shell/engines';
+import { hasHostname, isOn } from '../shell/engines';
 import type { ShellMachine } from '../shell/machine';
 import { machineList } from '../tools/own-login';
 
@@ -34,7 +34,7 @@ async function askedBy(stack: readonly string[], engine: EngineClient): Promise<
 /** Returns a hint that lists the simulated machines, if one of the names is unknown. */
 async function onMachines(names: readonly string[], engine: EngineClient): Promise<string[]> {
   const all = names.length > 0 ? await engine.lab.nodes() : [];
-  const name = names.find((one) => !all.some((node) => isCalled(node, one)));
+  const name = names.find((one) => !all.some((node) => hasHostname(node, one)));
   if (name === undefined) return [];
   const list = `No machine is called ${name}. The simulated ones are ${machineList(all)}.`;
   // Don't suggest renaming a machine to a node ID or an IP address.
@@ -44,8 +44,8 @@ async function onMachines(names: readonly string[], engine: EngineClient): Promi
 }
 
 /** Returns a hint on how to get the terminal's own machine back, if it is off or was removed. */
-export function onOwnMachine(all: readonly LabNode[], name: string): string[] {
-  const own = all.find((node) => isCalled(node, name));
+export function ownMachineHints(all: readonly LabNode[], name: string): string[] {
+  const own = all.find((node) => hasHostname(node, name));
   if (own) return isOn(own) ? [] : [`This terminal's machine is off. To start it: docker-machine start ${name}`];
   return [
     `This terminal's machine, ${name}, was removed. To make an empty one: docker-machine create ${name}`,
@@ -102,7 +102,7 @@ export const withHints =
     await say(async () => onMachines(await asked(), process.engine()));
     await say(() => onImages(found(errors, unrecorded), process.engine(env.DOCKER_HOST)));
     if (errors.includes('Cannot connect to the Docker daemon at unix:'))
-      await say(async () => onOwnMachine(await process.engine().lab.nodes(), machine.hostname));
+      await say(async () => ownMachineHints(await process.engine().lab.nodes(), machine.hostname));
     await say(() => onPorts(found(errors, swarmPort), process.engine(env.DOCKER_HOST)));
     return status;
   };

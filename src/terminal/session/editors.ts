@@ -1,6 +1,6 @@
 import { bytesOf, contentOf } from '../../formats/octets';
 import { normalizePath } from '../../simulation/unix/files/file-system';
-import { withoutEditor } from '../../simulation/unix/programs/for-person';
+import { noEditorHint } from '../../simulation/unix/programs/for-person';
 import type { HostProgram } from '../host-process';
 import type { Edit } from '../shell/machine';
 
@@ -21,7 +21,7 @@ const editor =
       return 1;
     };
     const names = args.filter((word) => !/^[+-]/.test(word));
-    if (!edit) return refuse(withoutEditor(args));
+    if (!edit) return refuse(noEditorHint(args));
     if (!stdin.isTerminal || args.some((word) => /^(?:-c|--cmd|\+\D.*)$/.test(word)))
       return refuse('this shell opens files for you, and runs no commands of editors');
     if (names.length === 0) return refuse('name the file that you want to edit');

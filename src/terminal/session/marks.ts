@@ -11,7 +11,10 @@ const quoted = (text: string): string =>
  * Returns VS Code's shell integration sequences, which let its terminal show exit codes and jump between commands.
  * Calls `prompted` at each prompt with the previous command's exit code.
  */
-export function marksOf(shell: Shell, prompted: (status: number) => void): NonNullable<EditorOptions['marks']> {
+export function shellIntegrationMarks(
+  shell: Shell,
+  prompted: (status: number) => void,
+): NonNullable<EditorOptions['marks']> {
   let ran = false;
   return {
     before() {

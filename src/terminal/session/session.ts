@@ -10,7 +10,7 @@ import type { Expanded } from '../../simulation/unix/shell/history';
 import { withHistory } from '../../simulation/unix/shell/history';
 import type { Shell } from '../../simulation/unix/shell/shell';
 import { Terminal } from '../../simulation/unix/terminal';
-import { mistakeIn } from '../aliases/mistake';
+import { findMissingQuietFlag } from '../aliases/mistake';
 import { terminalAlias } from '../aliases/shells';
 import { withAdvice } from '../shell/advice';
 import { approximateRemark } from '../shell/approximate';
@@ -18,15 +18,15 @@ import type { Pasted } from '../shell/guesses';
 import type { ShellMachine } from '../shell/machine';
 import { startShell } from '../shell/shell';
 import { waitFor } from '../shell/wait-for';
-import { bringOver } from '../tools/disks';
+import { syncLoginFiles } from '../tools/disks';
 import { BuiltInMachines } from './built-in-machines';
 import { dimmed, withHints } from './docker-hints';
 import { editorPrograms } from './editors';
-import { marksOf } from './marks';
+import { shellIntegrationMarks } from './marks';
 import { promptOf } from './prompt';
 import type { Size } from './screen';
 import { ResizableScreen } from './screen';
-import { commandsOf, isOpen, missingDelimiter } from './typed-commands';
+import { commandsOf, isIncompleteCommand, missingDelimiter } from './typed-commands';
 
 export interface SessionOptions {
   readonly env: Readonly<Record<string, string>>;
@@ -103,7 +103,7 @@ export class Session {
           if (known[name] !== text) shell.aliases.set(name, terminalAlias(name, text));
         known = wanted;
       };
-      const marks = marksOf(shell, (status) => {
+      const marks = shellIntegrationMarks(shell, (status) => {
         for (const tell of this.#waiting.splice(0)) tell(status);
       });
       const read = (text: string): Pasted =>
@@ -119,7 +119,7 @@ export class Session {
         write,
         atLineStart: () => lineStart,
         size: () => screen.size,
-        incomplete: (text) => isOpen(read(text).commands.at(-1)),
+        incomplete: (text) => isIncompleteCommand(read(text).commands.at(-1)),
         endsByKey: (text) => missingDelimiter(read(text).commands.at(-1)) !== undefined,
         complete: (text, at) => choicesOf(options.complete(text, at, shell), source),
         raw: (on) => {
@@ -203,7 +203,7 @@ export class Session {
       if (number !== 28) this.#shell.typed(number);
     };
     // The script parser takes a moment to load, so warm it up before the first command is typed.
-    machine.timers.schedule(60, () => isOpen(':'));
+    machine.timers.schedule(60, () => isIncompleteCommand(':'));
   }
 
   /** Feeds keystrokes to the shell, encoded as a terminal sends them. */
@@ -289,7 +289,7 @@ function* exchangeFiles(machine: ShellMachine, { process }: Shell): Run<void> {
   if (!machine.syncAtPrompt || machine.isReal?.()) return;
   try {
     yield* waitFor(machine.syncAtPrompt());
-    yield* bringOver(process);
+    yield* syncLoginFiles(process);
   } catch {
     // Ignored: if the engine doesn't answer, the next `docker` command reports it.
   }
@@ -297,7 +297,7 @@ function* exchangeFiles(machine: ShellMachine, { process }: Shell): Run<void> {
 
 /** Returns a hint for a command that is passed a whole table where it needs IDs. The command still runs (TALK-23). */
 function hintFor(command: string): string {
-  const mistake = mistakeIn(command);
+  const mistake = findMissingQuietFlag(command);
   if (!mistake) return '';
   const why = `# ${mistake.list} prints a table, and ${mistake.command} would get all its words. Better, with -q:`;
   return `\x1b[2m${why}\r\n# ${mistake.right.trim().replaceAll('\n', '\r\n# ')}\x1b[0m\r\n`;

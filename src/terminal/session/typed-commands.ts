@@ -66,10 +66,10 @@ export function commandsOf(text: string): string[] {
 }
 
 /** Returns true if a command is incomplete and needs more lines. */
-export const isOpen = (command = ''): boolean => openPart(command) !== undefined;
+export const isIncompleteCommand = (command = ''): boolean => openPart(command) !== undefined;
 
 /** Returns the delimiter that would close a command's open here-document, if it has one. */
 export function missingDelimiter(command = ''): string | undefined {
   if (openPart(command) !== 'document') return undefined;
-  return delimitersOf(command).find((word) => !isOpen(`${command}\n${word}`));
+  return delimitersOf(command).find((word) => !isIncompleteCommand(`${command}\n${word}`));
 }

@@ -1,6 +1,6 @@
 import type { EngineClient } from '../../client/engine-client';
 import type { HostOutput, HostProgram } from '../host-process';
-import { isCalled } from './engines';
+import { hasHostname } from './engines';
 import type { ShellMachine } from './machine';
 
 const refusal = 'This node is already part of a swarm.';
@@ -8,7 +8,7 @@ const refusal = 'This node is already part of a swarm.';
 /** Returns true if an engine's machine belongs to the swarm that the simulation started with. */
 async function isInitial({ lab, system }: EngineClient): Promise<boolean> {
   const { Name } = await system.info();
-  return (await lab.nodes()).some((node) => node.isInitial && isCalled(node, Name));
+  return (await lab.nodes()).some((node) => node.isInitial && hasHostname(node, Name));
 }
 
 /**

@@ -2,8 +2,8 @@ import { EngineClient } from '../../client/engine-client';
 import { LazyTransport } from '../../client/lazy-transport';
 import type { Process } from '../../simulation/unix';
 import type { EngineTls } from '../host-process';
-import { configured, isInLogin } from '../tools/login';
-import { engineAt, hasAddress, isCalled, isLocal } from './engines';
+import { isInLogin, sshSetting } from '../tools/login';
+import { engineAt, hasAddress, hasHostname, isLocal } from './engines';
 import type { ShellMachine } from './machine';
 
 /**
@@ -18,14 +18,14 @@ export function engineFor(process: Process, machine: ShellMachine, address?: str
     return engineAt({ here: named(process.hostname), machine: named, real, way: () => '' }, address);
   }
   const alias = /^ssh:\/\/(?:[^@/]*@)?([^/:]+)/.exec(address ?? '')?.[1];
-  const meant = alias && configured(process, alias, 'HostName');
+  const meant = alias && sshSetting(process, alias, 'HostName');
   if (!meant) return machine.engine(address, tls);
   const find = async () => {
     const nodes = await machine
       .engine()
       .lab.nodes()
       .catch(() => []);
-    const isThere = nodes.some((node) => isCalled(node, meant) || hasAddress(node, meant));
+    const isThere = nodes.some((node) => hasHostname(node, meant) || hasAddress(node, meant));
     return machine.engine(isThere ? `ssh://${meant}` : address, tls).transport;
   };
   return new EngineClient(new LazyTransport(address!, find));

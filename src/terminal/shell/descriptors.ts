@@ -10,9 +10,9 @@ import type { FileFacts, FileStat } from '../../simulation/unix/files/file-facts
 import { pipeBit } from '../../simulation/unix/files/file-facts';
 import { FileSystem } from '../../simulation/unix/files/file-system';
 import { hardwareFile, usualMachine } from '../../simulation/unix/machine';
-import { enough } from '../../simulation/unix/programs/chance';
+import { endlessReadSize } from '../../simulation/unix/programs/chance';
 import { mountsText } from '../../simulation/unix/programs/files/mount';
-import { usualSetting } from '../../simulation/unix/programs/system/sysctl';
+import { defaultSysctlText } from '../../simulation/unix/programs/system/sysctl';
 
 /**
  * The paths of the Docker socket. They always mean the simulated node's socket, whatever the real machine has there.
@@ -26,8 +26,10 @@ const functions = [
 
 /** Returns the first bytes of an endless device such as `/dev/zero`, or undefined for other paths. */
 function ofDevice(path: string): string | undefined {
-  if (path === '/dev/zero') return '\0'.repeat(enough);
-  return /^\/dev\/u?random$/.test(path) ? contentOf(crypto.getRandomValues(new Uint8Array(enough))) : undefined;
+  if (path === '/dev/zero') return '\0'.repeat(endlessReadSize);
+  return /^\/dev\/u?random$/.test(path)
+    ? contentOf(crypto.getRandomValues(new Uint8Array(endlessReadSize)))
+    : undefined;
 }
 
 /** Adds the shell's own `/dev/fd` to a machine's files, for `diff <(one) <(other)`. */
@@ -86,7 +88,7 @@ export function withDescriptors(files: Files, isReal = () => false): Files {
 }
 
 /** Adds a pipe at a path to a file system. Only the first read gets its text. */
-export function withPiped(files: Files, pipe: string, text: string): Files {
+export function withPipeAt(files: Files, pipe: string, text: string): Files {
   const left = [text];
   return { ...files, read: (path) => (path === pipe ? left.pop() : undefined) ?? files.read(path) };
 }
@@ -114,7 +116,7 @@ function kernelFile(path: string, age: number): string | undefined {
   if (path === '/proc/1/comm') return 'systemd\n';
   if (path === '/proc/1/cgroup') return '0::/init.scope\n';
   if (path === '/proc/sys/kernel/random/uuid') return `${crypto.randomUUID()}\n`;
-  return usualSetting(path) ?? hardwareFile(path.slice(6), usualMachine);
+  return defaultSysctlText(path) ?? hardwareFile(path.slice(6), usualMachine);
 }
 
 /** Kernel settings that list their choices when read, with the last written one in brackets. */
@@ -160,7 +162,7 @@ function withUser(text = '', user: string | undefined, rest: string): string {
  * Adds a simulated machine's system files, such as `/proc` and the Docker socket, for the shell's own machine or a
  * login's. `hostname` applies unless the disk has `/etc/hostname`, and `user` gets an account.
  */
-export function onMachine(
+export function withMachineFiles(
   files: Files,
   { sim, processes }: Pick<Process, 'sim' | 'processes'>,
   hostname: string,

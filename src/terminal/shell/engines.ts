@@ -28,7 +28,7 @@ export interface Engines {
 }
 
 /** Returns true if `name` is a machine's current or original host name, ignoring case. */
-export const isCalled = ({ Hostname, renamed }: LabNode, name: string): boolean =>
+export const hasHostname = ({ Hostname, renamed }: LabNode, name: string): boolean =>
   [Hostname, renamed].some((own) => own?.toLowerCase() === name.toLowerCase());
 
 /** Returns true if an address belongs to a machine. */
@@ -120,11 +120,11 @@ export function engineAt(engines: Engines, address: string | undefined, tls?: En
     const host = hostOf(address) ?? '';
     // Also match the host without its domain, because a machine created by an SSH login gets the short name.
     const isShort = (node: LabNode) =>
-      !engines.heedsDomains && address.startsWith('ssh:') && isCalled(node, host.replace(/\..*/, ''));
+      !engines.heedsDomains && address.startsWith('ssh:') && hasHostname(node, host.replace(/\..*/, ''));
     const meant = engines.addressOf?.(host) ?? host;
     const known = async () =>
       (await here.lab.nodes()).find(
-        (node) => hasAddress(node, meant) || isCalled(node, host) || isShort(node) || node.host === address,
+        (node) => hasAddress(node, meant) || hasHostname(node, host) || isShort(node) || node.host === address,
       )?.Hostname;
     let name = within ?? (await known()) ?? (isHere ? undefined : await engineWithin(here, address));
     if (name === undefined && engines.meet && !isHere && ofNewMachine.test(address)) {

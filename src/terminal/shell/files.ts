@@ -1,4 +1,4 @@
-import { allOf } from '../../formats/lazy-bytes';
+import { materializeBytes } from '../../formats/lazy-bytes';
 import { bytesOf, contentOf } from '../../formats/octets';
 import type { Files } from '../../simulation/unix/files';
 import type { FileStat } from '../../simulation/unix/files/file-facts';
@@ -36,7 +36,7 @@ export function hostFiles(files: NearOrFar, near?: Files, rest?: () => Promise<v
       // Simulated file systems accept only normalized paths, without `..` and `//`.
       const path = given.startsWith('/') ? normalizePath(given) : given;
       const large = near?.farBytes?.(path);
-      if (large) return allOf(large);
+      if (large) return materializeBytes(large);
       const content = await files.read(path);
       if (content !== undefined) return bytesOf(content);
       checkRights(path);

@@ -6,8 +6,8 @@ import { hasWindow } from '../../simulation/unix/input';
 import { BrokenPipe } from '../../simulation/unix/pipe';
 import { catchCtrlC } from '../../simulation/unix/process';
 import type { HostInput, HostOutput, HostProcess, HostProgram } from '../host-process';
-import { gone, terminated } from '../host-process';
-import { bringOver } from '../tools/disks';
+import { killedReason, terminatedReason } from '../host-process';
+import { syncLoginFiles } from '../tools/disks';
 import { engineFor } from './alias';
 import { hostFiles } from './files';
 import type { Screen, ShellMachine } from './machine';
@@ -36,7 +36,7 @@ function inputOf(process: Process, life: Life, signal: AbortSignal): HostInput {
         if (hasKeys && !heedsSignal && signal.aborted) {
           life.interrupted();
           // Throw instead of returning the end of input, which the program would treat as an answer.
-          throw gone;
+          throw killedReason;
         }
         // Once the program has ended, leave the typed keys for the next program.
         if (life.over) return undefined;
@@ -93,7 +93,7 @@ function outputOf(process: Process, descriptor: 1 | 2, screen: Screen | undefine
  */
 export function asProgram(run: HostProgram, machine: ShellMachine, screen: Screen | undefined): Program {
   return function* (process): Generator<Wait, number, void> {
-    yield* bringOver(process);
+    yield* syncLoginFiles(process);
     const abort = new AbortController();
     let code: number | undefined;
     let wake: (() => void) | undefined;
@@ -111,13 +111,13 @@ export function asProgram(run: HostProgram, machine: ShellMachine, screen: Scree
         const isHeard = passOn !== undefined && descriptor === 1;
         if (isHeard) stderr.write('write /dev/stdout: broken pipe\n');
         life.over = true;
-        abort.abort(gone);
+        abort.abort(killedReason);
         end(isHeard ? 1 : 141);
       },
       interrupted() {
         life.over = true;
         process.signals.ctrlC = undefined;
-        end(abort.signal.reason === terminated ? 143 : 130);
+        end(abort.signal.reason === terminatedReason ? 143 : 130);
       },
     };
     let force: (() => void) | undefined;
@@ -132,7 +132,7 @@ export function asProgram(run: HostProgram, machine: ShellMachine, screen: Scree
       if (!abort.signal.aborted) {
         // Only docker catches the signal. Other programs die from it, which also ends their script.
         if (/(?:^|\/)docker(?:-compose)?$/.test(process.argv[0]!)) catchCtrlC(process.signals);
-        abort.abort(number === 2 ? undefined : terminated);
+        abort.abort(number === 2 ? undefined : terminatedReason);
         return true;
       }
       const act = force;
@@ -190,11 +190,11 @@ export function asProgram(run: HostProgram, machine: ShellMachine, screen: Scree
             wake = undefined;
           };
         };
-      yield* bringOver(process);
+      yield* syncLoginFiles(process);
       return code;
     } finally {
       life.over = true;
-      abort.abort(gone);
+      abort.abort(killedReason);
       if (process.terminal?.keys) process.terminal.keys = false;
     }
   };

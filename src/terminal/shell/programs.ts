@@ -20,9 +20,9 @@ import { jsonPp } from '../tools/json-pp';
 import { rsync, scp, ssh, sshAgent, sshCopyId, sshpass } from '../tools/login';
 import { ipvsadm, nsenter, withBorrowedTools, withNamespaceFiles } from '../tools/namespaces';
 import { withNodeTap } from '../tools/node-tap';
-import { openssl, withShell } from '../tools/openssl';
+import { openssl, withOpensslShellCommands } from '../tools/openssl';
 import { parallelSsh } from '../tools/parallel-ssh';
-import { withExec, withSsh } from '../tools/ssh';
+import { withMultipassShellCommands, withSsh } from '../tools/ssh';
 import { sshAdd } from '../tools/ssh-add';
 import { sshKeygen } from '../tools/ssh-keygen';
 import { sshKeyscan } from '../tools/ssh-keyscan';
@@ -91,8 +91,8 @@ const shellPrograms: Readonly<Record<string, ShellTool>> = {
 export const wrappers: Readonly<Record<string, typeof withSsh>> = {
   docker: withBorrowedTools,
   'docker-machine': withSsh,
-  multipass: withExec,
-  openssl: withShell,
+  multipass: withMultipassShellCommands,
+  openssl: withOpensslShellCommands,
 };
 
 /** Looks up a name among the machine's administration tools, then among the shell's own programs. */

@@ -35,7 +35,7 @@ const imitated = new Map([
  * Returns a program that prints an error for a command that works only on a simulated machine, or undefined if the
  * command is allowed.
  */
-export function refusalOf(name: string, words: readonly string[], machine: ShellMachine): Program | undefined {
+export function realEngineRefusal(name: string, words: readonly string[], machine: ShellMachine): Program | undefined {
   const word = words.find((one) => imitated.get(name)?.test(one));
   const isKnown = toolNamed(name, machine) !== undefined || isShellTool(name);
   const printsJson = name.startsWith('python') && words[0] === '-m' && words[1] === 'json.tool';

@@ -20,9 +20,9 @@ import { ownEnginePort } from '../../simulation/unix/remote-commands';
 import { toolName } from '../../simulation/unix/table';
 import { CliError } from '../docker/errors';
 import type { EngineTls, HostOutput, HostProcess, HostProgram } from '../host-process';
-import { gone } from '../host-process';
+import { killedReason } from '../host-process';
 import { askEngine } from '../internet/ask-engine';
-import { isCalled, isSimulated } from './engines';
+import { hasHostname, isSimulated } from './engines';
 import { hostFiles } from './files';
 import type { ShellMachine } from './machine';
 
@@ -107,7 +107,7 @@ function engineBy(way: EngineLookup, machine: ShellMachine, tls?: EngineTls): En
   if ('address' in way) return machine.engine(way.address, tls);
   const find = async (): Promise<Transport> => {
     const nodes = await machine.engine().lab.nodes();
-    if (!nodes.some((node) => isCalled(node, way.host))) throw new CliError(way.failure);
+    if (!nodes.some((node) => hasHostname(node, way.host))) throw new CliError(way.failure);
     return machine.engine(`tcp://${way.host}:2375`).transport;
   };
   return new EngineClient(new LazyTransport(way.host, find));
@@ -145,7 +145,7 @@ async function run(remote: LabRemoteCommand, machine: ShellMachine): Promise<voi
   const hear = async (): Promise<void> => {
     for await (const answer of jsonLines<LabRemoteCommandAnswer>(line.output))
       if (!('signal' in answer)) questions[answer.to]?.(answer);
-      else if (answer.signal === 9) abort.abort(gone);
+      else if (answer.signal === 9) abort.abort(killedReason);
       else if (onSignal && answer.signal !== 2) onSignal(answer.signal);
       else abort.abort();
     abort.abort();

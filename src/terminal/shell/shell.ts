@@ -1,6 +1,6 @@
 import { messageOf } from '../../api/errors';
 import { mountTable, readShares } from '../../formats/mount-table';
-import { closest } from '../../formats/spelling';
+import { closestSpelling } from '../../formats/spelling';
 import type { Input, Process, Program } from '../../simulation/unix';
 import { findProgram, Running, toolName } from '../../simulation/unix';
 import type { Files } from '../../simulation/unix/files';
@@ -16,21 +16,21 @@ import { longestScript } from '../../simulation/unix/search-path';
 import type { Shell } from '../../simulation/unix/shell/shell';
 import type { Terminal } from '../../simulation/unix/terminal';
 import { programFolder } from '../host-process';
-import { fromEngine } from '../internet/ask-engine';
-import { outside } from '../internet/outside';
-import { bringOver } from '../tools/disks';
+import { engineHttpOutcome } from '../internet/ask-engine';
+import { shellNetwork } from '../internet/outside';
+import { syncLoginFiles } from '../tools/disks';
 import { bringLogs, withLogFiles } from '../tools/log-files';
 import { namespaceFiles } from '../tools/namespaces';
 import { showSwarmFile } from '../tools/openssl/node-certificate';
 import type { ShellOutside } from '../tools/own-machine';
 import { withProcessFiles } from '../tools/process-files';
 import { withSwarmFiles } from '../tools/swarm-files';
-import { onMachine, withDescriptors, withPiped } from './descriptors';
+import { withDescriptors, withMachineFiles, withPipeAt } from './descriptors';
 import { asProgram } from './host-program';
 import type { Screen, ShellMachine } from './machine';
 import { loginPid, processesOfMachine, shellPid } from './processes';
 import { programsOf, toolNamed, wrappers } from './programs';
-import { refusalOf } from './real-engine';
+import { realEngineRefusal } from './real-engine';
 import { remoteCommandsOf } from './remote-commands';
 import { giveWay, HostTime } from './time';
 import { isShellTool } from './tools';
@@ -140,7 +140,7 @@ function plain(process: Process): Process {
 
 /** Returns the suffix for "command not found" at a prompt: a suggestion, or a pointer to `help`. */
 function hintFor(command: string, machine: ShellMachine): string {
-  const meant = closest(command, programsOf(machine));
+  const meant = closestSpelling(command, programsOf(machine));
   return meant ? `. Did you mean ${meant}?` : ' (type help for a list of commands)';
 }
 
@@ -150,10 +150,10 @@ function hintFor(command: string, machine: ShellMachine): string {
  */
 const withFilesBrought = (program: Program, { sync }: ShellMachine): Program =>
   function* (process) {
-    yield* bringOver(process);
+    yield* syncLoginFiles(process);
     if (sync) yield* waitFor(sync());
     const status = yield* finish(program, process);
-    yield* bringOver(process);
+    yield* syncLoginFiles(process);
     if (sync) yield* waitFor(sync());
     return status;
   };
@@ -173,7 +173,7 @@ function programFor(
     const installed = machine.tools.installed(process.fs, asked);
     if (installed) return guarded(installed);
     const command = wrapped(asked, process) ?? programAt(asked, machine) ?? asked;
-    const refusal = machine.isReal?.() && refusalOf(command, process.argv.slice(1), machine);
+    const refusal = machine.isReal?.() && realEngineRefusal(command, process.argv.slice(1), machine);
     if (refusal) return refusal;
     const own = Object.hasOwn(machine.programs, command) ? machine.programs[command] : undefined;
     if (own) {
@@ -241,13 +241,13 @@ export function startShell(machine: ShellMachine, options: ShellOptions): Runnin
   };
   const processes = processesOfMachine(first);
   const show = () => asProgram(showSwarmFile, machine, undefined);
-  const network = outside(options.cwd, client, guesses, machine);
+  const network = shellNetwork(options.cwd, client, guesses, machine);
   const way: ShellOutside = {
     ...network,
     // With a real engine, connect to the named socket itself, as it may lead to a different engine than the shell's.
     socket: (process, path, request) =>
       isReal()
-        ? fromEngine(
+        ? engineHttpOutcome(
             machine.engine(`unix://${normalizePath(path, process.cwd)}`),
             request,
             machine.clock,
@@ -266,13 +266,13 @@ export function startShell(machine: ShellMachine, options: ShellOptions): Runnin
   const files = withDescriptors(machine.files, isReal);
   const script = normalizePath(argv[1] ?? '', options.cwd);
   const text = guesses.text ?? options.piped;
-  const fs = text === undefined ? files : withPiped(files, script, text);
+  const fs = text === undefined ? files : withPipeAt(files, script, text);
   const process: Process = {
     argv,
     env: new Map(Object.entries({ USER: machine.user, LOGNAME: machine.user, SHELL: '/bin/bash', ...options.env })),
     cwd: options.cwd,
     fs: withPrograms(
-      eitherFiles(isReal, fs, onMachine(fs, { sim, processes }, machine.hostname, machine.user)),
+      eitherFiles(isReal, fs, withMachineFiles(fs, { sim, processes }, machine.hostname, machine.user)),
       machine,
     ),
     stdin: options.stdin,

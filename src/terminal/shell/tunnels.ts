@@ -63,14 +63,14 @@ export function behindTunnel({ processes, hostname, fs }: Process, address: stri
 }
 
 /** Returns the far address and port of the tunnel at an address and port, or both unchanged if there is none. */
-export function endOf(process: Process, address: string, port: number): readonly [address: string, port: number] {
+export function tunnelEndOf(process: Process, address: string, port: number): readonly [address: string, port: number] {
   const [, far = address, farPort = port] =
     /^tcp:..(.*):(\d+)$/.exec(behindTunnel(process, `tcp://${address}:${port}`)!) ?? [];
   return [far, Number(farPort)];
 }
 
 /** Adds a background `ssh -fN` to the process table until a signal ends it, and returns its PID. */
-export function holdLine({ processes, argv, user, hostname, sim }: Process): number {
+export function startBackgroundSsh({ processes, argv, user, hostname, sim }: Process): number {
   const pid = processes.takePid();
   const vanish = () => processes.remove(pid);
   const signal = (number: number) => void (isHarmless(number) || number === 19 || vanish());
@@ -85,7 +85,7 @@ export function holdLine({ processes, argv, user, hostname, sim }: Process): num
 const masters = new WeakMap<Process['processes'], Map<string, number>>();
 
 /** Returns the PID that holds an SSH control socket. If no process holds it yet, `offer` becomes the holder. */
-export function masterOf({ processes }: Process, socket: string, offer?: number): number | undefined {
+export function controlMasterPid({ processes }: Process, socket: string, offer?: number): number | undefined {
   const known = masters.get(processes) ?? new Map<string, number>();
   masters.set(processes, known);
   if (known.get(socket) && !processes.get(known.get(socket)!)) known.delete(socket);

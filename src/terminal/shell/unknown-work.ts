@@ -1,7 +1,7 @@
 import type { Process, Program } from '../../simulation/unix';
 import type { Run } from '../../simulation/unix/run-command';
 import { finish } from '../../simulation/unix/run-command';
-import { awaiting, lineOf } from './docker-lines';
+import { matchableLine, waitsForContainerPattern } from './docker-lines';
 import type { ShellMachine } from './machine';
 
 /** The interval after which a container's unsimulated program is treated as finished, in milliseconds. */
@@ -51,5 +51,7 @@ export function withUnknownWork(program: Program, machine: ShellMachine): Progra
     }
   }
   return (process) =>
-    (process.argv[0]?.startsWith('docker') && awaiting.test(lineOf(process.argv)) ? watched : program)(process);
+    (process.argv[0]?.startsWith('docker') && waitsForContainerPattern.test(matchableLine(process.argv))
+      ? watched
+      : program)(process);
 }

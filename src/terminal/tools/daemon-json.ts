@@ -49,7 +49,7 @@ function misfit(value: unknown, type: string): readonly [kind: string, type: str
 }
 
 /** Validates the text of a `daemon.json`. Returns the engine's error message, or undefined if it is valid. */
-export function mistakeIn(given: string): string | undefined {
+export function daemonJsonError(given: string): string | undefined {
   const text = given.trim() || '{}';
   let settings: unknown;
   try {

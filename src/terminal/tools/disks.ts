@@ -64,7 +64,7 @@ export function* diskOf(process: Process, name: string): Run<Shown> {
 }
 
 /** Returns the working directory and home folder for a user's login on a machine. */
-export function startOn({ cwd, hostname, processes }: Process, shown: Shown, user: string): Start {
+export function loginFolders({ cwd, hostname, processes }: Process, shown: Shown, user: string): Start {
   const own = homeOf(user);
   // An ssh login from another machine back to the shell's machine starts in the user's home folder, if that exists.
   const isBack = shown.left && disks.get(processes)?.get(hostname) !== shown;
@@ -83,7 +83,7 @@ export const writtenOn = ({ processes }: Process, name: string): LabFiles =>
 /**
  * Syncs files during a login on another machine: sends what the shell wrote there and fetches what the machine wrote.
  */
-export function* bringOver(process: Process): Run<void> {
+export function* syncLoginFiles(process: Process): Run<void> {
   if (!disks.get(process.processes)?.get(process.hostname)?.disk) return;
   yield* process.outside!.store(process, process.hostname, writtenOn(process, process.hostname));
   yield* diskOf(process, process.hostname);

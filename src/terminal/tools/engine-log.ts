@@ -3,7 +3,7 @@ import { enginePid } from '../../simulation/unix/programs/network/listeners';
 import { formattedTime } from '../../simulation/unix/programs/system/date';
 
 /** The log lines that systemd and dockerd write while the engine starts. */
-export const ofEngine: readonly (readonly [from: string, text: string])[] = [
+export const engineStartLines: readonly (readonly [from: string, text: string])[] = [
   ['systemd[1]', 'Starting docker.service - Docker Application Container Engine...'],
   [`dockerd[${enginePid}]`, 'time="TIME" level=info msg="Starting up"'],
   [`dockerd[${enginePid}]`, 'time="TIME" level=info msg="Loading containers: done."'],
@@ -15,5 +15,7 @@ export const ofEngine: readonly (readonly [from: string, text: string])[] = [
 /** Returns dockerd's startup log, as a machine without systemd keeps it in a file. */
 export function engineLog({ processes, sim }: Process): string {
   const time = formattedTime(processes.get(1)?.started ?? sim.now, '%Y-%m-%dT%H:%M:%S.%NZ');
-  return ofEngine.map(([from, text]) => (from.startsWith('dockerd') ? `${text.replace('TIME', time)}\n` : '')).join('');
+  return engineStartLines
+    .map(([from, text]) => (from.startsWith('dockerd') ? `${text.replace('TIME', time)}\n` : ''))
+    .join('');
 }

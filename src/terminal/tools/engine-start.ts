@@ -5,7 +5,7 @@ import { normalizePath } from '../../simulation/unix/files/file-system';
 import { optionValue } from '../../simulation/unix/option-value';
 import type { Run } from '../../simulation/unix/run-command';
 import { call, derive } from '../../simulation/unix/run-command';
-import { mistakeIn } from './daemon-json';
+import { daemonJsonError } from './daemon-json';
 
 /** Returns the `ExecStart` lines of the engine's systemd unit and its drop-ins. */
 const startLines = (fs: Process['fs']): readonly string[] =>
@@ -35,19 +35,19 @@ const unconfigured = (file: string, why: string): string =>
   `unable to configure the Docker daemon with file ${file}: ${why}`;
 
 /** Implements `dockerd --validate`, which checks a configuration file. */
-export function validate({ argv, cwd, fs, stderr }: Process): number {
+export function validateDaemonConfig({ argv, cwd, fs, stderr }: Process): number {
   const given = optionValue(argv, '--config-file');
   const file = given ?? settingsFile;
   const text = fs.read(normalizePath(file, cwd));
-  const mistake = text === undefined && given ? `open ${file}: no such file or directory` : mistakeIn(text ?? '');
+  const mistake = text === undefined && given ? `open ${file}: no such file or directory` : daemonJsonError(text ?? '');
   stderr(`${mistake === undefined ? 'configuration OK' : unconfigured(file, mistake)}\n`);
   return mistake === undefined ? 0 : 1;
 }
 
 /** Returns the reason why the engine can't start with its machine's configuration, or undefined if it can. */
-export function* whyNoStart(process: Process): Run<string | undefined> {
+export function* engineStartError(process: Process): Run<string | undefined> {
   const text = process.fs.read(settingsFile) ?? '';
-  const mistake = mistakeIn(text);
+  const mistake = daemonJsonError(text);
   if (mistake !== undefined) return unconfigured(settingsFile, mistake);
   const settings = JSON.parse(text.trim() || '{}') as Readonly<Record<string, unknown>> | null;
   if (settings?.hosts !== undefined && hasHostFlag(process))
@@ -70,7 +70,7 @@ export function engineCommand({ fs }: Process): readonly string[] {
 }
 
 /** Returns the addresses and TCP ports that dockerd's flags and `daemon.json` open for the API and for metrics. */
-export function enginePlaces(process: Process): { readonly address: string; readonly port: number }[] {
+export function engineListenAddresses(process: Process): { readonly address: string; readonly port: number }[] {
   const text = `${engineCommand(process).join(' ')} ${process.fs.read(settingsFile) ?? ''}`;
   const places = text.matchAll(/(?:(?:-H|--host|"hosts"[^\]]*?")[ =]?tcp:\/\/|metrics-addr["=: ]+)([\d.]*):(\d+)/g);
   return [...places].map(([, address = '', port]) => ({

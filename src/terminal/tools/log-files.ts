@@ -2,8 +2,8 @@ import type { Process, Program } from '../../simulation/unix';
 import type { Run } from '../../simulation/unix/run-command';
 import { finish } from '../../simulation/unix/run-command';
 import { waitFor } from '../shell/wait-for';
-import { bringOver } from './disks';
-import { keep } from './login';
+import { syncLoginFiles } from './disks';
+import { storeWrittenFiles } from './login';
 import { labOf, ownMachine } from './own-machine';
 
 const aboutLogs = /\/var\/lib\/docker(?:\/containers|\/\*|\/? |\/?$)|LogPath/;
@@ -12,8 +12,8 @@ const aboutLogs = /\/var\/lib\/docker(?:\/containers|\/\*|\/? |\/?$)|LogPath/;
 export function* bringLogs(text: string, process: Process): Run<void> {
   if (!aboutLogs.test(text) || !(yield* ownMachine(process))) return;
   yield* waitFor(labOf(process).writtenFiles(process.hostname, 0, true));
-  yield* keep(process, process.hostname);
-  yield* bringOver(process);
+  yield* storeWrittenFiles(process, process.hostname);
+  yield* syncLoginFiles(process);
 }
 
 /** Wraps a program so that containers' log files are refreshed first if its arguments or folder refer to them. */

@@ -2,14 +2,14 @@ import { bashrcHeader } from '../../client/user-files/machine-disk';
 import { second } from '../../simulation/runtime';
 import type { Process, Program } from '../../simulation/unix';
 import { sleep } from '../../simulation/unix';
-import { passedOn } from '../../simulation/unix/file-locks';
+import { passedDescriptors } from '../../simulation/unix/file-locks';
 import { normalizePath } from '../../simulation/unix/files/file-system';
 import { usualMask } from '../../simulation/unix/files/masked';
 import { optionValue } from '../../simulation/unix/option-value';
 import type { Neighbour } from '../../simulation/unix/outside';
 import { onTerminal } from '../../simulation/unix/process';
 import type { Side } from '../../simulation/unix/programs/files/copy-sides';
-import { copy, isSame } from '../../simulation/unix/programs/files/copy-sides';
+import { copyBetweenSides, isSameCopySide } from '../../simulation/unix/programs/files/copy-sides';
 import { rsyncBetween } from '../../simulation/unix/programs/files/rsync';
 import type { Run } from '../../simulation/unix/run-command';
 import { call, derive } from '../../simulation/unix/run-command';
@@ -17,12 +17,12 @@ import { glob } from '../../simulation/unix/shell/expansion/glob';
 import { fitsPattern } from '../../simulation/unix/shell/expansion/pattern';
 import { startJob } from '../../simulation/unix/shell/jobs';
 import { toolName } from '../../simulation/unix/table';
-import { onMachine } from '../shell/descriptors';
-import { endOf, holdLine, masterOf, openTunnels } from '../shell/tunnels';
-import { diskOf, startOn, writtenOn } from './disks';
-import { isPast, nameMachines, whileOn, withoutCtrlC } from './own-login';
+import { withMachineFiles } from '../shell/descriptors';
+import { controlMasterPid, openTunnels, startBackgroundSsh, tunnelEndOf } from '../shell/tunnels';
+import { diskOf, loginFolders, writtenOn } from './disks';
+import { isShowingPast, nameMachines, runWhileMachineIsOn, withoutCtrlC } from './own-login';
 import type { ShellOutside } from './own-machine';
-import { asClient, awaitBoot } from './reboot';
+import { asSshClient, awaitBoot } from './reboot';
 
 /** Matches the ssh options that take a value. */
 const valued = /^-[46ACfMNnqTtv]*[BbcDEeFIiJLlmOopQRSWw]$/;
@@ -34,7 +34,7 @@ const withoutInput = /^-[ACGKMNTVXYagkqstvxy1246]*[fn]/;
 const withTerminal = /^-[46ACfnqv]*t/;
 
 /** Returns the arguments that follow the leading options. `withValue` matches the options that take a value. */
-export function behindOptions(given: readonly string[], withValue: RegExp): string[] {
+export function argsAfterOptions(given: readonly string[], withValue: RegExp): string[] {
   const words = [...given];
   while (words[0]?.startsWith('-')) {
     const option = words.shift()!;
@@ -45,9 +45,9 @@ export function behindOptions(given: readonly string[], withValue: RegExp): stri
 }
 
 /** Returns the remote command in the arguments of `ssh`, or undefined if they name no host. */
-export function afterLogin(words: readonly string[]): string[] | undefined {
-  const [host, ...rest] = behindOptions(words, valued);
-  return host === undefined ? undefined : behindOptions(rest, valued);
+export function sshRemoteCommand(words: readonly string[]): string[] | undefined {
+  const [host, ...rest] = argsAfterOptions(words, valued);
+  return host === undefined ? undefined : argsAfterOptions(rest, valued);
 }
 
 /** Matches the variables that a login inherits from the shell. Others that a script exports aren't passed on. */
@@ -61,7 +61,7 @@ interface Place {
 }
 
 /** Runs docker-machine with some arguments and returns its output, or undefined if it fails. */
-export function* asked(process: Process, words: readonly string[]): Run<string | undefined> {
+export function* dockerMachineOutput(process: Process, words: readonly string[]): Run<string | undefined> {
   let text = '';
   const inner = derive(process, {
     argv: ['docker-machine', ...words],
@@ -77,7 +77,7 @@ export function* asked(process: Process, words: readonly string[]): Run<string |
 /** Returns the SSH options of an `ssh`, `rsync` or `scp` command, without the remote command's arguments. */
 function loginOptions({ argv }: Process): readonly string[] {
   const name = toolName(argv[0] ?? '');
-  if (name === 'ssh') return argv.slice(0, argv.length - (afterLogin(argv.slice(1))?.length ?? 0));
+  if (name === 'ssh') return argv.slice(0, argv.length - (sshRemoteCommand(argv.slice(1))?.length ?? 0));
   if (name === 'rsync') return argv.find((word) => /^(?:--rsh=)?(?:\S*\/)?ssh /.test(word))?.split(/\s+/) ?? [];
   // Drop scp's `-l` (a bandwidth limit) and `-p` (a flag without a value), which ssh would read as user and port.
   return name === 'scp' ? argv.filter((word) => !/^-l|^-[qrvC]*p[qrvC]*$/.test(word)) : [];
@@ -93,7 +93,7 @@ function isMeant(patterns: readonly string[], host: string): boolean {
  * Returns the first value of an SSH setting for a host, from the command's options or else from the `-F` file or
  * `~/.ssh/config`.
  */
-export function configured(
+export function sshSetting(
   process: Process,
   host: string,
   setting: 'ConnectTimeout' | 'ControlPath' | 'HostName' | 'Port' | 'User',
@@ -113,7 +113,7 @@ export function configured(
 }
 
 /** Reads a configuration file as rows of whitespace-separated fields, without comments and empty lines. */
-export const rowsOf = (fs: Process['fs'], path: string): string[][] =>
+export const readConfigRows = (fs: Process['fs'], path: string): string[][] =>
   (fs.read(path) ?? '')
     .split('\n')
     .map((line) => line.replace(/#.*/, '').trim().split(/\s+/))
@@ -128,27 +128,27 @@ export const isInLogin = ({ env, hostname }: Process): boolean =>
  * `isAsking` is true.
  */
 export function* machineOf(process: Process, host: string, isAsking = true): Run<Neighbour | undefined> {
-  const named = rowsOf(process.fs, '/etc/hosts').find(([, ...names]) => names.includes(host))?.[0] ?? host;
+  const named = readConfigRows(process.fs, '/etc/hosts').find(([, ...names]) => names.includes(host))?.[0] ?? host;
   return yield* process.outside!.machine(process, named.startsWith('127.') ? process.hostname : named, isAsking);
 }
 
 /**
  * Resolves `[USER@]NODE` to a running machine, by name or address. Otherwise prints ssh's error and returns undefined.
  */
-export function* placeOf(process: Process, given: string): Run<Place | undefined> {
+export function* resolveLoginTarget(process: Process, given: string): Run<Place | undefined> {
   const [, named, host = ''] = /^(?:ssh:\/\/)?(?:([^@]*)@)?(.*?)(?::\d+)?$/.exec(given) ?? [];
-  const user = named ?? configured(process, host, 'User') ?? (process.user || 'root');
+  const user = named ?? sshSetting(process, host, 'User') ?? (process.user || 'root');
   // If an SSH alias points at a machine that isn't simulated, the alias itself is treated as the host name.
-  const meant = configured(process, host, 'HostName');
+  const meant = sshSetting(process, host, 'HostName');
   // Vagrant forwards a local port to another machine's SSH server.
-  const port = /^(?:localhost|127\.0\.0\.1)$/.test(meant ?? host) && configured(process, host, 'Port');
-  const [far, farPort] = port ? endOf(process, 'localhost', Number(port)) : [];
+  const port = /^(?:localhost|127\.0\.0\.1)$/.test(meant ?? host) && sshSetting(process, host, 'Port');
+  const [far, farPort] = port ? tunnelEndOf(process, 'localhost', Number(port)) : [];
   const machine =
     (farPort === 22 && (yield* machineOf(process, far!))) ||
     (meant && (yield* machineOf(process, meant))) ||
     (yield* machineOf(process, host)) ||
     (yield* process.outside!.machine(process, host));
-  const timeout = Number(configured(process, host, 'ConnectTimeout')) || undefined;
+  const timeout = Number(sshSetting(process, host, 'ConnectTimeout')) || undefined;
   const isOn = machine && (machine.isOn || (yield* awaitBoot(process, machine.name, timeout)));
   if (!machine) process.stderr(`ssh: Could not resolve hostname ${host}: it isn't a machine of the simulated swarm\n`);
   else if (!isOn) process.stderr(`ssh: connect to host ${host} port 22: No route to host\n`);
@@ -160,12 +160,12 @@ export function* placeOf(process: Process, given: string): Run<Place | undefined
  * Runs a shell on a simulated machine, whose docker uses that machine's engine. The local working directory appears as
  * the home folder there, but writes stay on that machine.
  */
-export function* loggedIn(process: Process, { name, user, url }: Place, given: readonly string[]): Run {
+export function* runLoginShell(process: Process, { name, user, url }: Place, given: readonly string[]): Run {
   // ssh also accepts options after the host name.
-  const words = behindOptions(given, valued);
+  const words = argsAfterOptions(given, valued);
   const { hostname = name } = (yield* process.outside!.machine(process, name)) ?? {};
   const disk = yield* diskOf(process, name);
-  const { folder: cwd, home } = startOn(process, disk, user);
+  const { folder: cwd, home } = loginFolders(process, disk, user);
   const env = new Map([
     ...[...process.env].filter(([variable]) => ofEachLogin.test(variable)),
     ['DOCKER_HOST', url] as const,
@@ -177,12 +177,12 @@ export function* loggedIn(process: Process, { name, user, url }: Place, given: r
   ]);
   env.set('HOME', home);
   // `~/.ssh` must exist, since a real machine keeps the login's key there.
-  if (disk.disk && !disk.files.isFolder(`${cwd}/.ssh`) && !(yield* isPast(process)))
+  if (disk.disk && !disk.files.isFolder(`${cwd}/.ssh`) && !(yield* isShowingPast(process)))
     disk.files.makeFolder(`${cwd}/.ssh`);
   const hasOwnBashrc = disk.disk?.hasOwnBashrc ?? false;
   for (const path of hasOwnBashrc ? [`${cwd}/.bashrc`, '/root/.bashrc'] : [])
-    if (!disk.files.exists(path) && !(yield* isPast(process))) disk.files.write(path, bashrcHeader);
-  const fs = onMachine(disk.files, process, hostname, user);
+    if (!disk.files.exists(path) && !(yield* isShowingPast(process))) disk.files.write(path, bashrcHeader);
+  const fs = withMachineFiles(disk.files, process, hostname, user);
   const { pid, processes } = process;
   const before = processes.get(pid)?.far;
   // An interactive login shell runs as a separate process.
@@ -193,13 +193,13 @@ export function* loggedIn(process: Process, { name, user, url }: Place, given: r
   const isPlain =
     /^(?:ssh|docker-machine)$/.test(toolName(process.argv[0]!)) && !options.some((one) => withTerminal.test(one));
   const signals = process.terminal && words.length > 0 && isPlain ? withoutCtrlC(process) : process.signals;
-  const own = { hostname: name, mask: usualMask, descriptors: passedOn(process) };
+  const own = { hostname: name, mask: usualMask, descriptors: passedDescriptors(process) };
   const far = derive(process, { argv, env, cwd, user, fs, signals, hasOwnBashrc, ...own });
   process.signals.isLoggedIn = true;
-  const status = yield* isPerson ? whileOn(far) : call(far);
+  const status = yield* isPerson ? runWhileMachineIsOn(far) : call(far);
   process.signals.isLoggedIn = false;
   processes.lead(pid, before);
-  yield* keep(process, name);
+  yield* storeWrittenFiles(process, name);
   // ssh consumes all stdin, even what the remote command doesn't read, so a `while read` loop around it runs only once.
   if (!onTerminal(process, 0) && !options.some((option) => withoutInput.test(option))) process.stdin.take();
   return status;
@@ -215,17 +215,17 @@ function greet({ argv, stderr }: Process, given: string): void {
 
 /** Implements `ssh`, which logs in to a machine of the simulated swarm by name or address. */
 export const ssh: Program = function* (process): Run {
-  const [given, ...words] = behindOptions(process.argv.slice(1), valued);
+  const [given, ...words] = argsAfterOptions(process.argv.slice(1), valued);
   if (given === undefined) {
     process.stderr('usage: ssh [USER@]NODE [COMMAND]\n');
     return 255;
   }
-  const options = process.argv.slice(1, process.argv.length - behindOptions(words, valued).length);
+  const options = process.argv.slice(1, process.argv.length - argsAfterOptions(words, valued).length);
   const has = (letter: string) => options.some((word) => new RegExp(`^-[46ACMNTfgnqtv]*${letter}`).test(word));
-  const isPiped = behindOptions(words, valued).length === 0 && !onTerminal(process, 0);
+  const isPiped = argsAfterOptions(words, valued).length === 0 && !onTerminal(process, 0);
   if (isPiped && !['N', 'O', 'T', 'q', 'tt'].some(has))
     process.stderr('Pseudo-terminal will not be allocated because stdin is not a terminal.\r\n');
-  const place = yield* placeOf(process, given);
+  const place = yield* resolveLoginTarget(process, given);
   if (place === undefined) return 255;
   greet(process, given);
   const port = Number(optionValue(options, '-p') ?? 22);
@@ -235,12 +235,12 @@ export const ssh: Program = function* (process): Run {
   }
   const behind = (letter: string) =>
     new RegExp(`(?:^| )-[46ACMNTfgnqtv]*${letter} ?(\\S+)`).exec(options.join(' '))?.[1];
-  const path = behind('S') ?? configured(process, given.replace(/.*@/, ''), 'ControlPath');
+  const path = behind('S') ?? sshSetting(process, given.replace(/.*@/, ''), 'ControlPath');
   const socket = path && normalizePath(path.replace(/%[Chn]/, place.name), process.cwd);
   // `-N` holds the connection open, with `-f` in the background. `-O` sends a control command to such a connection.
   const order = behind('O');
-  const holder = has('N') && !order ? (has('f') ? holdLine(process) : process.pid) : undefined;
-  const master = socket ? masterOf(process, socket, order ? undefined : (holder ?? 0)) : undefined;
+  const holder = has('N') && !order ? (has('f') ? startBackgroundSsh(process) : process.pid) : undefined;
+  const master = socket ? controlMasterPid(process, socket, order ? undefined : (holder ?? 0)) : undefined;
   if (order && master === undefined && has('S')) {
     process.stderr(`Control socket connect(${path}): No such file or directory\r\n`);
     return 255;
@@ -254,7 +254,7 @@ export const ssh: Program = function* (process): Run {
   // With `-tt`, the remote command's input is a terminal even if ssh has none.
   const isForced = has('tt') || options.filter((word) => word === '-t').length > 1;
   const terminal = isForced && !isPiped && { isTerminal: (at: number) => at === 0 || onTerminal(process, at) };
-  const login = (own: Process) => loggedIn(derive(asClient(own), { ...terminal }), place, words);
+  const login = (own: Process) => runLoginShell(derive(asSshClient(own), { ...terminal }), place, words);
   if (!has('f')) {
     const status = yield* login(process);
     if (
@@ -276,13 +276,13 @@ export const ssh: Program = function* (process): Run {
 /** Matches the scp options that take a value. */
 const valuedOfCopy = /^-[cDFiJloPSX]$/;
 
-export function* sideOf(process: Process, given: string): Run<Side | undefined> {
+export function* resolveCopySide(process: Process, given: string): Run<Side | undefined> {
   const [, host, path = ''] = /^((?:[^/:@]+@)?[^/:]+):(.*)$/s.exec(given) ?? [];
   if (host === undefined) return { fs: process.fs, path: normalizePath(given, process.cwd) };
-  const place = yield* placeOf(process, host);
+  const place = yield* resolveLoginTarget(process, host);
   if (!place) return undefined;
   const disk = yield* diskOf(process, place.name);
-  const { folder, home } = startOn(process, disk, place.user);
+  const { folder, home } = loginFolders(process, disk, place.user);
   const inHome = normalizePath(path.replace(/^~\/?/, ''), path.startsWith('~') ? home : folder);
   return { fs: disk.files, local: disk.local, path: inHome, machine: place.name };
 }
@@ -291,14 +291,14 @@ export function* sideOf(process: Process, given: string): Run<Side | undefined> 
  * Resolves a source argument, expanding wildcards on a remote machine. Returns undefined if the machine can't be
  * reached.
  */
-export function* sourcesOf(process: Process, given: string): Run<readonly Side[] | undefined> {
-  const side = yield* sideOf(process, given);
+export function* resolveCopySources(process: Process, given: string): Run<readonly Side[] | undefined> {
+  const side = yield* resolveCopySide(process, given);
   const paths = side?.machine === undefined ? undefined : glob(side.fs, side.path, '/');
   return side && (paths?.map((path) => ({ ...side, path })) ?? [side]);
 }
 
 /** Saves to the simulation the files that commands have written on a machine. */
-export const keep = (process: Process, machine: string): Run<void> =>
+export const storeWrittenFiles = (process: Process, machine: string): Run<void> =>
   process.outside!.store(process, machine, writtenOn(process, machine));
 
 /** Returns true if a copy's target folder doesn't exist on the remote machine. */
@@ -308,25 +308,30 @@ function lacksFolder(process: Process, folder: Side): boolean {
   return !folder.fs.exists(folder.path);
 }
 
-export const rsync = rsyncBetween({ lacksFolder, sideOf, sourcesOf, keep });
+export const rsync = rsyncBetween({
+  lacksFolder,
+  sideOf: resolveCopySide,
+  sourcesOf: resolveCopySources,
+  keep: storeWrittenFiles,
+});
 
 /** Implements `scp`. The sources and the target may be local paths or `[USER@]NODE:PATH`. */
 export const scp: Program = function* (process): Run {
   const isWhole = process.argv.slice(1).some((word) => /^-[a-zA-Z]*r/.test(word));
   const keepsTimes = process.argv.slice(1).some((word) => /^-[qrvC]*p/.test(word));
-  const words = behindOptions(process.argv.slice(1), valuedOfCopy);
+  const words = argsAfterOptions(process.argv.slice(1), valuedOfCopy);
   const target = words.pop();
   if (target === undefined || words.length === 0 || words.includes('')) {
     process.stderr('usage: scp [-r] [[USER@]NODE:]FILE ... [[USER@]NODE:]TARGET\n');
     return 1;
   }
-  const to = yield* sideOf(process, target);
+  const to = yield* resolveCopySide(process, target);
   if (!to) return 1;
   const far = [...words, target].find((word) => /^[^/]+:/.test(word));
   if (far !== undefined) greet(process, far);
   let status = 0;
   for (const word of words) {
-    const sources = yield* sourcesOf(process, word);
+    const sources = yield* resolveCopySources(process, word);
     if (!sources) status = 1;
     for (const from of sources ?? []) {
       const isFolder = from.fs.isFolder(from.path);
@@ -349,17 +354,21 @@ export const scp: Program = function* (process): Run {
         isFolder &&
         to.machine !== undefined &&
         to.path.endsWith(`/${name}`) &&
-        (isSame(from, to) || to.fs.keepFolder?.(to.path));
-      copy(from, to.fs.isFolder(to.path) && !isShown ? { ...to, path: normalizePath(name, to.path) } : to, keepsTimes);
+        (isSameCopySide(from, to) || to.fs.keepFolder?.(to.path));
+      copyBetweenSides(
+        from,
+        to.fs.isFolder(to.path) && !isShown ? { ...to, path: normalizePath(name, to.path) } : to,
+        keepsTimes,
+      );
     }
   }
-  if (to.machine !== undefined) yield* keep(process, to.machine);
+  if (to.machine !== undefined) yield* storeWrittenFiles(process, to.machine);
   return status;
 };
 
 /** Implements `sshpass` by just running its command, since simulated machines ask for no password. */
 export const sshpass: Program = function* (process): Run {
-  const words = behindOptions(process.argv.slice(1), /^-[pfdP]$/);
+  const words = argsAfterOptions(process.argv.slice(1), /^-[pfdP]$/);
   return words.length === 0 ? 0 : yield* call(derive(process, { argv: words }), 'sshpass');
 };
 
@@ -379,7 +388,7 @@ export const sshAgent: Program = ({ argv, env, pid, stdout }) => {
 /** Implements `ssh-copy-id`, although simulated machines accept every login anyway. */
 export const sshCopyId: Program = function* (process): Run {
   const words = process.argv.slice(1);
-  const [host] = behindOptions(words, /^-[ipoFt]$/);
+  const [host] = argsAfterOptions(words, /^-[ipoFt]$/);
   if (host === undefined) {
     process.stderr(`Usage: ${process.argv[0]} [-h|-?|-f|-n|-s|-x] [-i [identity_file]] [-p port] [user@]hostname\n`);
     return 1;
@@ -396,7 +405,7 @@ export const sshCopyId: Program = function* (process): Run {
     tell(at < 0 ? 'ERROR: No identities found' : `ERROR: failed to open ID file '${files[0]}': No such file`);
     return 1;
   }
-  const to = yield* sideOf(process, `${host}:~/.ssh`);
+  const to = yield* resolveCopySide(process, `${host}:~/.ssh`);
   if (!to) return 1;
   // Don't write to the shell's own machine, which may hold the user's real keys.
   if ((yield* diskOf(process, to.machine!)).disk) {
@@ -405,7 +414,7 @@ export const sshCopyId: Program = function* (process): Run {
     to.fs.write(keys, (to.fs.read(keys) ?? '') + process.fs.read(normalizePath(file, process.cwd)));
     to.fs.change(to.path, { mode: 0o700 });
     to.fs.change(keys, { mode: 0o600 });
-    yield* keep(process, to.machine!);
+    yield* storeWrittenFiles(process, to.machine!);
   }
   tell(`INFO: Source of key(s) to be installed: "${file}"`);
   tell('INFO: attempting to log in with the new key(s), to filter out any that are already installed');

@@ -1,4 +1,4 @@
-import { hostOf } from '../../simulation/network/address';
+import { stripPrefixLength } from '../../simulation/network/address';
 import type { Sandbox } from '../../simulation/network/libnetwork';
 import { hashText } from '../../simulation/runtime/hash';
 import type { Balancer, Bridge, Overlay } from '../../simulation/unix/outside';
@@ -15,7 +15,7 @@ const chosenMac = (text: string): string =>
 /**
  * Returns the interfaces in an overlay network's namespace: the bridge, the VXLAN tunnel and each endpoint's veth peer.
  */
-export function linksOf({ name, gateway, number, mtu, indexes }: Overlay) {
+export function overlayInterfaces({ name, gateway, number, mtu, indexes }: Overlay) {
   const link = (interfaceName: string, interfaceIndex: number) => ({
     interfaceName,
     interfaceIndex,
@@ -37,7 +37,7 @@ export function linksOf({ name, gateway, number, mtu, indexes }: Overlay) {
 }
 
 /** Returns the host ends of the veth pairs that connect the engine's bridges to containers. */
-export function portsOf(bridges: readonly Bridge[]) {
+export function bridgeVethInterfaces(bridges: readonly Bridge[]) {
   const plugged = bridges.flatMap(({ name, endpoints }) => endpoints.map((one) => ({ ...one, bridge: name })));
   return plugged.map(({ id, index, bridge }) => ({
     interfaceName: `veth${id.slice(0, 7)}`,
@@ -55,8 +55,8 @@ function ofBalancer({ links, services }: Balancer) {
     interfaceName: `eth${at}`,
     interfaceIndex: index,
     address,
-    macAddress: neighbourMac(hostOf(address)),
-    gateway: at === 0 ? '' : hostOf(address).replace(/\d+$/, '1'),
+    macAddress: neighbourMac(stripPrefixLength(address)),
+    gateway: at === 0 ? '' : stripPrefixLength(address).replace(/\d+$/, '1'),
     mtu,
     moreAddresses: at === 0 ? services.map(({ virtualIP }) => `${virtualIP}/32`) : [],
     pair: { index: index + 1, details: 'veth' },
@@ -67,6 +67,6 @@ function ofBalancer({ links, services }: Balancer) {
  * Returns a partial Sandbox for a namespace without a container, with just enough for programs that list interfaces.
  */
 export function sandboxOf(namespace: Balancer | Overlay): Sandbox {
-  const endpoints = namespace.kind === 'overlay' ? linksOf(namespace) : ofBalancer(namespace);
+  const endpoints = namespace.kind === 'overlay' ? overlayInterfaces(namespace) : ofBalancer(namespace);
   return { endpoints, defaultRoute: endpoints.find(({ gateway }) => gateway !== '') } as unknown as Sandbox;
 }

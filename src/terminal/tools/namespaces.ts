@@ -8,7 +8,7 @@ import { onTerminal } from '../../simulation/unix/process';
 import type { Run } from '../../simulation/unix/run-command';
 import { call, derive, finish } from '../../simulation/unix/run-command';
 import { namespaceFolder } from '../shell/descriptors';
-import { isInLogin, keep } from './login';
+import { isInLogin, storeWrittenFiles } from './login';
 import { sandboxOf } from './namespace-links';
 import { ipvsFaults, ownMachine } from './own-machine';
 
@@ -16,11 +16,11 @@ import { ipvsFaults, ownMachine } from './own-machine';
 const entered = new WeakMap<object, Namespace>();
 
 /** Returns the network namespace that a command runs in, as it was when the command entered it. */
-export const enteredBy = ({ outside }: Process): Namespace | undefined => outside && entered.get(outside);
+export const enteredNamespace = ({ outside }: Process): Namespace | undefined => outside && entered.get(outside);
 
 /** Returns the current state of the network namespace that a command runs in. */
 export function* namespaceOf(process: Process): Run<Namespace | undefined> {
-  const { name } = enteredBy(process) ?? {};
+  const { name } = enteredNamespace(process) ?? {};
   return name ? (yield* process.outside!.kernel(process)).namespaces.find((one) => one.name === name) : undefined;
 }
 
@@ -227,13 +227,13 @@ export const ipvsadm: Program = function* (process) {
     process.stderr("Can't initialize ipvs: Protocol not available\n");
     return 2;
   }
-  const { name = 'default' } = enteredBy(process) ?? {};
+  const { name = 'default' } = enteredNamespace(process) ?? {};
   const timeouts = readIpvsTimeouts(process.fs, name);
   if (isSetting) {
     // A timeout of 0 keeps the current value.
     const line = [name, ...timeouts.map((old, at) => Number(words[at + 1]) || old)].join(' ');
     process.fs.write(ipvsFile, `${process.fs.read(ipvsFile) ?? ''}${line}\n`);
-    yield* keep(process, process.hostname);
+    yield* storeWrittenFiles(process, process.hostname);
     return 0;
   }
   if (words.includes('--timeout')) {

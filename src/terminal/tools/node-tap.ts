@@ -2,7 +2,7 @@ import type { LabPacket } from '../../api';
 import type { Program } from '../../simulation/unix';
 import type { Tap } from '../../simulation/unix/capture';
 import { derive, finish } from '../../simulation/unix/run-command';
-import { enteredBy } from './namespaces';
+import { enteredNamespace } from './namespaces';
 import { labOf, ownMachine } from './own-machine';
 
 /**
@@ -11,7 +11,7 @@ import { labOf, ownMachine } from './own-machine';
  */
 export const withNodeTap = (program: Program): Program =>
   function* (process) {
-    const namespace = enteredBy(process);
+    const namespace = enteredNamespace(process);
     const overlay = namespace?.kind === 'overlay' ? namespace : undefined;
     const own = namespace && !overlay ? undefined : yield* ownMachine(process);
     if (!own) return yield* finish(program, process);

@@ -6,7 +6,7 @@ import { onTerminal } from '../../simulation/unix/process';
 import type { Run } from '../../simulation/unix/run-command';
 import { call, derive } from '../../simulation/unix/run-command';
 import { inFront, startJob } from '../../simulation/unix/shell/jobs';
-import { isCalled, isOn } from '../shell/engines';
+import { hasHostname, isOn } from '../shell/engines';
 import { waitFor } from '../shell/wait-for';
 import type { ShellOutside } from './own-machine';
 
@@ -22,7 +22,7 @@ const mostNamed = 5;
 const outsideOf = ({ outside }: Process) => outside as ShellOutside;
 
 /** Returns true if the editor shows an earlier moment of the simulation, in which machines accept no file writes. */
-export function* isPast(process: Process): Run<boolean> {
+export function* isShowingPast(process: Process): Run<boolean> {
   return (yield* waitFor(outsideOf(process).client(process).lab.clock())).present !== undefined;
 }
 
@@ -50,10 +50,10 @@ export function withoutCtrlC({ signals }: Process): Signals {
 }
 
 /** Runs a login's shell until it exits, or until its machine stops, reboots or is removed. */
-export function* whileOn(process: Process): Run {
+export function* runWhileMachineIsOn(process: Process): Run {
   const { argv, hostname, isTerminal, stdin } = process;
   const { engine, timers } = outsideOf(process).watching;
-  const find = async () => (await engine().lab.nodes()).find((node) => isCalled(node, hostname));
+  const find = async () => (await engine().lab.nodes()).find((node) => hasHostname(node, hostname));
   const first = yield* waitFor(find());
   let [isWatched, isCut] = [true, false];
   const cut = (): void => {

@@ -2,17 +2,17 @@ import type { LabCut, LabNode, LabPacketLimit } from '../../api';
 import { cardFiles } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { startMark } from '../../formats/paths';
-import { settingsFile, startedWith } from '../../simulation/daemon/engine-settings';
+import { activeSettingsFile, settingsFile } from '../../simulation/daemon/engine-settings';
 import type { Micros } from '../../simulation/runtime';
 import type { Process } from '../../simulation/unix';
 import type { Outside } from '../../simulation/unix/outside';
 import type { Run } from '../../simulation/unix/run-command';
-import { isCalled, isSimulated } from '../shell/engines';
+import { hasHostname, isSimulated } from '../shell/engines';
 import type { ShellGuesses } from '../shell/guesses';
 import type { ShellMachine } from '../shell/machine';
 import { waitFor } from '../shell/wait-for';
-import { bringOver } from './disks';
-import { keep } from './login';
+import { syncLoginFiles } from './disks';
+import { storeWrittenFiles } from './login';
 
 /** The `outside` of the shell's own programs, extended so that they can also change the machine that they run on. */
 export interface ShellOutside extends Outside {
@@ -46,7 +46,7 @@ export const labOf = (process: Process) => outsideOf(process).client(process).la
 export function* ownMachine(process: Process): Run<LabNode | undefined> {
   const find = async () =>
     (await isSimulated(outsideOf(process).client(process)))
-      ? (await labOf(process).nodes()).find((node) => isCalled(node, process.hostname))
+      ? (await labOf(process).nodes()).find((node) => hasHostname(node, process.hostname))
       : undefined;
   return yield* waitFor(find().catch(() => undefined));
 }
@@ -58,16 +58,17 @@ export function* ownMachine(process: Process): Run<LabNode | undefined> {
 export function* switchEngine(process: Process, steps: readonly ('stopped' | 'killed' | 'on')[]): Run<void> {
   const [lab, node] = [labOf(process), process.hostname];
   const settings = process.fs.read(settingsFile);
-  if (settings !== undefined && steps.includes('on')) yield* waitFor(lab.storeFiles(node, { [startedWith]: settings }));
+  if (settings !== undefined && steps.includes('on'))
+    yield* waitFor(lab.storeFiles(node, { [activeSettingsFile]: settings }));
   if (steps.includes('on')) process.fs.write(startMark('docker'), `${process.sim.now}`);
-  yield* keep(process, node);
+  yield* storeWrittenFiles(process, node);
   for (const engine of steps)
     yield* waitFor<unknown>(
       engine === 'on' ? lab.power(node, 'on') : lab.addFault({ kind: 'node down', node, engine }),
     );
   // Sync the files again, since a manager writes its Raft log to disk when it stops.
-  yield* keep(process, node);
-  yield* bringOver(process);
+  yield* storeWrittenFiles(process, node);
+  yield* syncLoginFiles(process);
   outsideOf(process).disturbed('machine');
 }
 
@@ -112,6 +113,6 @@ export function* setLink(process: Process, isUp: boolean): Run {
 /** Changes a setting of the machine's network card. */
 export function* setCard(process: Process, setting: keyof typeof cardFiles, value: string): Run {
   process.fs.write(cardFiles[setting], value);
-  yield* keep(process, process.hostname);
+  yield* storeWrittenFiles(process, process.hostname);
   return 0;
 }

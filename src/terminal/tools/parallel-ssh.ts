@@ -5,12 +5,12 @@ import { readOptions } from '../../simulation/unix/options';
 import { textInput } from '../../simulation/unix/process';
 import { formattedTime } from '../../simulation/unix/programs/system/date';
 import { call, derive } from '../../simulation/unix/run-command';
-import { behindOptions, rowsOf } from './login';
+import { argsAfterOptions, readConfigRows } from './login';
 
 /** Implements `parallel-ssh`, which here runs the command on one machine after another. */
 export const parallelSsh: Program = function* (process) {
   const { argv, cwd, fs, sim, stdout } = process;
-  const command = behindOptions(argv.slice(1), /^-[AiIPv]*[ehHloOptxX]$|^--(?:hosts?|par|timeout|user)$/);
+  const command = argsAfterOptions(argv.slice(1), /^-[AiIPv]*[ehHloOptxX]$|^--(?:hosts?|par|timeout|user)$/);
   const options = readOptions(argv.slice(1, argv.length - command.length), {
     flags: 'AiIPv',
     values: 'hHlOptxX',
@@ -20,7 +20,7 @@ export const parallelSsh: Program = function* (process) {
   const files = (options.values.get('h') ?? []).map((file) => normalizePath(file, cwd));
   if (!files.every((file) => fs.exists(file))) throw new Error('Could not open hosts file: No such file or directory');
   const hosts = [
-    ...files.flatMap((file) => rowsOf(fs, file).map(([host]) => host!)),
+    ...files.flatMap((file) => readConfigRows(fs, file).map(([host]) => host!)),
     ...((options.values.get('H') ?? []).join(' ').match(/\S+/g) ?? []),
   ];
   if (hosts.length === 0) throw new Error('error: Hosts not specified.');

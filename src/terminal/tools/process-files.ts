@@ -4,7 +4,7 @@ import { enginePid } from '../../simulation/unix/programs/network/listeners';
 import { machineLinks } from '../../simulation/unix/programs/network/machine-links';
 import type { Run } from '../../simulation/unix/run-command';
 import { derive, finish } from '../../simulation/unix/run-command';
-import { withPiped } from '../shell/descriptors';
+import { withPipeAt } from '../shell/descriptors';
 import { engineCommand } from './engine-start';
 import { inContainer, ipvsTable } from './namespaces';
 import { ownMachine } from './own-machine';
@@ -37,20 +37,20 @@ function* withAddress(file: string, program: Program, process: Process): Run {
     own && machineLinks(own.Address, [], own.hasNat ?? false).find((one) => file.includes(one.interfaceName));
   return yield* finish(
     program,
-    link ? derive(process, { fs: withPiped(process.fs, file, `${link.macAddress}\n`) }) : process,
+    link ? derive(process, { fs: withPipeAt(process.fs, file, `${link.macAddress}\n`) }) : process,
   );
 }
 
 /** Runs a program that reads `/proc/net/ip_vs`. The file exists only on swarm nodes, which load the IPVS module. */
 function* withBalancer(program: Program, process: Process): Run {
   if (!(yield* ownMachine(process))?.ID) return yield* finish(program, process);
-  return yield* finish(program, derive(process, { fs: withPiped(process.fs, ofBalancer, yield* ipvsTable(process)) }));
+  return yield* finish(program, derive(process, { fs: withPipeAt(process.fs, ofBalancer, yield* ipvsTable(process)) }));
 }
 
 function* reading(pid: number, program: Program, process: Process): Run {
   const file = `/proc/${pid}/cmdline`;
   if (pid === enginePid && process.argv.includes(file) && (yield* ownMachine(process))?.power === 'on') {
-    const fs = withPiped(process.fs, file, `${engineCommand(process).join('\0')}\0`);
+    const fs = withPipeAt(process.fs, file, `${engineCommand(process).join('\0')}\0`);
     return yield* finish(program, derive(process, { fs }));
   }
   const { namespaces } = yield* process.outside!.kernel(process);

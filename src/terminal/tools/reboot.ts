@@ -17,11 +17,11 @@ const retries = 10;
 const outsideOf = ({ outside }: Process) => outside as ShellOutside;
 
 /** Marks a process as an SSH client, so that it doesn't wait for a reboot of the remote machine. */
-export const asClient = (process: Process): Process =>
+export const asSshClient = (process: Process): Process =>
   derive(process, { outside: { loginFrom: process.hostname, ...outsideOf(process) } as ShellOutside });
 
 /** Returns true if a reboot runs in the background, so that the script continues while the machine is down. */
-export function rebootsAside(process: Process): boolean {
+export function rebootsInBackground(process: Process): boolean {
   const { boots, loginFrom = process.hostname } = outsideOf(process);
   return boots !== undefined && loginFrom !== process.hostname;
 }
@@ -34,7 +34,7 @@ export function dropLogins({ pid, processes }: Process, machine: string): void {
 }
 
 /** Schedules a process's machine to power on again at the end of its reboot. */
-export function startLater(process: Process): void {
+export function schedulePowerOn(process: Process): void {
   const { hostname, sim } = process;
   const { boots, client } = outsideOf(process);
   const { lab } = client(process);

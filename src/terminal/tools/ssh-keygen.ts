@@ -10,7 +10,7 @@ import { folderOf } from '../../stack/compose/paths';
 import { resolvePath } from '../docker/paths';
 import type { HostProcess, HostProgram } from '../host-process';
 import { toPem } from './openssl/der';
-import { oldPem } from './openssl/keys';
+import { traditionalKeyPem } from './openssl/keys';
 
 const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text);
 
@@ -21,7 +21,7 @@ function count(number: number): Uint8Array {
 }
 
 /** Encodes bytes or text as an SSH string, prefixed with its length. */
-export const sized = (bytes: Uint8Array | string): Uint8Array => {
+export const sshString = (bytes: Uint8Array | string): Uint8Array => {
   const content = typeof bytes === 'string' ? utf8(bytes) : bytes;
   return concatBytes(count(content.length), content);
 };
@@ -38,7 +38,7 @@ const partOf = (text: string | undefined): Uint8Array =>
 /** Encodes a big integer as an SSH mpint, with a leading zero byte if needed to keep it positive. */
 const large = (text: string | undefined): Uint8Array => {
   const bytes = partOf(text);
-  return sized(bytes[0]! & 0x80 ? concatBytes(new Uint8Array(1), bytes) : bytes);
+  return sshString(bytes[0]! & 0x80 ? concatBytes(new Uint8Array(1), bytes) : bytes);
 };
 
 interface Made {
@@ -58,15 +58,18 @@ async function make(type: string, bits: number): Promise<Made> {
       (pair as { privateKey: Parameters<typeof subtle.exportKey>[1] }).privateKey,
     );
     const point = partOf(x);
-    const secret = concatBytes(sized(point), sized(concatBytes(partOf(d), point)));
-    return { name: 'ssh-ed25519', publicKey: concatBytes(sized('ssh-ed25519'), sized(point)), secret };
+    const secret = concatBytes(sshString(point), sshString(concatBytes(partOf(d), point)));
+    return { name: 'ssh-ed25519', publicKey: concatBytes(sshString('ssh-ed25519'), sshString(point)), secret };
   }
   if (type === 'ecdsa') {
     const { privateKey } = await subtle.generateKey({ name: 'ECDSA', namedCurve: `P-${bits}` }, true, ['sign']);
     const { x, y, d } = await subtle.exportKey('jwk', privateKey);
     const name = `ecdsa-sha2-nistp${bits}`;
-    const point = concatBytes(sized(`nistp${bits}`), sized(concatBytes(Uint8Array.of(4), partOf(x), partOf(y))));
-    return { name, publicKey: concatBytes(sized(name), point), secret: concatBytes(point, large(d)) };
+    const point = concatBytes(
+      sshString(`nistp${bits}`),
+      sshString(concatBytes(Uint8Array.of(4), partOf(x), partOf(y))),
+    );
+    return { name, publicKey: concatBytes(sshString(name), point), secret: concatBytes(point, large(d)) };
   }
   const how = {
     name: 'RSASSA-PKCS1-v1_5',
@@ -78,7 +81,7 @@ async function make(type: string, bits: number): Promise<Made> {
   const { n, e, d, p, q, qi } = await subtle.exportKey('jwk', privateKey);
   return {
     name: 'ssh-rsa',
-    publicKey: concatBytes(sized('ssh-rsa'), large(e), large(n)),
+    publicKey: concatBytes(sshString('ssh-rsa'), large(e), large(n)),
     secret: concatBytes(...[n, e, d, qi, p, q].map(large)),
     pkcs8: new Uint8Array(await subtle.exportKey('pkcs8', privateKey)),
   };
@@ -86,18 +89,18 @@ async function make(type: string, bits: number): Promise<Made> {
 
 /** Formats a private key file. `format` is the lowercased value of `-m`, which affects only RSA keys. */
 function privateFile({ name, publicKey, secret, pkcs8 }: Made, comment: string, format: string | undefined): string {
-  if (pkcs8 && format === 'pem') return oldPem(pkcs8);
+  if (pkcs8 && format === 'pem') return traditionalKeyPem(pkcs8);
   if (pkcs8 && format === 'pkcs8') return toPem('PRIVATE KEY', pkcs8);
   const check = crypto.getRandomValues(new Uint8Array(4));
-  const content = concatBytes(check, check, sized(name), secret, sized(comment));
+  const content = concatBytes(check, check, sshString(name), secret, sshString(comment));
   const rest = Uint8Array.from({ length: -content.length & 7 }, (_, at) => at + 1);
-  const none = concatBytes(sized('none'), sized('none'), sized(''));
+  const none = concatBytes(sshString('none'), sshString('none'), sshString(''));
   const whole = concatBytes(
     utf8('openssh-key-v1\0'),
     none,
     count(1),
-    sized(publicKey),
-    sized(concatBytes(content, rest)),
+    sshString(publicKey),
+    sshString(concatBytes(content, rest)),
   );
   return `-----BEGIN OPENSSH PRIVATE KEY-----\n${toBase64(whole).replace(/.{1,70}/g, '$&\n')}-----END OPENSSH PRIVATE KEY-----\n`;
 }

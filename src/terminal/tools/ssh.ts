@@ -18,9 +18,9 @@ import { filesOfUbuntu } from '../machine/ubuntu';
 import { cloudLog, cloudScript } from './cloud-init';
 import { diskOf, forgetRemoved } from './disks';
 import { engineLog } from './engine-log';
-import { asked, behindOptions, keep, loggedIn, scp } from './login';
-import { isPast } from './own-login';
-import { asClient, awaitBoot, dropLogins, endReboots } from './reboot';
+import { argsAfterOptions, dockerMachineOutput, runLoginShell, scp, storeWrittenFiles } from './login';
+import { isShowingPast } from './own-login';
+import { asSshClient, awaitBoot, dropLogins, endReboots } from './reboot';
 
 const profileFile = '/var/lib/boot2docker/profile';
 /** The engine's settings file on a VirtualBox machine of docker-machine, to which users add their own flags. */
@@ -86,14 +86,15 @@ export function withSsh(dockerMachine: Program): Program {
     const { name: own = name } = (yield* process.outside!.machine(process, name)) ?? {};
     // boot2docker keeps its settings and data in these two folders, so create them.
     const { files } = yield* diskOf(process, own);
-    if (!(yield* isPast(process))) for (const folder of ['/var/lib/boot2docker', '/mnt/sda1']) files.makeFolder(folder);
+    if (!(yield* isShowingPast(process)))
+      for (const folder of ['/var/lib/boot2docker', '/mnt/sda1']) files.makeFolder(folder);
     // Create the profile only when a command mentions it, since machines of other drivers have no such file.
     if (words.some((word) => word.includes('boot2docker')) && !files.exists(profileFile))
       files.write(profileFile, profile);
     for (const log of ['/var/log/docker.log', '/var/lib/boot2docker/docker.log'])
       if (words.some((word) => word.includes('docker.log')) && !files.exists(log)) files.write(log, engineLog(process));
     const user = yield* userOn(process, own);
-    const ended = yield* loggedIn(asClient(process), { name: own, user, url: url.trim() }, words);
+    const ended = yield* runLoginShell(asSshClient(process), { name: own, user, url: url.trim() }, words);
     if (ended === 0) return 0;
     process.stderr(`exit status ${ended}\n`);
     return 1;
@@ -108,7 +109,7 @@ function* withUbuntu(multipass: Program, process: Process): Run {
   const { files } = yield* diskOf(process, name);
   files.write(freshMark, '');
   for (const [path, text] of Object.entries(filesOfUbuntu(releaseOf(process.argv.slice(2))))) files.write(path, text);
-  yield* keep(process, name);
+  yield* storeWrittenFiles(process, name);
   return 0;
 }
 
@@ -125,9 +126,9 @@ function* launched(multipass: Program, process: Process, file: string): Run {
   }
   const status = yield* withUbuntu(multipass, process);
   const name = optionValue(process.argv, '-n', '--name') ?? 'primary';
-  const url = status === 0 ? yield* asked(process, ['url', name]) : undefined;
+  const url = status === 0 ? yield* dockerMachineOutput(process, ['url', name]) : undefined;
   if (url === undefined) return status;
-  yield* loggedIn(derive(process, { stdin: noInput }), { name, user: 'root', url }, [script]);
+  yield* runLoginShell(derive(process, { stdin: noInput }), { name, user: 'root', url }, [script]);
   // Print the simulation's own notes from the log: they explain later failures, and few users read this log.
   const log = (yield* diskOf(process, name)).files.read(cloudLog) ?? '';
   for (const remark of new Set(log.match(/# .*\bsimulat.*\n|^.*this shell runs its own commands.*\n/gm)))
@@ -157,7 +158,7 @@ function* launch(multipass: Program, process: Process): Run {
 }
 
 /** Wraps `multipass` with the subcommands that need the shell: `exec`, `launch`, `shell`, `transfer` and `mount`. */
-export function withExec(multipass: Program): Program {
+export function withMultipassShellCommands(multipass: Program): Program {
   return function* (process): Run {
     const [, command = '', ...given] = process.argv;
     const valued = /^(?:-[dgut]|--type|--[gu]id-map|--working-directory)$/;
@@ -194,8 +195,8 @@ export function withExec(multipass: Program): Program {
       return status;
     }
     if (command !== 'exec' && command !== 'shell') return yield* finish(multipass, process);
-    const [name = 'primary', ...rest] = behindOptions(given, valued);
-    const words = behindOptions(rest, valued);
+    const [name = 'primary', ...rest] = argsAfterOptions(given, valued);
+    const words = argsAfterOptions(rest, valued);
     const folder = optionValue(given.slice(0, given.length - words.length), '-d', '--working-directory');
     const first = folder === undefined ? [] : ['cd', shellQuoted(folder), '&&'];
     const option = given.includes('--') ? undefined : words.find((word) => /^-./.test(word));
@@ -206,11 +207,11 @@ export function withExec(multipass: Program): Program {
       return 1;
     }
     // `multipass exec` and `shell` first start a machine that is stopped.
-    const isOff = (yield* asked(process, ['status', name])) === 'Stopped';
+    const isOff = (yield* dockerMachineOutput(process, ['status', name])) === 'Stopped';
     if (isOff && (yield* finish(multipass, derive(process, { argv: ['multipass', 'start', name] }))) !== 0) return 2;
-    const url = yield* asked(process, ['url', name]);
+    const url = yield* dockerMachineOutput(process, ['url', name]);
     if (url !== undefined)
-      return yield* loggedIn(process, { name, user: ubuntu, url }, [...first, ...words.map(shellQuoted)]);
+      return yield* runLoginShell(process, { name, user: ubuntu, url }, [...first, ...words.map(shellQuoted)]);
     process.stderr(`${command} failed: instance "${name}" does not exist\n`);
     return 2;
   };

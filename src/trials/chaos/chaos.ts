@@ -8,7 +8,7 @@ import type { JudgedService } from '../copy/sick-services';
 import { isAtRest, statesOf } from '../copy/sick-services';
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { Disturbance } from './disturb';
-import { nextDisturbance, nodeOf } from './disturb';
+import { faultNodeOf, nextDisturbance } from './disturb';
 import type { Probe } from './probes';
 import { findProbes, runProbes } from './probes';
 
@@ -120,7 +120,7 @@ export async function runChaos(
     if (due >= nextFault) {
       nextFault = due + random.integer(...pause);
       const [nodes, containers] = await Promise.all([client.lab.nodes(), client.lab.containers()]);
-      const broken = new Set(active.flatMap(({ what }) => nodeOf(what.fault) ?? []));
+      const broken = new Set(active.flatMap(({ what }) => faultNodeOf(what.fault) ?? []));
       const others = nodes.filter(({ Hostname }) => Hostname !== first?.Hostname);
       const what = nextDisturbance(random, { nodes: others, containers, broken });
       if (what && !active.some((entry) => JSON.stringify(entry.what.fault) === JSON.stringify(what.fault))) {

@@ -50,6 +50,6 @@ export function nextDisturbance(random: Random, { nodes, containers, broken }: F
   return { fault: random.pick(faults), lasts: random.integer(shortest, longest) };
 }
 
-export function nodeOf(fault: LabFaultRequest): string | undefined {
+export function faultNodeOf(fault: LabFaultRequest): string | undefined {
   return 'node' in fault ? fault.node : undefined;
 }

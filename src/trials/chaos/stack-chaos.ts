@@ -14,7 +14,7 @@ import { RolloutRecorder } from '../copy/rollout';
 import { TrialCluster } from '../copy/trial-cluster';
 import { assumedImages } from '../fitting/assumed-images';
 import type { MissingInputs } from '../fitting/complete-stack';
-import { isMissing, missingText } from '../fitting/complete-stack';
+import { hasMissingInputs, missingText } from '../fitting/complete-stack';
 import { fittingCluster, foldersOf } from '../fitting/fitting-cluster';
 import { neighbourCommand, neighbourService } from '../fitting/neighbours';
 import { neighboursOf } from '../plan/plan';
@@ -53,7 +53,7 @@ export interface ChaosResult extends ChaosReport {
  */
 export async function tryChaos(subject: ChaosTarget, options: ChaosOptions): Promise<ChaosResult> {
   const { stack, host, profile, images, missing } = subject;
-  if (missing && isMissing(missing)) throw new Error(missingText(missing));
+  if (missing && hasMissingInputs(missing)) throw new Error(missingText(missing));
   const refusal = stack && beforeDeploy(stack.loaded).refusal;
   if (refusal !== undefined) throw new Error(refusal);
   const files: MountedFiles = stack ? mountedFiles(stack.loaded.config, subject.disk) : new Map();

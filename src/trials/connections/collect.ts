@@ -6,7 +6,7 @@ import type { Reference } from '../../stack/checks/discovery/references';
 import { referencesIn } from '../../stack/checks/discovery/references';
 import type { ServiceText } from '../../stack/checks/discovery/texts';
 import type { Connection } from './connection';
-import { keyOf } from './connection';
+import { connectionKey } from './connection';
 import type { SwarmNames } from './names';
 
 export interface Declared extends Connection {
@@ -31,7 +31,9 @@ export function connectionsOf(
     ...upstreamsOf(service, backends),
     ...referencesOf(service, names, earlier),
   ];
-  return [...groupBy(all, keyOf).values()].map((same) => same.find(({ backend }) => backend?.error) ?? same[0]!);
+  return [...groupBy(all, connectionKey).values()].map(
+    (same) => same.find(({ backend }) => backend?.error) ?? same[0]!,
+  );
 }
 
 function upstreamsOf({ Spec }: Service, backends: readonly Backend[]): Declared[] {

@@ -51,5 +51,5 @@ export interface TriedConnection extends Connection, Outcome {
  * Returns a key that identifies a connection before and after a change. It omits the place of declaration, because line
  * numbers shift.
  */
-export const keyOf = ({ kind, service, host, port, targetPort, router }: Connection): string =>
+export const connectionKey = ({ kind, service, host, port, targetPort, router }: Connection): string =>
   [kind, service, host.toLowerCase(), port, targetPort, router].join(' ');

@@ -17,11 +17,12 @@ import type { Services } from './testing/stacks';
 import { client, nginx, openSwarm, postgres, routed, stackOf, traefik, whoami } from './testing/stacks';
 import { tryBeforeChange } from './try-all';
 import { tryOnCopy } from './try-on-copy';
-import { brokenOf, countsOf, lineOf, sharedOf } from './words';
+import { connectionCounts, connectionLine, distinctBrokenConnections, sharedNameConnections } from './words';
 
 useShellLibrary();
 
-const linesOf = (connections: readonly TriedConnection[]) => brokenOf(connections).map(lineOf).map(english);
+const linesOf = (connections: readonly TriedConnection[]) =>
+  distinctBrokenConnections(connections).map(connectionLine).map(english);
 const resultsOf = (connections: readonly Pick<TriedConnection, 'result' | 'isPartial'>[]) =>
   connections.map(({ result, isPartial }) => (isPartial ? 'partly' : result));
 
@@ -347,8 +348,8 @@ describe('testing connections on a copy of a running swarm', () => {
     const { trial, deploy } = await openSwarm();
     await deploy({ app: client({ API_URL: 'http://api' }), blue: aliased('api'), green: aliased('api') });
     const tried = await tryOnCopy({ cluster: await readCluster(trial.client), host: nodeTimers });
-    expect(english(lineOf(sharedOf(tried)[0]!))).toContain('s_default: s_blue, s_green');
-    expect(english(countsOf(tried)!)).toBe('1 connection works.');
+    expect(english(connectionLine(sharedNameConnections(tried)[0]!))).toContain('s_default: s_blue, s_green');
+    expect(english(connectionCounts(tried)!)).toBe('1 connection works.');
   });
 
   it('the connection test skips services beyond its size limit, and still finds the broken connection', async () => {
@@ -357,7 +358,7 @@ describe('testing connections on a copy of a running swarm', () => {
     await deploy({ ...Object.fromEntries(many), db: postgres(), z: client(databaseUrl, { networks: ['back'] }) });
     const tried = await tryOnCopy({ cluster: await readCluster(trial.client), host: nodeTimers });
     expect(linesOf(tried)).toEqual([expect.stringContaining('s_z')]);
-    expect(english(countsOf(tried)!)).toBe(`${maxCopiedServices - 2} connections work, 7 not checked.`);
+    expect(english(connectionCounts(tried)!)).toBe(`${maxCopiedServices - 2} connections work, 7 not checked.`);
   });
 });
 
@@ -374,7 +375,7 @@ describe('testing connections before and after a deployment', () => {
     const app = client({ ...databaseUrl, CACHE_HOST: 'cache' });
     const db = postgres({ networks: ['back'] });
     const tried = await afterChange({ app, db, cache: { image: 'redis:7' } }, { app, db });
-    expect(brokenOf(tried)).toMatchObject([
+    expect(distinctBrokenConnections(tried)).toMatchObject([
       { host: 'cache', before: 'works', code: 'unknown-name' },
       { host: 'db', before: 'fails' },
     ]);
@@ -383,9 +384,9 @@ describe('testing connections before and after a deployment', () => {
   it('replacing tasks breaks the connection from an nginx that has cached their addresses', async () => {
     const proxy = nginx(pass('tasks.app'));
     const app = (NAME: string) => whoami({ environment: { NAME } });
-    expect(brokenOf(await afterChange({ proxy, app: app('a') }, { proxy, app: app('b') }))).toMatchObject([
-      { code: 'cached-address', before: 'works' },
-    ]);
+    expect(
+      distinctBrokenConnections(await afterChange({ proxy, app: app('a') }, { proxy, app: app('b') })),
+    ).toMatchObject([{ code: 'cached-address', before: 'works' }]);
   });
 
   it('moving an alias to another service breaks no connection on engine 29', async () => {

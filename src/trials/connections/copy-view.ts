@@ -6,7 +6,7 @@ import { isStockNginx } from '../../simulation/daemon/containers/network/listeni
 import type { Server } from '../../simulation/daemon/guest';
 import { traceConnection } from '../../simulation/engine/lab/http';
 import type { NodeEngine } from '../../simulation/engine/machines/node-engine';
-import { hostOf } from '../../simulation/network/address';
+import { stripPrefixLength } from '../../simulation/network/address';
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { Outcome } from './connection';
 import { SwarmNames } from './names';
@@ -55,10 +55,10 @@ export class CopyView {
       );
     this.#running = groupBy(this.running, ({ service }) => service);
     for (const { Spec, Endpoint } of services)
-      for (const { Addr = '' } of Endpoint?.VirtualIPs ?? []) this.#owners.set(hostOf(Addr), Spec.Name);
+      for (const { Addr = '' } of Endpoint?.VirtualIPs ?? []) this.#owners.set(stripPrefixLength(Addr), Spec.Name);
     for (const { service, container } of this.running)
       for (const { address, networkID } of container.sandbox?.endpoints ?? [])
-        if (store.get('network', networkID)) this.#owners.set(hostOf(address), service);
+        if (store.get('network', networkID)) this.#owners.set(stripPrefixLength(address), service);
   }
 
   /** Returns a service by name. The service must exist in the copy. */

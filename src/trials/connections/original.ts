@@ -4,19 +4,19 @@ import { attachmentsOf, isRunning } from '../../diagnosis/observation';
 import { replicasOf } from '../../diagnosis/slots';
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
-import { utf8Of } from '../../formats/text';
+import { decodeUtf8File } from '../../formats/text';
 import { fromBase64 } from '../../simulation/runtime/base64';
 import type { ClusterView } from '../../stack/checks';
 import type { Declared } from './collect';
 import type { TriedConnection } from './connection';
 import { SwarmNames } from './names';
-import { idle, notChecked } from './outcomes';
+import { noTaskOutcome, notChecked } from './outcomes';
 
 /** The most services in a copy. Connections that need further services are reported as "not checked". */
 export const maxCopiedServices = 100;
 
 /** The running swarm from which a small copy is made. */
-export class Original {
+export class OriginalSwarm {
   readonly services: readonly Service[];
   readonly names: SwarmNames;
   readonly #running: ReadonlyMap<string | undefined, readonly Task[]>;
@@ -75,7 +75,9 @@ export class Original {
   #wordsOf(service: Service): readonly string[] {
     if (!isProxy(service) && !isTraefik(service)) return [];
     const { Configs, Env, Args } = service.Spec.TaskTemplate.ContainerSpec!;
-    const texts = (Configs ?? []).map(({ ConfigName }) => utf8Of(fromBase64(this.config(ConfigName)?.Spec.Data ?? '')));
+    const texts = (Configs ?? []).map(({ ConfigName }) =>
+      decodeUtf8File(fromBase64(this.config(ConfigName)?.Spec.Data ?? '')),
+    );
     return [...texts, ...(Env ?? []), ...(Args ?? [])].join(' ').match(/[\w.-]+/g) ?? [];
   }
 
@@ -145,7 +147,7 @@ export class Original {
     const { service, result, code, leadsTo = [] } = connection;
     const servers = leadsTo.map((name) => this.#byName.get(name));
     if (result === 'works' && servers.length > 0 && servers.every((server) => this.tasksOf(server).length === 0))
-      return { ...connection, ...idle(leadsTo[0]!), isPartial: undefined };
+      return { ...connection, ...noTaskOutcome(leadsTo[0]!), isPartial: undefined };
     if (code === 'stale-alias' && !servers.some((server) => this.#keepsAliases(this.#byName.get(service), server)))
       return {
         ...connection,

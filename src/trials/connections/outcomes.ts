@@ -15,7 +15,8 @@ export const failsBy = (trouble: Trouble): Outcome => ({
 });
 
 export const notChecked = (cause: Message, code?: string): Outcome => ({ result: 'not checked', cause, code });
-export const idle = (service: string): Outcome => notChecked(say('{0} has no running task.', service), 'no-task');
+export const noTaskOutcome = (service: string): Outcome =>
+  notChecked(say('{0} has no running task.', service), 'no-task');
 export const unknownSetup = (service: string): Outcome =>
   notChecked(say("The copy doesn't know the settings of {0}.", service));
 export const maybeUnused = (service: string, host: string): Outcome =>

@@ -4,7 +4,7 @@ import { hiddenValue } from '../../formats/credentials';
 import { standIn } from '../../simulation/daemon/agent/stand-in';
 import type { Container } from '../../simulation/daemon/containers/container';
 import { configuredPorts } from '../../simulation/daemon/containers/network/answered-ports';
-import { isAssumed } from '../../simulation/daemon/containers/processes/main-process';
+import { runsUnknownProgram } from '../../simulation/daemon/containers/processes/main-process';
 import { httpRequest } from '../../simulation/unix';
 
 /** Matches the paths of configuration files and start scripts. */
@@ -44,7 +44,7 @@ export function hasUnknownSetup(container: Container): boolean {
   const { argv, definition } = container;
   if (definition.unknown || argv.includes(standIn)) return true;
   // A program that isn't simulated counts as unknown if the container has no files or mounts.
-  if (isAssumed(container) && !container.task?.files && container.mounts.length === 0) return true;
+  if (runsUnknownProgram(container) && !container.task?.files && container.mounts.length === 0) return true;
   const paths = unknownPaths(container);
   const isTraefik = definition.behaviour.site === 'traefik';
   const line = argv
@@ -65,7 +65,7 @@ export function surelyListens(container: Container, port: number): boolean {
   // Check the configured ports too, because the image's description lists its default ports even if a setting replaces
   // them.
   const configured = configuredPorts(container, true);
-  if (isAssumed(container) || (configured.length > 0 && !configured.includes(port))) return false;
+  if (runsUnknownProgram(container) || (configured.length > 0 && !configured.includes(port))) return false;
   return !container.mounts.some(({ target }) => isSetting(target)) && !hasSettingsFile(container);
 }
 
@@ -100,7 +100,7 @@ export function portsInsteadOf(container: Container, port: number): number[] {
   const sites = sitesOf(container);
   const isDescribedFully =
     definition.otherPorts?.includes(port) === false &&
-    !isAssumed(container) &&
+    !runsUnknownProgram(container) &&
     !hasSettingsFile(container) &&
     !mounts.some(({ target }) => isSetting(target));
   const isRefused = sites.length > 0 && sites.every((site) => site.listens?.(port, someClient) === false);
@@ -112,7 +112,7 @@ export function portsInsteadOf(container: Container, port: number): number[] {
   return [...candidates]
     .slice(0, 50)
     .filter((other) => container.home!.answer(container, other, probe, []).kind === 'answer')
-    .filter((other) => sites.length === 0 || !isAssumed(container) || surelyListens(container, other));
+    .filter((other) => sites.length === 0 || !runsUnknownProgram(container) || surelyListens(container, other));
 }
 
 /** The address of a client in another container. */

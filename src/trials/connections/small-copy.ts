@@ -4,7 +4,7 @@ import { attachmentsOf, isJob } from '../../diagnosis/observation';
 import { replicasOf } from '../../diagnosis/slots';
 import { copyCluster } from '../copy/copy-cluster';
 import type { TrialCluster } from '../copy/trial-cluster';
-import type { Original } from './original';
+import type { OriginalSwarm } from './original';
 import { hasOtherAliases } from './original';
 
 /**
@@ -21,7 +21,7 @@ export function machinesFor(services: readonly Service[]) {
  * Reduces a spec to the parts that affect its connections, with one task on a node of the same role as in the real
  * swarm.
  */
-function reduced(swarm: Original, service: Service, Networks = attachmentsOf(service)): ServiceSpec {
+function reduced(swarm: OriginalSwarm, service: Service, Networks = attachmentsOf(service)): ServiceSpec {
   const { Name, Labels, EndpointSpec, UpdateConfig, TaskTemplate } = service.Spec;
   const tasks = swarm.tasksOf(service);
   const role = swarm.cluster.nodes?.find(({ ID }) => ID === tasks[0]?.NodeID)?.Spec.Role ?? 'manager';
@@ -44,7 +44,11 @@ function reduced(swarm: Original, service: Service, Networks = attachmentsOf(ser
   };
 }
 
-export async function copyServices(trial: TrialCluster, swarm: Original, services: readonly Service[]): Promise<void> {
+export async function copyServices(
+  trial: TrialCluster,
+  swarm: OriginalSwarm,
+  services: readonly Service[],
+): Promise<void> {
   const containers = services.map(({ Spec }) => Spec.TaskTemplate.ContainerSpec!);
   for (const { Image = '' } of containers) trial.provideImage(Image);
   const used = new Set(services.flatMap((service) => attachmentsOf(service).map(({ Target }) => Target)));

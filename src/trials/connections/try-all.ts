@@ -8,7 +8,7 @@ import type { TrialCluster } from '../copy/trial-cluster';
 import type { Declared } from './collect';
 import { connectionsOf } from './collect';
 import type { Connection, Outcome, TriedConnection } from './connection';
-import { keyOf } from './connection';
+import { connectionKey } from './connection';
 import { CopyView } from './copy-view';
 import { notChecked, unknownSetup } from './outcomes';
 import { tryConnection } from './try';
@@ -91,7 +91,7 @@ export async function tryBeforeChange(
   isAssumed: (connection: Connection) => boolean = () => false,
 ): Promise<() => Promise<TriedConnection[]>> {
   const old = new CopyView(trial);
-  const results = new Map((await tryAll(old, scope)).map((tried) => [keyOf(tried), tried]));
+  const results = new Map((await tryAll(old, scope)).map((tried) => [connectionKey(tried), tried]));
   return async () => {
     const now = await whenListening(trial, old);
     const isUnchanged = (name: string) => sameSpec(old.services.get(name)?.Spec, now.services.get(name)?.Spec);
@@ -101,14 +101,14 @@ export async function tryBeforeChange(
     // A connection that worked still works if the change affected neither its client nor any service with that name.
     const known = (connection: Declared): Outcome | undefined => {
       const { kind, service, host } = connection;
-      const earlier = kind === 'reference' ? results.get(keyOf(connection)) : undefined;
+      const earlier = kind === 'reference' ? results.get(connectionKey(connection)) : undefined;
       if (earlier?.result !== 'works' || !earlier.leadsTo?.length) return undefined;
       const owners = now.names.near(now.service(service), host).map(({ Spec }) => Spec.Name);
       return [service, ...earlier.leadsTo, ...owners].every(isUntouched) ? earlier : undefined;
     };
     return (await tryAll(now, scope, known)).map((tried) => {
       const { service, code, leadsTo = [] } = tried;
-      let before = isAssumed(tried) ? 'not checked' : results.get(keyOf(tried))?.result;
+      let before = isAssumed(tried) ? 'not checked' : results.get(connectionKey(tried))?.result;
       // Before the change, a connection may be "not checked" only because its server was still starting. If neither end
       // has changed, count it as already failing.
       const wasSame = before === 'not checked' && code === 'port-not-served' && !isAssumed(tried);

@@ -14,7 +14,17 @@ import { bareName } from '../../stack/checks/discovery/names';
 import { stackLabel } from '../../stack/convert/namespace';
 import type { Outcome } from './connection';
 import type { CopyView, RunningTask } from './copy-view';
-import { fails, failsBy, idle, maybeUnused, notChecked, unknownSetup, works, worksInPart, worstOf } from './outcomes';
+import {
+  fails,
+  failsBy,
+  maybeUnused,
+  noTaskOutcome,
+  notChecked,
+  unknownSetup,
+  works,
+  worksInPart,
+  worstOf,
+} from './outcomes';
 import { hasUnknownSetup, portsInsteadOf, surelyListens } from './ports';
 
 /** An address from a range for documentation. In the simulation it stands for a host outside the swarm. */
@@ -46,13 +56,18 @@ function followName(copy: CopyView, task: RunningTask, host: string, port: numbe
     const [target] = copy.tasksOf(service);
     if (!target) return stopped(copy.service(service));
     const asked = port === undefined || hasUnknownSetup(target.container) ? 0 : port;
-    return judge(copy, traceConnection(task.engine, task.container, reached.get(service)![0]!, asked), target, asked);
+    return outcomeOfTrace(
+      copy,
+      traceConnection(task.engine, task.container, reached.get(service)![0]!, asked),
+      target,
+      asked,
+    );
   });
   return { ...shared, ...worstOf(outcomes), leadsTo };
 }
 
 /** Converts the trace of a connection to a task's port into an outcome. Port 0 tests only the network path. */
-export function judge(copy: CopyView, response: LabHttpResponse, target: RunningTask, port: number): Outcome {
+export function outcomeOfTrace(copy: CopyView, response: LabHttpResponse, target: RunningTask, port: number): Outcome {
   const { outcome, isOfBalancer, troubles = [] } = response;
   const { service, container } = target;
   const hasArrived = outcome === 'answer' || (outcome === 'refused' && !isOfBalancer);
@@ -180,7 +195,7 @@ function unresolved(copy: CopyView, task: RunningTask, host: string, owners: rea
  * the server's own failure is reported.
  */
 function stopped(service: Service): Outcome {
-  const outcome = idle(service.Spec.Name);
+  const outcome = noTaskOutcome(service.Spec.Name);
   return replicasOf(service) === 0
     ? { ...outcome, result: 'fails', fix: say('Give {0} a replica.', service.Spec.Name) }
     : outcome;

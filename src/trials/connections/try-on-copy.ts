@@ -9,8 +9,8 @@ import { TrialCluster } from '../copy/trial-cluster';
 import type { Declared } from './collect';
 import { connectionsOf } from './collect';
 import type { TriedConnection } from './connection';
-import { keyOf } from './connection';
-import { isProxy, maxCopiedServices, Original } from './original';
+import { connectionKey } from './connection';
+import { isProxy, maxCopiedServices, OriginalSwarm } from './original';
 import { notChecked } from './outcomes';
 import { copyServices, machinesFor, startTime } from './small-copy';
 import { tryConnection } from './try';
@@ -30,7 +30,7 @@ export interface CopyTrialOptions {
 /** Returns the results of a swarm's or a stack's connections. It makes no copy if there is nothing to try. */
 export async function tryOnCopy(options: CopyTrialOptions): Promise<TriedConnection[]> {
   const { cluster, stack, host, profile, state, signal } = options;
-  const swarm = new Original(cluster);
+  const swarm = new OriginalSwarm(cluster);
   const scope = inStack(stack);
   const declared = new Map(swarm.services.filter(scope).map((own) => [own, connectionsOf(own, swarm.names)]));
   const { clients, copied } = swarm.select(declared);
@@ -54,11 +54,11 @@ export async function tryOnCopy(options: CopyTrialOptions): Promise<TriedConnect
       await trial.close();
     }
   }
-  const found = new Map(tried.filter(({ service }) => clients.has(service)).map((own) => [keyOf(own), own]));
+  const found = new Map(tried.filter(({ service }) => clients.has(service)).map((own) => [connectionKey(own), own]));
   for (const [{ Spec }, connections] of declared) {
     const missed = clients.has(Spec.Name) ? notChecked(say("{0} couldn't be copied.", Spec.Name)) : tooMany;
     for (const connection of connections)
-      if (!found.has(keyOf(connection))) found.set(keyOf(connection), withOutcome(connection, missed));
+      if (!found.has(connectionKey(connection))) found.set(connectionKey(connection), withOutcome(connection, missed));
   }
   return [...found.values()].map((connection) => (state ? connection : swarm.confirm(connection)));
 }

@@ -9,14 +9,14 @@ import { hostAddresses } from '../../simulation/unix';
 import type { Declared } from './collect';
 import type { Outcome } from './connection';
 import type { CopyView, RunningTask } from './copy-view';
-import { fails, failsBy, idle, maybeUnused, notChecked, rankOf, unknownSetup, worstOf } from './outcomes';
+import { fails, failsBy, maybeUnused, noTaskOutcome, notChecked, rankOf, unknownSetup, worstOf } from './outcomes';
 import { hasUnknownSetup } from './ports';
-import { judge, tryName } from './try-name';
+import { outcomeOfTrace, tryName } from './try-name';
 
 export function tryConnection(copy: CopyView, connection: Declared): Outcome {
   const { kind, service, host, port, backend, isDoubtful } = connection;
   const [task] = copy.tasksOf(service);
-  if (!task) return idle(service);
+  if (!task) return noTaskOutcome(service);
   if (kind === 'port') return tryPort(copy, task, connection);
   if (kind === 'route') return { ...tryRoute(copy, connection), leadsTo: [service] };
   const outcome = backend ? tryBackend(copy, task, backend) : tryName(copy, task, host, port);
@@ -30,7 +30,7 @@ function tryPort(copy: CopyView, task: RunningTask, { service, port, targetPort,
   if (published === undefined || targetPort === undefined) return unknownSetup(service);
   const response = traceConnection(task.engine, undefined, task.engine.address, published);
   const question = { from: service, name: service, port: targetPort };
-  return { ...judge(copy, response, task, targetPort), leadsTo: [service], question };
+  return { ...outcomeOfTrace(copy, response, task, targetPort), leadsTo: [service], question };
 }
 
 /** Tries a route on each Traefik proxy. The route works if any proxy serves it. */

@@ -1,5 +1,5 @@
 // Sorts and formats the results of connection tests, for plans, the doctor and the editor's confirmation dialogs.
-import { codesIn } from '../../diagnosis/causes';
+import { causeCodesFor } from '../../diagnosis/causes';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
@@ -11,7 +11,7 @@ export const isNewlyBroken = ({ result, before }: TriedConnection): boolean => r
 /**
  * Returns the broken connections, with each problem listed once per service. Those that the change breaks come first.
  */
-export function brokenOf(connections: readonly TriedConnection[]): TriedConnection[] {
+export function distinctBrokenConnections(connections: readonly TriedConnection[]): TriedConnection[] {
   const broken = connections
     .filter(({ result }) => result === 'fails')
     .sort((a, b) => Number(isNewlyBroken(b)) - Number(isNewlyBroken(a)));
@@ -21,22 +21,30 @@ export function brokenOf(connections: readonly TriedConnection[]): TriedConnecti
 }
 
 /** Returns the working connections whose name leads to several services. Their `cause` says so. */
-export const sharedOf = (connections: readonly TriedConnection[]): TriedConnection[] =>
+export const sharedNameConnections = (connections: readonly TriedConnection[]): TriedConnection[] =>
   connections.filter(({ result, cause }) => result === 'works' && cause);
 
 /** Formats a connection and the place that declares it: "shop_web → db:5432 (DB_URL)". */
-export function titleOf({ kind, service, host, port, targetPort = 0, router = '', declaredAt }: Connection): Message {
+export function connectionTitle({
+  kind,
+  service,
+  host,
+  port,
+  targetPort = 0,
+  router = '',
+  declaredAt,
+}: Connection): Message {
   if (kind === 'route') return say('Route {0} → {1}', router, service);
   if (kind === 'port') return say('Published port {0} → {1}:{2}', port ?? '*', service, targetPort);
   return say('{0} → {1} ({2})', service, port === undefined ? host : `${host}:${port}`, declaredAt);
 }
 
 /** Returns a connection's title with the cause of its result. */
-export const lineOf = (connection: TriedConnection): Message =>
-  connection.cause ? say('{0}: {1}', [titleOf(connection)], [connection.cause]) : titleOf(connection);
+export const connectionLine = (connection: TriedConnection): Message =>
+  connection.cause ? say('{0}: {1}', [connectionTitle(connection)], [connection.cause]) : connectionTitle(connection);
 
 /** Counts the connections that aren't broken: "14 connections work, 3 not checked." Undefined if there are none. */
-export function countsOf(connections: readonly TriedConnection[]): Message | undefined {
+export function connectionCounts(connections: readonly TriedConnection[]): Message | undefined {
   const working = connections.filter(({ result }) => result === 'works');
   const unchecked = connections.filter(({ result }) => result === 'not checked').length;
   if (working.length === 0) {
@@ -57,12 +65,12 @@ const checkCodes: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Returns the codes that `check` and `doctor` use for a broken connection's problem. */
-export const codesOf = ({ code = '' }: TriedConnection): readonly string[] => [
-  ...new Set([...(checkCodes[code] ?? []), ...codesIn('check', code), ...codesIn('doctor', code)]),
+export const connectionCodes = ({ code = '' }: TriedConnection): readonly string[] => [
+  ...new Set([...(checkCodes[code] ?? []), ...causeCodesFor('check', code), ...causeCodesFor('doctor', code)]),
 ];
 
 /** Converts a connection for JSON output. `words` formats its messages. */
 export function connectionData(connection: TriedConnection, words: (message: Message) => string = english) {
   const { cause, fix, ...rest } = connection;
-  return { ...rest, title: words(titleOf(connection)), cause: cause && words(cause), fix: fix && words(fix) };
+  return { ...rest, title: words(connectionTitle(connection)), cause: cause && words(cause), fix: fix && words(fix) };
 }

@@ -1,5 +1,5 @@
 import type { LabFile, LabFiles } from '../../api';
-import { fileOf } from '../../client/user-files/user-files';
+import { labFileFromText } from '../../client/user-files/user-files';
 import type { Files } from '../../simulation/unix/files';
 import type { ComposeConfig } from '../../stack/compose/types';
 import { foldersOf, nonSystemFolders } from '../fitting/fitting-cluster';
@@ -37,7 +37,7 @@ function contentsOf(disk: Files, source: string): LabFiles | undefined {
     } else if (kind === 'file') {
       files++;
       bytes += size;
-      if (bytes <= most.bytes) contents[path] = fileOf(disk.read(path) ?? '', mode);
+      if (bytes <= most.bytes) contents[path] = labFileFromText(disk.read(path) ?? '', mode);
     }
     if (paths.length > most.files || bytes > most.bytes) return undefined;
   }

@@ -4,7 +4,7 @@ import { EngineClient } from '../../client/engine-client';
 import type { OpenSimulation } from '../../client/simulation';
 import { openSimulation } from '../../client/simulation';
 import { familiarName, isImageReference, parseReference } from '../../formats/reference';
-import { identity } from '../../simulation/daemon/images/registry';
+import { digestFromName } from '../../simulation/daemon/images/registry';
 import type { NodeConfig } from '../../simulation/engine/config';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import type { NodeEngine } from '../../simulation/engine/machines/node-engine';
@@ -147,9 +147,9 @@ export class TrialCluster {
     const { registry } = this.#simulation.cluster;
     const reference = isImageReference(image) && parseReference(image);
     if (!reference || registry.known(reference)) return;
-    const { repository, tag, digest = identity('provided', image) } = reference;
+    const { repository, tag, digest = digestFromName('provided', image) } = reference;
     const definition = registry.catalogue.get(repository, tag);
-    registry.recordPush(familiarName(reference), { definition, id: identity('image', image), digest });
+    registry.recordPush(familiarName(reference), { definition, id: digestFromName('image', image), digest });
   }
 
   changePrecedents(service: string, change: (known: readonly Precedent[]) => readonly Precedent[]): void {

@@ -2,19 +2,19 @@
 import type { Finding, Observation } from '../../diagnosis';
 import { causeOf } from '../../diagnosis/causes';
 import { aboutService } from '../../diagnosis/finding';
-import { editFix, sentences } from '../../diagnosis/fixes';
+import { editFix, joinSentences } from '../../diagnosis/fixes';
 import { stackOf } from '../../diagnosis/observation';
 import { replicasOf } from '../../diagnosis/slots';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
 import type { TriedConnection } from '../connections/connection';
-import { brokenOf, codesOf, lineOf, titleOf } from '../connections/words';
+import { connectionCodes, connectionLine, connectionTitle, distinctBrokenConnections } from '../connections/words';
 import type { Risk } from './risks';
 import { failuresByService } from './risks';
 
 /** Adds a warning for each broken connection. The connection of a failing client goes into that client's finding. */
-export function withBroken(
+export function withBrokenConnections(
   findings: readonly Finding[],
   connections: readonly TriedConnection[],
   { services = [] }: Observation,
@@ -26,11 +26,11 @@ export function withBroken(
     const servers = (connection.leadsTo ?? []).flatMap((name) => byName.get(name) ?? []);
     // If the server has replicas but no running task, another finding already reports that.
     if (connection.code === 'no-task') return servers.some((server) => replicasOf(server) > 0);
-    return codesOf(connection).some((code) => servers.some(({ ID }) => reported.has(`${code} ${ID}`)));
+    return connectionCodes(connection).some((code) => servers.some(({ ID }) => reported.has(`${code} ${ID}`)));
   };
   const failureOf = ({ kind, service }: TriedConnection) =>
     kind === 'reference' || kind === 'upstream' ? failures.get(byName.get(service)?.ID ?? '') : undefined;
-  const broken = brokenOf(connections).filter(
+  const broken = distinctBrokenConnections(connections).filter(
     (connection) => byName.has(connection.service) && !isReported(connection),
   );
   const byClient = groupBy(broken, failureOf);
@@ -44,14 +44,14 @@ export function withBroken(
     if (own.length + down.length === 0) return finding;
     const evidence = [
       ...finding.evidence,
-      ...own.map((connection) => say('A connection fails on a simulated copy: {0}', [lineOf(connection)])),
-      ...down.map((connection) => say('A server that it needs is down: {0}', [titleOf(connection)])),
+      ...own.map((connection) => say('A connection fails on a simulated copy: {0}', [connectionLine(connection)])),
+      ...down.map((connection) => say('A server that it needs is down: {0}', [connectionTitle(connection)])),
     ];
-    return { ...finding, evidence, fix: sentences(finding.fix, own[0]?.fix), question: own[0]?.question };
+    return { ...finding, evidence, fix: joinSentences(finding.fix, own[0]?.fix), question: own[0]?.question };
   });
   const warnings = (byClient.get(undefined) ?? []).map((connection): Finding => {
     const service = byName.get(connection.service)!;
-    const cause = causeOf('broken-connection', titleOf(connection), connection.cause!);
+    const cause = causeOf('broken-connection', connectionTitle(connection), connection.cause!);
     return {
       ...cause,
       ...editFix(connection.fix ?? cause.fix, stackOf(service)),
@@ -66,7 +66,7 @@ export function withBroken(
 }
 
 /** Drops the findings of `check` that a broken connection already reports. */
-export function withoutShown(risks: readonly Risk[], connections: readonly TriedConnection[]): Risk[] {
+export function withoutConnectionRisks(risks: readonly Risk[], connections: readonly TriedConnection[]): Risk[] {
   const broken = groupBy(
     connections.filter(({ result }) => result === 'fails'),
     ({ service }) => service,
@@ -75,8 +75,8 @@ export function withoutShown(risks: readonly Risk[], connections: readonly Tried
   // contains all stacks.
   const shows = (connection: TriedConnection, { code, message }: Risk) =>
     connection.kind === 'reference'
-      ? [...codesOf(connection), 'unknown-name'].includes(code) && english(message).includes(connection.host)
-      : codesOf(connection).includes(code);
+      ? [...connectionCodes(connection), 'unknown-name'].includes(code) && english(message).includes(connection.host)
+      : connectionCodes(connection).includes(code);
   return risks.filter((risk) => !broken.get(risk.name)?.some((connection) => shows(connection, risk)));
 }
 
@@ -85,7 +85,7 @@ export function uncheckedConnections(connections: readonly TriedConnection[]): M
   const open = connections.filter(({ result, code }) => result === 'not checked' && code !== 'no-task');
   return [...groupBy(open, ({ cause }) => cause?.text).values()].map((group) =>
     group.length > 1
-      ? say('{0} connections, such as {1}', group.length, [lineOf(group[0]!)])
-      : say('A connection: {0}', [lineOf(group[0]!)]),
+      ? say('{0} connections, such as {1}', group.length, [connectionLine(group[0]!)])
+      : say('A connection: {0}', [connectionLine(group[0]!)]),
   );
 }

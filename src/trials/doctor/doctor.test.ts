@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { read } from '../../diagnosis';
+import { readObservation } from '../../diagnosis';
 import { planProbe } from '../../diagnosis/probe/probe';
 import { testSwarm } from '../../diagnosis/testing/swarm';
 import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
@@ -23,7 +23,7 @@ describe("the doctor's report", () => {
     for (const name of ['shop_a', 'shop_b']) await swarm.create(name, { ...of('shop'), ...volume });
     await swarm.create('blog_app', { ...of('blog'), script: "printf 'error \\033[2J <b>|`x ##[group]\\n'; exit 1" });
     await swarm.pass(40);
-    const seen = await read(swarm.client);
+    const seen = await readObservation(swarm.client);
     const report = reportOf(seen);
     expect(codes(report)).toEqual(['crash-loop', 'single-manager', 'local-data']);
     expect(reportText(report)).toMatch(
@@ -43,7 +43,7 @@ describe("the doctor's report", () => {
     const Healthcheck = { Test: ['CMD', 'false', 'tr0ub4dor-horse'], Interval: 1e9, Retries: 1 };
     await swarm.create('db', { container: { Env: ['DB_PASSWORD=tr0ub4dor-horse'], Healthcheck } });
     await swarm.pass(30);
-    const text = reportText(reportOf(await read(swarm.client)));
+    const text = reportText(reportOf(await readObservation(swarm.client)));
     expect(text).toContain('Health check: false ');
     expect(text).not.toContain('tr0ub4dor');
   });
@@ -52,7 +52,7 @@ describe("the doctor's report", () => {
     const { client, pass } = await testSwarm();
     await client.lab.addFault({ kind: 'cut', node: 'swarm-2', plane: 'gossip' });
     await pass(60);
-    const seen = await read(client);
+    const seen = await readObservation(client);
     const report = withProbe(
       reportOf(seen),
       await probeCopy({ host, plan: planProbe(seen), state: await client.lab.state() }),
@@ -75,7 +75,7 @@ describe('the what-if analysis of node failures', () => {
     await swarm.update('third', { container: { Image: 'tools:local' } });
     await swarm.pass(30);
     const report = withWhatIf(
-      reportOf(await read(swarm.client)),
+      reportOf(await readObservation(swarm.client)),
       await whatIf({ host, cluster: await readCluster(swarm.client) }),
     );
     const moved = expect.toSatisfy((seconds: number) => seconds > 10 && seconds < 70);

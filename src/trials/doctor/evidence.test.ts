@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Mount, Task } from '../../api';
-import { read } from '../../diagnosis';
+import { readObservation } from '../../diagnosis';
 import type { ServiceOptions, TestSwarm } from '../../diagnosis/testing/swarm';
 import { testSwarm, troubles } from '../../diagnosis/testing/swarm';
 import type { ExaminedSwarm } from './report';
@@ -13,7 +13,7 @@ function finds(swarm: ExaminedSwarm, ...patterns: RegExp[]): void {
 
 async function readAfter(seconds: number, swarm: TestSwarm): Promise<ExaminedSwarm> {
   await swarm.pass(seconds);
-  return read(swarm.client);
+  return readObservation(swarm.client);
 }
 
 const codes = (swarm: ExaminedSwarm) => reportOf(swarm).findings.map(({ code }) => code);

@@ -1,11 +1,11 @@
 import type { Finding } from '../../diagnosis';
-import { pageOf } from '../../diagnosis/causes';
+import { manualPageOfCode } from '../../diagnosis/causes';
 import { shortList } from '../../diagnosis/finding';
 import { groupBy } from '../../formats/collections';
-import { code, escapeMarkdown } from '../../formats/markdown';
+import { escapeMarkdown, markdownCode } from '../../formats/markdown';
 import type { Message } from '../../formats/message';
 import { english } from '../../formats/message';
-import { oneLine, withoutCommands } from '../../formats/one-line';
+import { escapeCiCommands, oneLine } from '../../formats/one-line';
 import { alignTabs } from '../../formats/tabs';
 import type { Report } from './report';
 import type { Table } from './sections';
@@ -14,7 +14,7 @@ import { headlineOf, tablesOf } from './sections';
 const line = (message: Message): string => oneLine(english(message)).replaceAll('\t', ' ');
 const troublesOf = ({ findings }: Report): Finding[] => findings.filter(({ severity }) => severity !== 'note');
 const blocks = (all: readonly (readonly string[])[]): string =>
-  withoutCommands(
+  escapeCiCommands(
     `${all
       .filter((block) => block.length > 0)
       .map((block) => block.join('\n'))
@@ -82,9 +82,9 @@ export function reportMarkdown(report: Report): string {
   return blocks([
     [`### ${text(headlineOf(report))}`],
     ...troublesOf(report).map((finding) => [
-      `**${finding.severity}** ${code(finding.code)}: ${text(finding.message)}\n`,
-      ...finding.evidence.map((evidence) => `- ${code(line(evidence))}`),
-      `- **Fix:** ${text(finding.fix)}${finding.command ? ` ${code(oneLine(finding.command))}` : ''}`,
+      `**${finding.severity}** ${markdownCode(finding.code)}: ${text(finding.message)}\n`,
+      ...finding.evidence.map((evidence) => `- ${markdownCode(line(evidence))}`),
+      `- **Fix:** ${text(finding.fix)}${finding.command ? ` ${markdownCode(oneLine(finding.command))}` : ''}`,
     ]),
     ...tablesOf(report).map(({ title, header, rows, legend }) => [
       `#### ${text(title)}\n`,
@@ -114,7 +114,7 @@ export function reportData({ findings, unchecked, examined, whatIf, probe }: Rep
       message: english(message),
       evidence: evidence.map(english),
       fix: line(fix) + (command ? `\n${oneLine(command)}` : ''),
-      page: pageOf(code),
+      page: manualPageOfCode(code),
     })),
     unchecked: unchecked.map(english),
     examined: examined ?? null,

@@ -2,16 +2,24 @@
 import type { Mount, Node, Service, Task } from '../../api';
 import type { Finding } from '../../diagnosis';
 import { causeOf } from '../../diagnosis/causes';
-import { lifeOf, minute, restartDelayOf } from '../../diagnosis/ends';
+import { minute, restartDelayOf, taskLifetime } from '../../diagnosis/ends';
 import { aboutService, hostnameOf, shortList } from '../../diagnosis/finding';
 import type { Advice } from '../../diagnosis/fixes';
-import { changeFix, sentences } from '../../diagnosis/fixes';
-import { byID, isGlobal, isJob, nodeNameOf, since, takesTasks, tasksByService } from '../../diagnosis/observation';
+import { changeFix, joinSentences } from '../../diagnosis/fixes';
+import {
+  byID,
+  isGlobal,
+  isJob,
+  millisecondsSince,
+  nodeNameOf,
+  takesTasks,
+  tasksByService,
+} from '../../diagnosis/observation';
 import type { ServiceView, Slot } from '../../diagnosis/slots';
-import { isLive, meets, viewOf } from '../../diagnosis/slots';
+import { isLive, nodeMeetsConstraints, serviceViewOf } from '../../diagnosis/slots';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { quoted } from '../../formats/words';
+import { quoteIfNeeded } from '../../formats/words';
 import { dataMountsOf, isLocalVolume } from '../plan/left-data';
 import type { ExaminedSwarm } from './report';
 
@@ -30,7 +38,7 @@ export function movedFromData(swarm: ExaminedSwarm, services: readonly Service[]
     if (isGlobal(service) || isJob(service)) return [];
     const volumes = dataVolumes(service, swarm);
     if (volumes.length === 0) return [];
-    const view = viewOf(service, tasksByService(swarm).get(service.ID) ?? [], swarm);
+    const view = serviceViewOf(service, tasksByService(swarm).get(service.ID) ?? [], swarm);
     const moves = view.slots.flatMap((slot) => moveOf(slot, volumes, view) ?? []);
     const [move] = moves;
     if (!move) return [];
@@ -40,7 +48,7 @@ export function movedFromData(swarm: ExaminedSwarm, services: readonly Service[]
       {
         ...cause,
         ...returnFix(view, cause.fix, nameOf(move.from)),
-        severity: moves.every(({ to }) => since(swarm, to.CreatedAt) > acceptedAfter) ? 'note' : 'warning',
+        severity: moves.every(({ to }) => millisecondsSince(swarm, to.CreatedAt) > acceptedAfter) ? 'note' : 'warning',
         subject: aboutService(service),
         evidence: moves
           .slice(0, 3)
@@ -81,7 +89,7 @@ function moveOf({ current, tasks }: Slot, volumes: readonly string[], { slots, s
   );
   // Skip tasks that crashed at their start, because they have left no data.
   const from = started.findLast(
-    (task) => task.Status.State !== 'failed' || lifeOf(task) > 10_000 + restartDelayOf(task),
+    (task) => task.Status.State !== 'failed' || taskLifetime(task) > 10_000 + restartDelayOf(task),
   );
   const here = nodeOf(started[0] ?? current);
   if (!from || !isLive(current) || nodeOf(from) === here) return undefined;
@@ -102,12 +110,12 @@ function returnFix(view: ServiceView, fix: Message, home: string): Advice {
       fix: say('Copy the data from {0}, or give each replica a service that is constrained to its node.', home),
     };
   const entries: readonly Node[] = (swarm.nodes ?? []).filter((node) => hostnameOf(node) === home && takesTasks(node));
-  if (entries.length === 0) return { fix: sentences(say('First let {0} take tasks again.', home), fix) };
-  if (!entries.some((node) => meets(service.Spec.TaskTemplate.Placement?.Constraints, node)))
-    return { fix: sentences(say('Its constraints exclude {0} now.', home), fix) };
+  if (entries.length === 0) return { fix: joinSentences(say('First let {0} take tasks again.', home), fix) };
+  if (!entries.some((node) => nodeMeetsConstraints(service.Spec.TaskTemplate.Placement?.Constraints, node)))
+    return { fix: joinSentences(say('Its constraints exclude {0} now.', home), fix) };
   const constraint = `node.hostname==${home}`;
   return changeFix(view, fix, {
-    flags: `--constraint-add ${quoted(constraint)}`,
+    flags: `--constraint-add ${quoteIfNeeded(constraint)}`,
     key: 'deploy.placement.constraints',
     value: `[${[...(service.Spec.TaskTemplate.Placement?.Constraints ?? []), constraint].join(', ')}]`,
     pins: true,

@@ -1,8 +1,8 @@
 import type { EngineClient } from '../../client/engine-client';
-import { read } from '../../diagnosis';
+import { readObservation } from '../../diagnosis';
 import { withTimeout } from '../../diagnosis/requests';
 import type { ExaminedSwarm } from './report';
-import { ofStack } from './report';
+import { stackServiceFilter } from './report';
 
 /** The timeout for the lists of configs and volumes, in milliseconds. The report can do without them. */
 const timeout = 5_000;
@@ -12,7 +12,7 @@ export async function readForReport(
   client: EngineClient,
   { stack, signal }: { readonly stack?: string | undefined; readonly signal?: AbortSignal } = {},
 ): Promise<ExaminedSwarm> {
-  const swarm = await read(client, { counts: ofStack(stack), signal });
+  const swarm = await readObservation(client, { counts: stackServiceFilter(stack), signal });
   const containers = (swarm.services ?? []).flatMap(({ Spec }) => Spec.TaskTemplate.ContainerSpec ?? []);
   const listIf = async <T>(isNeeded: boolean, list: () => Promise<T>) =>
     isNeeded ? withTimeout(timeout, list, signal).catch(() => undefined) : undefined;

@@ -12,11 +12,11 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { ClusterView } from '../../stack/checks';
 import type { TriedConnection } from '../connections/connection';
-import { uncheckedConnections, withBroken, withoutShown } from './broken';
+import { uncheckedConnections, withBrokenConnections, withoutConnectionRisks } from './broken';
 import { movedFromData } from './moved';
 import { withMutualWaits } from './mutual-wait';
 import type { Risk } from './risks';
-import { risksOf, runningStacks, withRisks } from './risks';
+import { runningSpecRisks, runningStacks, withRisks } from './risks';
 import type { PowerLoss, WhatIf } from './what-if';
 
 export interface Report extends Diagnosis {
@@ -37,7 +37,7 @@ export interface Connections {
   readonly failure?: Message;
 }
 
-export const ofStack = (stack: string | undefined) =>
+export const stackServiceFilter = (stack: string | undefined) =>
   stack === undefined ? undefined : (service: Service) => stackOf(service) === stack;
 
 const traffic = say('Traffic between nodes: a blocked VXLAN port and a small MTU show only in a probe (--probe).');
@@ -50,19 +50,19 @@ export function reportOf(
   { tried, failure }: Connections = { tried: [] },
 ): Report {
   const { nodes, networks, tasks } = swarm;
-  const services = swarm.services?.filter(ofStack(stack) ?? (({ Spec }) => !Spec.Labels?.[probeLabel]));
+  const services = swarm.services?.filter(stackServiceFilter(stack) ?? (({ Spec }) => !Spec.Labels?.[probeLabel]));
   if (stack !== undefined && services?.length === 0) {
     const stacks = shortList(swarm.services!.flatMap((service) => stackOf(service) ?? []).sort(), 20);
     throw new Error(`the swarm has no stack ${stack}${stacks && `. It has ${stacks}`}`);
   }
-  const diagnosis = diagnose(swarm, ofStack(stack));
+  const diagnosis = diagnose(swarm, stackServiceFilter(stack));
   let findings = [...diagnosis.findings, ...movedFromData(swarm, services ?? [])];
   const unchecked = [...diagnosis.unchecked, ...(failure ? [failure] : uncheckedConnections(tried))];
   let risks: Risk[] = [];
   try {
     const stacks = services && networks ? runningStacks(swarm, services) : [];
     findings = withMutualWaits(findings, swarm, stacks);
-    risks = withoutShown(risksOf(swarm, stacks), tried);
+    risks = withoutConnectionRisks(runningSpecRisks(swarm, stacks), tried);
   } catch (error) {
     // A spec that no stack file can express must not abort the diagnosis.
     unchecked.push(
@@ -78,7 +78,11 @@ export function reportOf(
     services &&
     networks &&
     tasks && { nodes: nodes.length, services: services.length, networks: networks.length };
-  return { findings: withRisks(withBroken(findings, tried, swarm), risks).sort(bySeverity), unchecked, examined };
+  return {
+    findings: withRisks(withBrokenConnections(findings, tried, swarm), risks).sort(bySeverity),
+    unchecked,
+    examined,
+  };
 }
 
 /** Builds the doctor's report for a file from `swarmscope snapshot`. */

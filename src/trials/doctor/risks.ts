@@ -8,7 +8,7 @@ import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
-import { quoted } from '../../formats/words';
+import { quoteIfNeeded } from '../../formats/words';
 import { checkStacks } from '../../stack/checks';
 import type { PageCode } from '../../stack/checks/pages';
 import type { LoadedStack } from '../../stack/compose/load';
@@ -112,7 +112,7 @@ export function runningStacks({ networks }: Observation, services: readonly Serv
 }
 
 /** Runs `check` on the specs of running services. */
-export function risksOf(swarm: Observation, stacks: readonly RunningStack[]): Risk[] {
+export function runningSpecRisks(swarm: Observation, stacks: readonly RunningStack[]): Risk[] {
   const cluster = { nodes: swarm.nodes, services: swarm.services, networks: swarm.networks };
   const risks = stacks.flatMap(({ stack, loaded, byKey }) => {
     const { text } = loaded.sources[0]!.document;
@@ -167,7 +167,7 @@ function notesOf(risks: readonly Risk[]): Finding[] {
         : say('{0}: {1}', name, [message]),
       evidence: group.map((risk) => say('{0}: {1}', risk.name, [risk.message])),
       fix: say('Check the stack file, or export the running stack and check that.'),
-      command: stack ? `swarmscope export ${quoted(stack)}` : undefined,
+      command: stack ? `swarmscope export ${quoteIfNeeded(stack)}` : undefined,
       services: group.flatMap((risk) => risk.service?.ID ?? []),
     };
   });

@@ -62,7 +62,7 @@ export function reportOfWait({ stack, verdict, swarm, took, problem, explained }
       ...(outcome === 'failed' && open.length > 0
         ? [say("The outcome of {0}, which the wait didn't see.", namesOf(open))]
         : []),
-      ...(outcome === 'failed' ? [] : guessesOf(services)),
+      ...(outcome === 'failed' ? [] : oneShotHints(services)),
       ...(outcome === 'well' ? [basisOf(services, swarm)] : []),
     ],
   };
@@ -85,7 +85,7 @@ function failed(finding: ServiceFinding, { grace }: Failure): Finding {
  * Returns hints for the services whose lifetime (one-shot or permanent) the wait had to guess. Each hint names the
  * label that decides it.
  */
-export function guessesOf(services: readonly WatchedService[]): Message[] {
+export function oneShotHints(services: readonly WatchedService[]): Message[] {
   const [once, permanent] = [true, false].map((runsOnce) =>
     namesOf(services.filter(({ lifetime }) => lifetime?.isGuess && lifetime.runsOnce === runsOnce)),
   );

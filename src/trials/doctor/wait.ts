@@ -2,7 +2,7 @@
 import type { Task } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import type { Observation, ServiceFinding } from '../../diagnosis';
-import { read, stateOf } from '../../diagnosis';
+import { readObservation, stateOf } from '../../diagnosis';
 import { byID } from '../../diagnosis/observation';
 import { withTimeout } from '../../diagnosis/requests';
 import type { Verdict, WatchedService } from '../../diagnosis/wait';
@@ -15,7 +15,7 @@ import { say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
 import { stackLabel } from '../../stack/convert/namespace';
 import type { Report } from './report';
-import { guessesOf, reportOfWait } from './wait-report';
+import { oneShotHints, reportOfWait } from './wait-report';
 
 export { progressOf } from './wait-report';
 
@@ -79,7 +79,7 @@ export async function waitForStack(
       verdict = watch.evaluate(seen.services, tasks, swarm);
       const guessed = verdict.services.filter(({ service, lifetime }) => lifetime?.isGuess && !hinted.has(service.ID));
       for (const { service } of guessed) hinted.add(service.ID);
-      for (const text of guessesOf(guessed)) hint?.(text);
+      for (const text of oneShotHints(guessed)) hint?.(text);
       progress?.(verdict.services);
     }
     if (verdict && (verdict.outcome || elapsed() >= timeout)) break;
@@ -115,7 +115,7 @@ async function readCauses(
   const ids = new Set([...new Set([...failures, ...troubled].map(({ service }) => service.ID))].slice(0, maxExplained));
   if (ids.size === 0) return new Map();
   const swarm = await withTimeout(times.explanation, (signal) =>
-    read(client, { gossip: false, counts: ({ ID }) => ids.has(ID), signal }),
+    readObservation(client, { gossip: false, counts: ({ ID }) => ids.has(ID), signal }),
   ).catch(() => undefined);
   if (!swarm?.tasks) return new Map();
   const tasks = groupBy(withPrunedTasks(known, swarm), ({ ServiceID }) => ServiceID);

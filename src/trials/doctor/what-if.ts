@@ -1,5 +1,5 @@
 import type { Node, Task } from '../../api';
-import { read, stateOf } from '../../diagnosis';
+import { readObservation, stateOf } from '../../diagnosis';
 import { minute } from '../../diagnosis/ends';
 import { hostnameOf, shortList } from '../../diagnosis/finding';
 import { byID, isDown, isGlobal, isJob, isRunning, tasksByService } from '../../diagnosis/observation';
@@ -15,7 +15,7 @@ import { copySwarm } from '../copy/copy-swarm';
 import { TrialCluster } from '../copy/trial-cluster';
 import { localMounts } from '../forecast/local-data';
 import { quorumOf } from '../forecast/quorum';
-import { ofStack } from './report';
+import { stackServiceFilter } from './report';
 
 /** The effects of one node's power loss. */
 export interface PowerLoss {
@@ -49,7 +49,7 @@ export async function whatIf({ state, stack, progress, ...options }: WhatIfOptio
   const nodes = (cluster.nodes ?? [])
     .filter((node) => !isDown(node))
     .sort((a, b) => compareNatural(hostnameOf(a), hostnameOf(b)));
-  const counts = ofStack(stack) ?? (() => true);
+  const counts = stackServiceFilter(stack) ?? (() => true);
   const counted = (cluster.tasks ?? []).filter((task) => {
     const service = byID(cluster.services, task.ServiceID);
     return service && isRunning(task) && counts(service) && !isJob(service);
@@ -171,7 +171,7 @@ async function powerOff(
   const moved = services.filter(({ moves }) => moves);
   if (!quorumHolds || moved.length === 0) return { down, noPlace: [] };
   const leader = store.get('node', trial.swarm.raft.leader ?? '')?.Description?.Hostname ?? '';
-  const after = await read(trial.clientOf(leader), { gossip: false, counts: () => false });
+  const after = await readObservation(trial.clientOf(leader), { gossip: false, counts: () => false });
   const isShort = new Set(short());
   const noPlace = moved.flatMap((entry) => {
     const { name, id } = entry;

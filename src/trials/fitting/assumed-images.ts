@@ -1,5 +1,5 @@
 import { parseReference } from '../../formats/reference';
-import { closest } from '../../formats/spelling';
+import { closestSpelling } from '../../formats/spelling';
 import { describedNames } from '../../simulation/daemon/images/catalogue';
 import { parseCatalogue } from '../../simulation/daemon/images/catalogue-file';
 import type { Manifest } from '../../simulation/daemon/images/registry';
@@ -40,7 +40,7 @@ export function suggestImages(names: readonly string[]): Readonly<Record<string,
   return Object.fromEntries(
     names.flatMap((name) => {
       const plain = name.replace(/[:@].*/s, '');
-      const meant = plain.length < 5 || plain.includes('/') ? undefined : closest(plain, popular);
+      const meant = plain.length < 5 || plain.includes('/') ? undefined : closestSpelling(plain, popular);
       return meant !== undefined && !popular.includes(plain) && Math.abs(meant.length - plain.length) <= 1
         ? [[name, meant]]
         : [];

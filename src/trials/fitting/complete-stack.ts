@@ -1,8 +1,8 @@
 import { assumedText } from '../../api';
-import { textOf } from '../../formats/text';
+import { decodeTextFile } from '../../formats/text';
 import { parseDotEnv } from '../../stack/compose/dotenv';
 import type { LoadedStack } from '../../stack/compose/load';
-import { absolute, folderOf } from '../../stack/compose/paths';
+import { folderOf, toAbsolutePath } from '../../stack/compose/paths';
 import { lookupIn, variablesIn } from '../../stack/compose/template';
 import type { ComposeService } from '../../stack/compose/types';
 import type { StackHost } from '../../stack/deploy/deploy';
@@ -20,7 +20,7 @@ export interface MissingInputs {
   readonly files: readonly string[];
 }
 
-export const isMissing = ({ variables, files }: MissingInputs): boolean => variables.length + files.length > 0;
+export const hasMissingInputs = ({ variables, files }: MissingInputs): boolean => variables.length + files.length > 0;
 
 export function missingText({ variables, files }: MissingInputs): string {
   const lines = [
@@ -66,12 +66,12 @@ export async function completeStack(
   const from: StackFiles = { ...disk, documents: new Map() };
   const assumed: string[] = [];
   const first = await readStack(names, from, { skipInterpolation: true });
-  const folder = names[0] === '-' ? from.folder : folderOf(absolute(from.folder, names[0] ?? '-'));
+  const folder = names[0] === '-' ? from.folder : folderOf(toAbsolutePath(from.folder, names[0] ?? '-'));
   const files = first.sources.map(({ raw }) => raw);
   let env = from.env;
   if (readsDotEnv && openVariables(files, lookupIn(env)).length > 0) {
-    const beside = absolute(folder, '.env');
-    const text = await from.read(beside).then(textOf, () => undefined);
+    const beside = toAbsolutePath(folder, '.env');
+    const text = await from.read(beside).then(decodeTextFile, () => undefined);
     const own = text === undefined ? undefined : variablesOf(text, env);
     if (own) {
       env = { ...own, ...env };
@@ -147,7 +147,7 @@ function variableFiles({ config }: LoadedStack, folder: string): ReadonlyMap<str
   const found = new Map<string, ComposeService[]>();
   for (const service of Object.values(config.services)) {
     for (const name of service.env_file ?? []) {
-      const path = absolute(folder, name);
+      const path = toAbsolutePath(folder, name);
       found.set(path, [...(found.get(path) ?? []), service]);
     }
   }

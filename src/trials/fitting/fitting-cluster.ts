@@ -1,13 +1,13 @@
 import type { EnginePlugin, Node } from '../../api';
 import { formatSize } from '../../formats/size';
-import { quoted } from '../../formats/words';
+import { quoteIfNeeded } from '../../formats/words';
 import type { ClusterView } from '../../stack/checks';
 import type { ComposeConfig } from '../../stack/compose/types';
 import { defaultNetwork, joinedNetworks } from '../../stack/convert/objects';
 import { hostnameTemplate } from '../copy/machines';
 import type { Reserved } from './demands';
 import { demandsOf, pluginsOf, reservedBy } from './demands';
-import { commandsFor, machinesFor, nodeOf } from './machines';
+import { commandsFor, machinesFor, machineToNode } from './machines';
 
 /** A cluster on which a stack can run, with the prerequisites that the stack's files don't create. */
 export interface FittingCluster {
@@ -47,23 +47,24 @@ export function fittingCluster(
     const full = network?.name ?? name;
     return network?.external && !ownNetworks.has(full) ? [full] : [];
   });
-  for (const name of new Set(networks)) assumed.push(`docker network create --driver overlay ${quoted(name)}`);
+  for (const name of new Set(networks)) assumed.push(`docker network create --driver overlay ${quoteIfNeeded(name)}`);
   const external = (kind: 'secrets' | 'configs' | 'volumes') =>
     Object.entries(config[kind]).flatMap(([name, object]) => (object.external ? [object.name ?? name] : []));
   const secrets = external('secrets');
   const configs = external('configs');
-  for (const name of secrets) assumed.push(`docker secret create ${quoted(name)} FILE`);
-  for (const name of configs) assumed.push(`docker config create ${quoted(name)} FILE`);
-  for (const name of external('volumes')) assumed.push(onEach(`docker volume create ${quoted(name)}`));
+  for (const name of secrets) assumed.push(`docker secret create ${quoteIfNeeded(name)} FILE`);
+  for (const name of configs) assumed.push(`docker config create ${quoteIfNeeded(name)} FILE`);
+  for (const name of external('volumes')) assumed.push(onEach(`docker volume create ${quoteIfNeeded(name)}`));
   const plugins = pluginsOf(Object.values(config.services), config);
-  for (const { Name } of plugins) assumed.push(onEach(`docker plugin install --grant-all-permissions ${quoted(Name)}`));
+  for (const { Name } of plugins)
+    assumed.push(onEach(`docker plugin install --grant-all-permissions ${quoteIfNeeded(Name)}`));
   const folders = foldersOf(config);
   for (const path of nonSystemFolders(config)) {
-    if (files.has(path)) assumed.push(`tar c ${quoted(path)} | ssh NODE tar x -C /  # to each node`);
+    if (files.has(path)) assumed.push(`tar c ${quoteIfNeeded(path)} | ssh NODE tar x -C /  # to each node`);
     else
       assumed.push(
         onEach(
-          `${isFile.test(path) ? 'install -D /dev/null' : 'mkdir -p'} ${quoted(path.replace(hostnameTemplate, 'NODE'))}`,
+          `${isFile.test(path) ? 'install -D /dev/null' : 'mkdir -p'} ${quoteIfNeeded(path.replace(hostnameTemplate, 'NODE'))}`,
         ),
       );
   }
@@ -98,7 +99,7 @@ function nodesOf(config: ComposeConfig, assumed: string[]): Node[] {
   assumed.push(...machines.flatMap((machine) => commandsFor(machine, room.generic)));
   assumed.push(...sizeComment('each machine has', room));
   return machines.map((machine) => {
-    const node = nodeOf(machine);
+    const node = machineToNode(machine);
     const Resources = { NanoCPUs: room.cpus * 1e9, MemoryBytes: room.memory, GenericResources };
     return { ...node, Description: { ...node.Description, Resources } };
   });

@@ -1,6 +1,6 @@
 import type { Node } from '../../api';
 import { architectureOf, kernelName } from '../../api';
-import { quoted } from '../../formats/words';
+import { quoteIfNeeded } from '../../formats/words';
 import type { Constraint } from '../../simulation/swarm/constraint';
 import { constraintHolds } from '../../simulation/swarm/constraint';
 import type { Demand } from './demands';
@@ -33,13 +33,15 @@ const isDefaultMachine = ({ hostname, named }: Machine): boolean => !named && /^
  */
 export function commandsFor(machine: Machine, resources: ReadonlyMap<string, number> = new Map()): string[] {
   const { hostname, role, labels, engineLabels, architecture, id, address, exists } = machine;
-  const options = Object.entries(labels).map(([name, value]) => `--label-add ${quoted(`${name}=${value}`)}`);
+  const options = Object.entries(labels).map(([name, value]) => `--label-add ${quoteIfNeeded(`${name}=${value}`)}`);
   const engine = [
     ...Object.entries(engineLabels).map(([name, value]) => ['label', `${name}=${value}`] as const),
     ...[...resources].map(([kind, count]) => ['node-generic-resource', `${kind}=${count}`] as const),
   ];
   const made = engine.map(([option, value]) =>
-    option === 'label' ? `--engine-label ${quoted(value)} ` : `--engine-opt ${quoted(`${option}=${value}`)} `,
+    option === 'label'
+      ? `--engine-label ${quoteIfNeeded(value)} `
+      : `--engine-opt ${quoteIfNeeded(`${option}=${value}`)} `,
   );
   const isThere = exists || isDefaultMachine(machine);
   return [
@@ -50,7 +52,7 @@ export function commandsFor(machine: Machine, resources: ReadonlyMap<string, num
         ]),
     ...(exists || !isThere
       ? []
-      : engine.map(([option, value]) => `# ${hostname} runs dockerd --${option} ${quoted(value)}`)),
+      : engine.map(([option, value]) => `# ${hostname} runs dockerd --${option} ${quoteIfNeeded(value)}`)),
     ...(options.length > 0 ? [`docker node update ${options.join(' ')} ${hostname}`] : []),
     ...(id === undefined || exists ? [] : [`# ${hostname} is the node ${id}`]),
     ...(address === undefined || exists ? [] : [`# ${hostname} has the address ${address}`]),
@@ -58,7 +60,15 @@ export function commandsFor(machine: Machine, resources: ReadonlyMap<string, num
   ];
 }
 
-export function nodeOf({ hostname, role, labels, engineLabels, architecture, id, address }: Machine): Writable<Node> {
+export function machineToNode({
+  hostname,
+  role,
+  labels,
+  engineLabels,
+  architecture,
+  id,
+  address,
+}: Machine): Writable<Node> {
   return {
     ID: id ?? hostname,
     Version: { Index: 0 },
@@ -74,8 +84,8 @@ export function nodeOf({ hostname, role, labels, engineLabels, architecture, id,
   };
 }
 
-export const fits = (machine: Machine, constraints: readonly Constraint[]) => {
-  const node = { ...nodeOf(machine), Role: machine.role };
+export const machineMeetsConstraints = (machine: Machine, constraints: readonly Constraint[]) => {
+  const node = { ...machineToNode(machine), Role: machine.role };
   return constraints.every((constraint) => constraintHolds(constraint, node));
 };
 
@@ -116,10 +126,10 @@ function addressIn(value: string, { hostname }: Machine): string {
 export function adaptToConstraints(machine: Machine, constraints: readonly Constraint[]): Machine | undefined {
   let result: Machine | undefined = machine;
   for (const constraint of constraints) {
-    if (!fits(result, [constraint])) result = applyConstraint(result, constraint);
+    if (!machineMeetsConstraints(result, [constraint])) result = applyConstraint(result, constraint);
     if (!result) return undefined;
   }
-  return fits(result, constraints) ? result : undefined;
+  return machineMeetsConstraints(result, constraints) ? result : undefined;
 }
 
 export const defaultMachine = (index: number, role: Machine['role']): Machine => ({
@@ -142,7 +152,8 @@ const isThere = ({ hostname, id, address }: Machine, others: readonly Machine[])
 /** Plans machines that give every service the placements it needs, as far as that is possible. */
 export function machinesFor(demands: readonly Demand[]): Machine[] {
   let machines = [defaultMachine(0, 'manager'), defaultMachine(1, 'worker'), defaultMachine(2, 'worker')];
-  const count = ({ constraints }: Demand) => machines.filter((machine) => fits(machine, constraints)).length;
+  const count = ({ constraints }: Demand) =>
+    machines.filter((machine) => machineMeetsConstraints(machine, constraints)).length;
   const stillFits = (others: readonly Machine[]) => {
     const before = demands.map(count);
     const old = machines;
@@ -155,7 +166,9 @@ export function machinesFor(demands: readonly Demand[]): Machine[] {
     for (let missing = demand.machines - count(demand); missing > 0; missing--) {
       const { constraints } = demand;
       const changed = machines.findIndex((machine) => {
-        const better = fits(machine, constraints) ? undefined : adaptToConstraints(machine, constraints);
+        const better = machineMeetsConstraints(machine, constraints)
+          ? undefined
+          : adaptToConstraints(machine, constraints);
         const others = machines.filter((other) => other !== machine);
         return better && !isThere(better, others) && stillFits([better, ...others]);
       });

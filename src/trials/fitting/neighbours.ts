@@ -1,6 +1,6 @@
 import type { Service } from '../../api';
-import { closest } from '../../formats/spelling';
-import { quoted } from '../../formats/words';
+import { closestSpelling } from '../../formats/spelling';
+import { quoteIfNeeded } from '../../formats/words';
 import type { ComposeConfig } from '../../stack/compose/types';
 import { scopedName } from '../../stack/convert/namespace';
 
@@ -28,7 +28,7 @@ export function missedNeighbours(
     const joined = Object.keys(services[name ?? '']?.networks ?? {}).find((key) => networks[key]?.external);
     if (host === undefined || joined === undefined) return [];
     // Short names resemble each other by chance, so they aren't checked for typos.
-    if (host.length > 3 && closest(host, Object.keys(services)) !== undefined) return [];
+    if (host.length > 3 && closestSpelling(host, Object.keys(services)) !== undefined) return [];
     return [[host, { host, network: networks[joined]?.name ?? joined }] as const];
   });
   return [...new Map(found).values()];
@@ -40,7 +40,7 @@ const usualPorts = '80 443 1883 3000 3306 5432 5672 6379 8000 8080 9000 9092 920
 const nameOf = ({ host }: Neighbour): string => host.replaceAll('.', '-');
 
 export const neighbourCommand = (neighbour: Neighbour): string =>
-  `docker service create --detach --name ${nameOf(neighbour)} --network name=${quoted(neighbour.network)},alias=${neighbour.host} IMAGE`;
+  `docker service create --detach --name ${nameOf(neighbour)} --network name=${quoteIfNeeded(neighbour.network)},alias=${neighbour.host} IMAGE`;
 
 export function neighbourService(neighbour: Neighbour): Service {
   const Name = nameOf(neighbour);

@@ -1,14 +1,14 @@
 import type { EnginePlugin, Node, NodeSpec, Task } from '../../api';
 import { architectureOf, assumedText } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import { quoted } from '../../formats/words';
+import { quoteIfNeeded } from '../../formats/words';
 import { toBase64 } from '../../simulation/runtime/base64';
 import type { ComposeConfig } from '../../stack/compose/types';
 import type { Demand, Reserved } from './demands';
 import { demandsOf, reservedBy } from './demands';
 import { fittingCluster, machineSizeFor, sizeComment } from './fitting-cluster';
 import type { Machine } from './machines';
-import { adaptToConstraints, commandsFor, defaultMachine, fits } from './machines';
+import { adaptToConstraints, commandsFor, defaultMachine, machineMeetsConstraints } from './machines';
 
 /** An object or machine that must be added to a simulated swarm before a stack can run. */
 export interface Addition {
@@ -43,7 +43,7 @@ export async function missingPrerequisites(
     ...(view.networks ?? [])
       .filter(({ Name }) => !networks.some((network) => network.Name === Name))
       .map(({ Name }) => ({
-        commands: [`docker network create --driver overlay ${quoted(Name)}`],
+        commands: [`docker network create --driver overlay ${quoteIfNeeded(Name)}`],
         add: async () => {
           const { Id } = await client.networks.create({ Name, Driver: 'overlay' });
           return () => client.networks.remove(Id);
@@ -55,7 +55,7 @@ export async function missingPrerequisites(
       return wanted
         .filter(({ Spec }) => !there.has(Spec.Name))
         .map(({ Spec }) => ({
-          commands: [`docker ${kind} create ${quoted(Spec.Name)} FILE`],
+          commands: [`docker ${kind} create ${quoteIfNeeded(Spec.Name)} FILE`],
           add: async () => {
             const { ID } = await client[`${kind}s`].create({ ...Spec, Data });
             return () => client[`${kind}s`].remove(ID);
@@ -102,7 +102,7 @@ function machinesToChange(config: ComposeConfig, nodes: readonly Node[], tasks: 
     for (let left = demand.tasks; left > 0; left--) {
       const roomy = hosts.filter((host) => count(host) < demand.perMachine && hasRoom(host, demand));
       let host = roomy
-        .filter(({ machine }) => fits(machine, demand.constraints))
+        .filter(({ machine }) => machineMeetsConstraints(machine, demand.constraints))
         .reduce<Host | undefined>(
           (best, candidate) => (best && count(best) <= count(candidate) ? best : candidate),
           undefined,
@@ -203,7 +203,9 @@ function commandsForRoom({ machine: { hostname }, services }: Host): string[] {
   const { cpus, memory, plugins } = resourcesFor(services);
   return [
     ...sizeComment(`${hostname} has`, { cpus, memory }),
-    ...plugins.map(({ Name }) => `ssh ${hostname} docker plugin install --grant-all-permissions ${quoted(Name)}`),
+    ...plugins.map(
+      ({ Name }) => `ssh ${hostname} docker plugin install --grant-all-permissions ${quoteIfNeeded(Name)}`,
+    ),
   ];
 }
 

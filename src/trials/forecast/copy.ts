@@ -17,7 +17,7 @@ export interface Scope {
   readonly names: ReadonlySet<string>;
 }
 
-export function scopeOf(whole: ClusterView, requests: readonly WriteRequest[]): Scope {
+export function forecastScope(whole: ClusterView, requests: readonly WriteRequest[]): Scope {
   const { nodes = [], services = [], tasks = [] } = whole;
   const subjects = new Set(requests.flatMap((request) => subjectOf(request).id ?? []));
   const sent = requests.flatMap((request) =>

@@ -16,7 +16,7 @@ const maxTries = 7;
  * Returns a signal that aborts once a service is stuck and the other services have stopped changing. A plan waits much
  * longer for a stuck service, but a confirmation dialog has only seconds.
  */
-export function whenDecided(trial: TrialCluster, services: ReadonlySet<string>, signal?: AbortSignal) {
+export function abortWhenStuck(trial: TrialCluster, services: ReadonlySet<string>, signal?: AbortSignal) {
   const { store } = trial.swarm;
   const { poweredOff } = trial;
   const tries = new Map<string, number>();

@@ -5,7 +5,7 @@ import type { PlanOptions } from '../plan/plan';
 import { planStack } from '../plan/plan';
 import { brokenConnectionsOf, outagesOf } from '../plan/verdict';
 import type { Forecast } from './forecast';
-import { countsOf } from './forecast';
+import { rolloutTaskCounts } from './forecast';
 import { dataLeftBy } from './local-data';
 
 /** Forecasts `docker stack deploy` by running a plan, so that the confirmation dialog and the plan's tab agree. */
@@ -23,7 +23,7 @@ export async function forecastDeployment(options: PlanOptions & { readonly clust
     refusals: refusal === undefined ? [] : [refusal],
     outages: outagesOf(plan),
     failures: failures.map(({ message }) => verbatim(message)),
-    tasks: countsOf(rollouts.filter(({ isJob }) => !isJob)),
+    tasks: rolloutTaskCounts(rollouts.filter(({ isJob }) => !isJob)),
     dataLeft: [...leftData.map(({ message }) => verbatim(message)), ...ofRemoved],
     brokenConnections: brokenConnectionsOf(plan, true).map(({ message }) => verbatim(message)),
     notChecked: notChecked.map(({ message }) => verbatim(message)),

@@ -6,17 +6,17 @@ import { say } from '../../formats/message';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import type { ClusterView } from '../../stack/checks';
 import { tryBeforeChange } from '../connections/try-all';
-import { brokenOf, isNewlyBroken, lineOf } from '../connections/words';
+import { connectionLine, distinctBrokenConnections, isNewlyBroken } from '../connections/words';
 import { copyCluster } from '../copy/copy-cluster';
 import { lowestCapacity, RolloutRecorder } from '../copy/rollout';
 import { TrialCluster } from '../copy/trial-cluster';
 import { waitingTasks } from '../copy/waiting-tasks';
-import { outcomeOf, waitFor } from '../plan/outcome';
+import { outcomeOf, waitForServices } from '../plan/outcome';
 import type { PlannedRollout } from '../plan/plan';
 import type { Outage } from '../plan/verdict';
 import { outagesOf } from '../plan/verdict';
-import { scopeOf, uncopiedServices } from './copy';
-import { whenDecided } from './decided';
+import { forecastScope, uncopiedServices } from './copy';
+import { abortWhenStuck } from './decided';
 import { compareTasks, movedServices } from './new-tasks';
 import type { Quorum } from './quorum';
 import { isUnreachable, quorumOf } from './quorum';
@@ -52,7 +52,7 @@ export interface TaskCounts {
   readonly started: number;
 }
 
-export const countsOf = (rollouts: readonly PlannedRollout[]): TaskCounts[] =>
+export const rolloutTaskCounts = (rollouts: readonly PlannedRollout[]): TaskCounts[] =>
   rollouts.map(({ service, before, lowest, capacity, tasks }) => ({
     service,
     before,
@@ -81,7 +81,7 @@ export async function forecast({
   profile,
   signal,
 }: ForecastOptions): Promise<Forecast> {
-  const scope = scopeOf(whole, requests);
+  const scope = forecastScope(whole, requests);
   const { cluster } = scope;
   const trial = await TrialCluster.open({ host, profile, ...scope.machines });
   try {
@@ -103,7 +103,7 @@ export async function forecast({
     await trial.pass(reactionTime);
     for (const name of movedServices(trial, old)) affected.add(name);
     const isAffected = (name: string) => affected.has(name);
-    await waitFor(trial, recorder, isAffected, whenDecided(trial, affected, signal));
+    await waitForServices(trial, recorder, isAffected, abortWhenStuck(trial, affected, signal));
     signal?.throwIfAborted();
 
     const pending = await waitingTasks(trial, isAffected);
@@ -126,7 +126,7 @@ export async function forecast({
       refusals,
       outages: outagesOf({ rollouts, pending }),
       failures: failures.filter(isSure).map(({ message }) => message),
-      tasks: countsOf(rollouts),
+      tasks: rolloutTaskCounts(rollouts),
       dataLeft,
       ...(before.managers !== after.managers && { quorum: { before, after } }),
       losesManager: cluster.manager && !byID(nodes, cluster.manager.nodeID)?.ManagerStatus,
@@ -140,9 +140,9 @@ export async function forecast({
       ],
       isPartial: unsure.length + lost.length > 0,
       // The connections are tried last, because trying them advances the clock.
-      brokenConnections: brokenOf(await connectionsAfter())
+      brokenConnections: distinctBrokenConnections(await connectionsAfter())
         .filter(isNewlyBroken)
-        .map(lineOf),
+        .map(connectionLine),
     };
   } finally {
     await trial.close();

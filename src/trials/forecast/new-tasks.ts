@@ -12,7 +12,7 @@ import type { ClusterView } from '../../stack/checks';
 import { slotOf } from '../copy/failures';
 import type { TrialCluster } from '../copy/trial-cluster';
 import { portDoubts, settingDoubts, writerDoubts } from '../plan/doubts';
-import { evidenceOf, nodesFor } from '../plan/evidence';
+import { nodesFor, provenSettings } from '../plan/evidence';
 import { dataLeftBy } from './local-data';
 
 /** The copy's tasks before the change, by ID. */
@@ -48,7 +48,7 @@ export function compareTasks(
     cluster.tasks?.filter(({ Status }) => Status.ContainerStatus?.ContainerID) ?? [],
     (task) => task.ServiceID,
   );
-  const evidence = evidenceOf(cluster);
+  const evidence = provenSettings(cluster);
   const pulled = new Set(
     [...tasks.values()].flat().map(({ NodeID, Spec }) => `${NodeID} ${Spec.ContainerSpec?.Image}`),
   );

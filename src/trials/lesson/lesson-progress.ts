@@ -1,6 +1,6 @@
 import type { EngineClient } from '../../client/engine-client';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
-import { judge } from '../scenario/judge';
+import { expectationFailure } from '../scenario/judge';
 import type { Expectation } from '../scenario/scenario';
 import type { Lesson } from './lesson';
 
@@ -65,7 +65,7 @@ export class LessonProgress {
     const { signal } = this.#stop;
     let began = host.now();
     while (!signal.aborted && !this.isOver) {
-      const missing = await firstMissing(client, this.lesson.steps[this.#done]!.expectations);
+      const missing = await firstUnmetExpectation(client, this.lesson.steps[this.#done]!.expectations);
       if (signal.aborted) return;
       const isLate = host.now() - began >= hintAfter * 1_000;
       if (missing === undefined) {
@@ -119,14 +119,14 @@ export class LessonProgress {
  * Returns the first unmet expectation's message, or undefined. Expectations that send requests have side effects, so
  * they are checked last.
  */
-export async function firstMissing(
+export async function firstUnmetExpectation(
   client: EngineClient,
   expectations: readonly Expectation[],
 ): Promise<string | undefined> {
   const isRequest = ({ check }: Expectation): boolean => check === 'request';
   const ordered = [...expectations.filter((expectation) => !isRequest(expectation)), ...expectations.filter(isRequest)];
   for (const expectation of ordered) {
-    const message = await judge({ client }, expectation);
+    const message = await expectationFailure({ client }, expectation);
     if (message !== undefined) return message;
   }
   return undefined;

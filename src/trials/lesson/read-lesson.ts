@@ -1,7 +1,7 @@
 import type { Token } from 'marked';
 import { lexer } from 'marked';
 import { newestProfile, profileNames } from '../../api';
-import { closest } from '../../formats/spelling';
+import { closestSpelling } from '../../formats/spelling';
 import type { ReadProblem } from '../../stack/yaml/reader';
 import { readOrReport, ValueReader } from '../../stack/yaml/reader';
 import { SourceDocument } from '../../stack/yaml/source';
@@ -88,7 +88,7 @@ class LessonReader {
     const note = notes.find((known) => known === word);
     if (!note) {
       // Other comments are ignored, unless their first word stands alone and resembles a directive.
-      const meant = /^\s*\n/.test(body) ? closest(word, notes) : undefined;
+      const meant = /^\s*\n/.test(body) ? closestSpelling(word, notes) : undefined;
       if (meant) this.#problem(line, `"${word}" is not known here. Did you mean "${meant}"?`);
       return true;
     }

@@ -3,7 +3,15 @@ import { hiddenValue } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import type { Connection, TriedConnection } from '../connections/connection';
 import { inStack, tryBeforeChange } from '../connections/try-all';
-import { brokenOf, codesOf, connectionData, countsOf, isNewlyBroken, lineOf, sharedOf } from '../connections/words';
+import {
+  connectionCodes,
+  connectionCounts,
+  connectionData,
+  connectionLine,
+  distinctBrokenConnections,
+  isNewlyBroken,
+  sharedNameConnections,
+} from '../connections/words';
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { PlanOptions } from './plan';
 
@@ -52,9 +60,9 @@ export async function watchConnections(
     const tried = await tryAgain();
     return {
       connections: tried.map((connection) => connectionData(connection, words)),
-      brokenConnections: brokenOf(tried).map((broken) => {
+      brokenConnections: distinctBrokenConnections(tried).map((broken) => {
         const { kind, service, host, leadsTo, fix, question } = broken;
-        const texts = { message: words(lineOf(broken)), fix: fix ? words(fix) : '' };
+        const texts = { message: words(connectionLine(broken)), fix: fix ? words(fix) : '' };
         return {
           kind,
           service,
@@ -62,11 +70,13 @@ export async function watchConnections(
           leadsTo,
           isNew: isNewlyBroken(broken),
           ...texts,
-          codes: codesOf(broken),
+          codes: connectionCodes(broken),
           question,
         };
       }),
-      connectionNotes: [...sharedOf(tried).map(lineOf), countsOf(tried) ?? []].flat().map(words),
+      connectionNotes: [...sharedNameConnections(tried).map(connectionLine), connectionCounts(tried) ?? []]
+        .flat()
+        .map(words),
     };
   };
 }

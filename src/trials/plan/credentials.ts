@@ -1,7 +1,7 @@
 // Keeps credentials out of a plan's messages, and restores the values that a snapshot hides.
 import type { ServiceSpec } from '../../api';
 import type { CredentialContext } from '../../formats/credentials';
-import { hiddenValue, knownFrom, namesIn, shownOutput, shownText } from '../../formats/credentials';
+import { credentialContextOf, hiddenValue, namesIn, shownOutput, shownText } from '../../formats/credentials';
 import type { ClusterView } from '../../stack/checks';
 import { withWantedValues } from '../../stack/compare/hidden-values';
 import { scopedName } from '../../stack/convert/namespace';
@@ -61,7 +61,10 @@ export function withoutQuotedValues(plan: Plan, options: PlanOptions, secrets: r
     const { nodes, services, networks } = options.cluster ?? {};
     const specs = Object.keys(options.loaded.config.services).map((key) => specOf(key, options));
     const present = services?.filter(({ Spec }) => Spec.Name.startsWith(scopedName(options.stack, '')));
-    return knownFrom([specs, present], { values: new Set(secrets), names: namesIn([nodes, services, networks]) });
+    return credentialContextOf([specs, present], {
+      values: new Set(secrets),
+      names: namesIn([nodes, services, networks]),
+    });
   };
   const shown = (text: string): string => {
     known ??= collect();

@@ -16,7 +16,7 @@ import { mayComplete } from '../copy/failures';
 import { healthCheckMount, imageOf, queriesRegistry } from './deployment';
 import type { ChangedService, Evidence, TrialService } from './evidence';
 import { distinctSpecs, nodesFor, openRisks } from './evidence';
-import { isRaised, settingsOf, universalPath } from './fields';
+import { isRaised, uncertainSettings, universalPath } from './fields';
 import { dataMountsOf, isLocalVolume } from './left-data';
 import type { PlanOptions } from './plan';
 import { mentions } from './risky-changes';
@@ -32,7 +32,7 @@ export interface Doubt<Text = Message> {
   readonly message: Text;
 }
 
-export const specific = (code: string, service: string, message: Message): Doubt => ({
+export const specificDoubt = (code: string, service: string, message: Message): Doubt => ({
   kind: 'specific',
   code,
   services: [service],
@@ -67,14 +67,14 @@ export function* doubtsOf(
   for (const service of starting) {
     const { name, after, rollout } = service;
     if (isJob(after) && rollout!.capacity.at(-1)!.running > 0)
-      yield specific('job', name, say('whether the job {0} completes', name));
+      yield specificDoubt('job', name, say('whether the job {0} completes', name));
     if (state) continue;
     yield* settingDoubts(service, options, evidence, unknown.includes(service.image));
     yield* portDoubts(service, options);
     yield* writerDoubts(service, options, rollout!.updates.length > 0);
     if (unknown.includes(service.image)) yield* targetPortDoubts(service);
     if (after.Precedents?.some(isFailure) && !rollout!.tasks.some(({ error }) => error))
-      yield specific(
+      yield specificDoubt(
         'earlier-failure',
         name,
         say('whether the new tasks of {0} avoid the failure that its tasks had in the swarm', name),
@@ -101,7 +101,7 @@ export function* doubtsOf(
       !isJob(before) &&
       (running.length < replicasOf(before) || /paused|rollback/.test(before.UpdateStatus?.State ?? ''))
     )
-      yield specific(
+      yield specificDoubt(
         'history',
         name,
         say('why tasks of {0} failed or ended: the snapshot has no ended tasks, so take a new one', name),
@@ -121,12 +121,13 @@ export function* settingDoubts(
 ): Generator<Doubt> {
   const nodes = nodesFor(wanted, cluster);
   yield* healthMountDoubts({ name, running, wanted }, nodes);
-  const settings = settingsOf(wanted.TaskTemplate);
-  const shown = showValues || settings.length === 0 ? settings : settingsOf(withoutCredentials(wanted).TaskTemplate);
+  const settings = uncertainSettings(wanted.TaskTemplate);
+  const shown =
+    showValues || settings.length === 0 ? settings : uncertainSettings(withoutCredentials(wanted).TaskTemplate);
   // A job has no running task to prove its settings, so trust them. If its last run failed, the copy reproduces that
   // failure.
   const hasEnded = before !== undefined && running.length === 0 && mayComplete(before);
-  const current = (hasEnded ? [before.Spec.TaskTemplate] : distinctSpecs(running)).flatMap(settingsOf);
+  const current = (hasEnded ? [before.Spec.TaskTemplate] : distinctSpecs(running)).flatMap(uncertainSettings);
   const present = new Set(current.map(({ text }) => text));
   const oldNodes = before ? nodesFor(before.Spec, cluster) : [];
   const risks = openRisks({ before, running, wanted });
@@ -152,20 +153,20 @@ export function* settingDoubts(
     for (const node of open) unproven.add(node);
   }
   if (ofProgram.length > 0)
-    yield specific(
+    yield specificDoubt(
       'program-settings',
       name,
       say('whether {0} ({1}) works with {2}', name, image, ofProgram.join('; ')),
     );
   const removed = risks.flatMap((risk) => risk.without ?? []);
   if (removed.length > 0)
-    yield specific(
+    yield specificDoubt(
       'removed-settings',
       name,
       say('whether {0} ({1}) works without {2}', name, image, removed.join('; ')),
     );
   if (ofNodes.length === 0) return;
-  yield specific(
+  yield specificDoubt(
     'node-settings',
     name,
     unproven.size > 0
@@ -191,7 +192,7 @@ function* healthMountDoubts(
   );
   const proven = new Set(passing.map(({ NodeID }) => NodeID));
   if (nodes.length > 0 && nodes.every(({ ID }) => proven.has(ID))) return;
-  yield specific(
+  yield specificDoubt(
     'health-check',
     name,
     say('whether the health check of {0} passes: it reads {1} in {2}', name, mount.Target!, mount.Source!),
@@ -209,7 +210,7 @@ export function* portDoubts(
     const known = new Set([cluster?.manager?.ports && cluster.manager.nodeID, ...holders.map(({ NodeID }) => NodeID)]);
     const others = nodesFor(wanted, cluster).filter(({ ID }) => !known.has(ID));
     if (others.length > 0)
-      yield specific(
+      yield specificDoubt(
         'host-port',
         name,
         say('whether the host port {0} of {1} is free on {2}', port.PublishedPort, name, hostnamesOf(others)),
@@ -227,7 +228,7 @@ export function* targetPortDoubts({ name, before, wanted }: ChangedService): Gen
     const isMoved =
       old.some((port) => port.PublishedPort === PublishedPort) && !old.some((port) => port.TargetPort === TargetPort);
     if (isMoved && !mentions(wanted.TaskTemplate.ContainerSpec ?? {}, String(TargetPort)))
-      yield specific('target-port', name, say('whether {0} listens on the port {1}', name, TargetPort ?? 0));
+      yield specificDoubt('target-port', name, say('whether {0} listens on the port {1}', name, TargetPort ?? 0));
   }
 }
 
@@ -257,7 +258,7 @@ export function* writerDoubts(
   });
   if (shared.length === 0) return;
   const sources = shortList(shared.map(({ Source }) => Source!));
-  yield specific(
+  yield specificDoubt(
     'shared-data',
     name,
     overlaps
@@ -279,9 +280,17 @@ function* imageDoubts(options: PlanOptions, services: readonly TrialService[]): 
     const answer = options.registry?.get(image);
     const isPresent = imageOf(before?.Spec.TaskTemplate).replace(/@.*/, '') === image.replace(/@.*/, '');
     if (starts && answer?.kind === 'local')
-      yield specific('local-image', name, say('whether each node has {0} for {1}: its registry doesn’t', image, name));
+      yield specificDoubt(
+        'local-image',
+        name,
+        say('whether each node has {0} for {1}: its registry doesn’t', image, name),
+      );
     if (starts && answer?.kind === 'found' && answer.needsLogin && !options.withRegistryAuth)
-      yield specific('private-image', name, say('whether the nodes have a login to pull {0} for {1}', image, name));
+      yield specificDoubt(
+        'private-image',
+        name,
+        say('whether the nodes have a login to pull {0} for {1}', image, name),
+      );
     if (answer && answer.kind !== 'unknown') continue;
     if (isPresent && !image.includes('@')) {
       if (!queriesRegistry(options, service.image, before?.Spec) || (answer?.isDenied && !options.withRegistryAuth))
@@ -290,7 +299,7 @@ function* imageDoubts(options: PlanOptions, services: readonly TrialService[]): 
       why ??= answer?.why;
     } else if (!starts || imageOf(before?.Spec.TaskTemplate) === image) continue;
     else if (answer)
-      yield specific(
+      yield specificDoubt(
         'new-image',
         name,
         say('whether the registry has {0} for {1}: it answered "{2}"', image, name, answer.why),
@@ -345,7 +354,7 @@ export const spellingDoubts = (services: readonly TrialService[], meant: Readonl
   services
     .filter(({ image }) => Object.hasOwn(meant, image))
     .map(({ name, image }) =>
-      specific(
+      specificDoubt(
         'image-name',
         name,
         say('whether there is an image {0} (did you mean {1}?) for {2}', image, meant[image]!, name),

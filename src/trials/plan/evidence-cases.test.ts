@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
 import type { ContainerSpec, Node, Service, ServiceSpec, Task, TaskSpec } from '../../api';
 import type { TrialCluster } from '../copy/trial-cluster';
-import { evidenceOf, nodesFor, openRisks, trialServices } from './evidence';
-import { settingsOf } from './fields';
+import { nodesFor, openRisks, provenSettings, trialServices } from './evidence';
+import { uncertainSettings } from './fields';
 import type { PlanOptions } from './plan';
 
 const specOf = (container: ContainerSpec): TaskSpec => ({ ContainerSpec: { Image: 'api:1', ...container } });
 const taskOf = (Spec: TaskSpec, NodeID = 'a', State = 'running', DesiredState = 'running') =>
   ({ Spec, NodeID, DesiredState, Status: { State } }) as Task;
 const provenOn = (wanted: TaskSpec, ...tasks: Task[]) => [
-  ...(evidenceOf({ tasks }).get(settingsOf(wanted)[0]!.key) ?? []),
+  ...(provenSettings({ tasks }).get(uncertainSettings(wanted)[0]!.key) ?? []),
 ];
 const user = { User: 'app' };
 const admin = { CapabilityAdd: ['CAP_NET_ADMIN'] };
@@ -39,7 +39,7 @@ it.each([
   expect(provenOn(specOf(user), taskOf(specOf(user), 'a', state, desired))).toEqual([]);
 });
 
-it('evidenceOf lists every node on which a task runs with a setting', () => {
+it('provenSettings lists every node on which a task runs with a setting', () => {
   const spec = specOf(admin);
   expect(provenOn(spec, taskOf(spec, 'a'), taskOf(spec, 'b'), taskOf(specOf({}), 'c'))).toEqual(['a', 'b']);
 });

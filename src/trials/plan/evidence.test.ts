@@ -13,7 +13,7 @@ import type { Plan, PlanOptions } from './plan';
 import { planStack } from './plan';
 import { queryRegistries } from './registry';
 import { planText, verdictText } from './text';
-import { hasChanges, isCertain, isSound } from './verdict';
+import { hasChanges, isCertain, planSucceeds } from './verdict';
 
 const read = async () => new TextEncoder().encode('server { location / { proxy_pass http://legacy; } }');
 const load = (stack: object) =>
@@ -58,7 +58,7 @@ describe('how plan judges the settings of a service', () => {
     [{ logging: { driver: 'local', options: { 'max-size': 'ten' } } }, 'invalid value for max-size'],
   ])("plan fails a service with %j, and prints the engine's error once", async (service, error) => {
     const found = await plan(web(service), await swarmWith(web()));
-    expect([isSound(found), found.failures!.length]).toEqual([false, 1]);
+    expect([planSucceeds(found), found.failures!.length]).toEqual([false, 1]);
     expect(planText(found).split(error)).toHaveLength(2);
     expect(planText(found)).not.toMatch(/Wrong in the files|Correct the cause/);
   });
@@ -103,9 +103,9 @@ describe('how plan judges the settings of a service', () => {
       '"LogDriver":{"Name":"fluentd"',
     );
     const proven = await plan(stack(logging('fluentd'), logging('fluentd')), cluster);
-    expect([isSound(proven), isCertain(proven), proven.warnings]).toEqual([true, true, []]);
+    expect([planSucceeds(proven), isCertain(proven), proven.warnings]).toEqual([true, true, []]);
     const guessed = await plan(web(logging('fluentd')), await swarmWith(web()));
-    expect([isSound(guessed), isCertain(guessed)]).toEqual([true, false]);
+    expect([planSucceeds(guessed), isCertain(guessed)]).toEqual([true, false]);
     expect(guessed.warnings![0]!.message).toMatch(/127\.0\.0\.1:24224.*guesses/);
     const wrong = await plan(stack({ ...logging('fluentd'), ulimits: { nofile: -1 } }, {}), cluster);
     expect(wrong.failures![0]!.evidence[0]).toContain('rlimit');
@@ -127,7 +127,7 @@ describe("plan's verdict agrees with its details", () => {
     [web({ image: 'alpine', command: "sh -c 'cat /x && sleep 1d'" }), false],
   ])('plan decides whether the failure of %j is only a limit of the simulation: %s', async (stack, isGap) => {
     const found = await plan(stack, await swarmWith(web()));
-    expect(isSound(found)).toBe(isGap);
+    expect(planSucceeds(found)).toBe(isGap);
     if (isGap) expect(specificOf(found)[0]).toMatch(/shop_web.*(simulation|api\.corp\.example)/);
   });
 
@@ -139,7 +139,7 @@ describe("plan's verdict agrees with its details", () => {
         web(proxy, { networks, configs: { site: { file: 'site.conf' } } }),
         await swarmWith(web({}, { networks })),
       );
-      expect([isSound(found), /legacy.*guesses that a standalone/.test(planText(found))]).toEqual([
+      expect([planSucceeds(found), /legacy.*guesses that a standalone/.test(planText(found))]).toEqual([
         attachable,
         attachable,
       ]);
@@ -152,7 +152,7 @@ describe("plan's verdict agrees with its details", () => {
       web({ healthcheck: { test: ['CMD', 'cat /data/ready'] }, volumes: ['/srv/x:/data'] }),
       cluster,
     );
-    expect([isSound(stopped), stopped.failures![0]!.code]).toEqual([false, 'bad-health-check']);
+    expect([planSucceeds(stopped), stopped.failures![0]!.code]).toEqual([false, 'bad-health-check']);
     const apart = {
       services: { ...web({ environment: { DB_HOST: 'db' } }).services, db: { image: 'redis', networks: ['b'] } },
       networks: { b: {} },
@@ -178,7 +178,7 @@ describe("plan's verdict agrees with its details", () => {
       { services: { job: { image: 'alpine', command: 'true', deploy } } },
       await swarmWith(web()),
     );
-    expect([isSound(found), found.flaws]).toEqual([true, []]);
+    expect([planSucceeds(found), found.flaws]).toEqual([true, []]);
   });
 
   it("plan cites the real swarm's tasks for a known crash, and not the log of the simulated image", async () => {
@@ -201,7 +201,7 @@ describe("plan's warnings about data that is left behind", () => {
     expect(planText(moved)).toMatch(
       /but data stays behind\n.*leaves swarm-1, and its volume shop_data stays behind.*Goes down/s,
     );
-    expect([isSound(moved), isCertain(moved)]).toEqual([true, false]);
+    expect([planSucceeds(moved), isCertain(moved)]).toEqual([true, false]);
     const left = async (next: object) =>
       (await plan(next, cluster, { prune: true })).leftData!.map(({ volume, isCertain }) => [volume, isCertain]);
     expect(await left(stack({ ...on('swarm-1'), volumes: ['other:/data'] }))).toEqual([['shop_data', true]]);
@@ -233,7 +233,7 @@ describe('deployments that plan expects the engine to refuse', () => {
     expect(planText(await plan(web({ ports: ['80:80'] }), saved))).toMatch(
       /no ingress network is present\n.*a part of the stack may already be deployed/,
     );
-    expect(isSound(await plan(web(changed), saved))).toBe(true);
+    expect(planSucceeds(await plan(web(changed), saved))).toBe(true);
   });
 
   it('plan warns that moving a port to another service may be refused, and that swapping ports always is', async () => {
@@ -243,7 +243,7 @@ describe('deployments that plan expects the engine to refuse', () => {
       /by chance\n.*port '80' is already in use.*\n.*first only remove the port from shop_a/,
     );
     expect(verdictText(await plan(ports(['81:80'], ['80:80']), cluster))).toBe('the deployment would be refused');
-    expect(isSound(await plan(ports(['82:80'], ['81:80']), cluster))).toBe(true);
+    expect(planSucceeds(await plan(ports(['82:80'], ['81:80']), cluster))).toBe(true);
   });
 });
 
@@ -276,8 +276,8 @@ describe("plan's queries to an image registry", () => {
     const cluster = await swarmWith(web());
     const answered = (message: string) =>
       planned(cluster, web({ image: 'acme/web:2' }), { status: 500, body: { message } }, true);
-    expect(isSound(await answered('unknown: artifact acme/web:2 not found'))).toBe(false);
+    expect(planSucceeds(await answered('unknown: artifact acme/web:2 not found'))).toBe(false);
     const silent = await answered('proxy: host not found');
-    expect([isSound(silent), hasChanges(silent), isCertain(silent)]).toEqual([true, true, false]);
+    expect([planSucceeds(silent), hasChanges(silent), isCertain(silent)]).toEqual([true, true, false]);
   });
 });

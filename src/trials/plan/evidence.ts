@@ -1,14 +1,14 @@
 // Collects what the real swarm's tasks prove about each service in the stack files.
 import type { Node, Service, ServiceSpec, Task, TaskSpec } from '../../api';
 import { isRunning, takesTasks } from '../../diagnosis/observation';
-import { meets } from '../../diagnosis/slots';
+import { nodeMeetsConstraints } from '../../diagnosis/slots';
 import { groupBy } from '../../formats/collections';
 import type { StoredService } from '../../simulation/swarm/objects';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import type { ClusterView } from '../../stack/checks';
 import { scopedName } from '../../stack/convert/namespace';
 import type { TrialCluster } from '../copy/trial-cluster';
-import { risksOf, settingsOf } from './fields';
+import { riskyChangesBetween, uncertainSettings } from './fields';
 import type { PlannedRollout, PlanOptions } from './plan';
 import type { RiskyChange } from './risky-changes';
 
@@ -53,10 +53,10 @@ export function trialServices(
 /** Maps each setting's key to the IDs of the nodes on which a task runs with that setting. */
 export type Evidence = ReadonlyMap<string, ReadonlySet<string | undefined>>;
 
-export function evidenceOf(cluster: ClusterView | undefined): Evidence {
+export function provenSettings(cluster: ClusterView | undefined): Evidence {
   const evidence = new Map<string, Set<string | undefined>>();
   for (const { Spec, NodeID } of cluster?.tasks?.filter(isRunning) ?? [])
-    for (const { key } of settingsOf(Spec)) evidence.set(key, (evidence.get(key) ?? new Set()).add(NodeID));
+    for (const { key } of uncertainSettings(Spec)) evidence.set(key, (evidence.get(key) ?? new Set()).add(NodeID));
   return evidence;
 }
 
@@ -67,10 +67,12 @@ export const distinctSpecs = (tasks: readonly Task[]): TaskSpec[] => [
 /** Returns the risky changes of a service, without those that one of its running tasks has already survived. */
 export function openRisks({ before, running, wanted }: Omit<ChangedService, 'name' | 'image'>): RiskyChange[] {
   const specs = running.length > 0 ? distinctSpecs(running) : before ? [before.Spec.TaskTemplate] : [];
-  const [first = [], ...others] = specs.map((spec) => risksOf(spec, wanted.TaskTemplate));
+  const [first = [], ...others] = specs.map((spec) => riskyChangesBetween(spec, wanted.TaskTemplate));
   return first.filter((risk) => others.every((risks) => risks.some((other) => sameSpec(other, risk))));
 }
 
 /** Returns all nodes eligible for a spec's new tasks, not just the nodes that the trial picked. */
 export const nodesFor = ({ TaskTemplate }: ServiceSpec, cluster: ClusterView | undefined): Node[] =>
-  cluster?.nodes?.filter((node) => takesTasks(node) && meets(TaskTemplate.Placement?.Constraints, node)) ?? [];
+  cluster?.nodes?.filter(
+    (node) => takesTasks(node) && nodeMeetsConstraints(TaskTemplate.Placement?.Constraints, node),
+  ) ?? [];

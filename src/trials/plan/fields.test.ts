@@ -4,8 +4,8 @@ import { english } from '../../formats/message';
 import { loadStack } from '../../stack/compose/load';
 import { wantedSpec } from '../../stack/convert/wanted-spec';
 import { settingDoubts, targetPortDoubts, writerDoubts } from './doubts';
-import { evidenceOf } from './evidence';
-import { risksOf, settingsOf } from './fields';
+import { provenSettings } from './evidence';
+import { riskyChangesBetween, uncertainSettings } from './fields';
 
 const objects = `
 volumes: {data: {}, cache: {}, plain: {driver: local}, ram: {driver_opts: {type: tmpfs, device: tmpfs}},
@@ -33,7 +33,7 @@ function doubts(old: string, now: string, { on = ['a'], isReplaced = true } = {}
   const cluster = { nodes, tasks: running };
   const service = { name: 'api', image: 'IMAGE', before, running, wanted: specOf(now) };
   return [
-    ...settingDoubts(service, { cluster }, evidenceOf(cluster), true),
+    ...settingDoubts(service, { cluster }, provenSettings(cluster), true),
     ...writerDoubts(service, { cluster }, isReplaced),
     ...targetPortDoubts(service),
   ]
@@ -151,10 +151,10 @@ describe('plan lists a changed setting as a risk only if the change can break th
   });
 
   it('plan also lists the risks of spec fields that no stack file can set', () => {
-    const textsOf = (ContainerSpec: ContainerSpec) => settingsOf({ ContainerSpec }).map(({ text }) => text);
+    const textsOf = (ContainerSpec: ContainerSpec) => uncertainSettings({ ContainerSpec }).map(({ text }) => text);
     expect(textsOf({ OomScoreAdj: -1, Groups: ['7', 'audio'] })).toEqual(['group_add: audio', 'oom_score_adj: -1']);
     expect(textsOf({ OomScoreAdj: 1 })).toEqual([]);
-    expect(risksOf({ ContainerSpec: { Groups: ['7'] } }, {})).toEqual([{ without: 'group_add: 7' }]);
+    expect(riskyChangesBetween({ ContainerSpec: { Groups: ['7'] } }, {})).toEqual([{ without: 'group_add: 7' }]);
   });
 
   it('plan lists no risk for settings that already run when only the image changes', () => {

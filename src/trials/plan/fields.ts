@@ -10,7 +10,7 @@ import {
   healthChanges,
   mountChanges,
   resolverChanges,
-  unset,
+  unsetFieldChange,
   variableChanges,
 } from './risky-changes';
 
@@ -69,7 +69,7 @@ type Table<T> = {
 const ofProgram = <T>(name: string, text: (value: T) => string = String): Dependency<T> => ({
   on: 'program',
   parts: (value) => (text(value) ? [`${name}: ${text(value)}`] : []),
-  changes: unset(name),
+  changes: unsetFieldChange(name),
 });
 const limitOf = (name: string, text: (value: number) => string = String): Dependency<number> => ({
   on: 'program',
@@ -100,8 +100,8 @@ const containerFields: Table<ContainerSpec> = {
   Secrets: { changes: fileChanges('/run/secrets/') },
   Configs: { changes: fileChanges('/') },
   Labels: 'inert',
-  TTY: { changes: unset('tty') },
-  OpenStdin: { changes: unset('stdin_open') },
+  TTY: { changes: unsetFieldChange('tty') },
+  OpenStdin: { changes: unsetFieldChange('stdin_open') },
   StopGracePeriod: 'inert',
   Hostname: 'decided',
   Hosts: { changes: droppedEntries('extra_hosts', (hosts) => hosts.flatMap((line) => line.split(/\s+/).slice(1))) },
@@ -214,7 +214,7 @@ export const serviceFields: Table<ServiceSpec> = {
 };
 
 /** Lists the settings of a task whose effect the simulation can't decide. */
-export function settingsOf(task: TaskSpec): Setting[] {
+export function uncertainSettings(task: TaskSpec): Setting[] {
   const image = task.ContainerSpec?.Image?.replace(/@.*/, '');
   const of = <T extends object>(table: Table<T>, values: T | undefined): Setting[] =>
     (Object.keys(table) as (keyof T)[]).flatMap((field) => {
@@ -241,7 +241,10 @@ export function isRaised({ limit: old, text }: Setting, now: Setting): boolean {
 }
 
 /** Lists the changes between two specs that can break a program, apart from the new settings. */
-export function risksOf({ ContainerSpec: old = {} }: TaskSpec, { ContainerSpec: now = {} }: TaskSpec): RiskyChange[] {
+export function riskyChangesBetween(
+  { ContainerSpec: old = {} }: TaskSpec,
+  { ContainerSpec: now = {} }: TaskSpec,
+): RiskyChange[] {
   return (Object.keys(containerFields) as (keyof ContainerSpec)[]).flatMap((field) => {
     const entry = containerFields[field] as string | Partial<Risk<unknown>>;
     // If `DNSConfig` or `Healthcheck` is absent, the task uses defaults, and a new value replaces those defaults.

@@ -10,7 +10,7 @@ import { exportStack, stackText } from '../../stack/export/export-stack';
 import type { BrokenConnection } from './connections';
 import { withFileValues } from './credentials';
 import type { Plan, PlanFailure, PlanFlaw, PlanOptions } from './plan';
-import { hasChanges, isSound } from './verdict';
+import { hasChanges, planSucceeds } from './verdict';
 
 /**
  * The errors of `check` that stop a real task even if the simulated task runs, each with the keys whose change triggers
@@ -121,7 +121,7 @@ export function withFlaws(
     groupDiagnostics(found.filter((flaw) => flaw.severity !== 'information' && isRepeated(flaw) === repeated)).map(
       (flaw): PlanFlaw => {
         const { file, code, fixes } = flaw;
-        const { severity, message } = adjustSeverity(flaw, isSound(plan));
+        const { severity, message } = adjustSeverity(flaw, planSucceeds(plan));
         const fix = fixes[0] && { fix: words(fixes[0].title) };
         return {
           file,

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ContainerSpec, NetworkResource, Service, Task, TaskSpec } from '../../api';
 import { english } from '../../formats/message';
 import { loadStack } from '../../stack/compose/load';
-import { evidenceOf } from './evidence';
+import { provenSettings } from './evidence';
 import { guessFor, isSameGuess } from './guesses';
 import type { Failure } from './outcome';
 
@@ -28,7 +28,7 @@ function guess(
     { name: 'api', image: 'nginx', wanted: { Name: 'api', TaskTemplate } },
     { reason: 'exit', exitCode: 1, output: '', message: '', isProven: false, ...end },
     { loaded, cluster: hasSwarm ? cluster : undefined },
-    evidenceOf({ tasks: isRunning ? [task] : [] }),
+    provenSettings({ tasks: isRunning ? [task] : [] }),
   );
   if (!found) return 'sure';
   const { kind, waives, doubt, warning } = found;

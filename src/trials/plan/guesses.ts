@@ -5,9 +5,9 @@ import { say } from '../../formats/message';
 import type { NodeSetting } from '../../simulation/swarm/precedent';
 import { unknownHost } from '../fitting/neighbours';
 import type { Doubt } from './doubts';
-import { specific } from './doubts';
+import { specificDoubt } from './doubts';
 import type { Evidence, TrialService } from './evidence';
-import { settingsOf } from './fields';
+import { uncertainSettings } from './fields';
 import type { Failure } from './outcome';
 import type { PlanOptions } from './plan';
 
@@ -36,7 +36,7 @@ export function guessFor(
 ): Guess | undefined {
   if (isProven) return undefined;
   const container = wanted.TaskTemplate.ContainerSpec ?? {};
-  const settings = settingsOf(wanted.TaskTemplate).filter((setting) => setting.error?.test(output));
+  const settings = uncertainSettings(wanted.TaskTemplate).filter((setting) => setting.error?.test(output));
   if (settings.length > 0) {
     const { waives } = settings[0]!;
     const guess = { service: name, kind: waives ? 'starts' : 'runs', waives } as const;
@@ -71,7 +71,7 @@ export function guessFor(
           host,
         )
       : undefined;
-    return { ...guess, warning, doubt: specific('name', name, say('whether {0} can resolve {1}', name, host)) };
+    return { ...guess, warning, doubt: specificDoubt('name', name, say('whether {0} can resolve {1}', name, host)) };
   }
   const file = missingFileIn(output);
   const isGap =
@@ -83,7 +83,7 @@ export function guessFor(
     : file
       ? say('whether {0} finds {1}: in the simulation, its program ends because that file is missing', name, file)
       : say('whether {0} keeps running: its program needs something that the simulation doesn’t have', name);
-  return { ...guess, doubt: specific(isUnhealthy ? 'health-check' : 'program', name, doubt) };
+  return { ...guess, doubt: specificDoubt(isUnhealthy ? 'health-check' : 'program', name, doubt) };
 }
 
 /** Returns the path in a program's complaint about a missing file. */

@@ -29,7 +29,7 @@ const stuckCheckInterval = 15_000;
 const deployTimeout = 30 * 60_000;
 
 /** Advances the clock until the services settle or stop progressing. Returns the time at which they settled. */
-export async function waitFor(
+export async function waitForServices(
   trial: TrialCluster,
   recorder: RolloutRecorder,
   isOwn: ServiceNameFilter,

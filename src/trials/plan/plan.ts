@@ -28,7 +28,7 @@ import type { WaitingTask } from '../copy/waiting-tasks';
 import { waitingTasks } from '../copy/waiting-tasks';
 import { assumedImages, missingImages, suggestImages } from '../fitting/assumed-images';
 import type { MissingInputs } from '../fitting/complete-stack';
-import { isMissing, missingText } from '../fitting/complete-stack';
+import { hasMissingInputs, missingText } from '../fitting/complete-stack';
 import { defaultMachineSize, fittingCluster, foldersOf } from '../fitting/fitting-cluster';
 import type { Neighbour } from '../fitting/neighbours';
 import { missedNeighbours, neighbourCommand, neighbourService } from '../fitting/neighbours';
@@ -40,7 +40,7 @@ import { shownRefusal, withFileValues, withoutQuotedValues } from './credentials
 import { deploy } from './deployment';
 import type { Doubt } from './doubts';
 import { doubtsOf, hiddenValueDoubts, spellingDoubts, uncopiedDoubts } from './doubts';
-import { evidenceOf, trialServices } from './evidence';
+import { provenSettings, trialServices } from './evidence';
 import type { Guess } from './guesses';
 import { guessFor, isSameGuess } from './guesses';
 import type { LeftData } from './left-data';
@@ -49,11 +49,11 @@ import { explainPortRace } from './moved-ports';
 import type { LostName } from './names';
 import { knownNames, lostNameDoubts, lostNames } from './names';
 import { neighbourhood } from './neighbourhood';
-import { giveUpLimits, outcomeOf, waitFor } from './outcome';
+import { giveUpLimits, outcomeOf, waitForServices } from './outcome';
 import type { RegistryAnswers } from './registry';
 import type { ServicePlan } from './services';
 import { servicePlans } from './services';
-import { defaultedValues, emptiedValues, variablesBehind } from './unset-variables';
+import { defaultedValues, emptiedValues, variablesCausingRefusal } from './unset-variables';
 import { defaultedCode, emptiedCode } from './verdict';
 import { warningsOf } from './warnings';
 
@@ -192,7 +192,7 @@ export async function planStack(options: PlanOptions): Promise<Plan> {
       ].map(({ code, message }) => ({ code, message: words(message) }))
     : [];
   const refusalOf = async (other: LoadedStack) => (await tryOnce({ ...options, loaded: other }, [])).plan.refusal;
-  const cause = plan.refusal && (await variablesBehind(plan.refusal, loaded, env, refusalOf));
+  const cause = plan.refusal && (await variablesCausingRefusal(plan.refusal, loaded, env, refusalOf));
   return {
     ...plan,
     ...(cause && { refusal: `${plan.refusal?.trimEnd()}\n${words(cause)}` }),
@@ -241,7 +241,7 @@ async function tryOnce(
   const { stack, loaded, host, profile, seed, images, missing } = options;
   // Report an invalid stack file before reporting missing variables and files.
   const isReadable = ['variable', 'value', undefined].includes(loaded.problems[0]?.kind);
-  if (missing && isMissing(missing) && isReadable)
+  if (missing && hasMissingInputs(missing) && isReadable)
     return { plan: { ...refused(stack, missingText(missing)), missing } };
   const before = beforeDeploy(loaded);
   if (before.refusal !== undefined)
@@ -285,7 +285,7 @@ async function tryOnce(
     const isOwn = (service: string) => own.has(service);
     // A description without tasks stands for a settled swarm, so let the copy settle first.
     if (!cluster.tasks && (await settle(trial, copySettleTimeout)) === undefined)
-      await waitFor(trial, recorder, isOwn, options.signal);
+      await waitForServices(trial, recorder, isOwn, options.signal);
     const old = await objectsOf(trial.client);
     const oldTasks = new Set(trial.all('task').map(({ ID }) => ID));
     const names = knownNames(trial, stack);
@@ -293,7 +293,7 @@ async function tryOnce(
     const connectionsAfter = await watchConnections(trial, options, words);
     recorder.begin();
     const { refusal, reasons, sent } = await deploy(trial, options, staying, guesses);
-    const restedAt = await waitFor(trial, recorder, isOwn, options.signal);
+    const restedAt = await waitForServices(trial, recorder, isOwn, options.signal);
     const pending = await waitingTasks(trial, isOwn);
     const rollouts = rolloutsOf(trial, recorder, isOwn);
     const { failures, warnings } = await outcomeOf(trial, isOwn, rollouts, pending);
@@ -304,7 +304,7 @@ async function tryOnce(
       settledAt ??= recorder.began + recorder.lastChangeTime(isOwn);
     const known = { ...options, cluster: given?.cluster };
     const tried = trialServices(trial, known, sent, rollouts, oldTasks);
-    const evidence = evidenceOf(known.cluster);
+    const evidence = provenSettings(known.cluster);
     const started = new Set(tried.flatMap(({ image, starts }) => (starts ? image : [])));
     const unknown = assumedImages(loaded.config, images).filter((image) => !given || started.has(image));
     const unseen = [...unknown, ...missingImages(loaded.config, images)].filter(

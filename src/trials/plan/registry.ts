@@ -1,7 +1,7 @@
 // A registry's answer about an image, obtained through the swarm's engine.
 import type { DistributionInspect, EngineClient } from '../../client/engine-client';
 import type { LoginLookup } from '../../client/registry-login';
-import { serverOf } from '../../client/registry-login';
+import { registryKeyOf } from '../../client/registry-login';
 import { isRefusal, refusalOf } from '../../client/transport';
 import { isImageReference } from '../../formats/reference';
 import type { ClusterView } from '../../stack/checks';
@@ -39,7 +39,7 @@ export async function queryRegistries(
   const silent = new Set<string>();
   const ask = async (image: string): Promise<RegistryAnswer> => {
     const noAnswer = { kind: 'unknown', why: `no answer within ${registryTimeout / 1_000}s` } as const;
-    if (silent.has(serverOf(image))) return noAnswer;
+    if (silent.has(registryKeyOf(image))) return noAnswer;
     let loginTrouble: string | undefined;
     const login = await logins?.(image).catch((error: Error) => {
       loginTrouble = error.message;
@@ -56,7 +56,7 @@ export async function queryRegistries(
       return { kind: 'found', found, needsLogin };
     } catch (error) {
       if (signal.aborted) {
-        silent.add(serverOf(image));
+        silent.add(registryKeyOf(image));
         return noAnswer;
       }
       const { message } = error as Error;

@@ -14,7 +14,7 @@ export type Change<T> = (old: T, now: T | undefined, after: ContainerSpec, befor
 
 const isEmpty = (value: unknown): boolean => !value || (Array.isArray(value) && value.length === 0);
 
-export const unset =
+export const unsetFieldChange =
   <T>(field: string): Change<T> =>
   (old, now) =>
     !isEmpty(old) && isEmpty(now) ? [{ without: field }] : [];

@@ -11,8 +11,8 @@ import {
   flawsOf,
   hasChanges,
   isRefusedByChance,
-  isSound,
   outagesOf,
+  planSucceeds,
   unexplainedNames,
   unexplainedTasks,
   warningTexts,
@@ -49,7 +49,9 @@ export function planText(plan: Plan): string {
       `  ${message}`,
       ...[...evidence, ...(fix ? [`fix: ${fix}`] : [])].map((line) => `    ${line}`),
     ]),
-    ...(isSound(plan) && rollouts.length > 0 ? [`  All services would be ready after ${seconds(settledAt!)}.`] : []),
+    ...(planSucceeds(plan) && rollouts.length > 0
+      ? [`  All services would be ready after ${seconds(settledAt!)}.`]
+      : []),
     '',
     ...section('Connections that would fail:', connectionLines(true)),
     ...section('Connections that fail already:', connectionLines(false)),
@@ -82,7 +84,7 @@ export function planText(plan: Plan): string {
 export function verdictText(plan: Plan): string {
   if (isRefusedByChance(plan)) return 'the deployment would be refused or not, by chance';
   if (plan.refusal !== undefined) return 'the deployment would be refused';
-  if (!isSound(plan)) return 'the deployment would fail';
+  if (!planSucceeds(plan)) return 'the deployment would fail';
   const errors = flawsOf(plan, 'error').length;
   const broken = (areNew: boolean, one: string, several: string) => {
     const { length } = brokenConnectionsOf(plan, areNew);

@@ -176,7 +176,7 @@ function withExamples(loaded: LoadedStack, env: Environment, variables: readonly
  * Names the unset variables that cause a refusal, or returns undefined if example values don't avoid it. `refusalOf`
  * tries a deployment, and is needed only for the engine's refusals.
  */
-export async function variablesBehind(
+export async function variablesCausingRefusal(
   refusal: string,
   loaded: LoadedStack,
   env: Environment,

@@ -12,7 +12,7 @@ import type { PlanOptions } from './plan';
 import { planStack } from './plan';
 import { queryRegistries } from './registry';
 import { planText } from './text';
-import { hasChanges, isSound, outagesOf } from './verdict';
+import { hasChanges, outagesOf, planSucceeds } from './verdict';
 
 const read = async () => new TextEncoder().encode('contents');
 const load = (stack: object) =>
@@ -59,7 +59,7 @@ describe('the verdict of a plan', () => {
     ],
   ])('plan reports that a start-first update gets stuck with %s', async (_, service, more) => {
     const found = await plan(web({ ...service, ...changed }, more), await swarmAfter(web(service, more)));
-    expect([isSound(found), found.failures![0]!.code]).toEqual([false, 'update-stuck']);
+    expect([planSucceeds(found), found.failures![0]!.code]).toEqual([false, 'update-stuck']);
   });
 
   it('plan fails an update that is rolled back, and passes an update that takes hours', async () => {
@@ -68,9 +68,9 @@ describe('the verdict of a plan', () => {
       web({ command: 'false', deploy: { replicas: 3, update_config: { failure_action: 'rollback' } } }),
       cluster,
     );
-    expect([isSound(back), back.failures![0]!.code]).toEqual([false, 'rolled-back']);
+    expect([planSucceeds(back), back.failures![0]!.code]).toEqual([false, 'rolled-back']);
     expect(
-      isSound(await plan(web({ ...changed, deploy: { replicas: 3, update_config: { delay: '1h' } } }), cluster)),
+      planSucceeds(await plan(web({ ...changed, deploy: { replicas: 3, update_config: { delay: '1h' } } }), cluster)),
     ).toBe(true);
   });
 
@@ -82,7 +82,7 @@ describe('the verdict of a plan', () => {
     for (const view of [cluster, { ...cluster, tasks, time: undefined, lacksHistory: true }]) {
       expect(outagesOf(await plan(bad, view))).toEqual([{ service: 'shop_web' }]);
       const cured = await plan(good, view);
-      expect([isSound(cured), outagesOf(cured)]).toEqual([true, []]);
+      expect([planSucceeds(cured), outagesOf(cured)]).toEqual([true, []]);
     }
   });
 
@@ -113,8 +113,8 @@ describe('the verdict of a plan', () => {
     const job = web({ command: 'true', deploy: { mode: 'replicated-job' } });
     const again = await plan(job, await swarmAfter(job));
     const failed = web({ command: 'false', deploy: { mode: 'replicated-job' } });
-    expect(isSound(await plan(job, await swarmAfter(failed)))).toBe(true);
-    expect([isSound(again), again.services![0]!.change]).toEqual([true, 'replace']);
+    expect(planSucceeds(await plan(job, await swarmAfter(failed)))).toBe(true);
+    expect([planSucceeds(again), again.services![0]!.change]).toEqual([true, 'replace']);
     const limited = web({ volumes: ['/srv/a:/a'], deploy: { resources: { limits: { memory: '200M' } } } });
     const cluster = await swarmAfter(limited);
     expect(hasChanges(await plan(limited, cluster))).toBe(false);
@@ -128,7 +128,7 @@ describe('the verdict of a plan', () => {
     expect(moved).toMatchObject({ services: [{ change: 'update' }], rollouts: [] });
     const bad = web({ image: 'acme/bad', deploy: { update_config: { failure_action: 'rollback' } } });
     const cluster = await swarmAfter(web(), bad);
-    expect([isSound(await plan(bad, cluster)), isSound(await plan(web(), cluster))]).toEqual([false, true]);
+    expect([planSucceeds(await plan(bad, cluster)), planSucceeds(await plan(web(), cluster))]).toEqual([false, true]);
   });
 
   it('plan follows a running update to its end when the same file is deployed again', async () => {
@@ -159,7 +159,7 @@ describe('the verdict of a plan', () => {
       return plan(stack, cluster, { registry, withRegistryAuth: true });
     };
     const moved = await answered(200, { Descriptor: { digest: `sha256:${'b'.repeat(64)}` } });
-    expect([isSound(moved), moved.services![0]!.change]).toEqual([true, 'replace']);
+    expect([planSucceeds(moved), moved.services![0]!.change]).toEqual([true, 'replace']);
     expect(
       (await answered(404, { message: 'manifest unknown' }, web({ image: 'acme/web:2' }))).failures![0]!.evidence,
     ).toEqual(['No such image: acme/web:2']);
@@ -170,7 +170,7 @@ describe('the verdict of a plan', () => {
   it('plan fails if a container on the manager holds a host port, and lists unknown ports as unchecked', async () => {
     const cluster = await swarmAfter(web());
     const manager = { ...cluster.manager!, ports: [{ container: 'held', port: 80, protocol: 'tcp' }] };
-    expect(isSound(await plan(web(hostPort), { ...cluster, manager }))).toBe(false);
+    expect(planSucceeds(await plan(web(hostPort), { ...cluster, manager }))).toBe(false);
     expect((await plan(web(hostPort), { ...cluster, manager: undefined })).doubts.join()).toContain('host port 80');
   });
 
@@ -184,7 +184,7 @@ describe('the verdict of a plan', () => {
     };
     const cluster = await swarmAfter(web(service, { secrets, volumes: { data: {} } }));
     const found = await plan(web({ ...service, healthcheck: { test: 'test -f /data/ready' } }, edits), cluster);
-    expect(isSound(found)).toBe(true);
+    expect(planSucceeds(found)).toBe(true);
     expect(found.doubts.join()).toMatch(/reads \/data in shop_data.*secret shop_key/);
     expect(found.warnings!.map(({ code }) => code)).toEqual(['ignored-network-edit', 'ignored-volume-edit']);
   });

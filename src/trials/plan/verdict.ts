@@ -3,7 +3,7 @@ import type { BrokenConnection } from './connections';
 import type { Plan, PlanFlaw } from './plan';
 
 /** True if the engine accepts the deployment, its updates complete and all its tasks run. */
-export const isSound = ({ refusal, settledAt }: Plan): boolean => refusal === undefined && settledAt !== undefined;
+export const planSucceeds = ({ refusal, settledAt }: Plan): boolean => refusal === undefined && settledAt !== undefined;
 
 /** Returns the reasons for which `--strict` stops a deployment that would work. */
 export function objectionsTo(plan: Plan): string[] {
@@ -112,7 +112,7 @@ function downtime(tasks: readonly RolloutTask[], lasts: number): number {
 export function planReport(plan: Plan): object {
   const { stack, refusal, failures, leftData = [], doubts, notChecked = [], assumed, assumedImages, ...rest } = plan;
   const { connections = [], brokenConnections: _, connectionNotes: __, ...details } = rest;
-  const verdict = isSound(plan) ? 'works' : 'fails';
+  const verdict = planSucceeds(plan) ? 'works' : 'fails';
   const outages = outagesOf(plan);
   return {
     stack,

@@ -2,7 +2,7 @@ import type { Service, Task, Trouble } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { isRefusal } from '../../client/transport';
 import { stateOf } from '../../diagnosis';
-import { codesIn } from '../../diagnosis/causes';
+import { causeCodesFor } from '../../diagnosis/causes';
 import { runsNow } from '../../diagnosis/observation';
 import { slotsOf } from '../../diagnosis/slots';
 import { english } from '../../formats/message';
@@ -54,7 +54,7 @@ export async function steadyTasks(trial: JudgeTarget, service: Service): Promise
 export const needsTasks = (amount: Amount): boolean => compare(0, amount, '') !== undefined;
 
 /** Returns undefined if an expectation holds now, or else a description of the actual state. */
-export async function judge(trial: JudgeTarget, expectation: Expectation): Promise<string | undefined> {
+export async function expectationFailure(trial: JudgeTarget, expectation: Expectation): Promise<string | undefined> {
   try {
     return await checkExpectation(trial, expectation);
   } catch (error) {
@@ -162,7 +162,7 @@ const kindsOf = (troubles: readonly Trouble[] = []): string[] => [...new Set(tro
 /** Returns undefined if a trace shows the expected cause, or else a description of the causes that it shows. */
 function otherCause(cause: string, troubles: readonly Trouble[] | undefined): string | undefined {
   const kinds = troubles?.length ? kindsOf(troubles) : ['none'];
-  return codesIn('lab', cause).some((code) => kinds.includes(code))
+  return causeCodesFor('lab', cause).some((code) => kinds.includes(code))
     ? undefined
     : `has the cause ${kinds.join(', ')}, expected ${cause}`;
 }

@@ -1,5 +1,5 @@
 import type { Service, Task } from '../../api';
-import { repeatsOnPurpose, restarts } from '../../diagnosis/ends';
+import { repeatsOnPurpose, restartsAfterSuccess } from '../../diagnosis/ends';
 import { isJob } from '../../diagnosis/observation';
 import { lastingTime } from '../../diagnosis/state';
 import type { TrialCluster } from '../copy/trial-cluster';
@@ -12,7 +12,7 @@ import type { Expectation } from './scenario';
  */
 function hasEndedEarly(service: Service, before: Task, task: Task | undefined): boolean {
   if (!task || repeatsOnPurpose(service, task, before)) return false;
-  if (task.Status.State === 'complete') return restarts(task) && !isJob(service);
+  if (task.Status.State === 'complete') return restartsAfterSuccess(task) && !isJob(service);
   const ran = Date.parse(task.Status.Timestamp) - Date.parse(before.Status.Timestamp);
   return task.Status.State === 'failed' && (task.Spec.RestartPolicy?.Condition !== 'none' || ran < lastingTime);
 }

@@ -1,5 +1,5 @@
 import { formatDuration } from '../../formats/duration';
-import { oneLineIn, withoutCommands } from '../../formats/one-line';
+import { escapeCiCommands, oneLineIn } from '../../formats/one-line';
 
 /** A position in a file. Both numbers start at 1. */
 interface Line {
@@ -39,7 +39,7 @@ export function textReport(results: readonly ScenarioResult[]): string {
   const failed =
     all.filter(({ failure }) => failure).length + results.filter(({ problems }) => problems.length > 0).length;
   lines.push('', `${all.filter(({ failure }) => !failure).length} passed, ${failed} failed`, '');
-  return withoutCommands(lines.join('\n'));
+  return escapeCiCommands(lines.join('\n'));
 }
 
 /** Formats results as JUnit XML. Times are seconds of the swarm's clock. */

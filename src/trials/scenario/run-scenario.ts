@@ -22,7 +22,7 @@ import type { Neighbour } from '../fitting/neighbours';
 import { neighbourService } from '../fitting/neighbours';
 import type { PlanOptions } from '../plan/plan';
 import { neighboursOf } from '../plan/plan';
-import { judge } from './judge';
+import { expectationFailure } from './judge';
 import { awaitLasting } from './lasting';
 import { perform } from './perform';
 import type { Expectation, ScenarioCluster, ScenarioTest, Step } from './scenario';
@@ -237,7 +237,7 @@ class TestRun {
     const allHold = async () => {
       wrong = undefined;
       for (const expectation of expectations) {
-        const message = await judge(this.trial, expectation);
+        const message = await expectationFailure(this.trial, expectation);
         if (message === undefined) continue;
         wrong = { place: expectation.place, message };
         return false;
@@ -271,7 +271,7 @@ class TestRun {
 
   async #isBroken(): Promise<boolean> {
     for (const guard of this.#guards) {
-      const message = await judge(this.trial, guard.expectation);
+      const message = await expectationFailure(this.trial, guard.expectation);
       guard.last = message;
       if (message === undefined) guard.isArmed = true;
       else if (guard.isArmed) {

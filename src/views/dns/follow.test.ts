@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { scaled } from '../model/forms/spec';
+import { withReplicaCount } from '../model/forms/spec';
 import type { Panel } from './testing/testbed';
 import { openPanel } from './testing/testbed';
 
@@ -10,7 +10,7 @@ beforeAll(async () => {
 afterAll(() => panel.close());
 
 const poll = <T>(read: () => Promise<T>) => expect.poll(read, { timeout: 20_000 });
-const scale = (service: string, count: number) => panel.update(service, (spec) => scaled(spec, count));
+const scale = (service: string, count: number) => panel.update(service, (spec) => withReplicaCount(spec, count));
 const onRow = async (row: { service?: string; container?: string }) => {
   await panel.host.open(row);
   return panel.front();

@@ -1,11 +1,11 @@
 /** Keeps the displayed DNS answer or table current while the simulation changes. */
 import { messageOf } from '../../api/errors';
 import { t } from '../model/l10n';
-import { askerNear, replacementOf } from './model/asker';
+import { pickContainerOnSharedNetwork, sameOrSiblingContainer } from './model/asker';
 import type { ClientCaches } from './model/client-cache';
 import { shortName } from './model/names';
 import { resultText } from './model/result';
-import { endsOf } from './model/targets';
+import { finalTargets } from './model/targets';
 import type { Answer, AnswerTable, Asker, NodeAnswer, Question } from './protocol';
 import type { AskOptions } from './queries';
 import { answerWithoutAsker, askDns, askEveryNode, askEveryService, queryContextOf } from './queries';
@@ -38,8 +38,8 @@ export function followAnswer(answer: Answer, caches: ClientCaches, how: FollowOp
   const serviceIn = ({ directory }: AskOptions) => directory.state.services.get(answer.service ?? '');
   const askerIn = (options: AskOptions) => {
     const service = serviceIn(options);
-    const same = replacementOf(answer.asker, options.directory.askers);
-    return service ? askerNear(service, options.directory, same?.id) : same;
+    const same = sameOrSiblingContainer(answer.asker, options.directory.askers);
+    return service ? pickContainerOnSharedNetwork(service, options.directory, same?.id) : same;
   };
   return follow(
     question,
@@ -57,7 +57,8 @@ export function followAnswer(answer: Answer, caches: ClientCaches, how: FollowOp
         const { replies: _, ...now } = asker
           ? await askDns({ ...question, from: asker.id }, asker, caches, options)
           : { ...answerWithoutAsker(question, service!, options.directory), replies: [] };
-        const first = answer.asker === '' ? undefined : { result: resultText(answer), ends: endsOf(answer.finding) };
+        const first =
+          answer.asker === '' ? undefined : { result: resultText(answer), ends: finalTargets(answer.finding) };
         answer = { ...now, service: answer.service, first: answer.first ?? first };
       }
       seen = looked;
@@ -71,10 +72,10 @@ export function followAnswer(answer: Answer, caches: ClientCaches, how: FollowOp
 export function followTable(table: AnswerTable, container: string, how: FollowOptions<AnswerTable>): Follower {
   const { question, by } = table;
   const summary = ({ answer, finding }: NodeAnswer) =>
-    [answer, finding?.isGood, ...endsOf(finding).map(({ address }) => address)].join();
+    [answer, finding?.isGood, ...finalTargets(finding).map(({ address }) => address)].join();
   const first = new Map(table.answers.map((row) => [row.node, row.isChanged ? '' : summary(row)]));
   const askerIn = ({ directory }: AskOptions) =>
-    replacementOf(container, directory.askers) ?? (by === 'service' ? directory.askers[0] : undefined);
+    sameOrSiblingContainer(container, directory.askers) ?? (by === 'service' ? directory.askers[0] : undefined);
   return follow(
     question,
     how,

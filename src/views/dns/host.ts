@@ -6,7 +6,7 @@ import type { ViewContext } from '../view-context';
 import type { Follower } from './follow';
 import { followAnswer, followTable } from './follow';
 import type { LastAsker } from './model/asker';
-import { askerNear, describeAsker, replacementOf, successorOf } from './model/asker';
+import { describeAsker, nextQueryContainer, pickContainerOnSharedNetwork, sameOrSiblingContainer } from './model/asker';
 import { ClientCaches } from './model/client-cache';
 import { digArguments, questionName } from './model/dig';
 import { Directory } from './model/directory';
@@ -253,7 +253,7 @@ export class DnsHost {
       directory.services.find(({ Spec }) => Spec.Name === wanted) ??
       directory.services.find((other) => directory.memberships(other).some(({ names }) => names.includes(wanted)));
     if (!service) throw new Error(t('The service is gone.'));
-    const asker = askerNear(service, directory, this.#lastAsker?.id);
+    const asker = pickContainerOnSharedNetwork(service, directory, this.#lastAsker?.id);
     const question = plainQuestion(asker?.id ?? '', name);
     await this.#fill(question);
     if (asker) await this.#ask(question, options, async () => ({ service: service.ID }));
@@ -420,7 +420,7 @@ export class DnsHost {
       rest: (this.#environment.real ? 2_000 : 0) + this.#askers.length / 10,
       findAsker: async () => {
         const options = await this.#options();
-        const asker = replacementOf(container, options.directory.askers);
+        const asker = sameOrSiblingContainer(container, options.directory.askers);
         return asker && { resolver: options.resolver, view: queryContextOf(asker, options) };
       },
     });
@@ -434,7 +434,7 @@ export class DnsHost {
 
   /** Selects the container that sends DNS queries, with a message for the user if it changed. */
   #chooseAsker(): { readonly selected: string; readonly told?: string } {
-    const next = successorOf(
+    const next = nextQueryContainer(
       (this.#environment.memory.get(askerKey) as LastAsker | undefined) ?? this.#lastAsker,
       this.#askers,
     );

@@ -4,19 +4,19 @@ import { EngineApiError } from '../../client/transport';
 import type { Micros } from '../../simulation/runtime';
 import { parseTimestamp, second } from '../../simulation/runtime';
 import { digText } from '../../simulation/unix/programs/dns/dig-text';
-import { moment } from '../model/age';
+import { formatDateTime } from '../model/age';
 import { t } from '../model/l10n';
 import { hostname } from '../model/rows/node-rows';
 import { byName } from '../model/rows/rows';
 import { answerText, askersByNode, learnedText, markDifferences } from './model/answer-table';
-import { whyNoTask } from './model/causes';
+import { noRunningTaskCause } from './model/causes';
 import type { CachedReply, ClientCaches } from './model/client-cache';
 import { cacheKey } from './model/client-cache';
 import { digArguments, questionName } from './model/dig';
 import type { Directory } from './model/directory';
-import { distribute, outcomeOf } from './model/distribution';
+import { countDnsReplies, dnsOutcome } from './model/distribution';
 import type { QueryContext, Reply } from './model/finding';
-import { findingOf, targetsOf } from './model/finding';
+import { explainDnsReply, findAddressOwners } from './model/finding';
 import { shortName } from './model/names';
 import { withPort } from './model/port';
 import { formatQueryInput, isAddress } from './model/query-input';
@@ -43,7 +43,7 @@ export interface AskOptions {
   readonly signal?: AbortSignal;
 }
 
-export const replyOf = ({ rcode, answers }: Pick<LabDnsLookup, 'rcode' | 'answers'>): Reply => ({
+export const lookupToReply = ({ rcode, answers }: Pick<LabDnsLookup, 'rcode' | 'answers'>): Reply => ({
   silent: rcode === 'silence',
   rcode: rcode === 'silence' ? 'SERVFAIL' : rcode,
   answers,
@@ -59,7 +59,7 @@ export function queryContextOf(asker: Asker, { resolver, directory }: AskOptions
 
 /** Formats a DNS reply, with the owner beside each address. */
 export async function textWithOwners(reply: Reply, view: QueryContext): Promise<string> {
-  const targets = await targetsOf(reply.answers.map(({ data }) => data).filter(isAddress), view);
+  const targets = await findAddressOwners(reply.answers.map(({ data }) => data).filter(isAddress), view);
   return targets.map(({ address, owner }) => `${address} (${owner})`).join(', ') || answerText(reply);
 }
 
@@ -94,7 +94,7 @@ export async function askDns(
       await yieldToEventLoop();
     }
   }
-  let finding = await findingOf(question, first, view);
+  let finding = await explainDnsReply(question, first, view);
   const { name: host, port, path } = question;
   if (port !== undefined && (finding.targets.length > 0 || isAddress(host))) {
     const url = formatQueryInput({ host, port, path: path ?? '/' });
@@ -115,8 +115,8 @@ export async function askDns(
     expectedOn: resolver.real,
     text: isOpen ? '' : digText(first.reply, parseTimestamp(now), digArguments(question)).trim(),
     trace: traceText(first.trace, t),
-    outcome: isOpen ? t('unknown') : outcomeOf(first.reply),
-    distribution: question.times > 1 ? distribute(replies) : undefined,
+    outcome: isOpen ? t('unknown') : dnsOutcome(first.reply),
+    distribution: question.times > 1 ? countDnsReplies(replies) : undefined,
     ...(held && { note: t('The client caches this answer {0}.', lifetimeText(held, held.at)) }),
     replies,
   };
@@ -125,7 +125,7 @@ export async function askDns(
 /** Builds the answer that says that no running task shares a network with a service, so none can look it up. */
 export function answerWithoutAsker(question: Question, service: Service, directory: Directory): Answer {
   const sentence = t('No running task shares a network with {0}, so none can look it up.', service.Spec.Name);
-  const cause = whyNoTask(service, directory);
+  const cause = noRunningTaskCause(service, directory);
   const finding = { name: question.name, from: '', sentence, isGood: false, targets: [], causes: cause ? [cause] : [] };
   return { question, asker: '', answeredAt: Date.now(), finding, text: '', trace: [], outcome: '' };
 }
@@ -144,10 +144,10 @@ async function fromCache(
 ): Promise<AnswerWithReplies> {
   const { from, name, type } = question;
   const asker = view.asker.name;
-  const truth = replyOf(await resolver.lookUp({ from, name: questionName(name, type), type }));
+  const truth = lookupToReply(await resolver.lookUp({ from, name: questionName(name, type), type }));
   const present = await textWithOwners(truth, view);
   const stale = answerText(truth) !== answerText(kept.reply);
-  const finding = await findingOf(question, kept, view);
+  const finding = await explainDnsReply(question, kept, view);
   const age = Math.floor((now - kept.at) / second);
   const detail = t('{0} s old, still valid {1}', age, lifetimeText(kept, now));
   const place = t('Container {0}', shortName(asker));
@@ -162,13 +162,13 @@ async function fromCache(
       { title: t('The client’s own cache answers'), detail, outcome: stale ? 'miss' : 'hit', place },
       {
         title: t('Answer'),
-        detail: [outcomeOf(kept.reply), ...kept.reply.answers.map(({ data }) => data)].join(', ').replace(', ', ' '),
+        detail: [dnsOutcome(kept.reply), ...kept.reply.answers.map(({ data }) => data)].join(', ').replace(', ', ' '),
         outcome: stale ? 'miss' : 'hit',
         place,
       },
     ],
-    outcome: outcomeOf(kept.reply),
-    distribution: question.times > 1 ? distribute(replies) : undefined,
+    outcome: dnsOutcome(kept.reply),
+    distribution: question.times > 1 ? countDnsReplies(replies) : undefined,
     note: stale
       ? t('From the client’s cache ({0}). It is out of date: the DNS now answers {1}.', detail, present)
       : t('From the client’s cache ({0}). The DNS gives the same answer.', detail),
@@ -220,12 +220,12 @@ async function askEach(
       answers.push({ node, asker: '', answer: '', learned: signal?.aborted ? t('not asked') : absent });
       continue;
     }
-    const finding = await findingOf(question, response, queryContextOf(asker, options));
+    const finding = await explainDnsReply(question, response, queryContextOf(asker, options));
     const learned = by === 'node' && !resolver.real ? learnedText(response.trace, t) : '';
     answers.push({ node, asker: asker.name, answer: answerText(response.reply), learned, finding });
     options.progress?.(answers.length, askers.size);
     await yieldToEventLoop();
   }
   const { now } = await resolver.clock();
-  return { by, question, at: moment(now).slice(11), answeredAt: Date.now(), answers: markDifferences(answers) };
+  return { by, question, at: formatDateTime(now).slice(11), answeredAt: Date.now(), answers: markDifferences(answers) };
 }

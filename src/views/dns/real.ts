@@ -7,10 +7,10 @@ import { nodeName, taskName } from '../model/rows/task-rows';
 import { answerText } from './model/answer-table';
 import { isRunning } from './model/directory';
 import type { QueryContext, Reply } from './model/finding';
-import { findingOf } from './model/finding';
+import { explainDnsReply } from './model/finding';
 import type { Answer, Asker, Cause } from './protocol';
 import type { AnswerWithReplies, Resolver } from './queries';
-import { replyOf } from './queries';
+import { lookupToReply } from './queries';
 
 /** The DNS panel's access to a real swarm. */
 export interface RealSwarm {
@@ -90,8 +90,8 @@ export async function compareWithExpected(
 ): Promise<Answer['real']> {
   const { name, type } = expected.question;
   const answers = got.answers.map((data) => ({ name, type, ttl: 0, data }));
-  const reply = replyOf({ rcode: got.rcode as DnsRcode, answers });
-  const found = await findingOf(expected.question, { reply }, { ...view, isExpected: false });
+  const reply = lookupToReply({ rcode: got.rcode as DnsRcode, answers });
+  const found = await explainDnsReply(expected.question, { reply }, { ...view, isExpected: false });
   // Drop the tasks behind a VIP, because the query on the real swarm saw only addresses.
   const targets = found.targets.map(({ behind: _, ...target }) => target);
   const addresses = targets.map(({ address, owner }) => `${address} (${owner})`).join(', ');

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { scaled } from '../model/forms/spec';
+import { withReplicaCount } from '../model/forms/spec';
 import type { Panel } from './testing/testbed';
 import { openPanel } from './testing/testbed';
 
@@ -9,7 +9,7 @@ beforeEach(async () => {
 });
 afterEach(() => panel.close());
 
-const scale = (service: string, replicas: number) => panel.update(service, (spec) => scaled(spec, replicas));
+const scale = (service: string, replicas: number) => panel.update(service, (spec) => withReplicaCount(spec, replicas));
 
 it('a DNS watch lists the tasks added and removed behind a virtual IP, without writing to the journal', async () => {
   const before = await panel.client.lab.journal();

@@ -1,17 +1,17 @@
 import type { DnsReply } from '../../api';
 import { EngineApiError } from '../../client/transport';
 import { parseTimestamp, second } from '../../simulation/runtime';
-import { moment } from '../model/age';
+import { formatDateTime } from '../model/age';
 import { t } from '../model/l10n';
 import { answerText } from './model/answer-table';
 import { ClientCaches, cacheKey } from './model/client-cache';
 import { questionName } from './model/dig';
 import type { QueryContext } from './model/finding';
-import { findingOf } from './model/finding';
-import { endsOf, missingIn } from './model/targets';
+import { explainDnsReply } from './model/finding';
+import { finalTargets, targetsMissingFrom } from './model/targets';
 import type { Finding, Question, Target, WatchLine } from './protocol';
 import type { Resolver } from './queries';
-import { replyOf, textWithOwners } from './queries';
+import { lookupToReply, textWithOwners } from './queries';
 
 /** Polling delays in wall milliseconds: short after a change, then longer while gossip is pending. */
 const delays = { debounce: 60, fastest: 200, slowest: 5_000, atMost: 2 ** 30 } as const;
@@ -30,7 +30,7 @@ export interface WatchOptions {
 
 /** Summarizes a DNS answer in a few words. Added and removed addresses are listed separately. */
 function briefText(finding: Finding): string {
-  const { length } = endsOf(finding);
+  const { length } = finalTargets(finding);
   const vips = finding.targets.filter(({ behind }) => behind).map(({ address, owner }) => `${address} (${owner})`);
   if (vips.length > 0) return `${vips.join(', ')} → ${length === 1 ? t('1 task') : t('{0} tasks', length)}`;
   return length === 1 ? t('1 address') : t('{0} addresses', length);
@@ -135,7 +135,7 @@ export class NameWatch {
     const clock = await resolver.clock();
     const now = parseTimestamp(found.now);
     this.#since ||= now;
-    const reply = replyOf(found) as DnsReply;
+    const reply = lookupToReply(found) as DnsReply;
     const truth = answerText(reply);
     // A client with a DNS cache keeps using its cached answer, even if that is now wrong.
     const key = cacheKey(cache, { ...request, from: this.question.from });
@@ -144,7 +144,7 @@ export class NameWatch {
       this.#caches.put(key, cache, reply, now);
       kept = this.#caches.get(key, now);
     }
-    const finding = await findingOf(this.question, { reply, troubles: found.troubles }, view);
+    const finding = await explainDnsReply(this.question, { reply, troubles: found.troubles }, view);
     const text =
       reply.answers.length > 0 && finding.targets.length > 0
         ? briefText(finding)
@@ -179,12 +179,15 @@ export class NameWatch {
 
   #addLine(at: string, text: string, bad: boolean, finding?: Finding): void {
     if (this.#isStopped) return;
-    const ends = finding ? endsOf(finding) : this.#ends;
-    const [added, removed] = [missingIn(this.#ends, ends), missingIn(ends, this.#ends)];
+    const ends = finding ? finalTargets(finding) : this.#ends;
+    const [added, removed] = [targetsMissingFrom(this.#ends, ends), targetsMissingFrom(ends, this.#ends)];
     if (text !== this.#lines[0]?.text || bad !== this.#lines[0].bad || added.length + removed.length > 0)
-      this.#lines = [{ at: at && moment(at).slice(11), text, bad, added, removed }, ...this.#lines].slice(0, maxLines);
+      this.#lines = [{ at: at && formatDateTime(at).slice(11), text, bad, added, removed }, ...this.#lines].slice(
+        0,
+        maxLines,
+      );
     // Keep the known entries, so that a removed task is logged under the name that it had when it was added.
-    this.#ends = [...missingIn(removed, this.#ends), ...added];
+    this.#ends = [...targetsMissingFrom(removed, this.#ends), ...added];
     this.#finding = finding;
   }
 }

@@ -15,6 +15,6 @@ export function age(from: string, now: string): string {
 }
 
 /** Formats a timestamp as date and time, without fractions of a second. */
-export function moment(time: string): string {
+export function formatDateTime(time: string): string {
   return time.replace('T', ' ').replace(/(\.\d+)?Z$/, '');
 }

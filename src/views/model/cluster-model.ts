@@ -6,14 +6,14 @@ import { AssumedImages } from './assumed-images';
 import type { Change } from './cluster-state';
 import { ClusterState, isEmpty, noChange } from './cluster-state';
 import type { Connection, Outage } from './connection';
-import { ConnectionWatch, outageOf, retryPause, wordsOf } from './connection';
-import { DataListing, isData } from './data-listing';
+import { ConnectionWatch, describeOutage, outageOf, retryPause } from './connection';
+import { DataListing, isDataType } from './data-listing';
 import { Health } from './health';
-import { changeOfAll, merge, removeSwarmObjects, storeLists, storeServices } from './list-changes';
+import { changeOfAll, mergeChangeInto, removeSwarmObjects, storeLists, storeServices } from './list-changes';
 import { refreshDelays as delays } from './refresh-delays';
 import { RefreshTimer } from './refresh-timer';
 import { settlingServices } from './settling';
-import { hasAny, StaleSet } from './stale-set';
+import { hasStaleIds, StaleSet } from './stale-set';
 import { TaskListing } from './task-listing';
 import { WaitReasons } from './wait-reasons';
 
@@ -216,7 +216,7 @@ export class ClusterModel {
       const outage = this.#outageOf(error);
       if (!outage) throw error;
       if (this.#abort && !this.connection.outage) this.#lose(outage);
-      throw new Error(wordsOf(outage)[1], { cause: error });
+      throw new Error(describeOutage(outage)[1], { cause: error });
     });
   }
 
@@ -275,7 +275,7 @@ export class ClusterModel {
       signal,
       () => this.#client.system.events({ signal }),
       (event) => {
-        if (isData(event.Type)) this.data.touch();
+        if (isDataType(event.Type)) this.data.touch();
         return this.#stale.addEvent(event);
       },
     );
@@ -354,7 +354,7 @@ export class ClusterModel {
     if (!this.#clock) {
       // Close the streams, because each attempt to reopen one could be another SSH login.
       this.#streams?.abort();
-      if (this.connection.kind === 'unread') [this.#state, this.#failure] = ['failed', wordsOf(outage)[1]];
+      if (this.connection.kind === 'unread') [this.#state, this.#failure] = ['failed', describeOutage(outage)[1]];
     }
     this.#opened();
     if (isNews) this.redraw();
@@ -426,7 +426,7 @@ export class ClusterModel {
     const clockRead = full || this.#clock ? this.#client.lab.clock().catch(() => undefined) : undefined;
     const [nodes, services, networks, containers, clock] = await Promise.all([
       stale.nodes && control ? this.#client.nodes.list() : undefined,
-      control && hasAny(staleServices)
+      control && hasStaleIds(staleServices)
         ? this.#client.services.list({
             status: true,
             ...(staleServices !== 'all' && { filters: { id: [...staleServices] } }),
@@ -457,7 +457,7 @@ export class ClusterModel {
     if (clock) change.clock = this.#takeClock(clock) || change.clock;
     else if (full) this.#clock = undefined;
     const changed = change.services;
-    if (control && hasAny(staleTasks)) await this.#tasks.list(staleTasks, change, abort.signal);
+    if (control && hasStaleIds(staleTasks)) await this.#tasks.list(staleTasks, change, abort.signal);
     else this.#emitIfChanged(change);
     if (abort.signal.aborted) return;
     this.#hasFailed = false;
@@ -572,7 +572,7 @@ export class ClusterModel {
 
   /** Removes all objects. The next change reports them as gone. */
   #clear(): void {
-    merge(this.#gone, changeOfAll(this.objects));
+    mergeChangeInto(this.#gone, changeOfAll(this.objects));
     this.objects.clear();
     this.waits.clear();
     this.data.clear();
@@ -589,7 +589,7 @@ export class ClusterModel {
 
   #emit(change: Change): void {
     if (!isEmpty(this.#gone)) {
-      merge(change, this.#gone);
+      mergeChangeInto(change, this.#gone);
       this.#gone = noChange();
     }
     for (const listener of [...this.#listeners]) listener(change);

@@ -53,7 +53,7 @@ export function outageOf(thrown: unknown): Outage {
 }
 
 /** Returns an outage's cause as a label and as a sentence. */
-export function wordsOf({ cause, error }: Outage): readonly [label: string, sentence: string] {
+export function describeOutage({ cause, error }: Outage): readonly [label: string, sentence: string] {
   switch (cause) {
     case 'no-quorum':
       return [t('No quorum'), t('The swarm has no leader, because too few managers are online.')];
@@ -82,7 +82,7 @@ export interface OutageTexts {
 /** Returns the texts that a view shows during an outage, or undefined if there is no outage. */
 export function outageTexts(connection: Connection): OutageTexts | undefined {
   if (!connection.outage) return undefined;
-  const [cause, reason] = wordsOf(connection.outage);
+  const [cause, reason] = describeOutage(connection.outage);
   const sentence = reason.replace(/(?<![.?!\u3002])$/, '.');
   if (connection.kind !== 'old')
     return { cause, age: t('never read'), text: `${sentence} ${t('Swarmscope hasn’t read the swarm yet.')}` };

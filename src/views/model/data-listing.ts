@@ -1,10 +1,10 @@
 import type { EngineClient } from '../../client/engine-client';
-import { outageOf, wordsOf } from './connection';
+import { describeOutage, outageOf } from './connection';
 import type { DataType, RowObject } from './rows/rows';
 import { byName } from './rows/rows';
 
 export const dataTypes: readonly DataType[] = ['secret', 'config', 'volume'];
-export const isData = (type: string): type is DataType => dataTypes.some((candidate) => candidate === type);
+export const isDataType = (type: string): type is DataType => dataTypes.some((candidate) => candidate === type);
 
 export interface DataObject extends RowObject {
   readonly created?: string;
@@ -42,7 +42,7 @@ export class DataListing {
         this.#list(type).catch((error: unknown) => {
           const outage = outageOf(error);
           const isRefused = outage.cause === 'refused';
-          failures[type] = isRefused ? outage.error : wordsOf(outage)[0];
+          failures[type] = isRefused ? outage.error : describeOutage(outage)[0];
           return isRefused ? [] : this.named(type);
         }),
       ),

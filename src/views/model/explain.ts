@@ -1,7 +1,7 @@
 import type { TaskExplanation } from '../../api';
-import { moment } from './age';
+import { formatDateTime } from './age';
 import { t } from './l10n';
-import { cell, escapeMarkdown } from './markdown';
+import { escapeMarkdown, escapeTableCell } from './markdown';
 
 /** Renders a task's placement as Markdown: the verdict, each node's filter results, and remedies. */
 export function explanationPage(name: string, explanation: TaskExplanation, isReal = false): string {
@@ -17,7 +17,7 @@ export function explanationPage(name: string, explanation: TaskExplanation, isRe
       t(
         'This is a real swarm. Swarmscope ran the scheduler’s filters on the nodes as they are now, without cluster volumes.',
       ),
-    `*${escapeMarkdown(t('As of {0} (swarm time).', moment(explanation.at)))}*`,
+    `*${escapeMarkdown(t('As of {0} (swarm time).', formatDateTime(explanation.at)))}*`,
   ]
     .filter((part) => part)
     .join('\n\n')
@@ -58,11 +58,11 @@ function filterTable({ nodes }: TaskExplanation): string {
   const filters = [...new Set(nodes.flatMap((node) => node.verdicts.filter((v) => v.enabled).map((v) => v.filter)))];
   const header = [t('Node'), ...filters];
   const rows = nodes.map((node) => [
-    node.eligible ? `**${cell(node.hostname)}**` : cell(node.hostname),
+    node.eligible ? `**${escapeTableCell(node.hostname)}**` : escapeTableCell(node.hostname),
     ...filters.map((filter) => {
       const found = node.verdicts.find((candidate) => candidate.filter === filter);
       if (!found?.enabled) return '–';
-      return [found.passed ? '✓' : '✗', found.value && cell(found.value)].filter((part) => part).join(' ');
+      return [found.passed ? '✓' : '✗', found.value && escapeTableCell(found.value)].filter((part) => part).join(' ');
     }),
   ]);
   return table(header, rows);
@@ -72,7 +72,7 @@ function rankTable({ nodes, chosen }: TaskExplanation): string {
   const ranked = nodes.filter((node) => node.rank);
   if (ranked.length === 0) return '';
   const rows = ranked.map((node) => [
-    node.nodeID === chosen?.nodeID ? `**${cell(node.hostname)}** ←` : cell(node.hostname),
+    node.nodeID === chosen?.nodeID ? `**${escapeTableCell(node.hostname)}** ←` : escapeTableCell(node.hostname),
     String(node.rank?.recentFailures),
     String(node.rank?.serviceTasks),
     String(node.rank?.totalTasks),

@@ -7,7 +7,7 @@ import { formatMessage } from '../../formats/message';
 import type { ClusterModel } from './cluster-model';
 import { observationOf, quickStateOf } from './health';
 import { t } from './l10n';
-import { describe } from './rows/rows';
+import { joinDescription } from './rows/rows';
 
 /** The docker command's polling interval (API-110), in wall milliseconds. */
 const pollInterval = 200;
@@ -79,7 +79,7 @@ export async function followServices(
       };
     const hasNews = state.isVerifying || state.findings.some(({ severity }) => severity !== 'note');
     report?.(
-      describe(
+      joinDescription(
         `${done}/${sum('wanted')}`,
         hasNews && state.reason && formatMessage(state.reason, t),
         clock?.paused && t('time is paused'),

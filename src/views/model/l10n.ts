@@ -1,10 +1,10 @@
 /** Translates a message, if a translator is installed, and fills in `{0}`, `{1}` and so on. */
 export type Translate = (message: string, ...values: (string | number | boolean)[]) => string;
 
-export const fill: Translate = (message, ...values) =>
+export const fillMessagePlaceholders: Translate = (message, ...values) =>
   message.replace(/\{(\d+)\}/g, (whole, index: string) => String(values[Number(index)] ?? whole));
 
-let translate: Translate = fill;
+let translate: Translate = fillMessagePlaceholders;
 
 /** Installs the translator, once at startup. Without it, messages stay in English. */
 export function useTranslator(translator: Translate): void {

@@ -56,7 +56,7 @@ export function changeOfAll({ nodes, services, networks, tasks }: ClusterState):
   return change;
 }
 
-export function merge(change: Change, more: Change): void {
+export function mergeChangeInto(change: Change, more: Change): void {
   for (const key of ['nodes', 'services', 'networks', 'tasks'] as const)
     for (const id of more[key]) change[key].add(id);
 }

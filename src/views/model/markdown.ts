@@ -1,13 +1,17 @@
-import { code, escapeMarkdown } from '../../formats/markdown';
+import { escapeMarkdown, markdownCode } from '../../formats/markdown';
 
-export { code, escapeMarkdown };
+export { escapeMarkdown, markdownCode };
 
 /** Escapes text for a one-line cell of a Markdown table. */
-export const cell = escapeMarkdown;
+export const escapeTableCell = escapeMarkdown;
 
 /** Renders a heading, a list of name-value pairs and a remark as Markdown. Skips empty values. */
-export function facts(title: string, rows: readonly (readonly [string, string | undefined])[], remark = ''): string {
-  const lines = rows.flatMap(([name, value]) => (value ? [`${escapeMarkdown(name)}: ${code(value)}`] : []));
+export function factsMarkdown(
+  title: string,
+  rows: readonly (readonly [string, string | undefined])[],
+  remark = '',
+): string {
+  const lines = rows.flatMap(([name, value]) => (value ? [`${escapeMarkdown(name)}: ${markdownCode(value)}`] : []));
   const text = [`**${escapeMarkdown(title)}**`, ...lines].join('  \n');
   return remark ? `${text}\n\n${escapeMarkdown(remark)}` : text;
 }

@@ -4,7 +4,7 @@ import { adviceFor } from './advice';
 import { age } from './age';
 import { explanationPage } from './explain';
 import { logLines, splitLine } from './logs';
-import { code, escapeMarkdown } from './markdown';
+import { escapeMarkdown, markdownCode } from './markdown';
 
 const pending: TaskExplanation = {
   taskID: 't1',
@@ -109,7 +109,7 @@ describe('texts in the views', () => {
 
   it('escapes Markdown and HTML in text, and backticks in code spans', () => {
     expect(escapeMarkdown('[a](b) <i> **c**')).toBe('\\[a\\]\\(b\\) &lt;i&gt; \\*\\*c\\*\\*');
-    expect(code('a``b')).toBe('``` a``b ```');
+    expect(markdownCode('a``b')).toBe('``` a``b ```');
   });
 
   it.each([

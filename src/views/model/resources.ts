@@ -7,7 +7,7 @@ import { t } from './l10n';
 /** A node's reserved and total amount of a resource, in nano-CPUs or bytes. */
 export type Share = readonly [reserved: number, total: number];
 
-export function sharesOf(objects: ClusterState, { ID, Description }: Node): { cpu: Share; memory: Share } {
+export function nodeReservations(objects: ClusterState, { ID, Description }: Node): { cpu: Share; memory: Share } {
   const { NanoCPUs = 0, MemoryBytes = 0 } = Description.Resources ?? {};
   const { nanoCPUs, memoryBytes } = objects.countOfNode(ID);
   return { cpu: [nanoCPUs, NanoCPUs], memory: [memoryBytes, MemoryBytes] };
@@ -15,7 +15,7 @@ export function sharesOf(objects: ClusterState, { ID, Description }: Node): { cp
 
 /** Returns a node's reserved and total CPUs and memory as lines of a hover. */
 export function resourceFacts(objects: ClusterState, node: Node): (readonly [string, string])[] {
-  const { cpu, memory } = sharesOf(objects, node);
+  const { cpu, memory } = nodeReservations(objects, node);
   return [
     [t('CPUs'), t('{0} of {1} reserved', ...cpu.map(formatCpus))],
     [t('Memory'), t('{0} of {1} reserved', ...memory.map(formatSize))],

@@ -6,7 +6,7 @@ import type { Message } from '../../formats/message';
 import { formatMessage } from '../../formats/message';
 import type { ClusterModel } from './cluster-model';
 import { t } from './l10n';
-import { code, escapeMarkdown } from './markdown';
+import { escapeMarkdown, markdownCode } from './markdown';
 
 /** The limits for the log in a hover: lines read, lines shown, line width, and timeout in milliseconds. */
 const limits = { read: 50, lines: 5, width: 200, wait: 2_000 };
@@ -32,7 +32,7 @@ export async function sicknessText(
       (error: unknown) => escapeMarkdown(t('The log can’t be read: {0}', messageOf(error))),
     ));
   const { message, evidence, fix, command } = finding;
-  const next = `**${t('Next step')}**  \n${words(fix)}${command ? `  \n${code(command)}` : ''}`;
+  const next = `**${t('Next step')}**  \n${words(fix)}${command ? `  \n${markdownCode(command)}` : ''}`;
   return [`**${words(message)}**`, evidence.map(words).join('  \n'), next, buttons, log, '---\n\n']
     .filter(Boolean)
     .join('\n\n');
@@ -46,7 +46,7 @@ function logBlock(lines: readonly string[]): string {
       .replace(/\p{Cc}/gu, ' ')
       .slice(0, limits.width);
   const block = (title: string, some: readonly string[]) =>
-    [`**${title}**`, ...some.map((line) => code(plain(line)))].join('  \n');
+    [`**${title}**`, ...some.map((line) => markdownCode(plain(line)))].join('  \n');
   const written = lines.filter((line) => line.trim());
   const last = written.slice(-limits.lines);
   const error = showsError(written) ? errorLine(written) : undefined;

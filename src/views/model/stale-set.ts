@@ -25,7 +25,7 @@ export class StaleSet {
   }
 
   get isEmpty(): boolean {
-    return !this.nodes && !this.networks && !hasAny(this.services) && !hasAny(this.tasks);
+    return !this.nodes && !this.networks && !hasStaleIds(this.services) && !hasStaleIds(this.tasks);
   }
 
   addService(id: string): void {
@@ -70,6 +70,6 @@ export class StaleSet {
   }
 }
 
-export function hasAny(set: ReadonlySet<string> | 'all'): boolean {
+export function hasStaleIds(set: ReadonlySet<string> | 'all'): boolean {
   return set === 'all' || set.size > 0;
 }

@@ -67,7 +67,7 @@ export function untilNextMinute(model: Pick<ClusterModel, 'clock' | 'now'>): num
  * Returns the labels beside a view's title: an outage, and whether the swarm is real, a copy, a file, read-only or in
  * the past.
  */
-export function markText(shown: {
+export function viewTitleMarks(shown: {
   readonly real: string | undefined;
   readonly file: string | undefined;
   /** The name of the real swarm that this swarm was copied from. */

@@ -1,4 +1,4 @@
-import { finish } from '../../formats/steps';
+import { runToCompletion } from '../../formats/steps';
 import { readJournal } from '../../simulation/engine/journal/read';
 import { leaveOutSecrets } from '../../simulation/engine/journal/sharing/without-secrets';
 
@@ -20,7 +20,8 @@ export interface SharedCluster {
 }
 
 /** Returns the text of a shared file for a journal, without its secrets. */
-export const toFile = (journal: readonly string[], origin: Origin): string => finish(toFileInSteps(journal, origin));
+export const toFile = (journal: readonly string[], origin: Origin): string =>
+  runToCompletion(toFileInSteps(journal, origin));
 
 export function* toFileInSteps(journal: readonly string[], origin: Origin): Generator<void, string> {
   const [head = '{}', ...entries] = yield* leaveOutSecrets(journal);

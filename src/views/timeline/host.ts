@@ -3,8 +3,8 @@ import { writeMoment } from '../../simulation/engine/past/moment';
 import { parseTimestamp } from '../../simulation/runtime';
 import { clockTime } from '../model/status';
 import type { ViewContext } from '../view-context';
-import { bucketCount, columns } from './model/axis';
-import { eventText, historyText, toneOf, whoText, whyText } from './model/texts';
+import { bucketCount, timelineColumns } from './model/axis';
+import { eventCauseText, eventSourceText, eventText, eventTone, historyText } from './model/texts';
 import { setPace, stepTime } from './pace';
 import type { EventRow, FromPage, HistoryChoice, ToPage } from './protocol';
 import { pageStrings } from './strings';
@@ -162,7 +162,7 @@ export class TimelineHost {
       following: travel.following,
       ...(travel.limit !== undefined && { limit: travel.limit }),
       read: readShare(timeline),
-      columns: columns(timeline),
+      columns: timelineColumns(timeline),
       events: timeline.events.map(row),
       total: timeline.total,
       ...(moment !== undefined && { moment }),
@@ -189,10 +189,10 @@ function row(event: LabEvent): EventRow {
     moment: event.moment,
     time: clockTime(event.at),
     at: milliseconds(event.at),
-    who: whoText(event),
+    who: eventSourceText(event),
     text: eventText(event),
-    why: whyText(event),
-    tone: toneOf(event),
+    why: eventCauseText(event),
+    tone: eventTone(event),
     object: event.object?.id !== undefined && /^(service|task|node|network|container)$/.test(event.object.kind),
   };
 }

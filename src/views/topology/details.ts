@@ -2,7 +2,7 @@ import type { ContainerSummary, Node, Service, Task } from '../../api';
 import { isTerminal } from '../../api';
 import { stateSince } from '../../diagnosis/observation';
 import { capitalized } from '../../formats/words';
-import { moment } from '../model/age';
+import { formatDateTime } from '../model/age';
 import { assumedImageAdvice } from '../model/assumed-images';
 import type { ClusterModel } from '../model/cluster-model';
 import { formatPorts } from '../model/forms/ports';
@@ -13,16 +13,16 @@ import { hostname } from '../model/rows/node-rows';
 import type { Row } from '../model/rows/rows';
 import { modeOf, networkName, replicasOf } from '../model/rows/service-rows';
 import { nodeName, taskName } from '../model/rows/task-rows';
-import { conditionOf } from './model/feed';
+import { serviceHealthFields } from './model/feed';
 import type { Keys } from './model/keys';
-import { rowOf } from './object-rows';
+import { treeRowForKey } from './object-rows';
 import type { Action, Details, Fact } from './protocol';
 
 type Line = readonly [name: string, text: string | undefined | false, key?: number];
 
 /** Returns the facts and main actions for an object's details pane. Its menu has the other actions. */
 export function detailsOf(model: ClusterModel, keys: Keys, key: number): Details | undefined {
-  const row = rowOf(model, keys, key);
+  const row = treeRowForKey(model, keys, key);
   const { nodes, services, networks, tasks, containers } = model.objects;
   const id = keys.objectOf(key)?.id ?? '';
   const make = (kind: string, title: string, lines: readonly Line[]): Details => ({
@@ -62,7 +62,7 @@ function taskLines(model: ClusterModel, keys: Keys, task: Task): Line[] {
     [t('Error'), Status.Err],
     [t('Best node'), model.health.shortfallOf(task)],
     [t('Message'), Status.State !== 'running' && Status.Message !== Status.State && Status.Message],
-    [t('Since'), moment(stateSince(task))],
+    [t('Since'), formatDateTime(stateSince(task))],
     [t('Exit code'), over && String(Status.ContainerStatus?.ExitCode ?? 0)],
     [t('Service'), model.objects.services.get(task.ServiceID ?? '')?.Spec.Name, keys.find(task.ServiceID)],
     [t('Node'), nodeName(model, task.NodeID), keys.find(task.NodeID)],
@@ -83,7 +83,7 @@ function containerLines(model: ClusterModel, keys: Keys, container: ContainerSum
   );
   return [
     [t('State'), capitalized(State)],
-    [t('Created'), moment(new Date(Created * 1_000).toISOString())],
+    [t('Created'), formatDateTime(new Date(Created * 1_000).toISOString())],
     [t('Image'), Image],
     [t('Command'), Command],
     [
@@ -119,7 +119,7 @@ function serviceLines(model: ClusterModel, keys: Keys, service: Service): Line[]
   const vips = new Map((Endpoint.VirtualIPs ?? []).map(({ NetworkID, Addr }) => [NetworkID, Addr]));
   const targets = (Spec.TaskTemplate.Networks ?? []).map(({ Target = '' }) => Target);
   return [
-    [t('Problem'), conditionOf(model, service.ID).sickness],
+    [t('Problem'), serviceHealthFields(model, service.ID).sickness],
     [t('Best node'), model.health.shortfallOfService(service.ID)],
     [t('Mode'), modeOf(service)],
     [t('Replicas'), replicasOf(model, service)],

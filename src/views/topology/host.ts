@@ -10,7 +10,7 @@ import { ColorSchemes } from './model/color-schemes';
 import { Feed } from './model/feed';
 import { Keys } from './model/keys';
 import { dnsPath, httpPath, KeyLookup } from './model/trace';
-import { rowOf } from './object-rows';
+import { treeRowForKey } from './object-rows';
 import type { Action, Drop, EmptyState, FromPage, ToPage } from './protocol';
 import { pageStrings } from './strings';
 
@@ -87,7 +87,7 @@ export class TopologyHost {
 
   /** Returns the tree row of an object in the diagram. */
   row(key: number): Row | undefined {
-    return rowOf(this.#context.model, this.#keys, key);
+    return treeRowForKey(this.#context.model, this.#keys, key);
   }
 
   /** Returns the action for a pressed button of the details pane, if it is offered and enabled. */

@@ -8,7 +8,7 @@ import { taskRow } from '../model/rows/task-rows';
 import type { Keys } from './model/keys';
 
 /** Returns the tree row of an object in the diagram, so that both share menus and commands. */
-export function rowOf(model: ClusterModel, keys: Keys, key: number): Row | undefined {
+export function treeRowForKey(model: ClusterModel, keys: Keys, key: number): Row | undefined {
   const thing = keys.objectOf(key);
   switch (thing?.type) {
     case 'node':

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { attempt } from '../../../api/errors';
-import { allOf } from '../../../formats/lazy-bytes';
+import { materializeBytes } from '../../../formats/lazy-bytes';
 import { bytesOf, contentOf } from '../../../formats/octets';
 import { fromWindows, toWindows } from '../../../formats/windows-paths';
 import { bytesOfFile } from '../../../simulation/engine/listeners/far-file';
@@ -89,7 +89,7 @@ export const disk: Files = {
   },
   write: (shown, content) =>
     withShellErrors(() =>
-      fs.writeFileSync(fsPath(shown), typeof content === 'string' ? bytesOf(content) : allOf(content)),
+      fs.writeFileSync(fsPath(shown), typeof content === 'string' ? bytesOf(content) : materializeBytes(content)),
     ),
   append: (shown, text) => withShellErrors(() => fs.appendFileSync(fsPath(shown), bytesOf(text))),
   denies,

@@ -1,5 +1,5 @@
 import { isAtOrBelow } from '../../../formats/paths';
-import { hasPrint } from '../../../simulation/daemon/copies';
+import { hasFingerprint } from '../../../simulation/daemon/copies';
 import type { Files } from '../../../simulation/unix/files';
 import { eitherFiles } from '../../../simulation/unix/files';
 import { normalizePath } from '../../../simulation/unix/files/file-system';
@@ -171,7 +171,7 @@ export function terminalFiles({
         // editor was closed.
         const { prints = {} } = answer;
         const isNewer = (path: string) =>
-          path in prints && isOwn(path) && !hasPrint(real, path, prints[path] ?? undefined);
+          path in prints && isOwn(path) && !hasFingerprint(real, path, prints[path] ?? undefined);
         own.update(answer, (path) => back?.has(path) || isNewer(path), isOwn);
       } catch (error) {
         // If the machine was removed, its terminal continues with the files that it has.

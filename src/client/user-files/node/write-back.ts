@@ -1,12 +1,12 @@
 import type { LabEntry, LabFile, LabMountChange, LabMountChanges } from '../../../api';
 import { messageOf } from '../../../api/errors';
-import { isAtOrBelow, overlap, skippedFolders } from '../../../formats/paths';
+import { isAtOrBelow, pathsOverlap, skippedFolders } from '../../../formats/paths';
 import { looksStandIn } from '../../../simulation/unix/built-program';
 import type { Files } from '../../../simulation/unix/files';
 import { normalizePath } from '../../../simulation/unix/files/file-system';
 import { homeFolder, temporaryFolder } from '../../node/home';
 import type { MountWriter, SendRequest } from '../user-files';
-import { fileOf } from '../user-files';
+import { labFileFromText } from '../user-files';
 import { disk, shownPath } from './disk';
 
 /** The reasons why a change isn't written to the real file, apart from disk errors. */
@@ -81,7 +81,7 @@ export class WriteBack implements MountWriter {
   }
 
   allows(source: string): boolean {
-    return this.options.folders().some((folder) => overlap(source, folder));
+    return this.options.folders().some((folder) => pathsOverlap(source, folder));
   }
 
   writes(source: string): boolean {
@@ -176,7 +176,11 @@ export class WriteBack implements MountWriter {
     this.#reported.delete(path);
     for (const copied of this.#copies) {
       if (after.kind === 'none') copied.delete(path);
-      else copied.set(path, after.kind === 'file' ? fileOf(after.text, disk.stat(path)?.mode ?? after.mode) : true);
+      else
+        copied.set(
+          path,
+          after.kind === 'file' ? labFileFromText(after.text, disk.stat(path)?.mode ?? after.mode) : true,
+        );
     }
   }
 

@@ -3,7 +3,7 @@ import type { Violation } from '../../../trials/chaos/chaos';
 import type { Probe } from '../../../trials/chaos/probes';
 import type { ChaosResult } from '../../../trials/chaos/stack-chaos';
 import { t } from '../../../views/model/l10n';
-import { code, escapeMarkdown } from '../../../views/model/markdown';
+import { escapeMarkdown, markdownCode } from '../../../views/model/markdown';
 import { duration } from '../../rollout/model/time';
 import { faultText } from './fault-text';
 
@@ -22,7 +22,7 @@ export function chaosPage(report: ChaosResult): string {
     }),
     ...updates.map(({ at, service }) => ({
       at,
-      cells: [duration(at), t('An update restarts all tasks of {0}', code(service)), ''],
+      cells: [duration(at), t('An update restarts all tasks of {0}', markdownCode(service)), ''],
     })),
   ].sort((a, b) => a.at - b.at);
   const failing = probes.filter(({ failed }) => failed > 0);
@@ -45,7 +45,7 @@ export function chaosPage(report: ChaosResult): string {
     ...table(
       [t('Service'), t('Fewest tasks'), t('Too few tasks'), t('Longest'), t('Without any task')],
       services.map(({ service, wanted, lowest, below, longest, down }) => [
-        code(service),
+        markdownCode(service),
         `${lowest}/${wanted}`,
         ...[below, longest, down].map((time) => (time > 0 ? duration(time) : '–')),
       ]),
@@ -56,7 +56,7 @@ export function chaosPage(report: ChaosResult): string {
     '',
     ...table(
       [t('Name or URL'), t('From'), t('Failed')],
-      failing.map((probe) => [code(probeText(probe)), from(probe), `${probe.failed}/${probe.asked}`]),
+      failing.map((probe) => [markdownCode(probeText(probe)), from(probe), `${probe.failed}/${probe.asked}`]),
     ),
     `## ${t('Faults')}`,
     '',
@@ -83,24 +83,28 @@ function probeSummary(probes: readonly Probe[]): string {
 }
 
 const probeText = ({ what }: Probe): string => what.replace('*', 'NODE');
-const from = (probe: Probe): string => (probe.from === undefined ? t('outside the swarm') : code(probe.from));
+const from = (probe: Probe): string => (probe.from === undefined ? t('outside the swarm') : markdownCode(probe.from));
 
 function violationText(violation: Violation): string {
   switch (violation.kind) {
     case 'down':
-      return t('{0} had no task for {1}', code(violation.service), duration(violation.lasted));
+      return t('{0} had no task for {1}', markdownCode(violation.service), duration(violation.lasted));
     case 'below':
-      return t('{0} had too few tasks for {1}', code(violation.service), duration(violation.lasted));
+      return t('{0} had too few tasks for {1}', markdownCode(violation.service), duration(violation.lasted));
     case 'update':
-      return t('The last update of {0} is stuck: {1}', code(violation.service), violation.state);
+      return t('The last update of {0} is stuck: {1}', markdownCode(violation.service), violation.state);
     case 'ill':
-      return t('{0} doesn’t run even without a fault: {1}', code(violation.service), escapeMarkdown(violation.why));
+      return t(
+        '{0} doesn’t run even without a fault: {1}',
+        markdownCode(violation.service),
+        escapeMarkdown(violation.why),
+      );
     case 'lost':
-      return t('{0} did not recover: {1}', code(violation.service), escapeMarkdown(violation.why));
+      return t('{0} did not recover: {1}', markdownCode(violation.service), escapeMarkdown(violation.why));
     default: {
       const { probe } = violation;
       const share = Math.round((probe.failed / probe.asked) * 1_000) / 10;
-      return t('{0} from {1} failed {2} % of the time', code(probeText(probe)), from(probe), share);
+      return t('{0} from {1} failed {2} % of the time', markdownCode(probeText(probe)), from(probe), share);
     }
   }
 }

@@ -1,5 +1,5 @@
 import type { LabFault, LabPlane } from '../../../api';
-import { moment } from '../../../views/model/age';
+import { formatDateTime } from '../../../views/model/age';
 import { t } from '../../../views/model/l10n';
 
 export function planeLabel(plane: LabPlane | undefined): string {
@@ -116,5 +116,5 @@ export function faultIcon(kind: LabFault['kind']): string {
 }
 
 export function faultSince(fault: LabFault): string {
-  return t('since {0}', moment(fault.since).slice(11));
+  return t('since {0}', formatDateTime(fault.since).slice(11));
 }

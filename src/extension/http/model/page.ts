@@ -1,10 +1,10 @@
 import type { LabHttpRequest, LabHttpResponse } from '../../../api';
 import { troubleCauses } from '../../../views/dns/model/causes';
 import { traceText } from '../../../views/dns/model/trace-text';
-import { moment } from '../../../views/model/age';
+import { formatDateTime } from '../../../views/model/age';
 import { outcomeText } from '../../../views/model/http-outcome';
 import { t } from '../../../views/model/l10n';
-import { code, escapeMarkdown } from '../../../views/model/markdown';
+import { escapeMarkdown, markdownCode } from '../../../views/model/markdown';
 
 const maxBodyLength = 4_000;
 
@@ -23,7 +23,7 @@ export function httpPage(request: LabHttpRequest, from: string, response: LabHtt
         traceText(response.dns, t).map(({ title, detail }) => `**${escapeMarkdown(title)}** ${escapeMarkdown(detail)}`),
       )}`,
     answerText(response),
-    `*${escapeMarkdown(t('As of {0} (swarm time).', moment(now)))}*`,
+    `*${escapeMarkdown(t('As of {0} (swarm time).', formatDateTime(now)))}*`,
   ]
     .filter((part) => part)
     .join('\n\n')
@@ -32,7 +32,7 @@ export function httpPage(request: LabHttpRequest, from: string, response: LabHtt
 
 function answerText({ outcome, headers, body = '', raw }: LabHttpResponse): string {
   if (outcome !== 'answer' || raw !== undefined) return '';
-  const heads = Object.entries(headers ?? {}).map(([name, value]) => `- ${code(`${name}: ${value}`)}`);
+  const heads = Object.entries(headers ?? {}).map(([name, value]) => `- ${markdownCode(`${name}: ${value}`)}`);
   // Indenting by four spaces makes a code block, whatever the text contains.
   const text = body
     .slice(0, maxBodyLength)

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { networkDbPage } from './page';
 import type { KnownEntry, NodeDatabase } from './read';
-import { compare } from './read';
+import { compareNetworkDbs } from './read';
 
 const start = 1_767_225_600_000_000;
 const entry = (key: string, seconds: number, change: Partial<KnownEntry> = {}): KnownEntry => ({
@@ -30,14 +30,14 @@ const page = (nodes: NodeDatabase[]) =>
 
 describe("comparing the nodes' network databases", () => {
   it('TALK-12: nodes that learned the same version of an entry at different times count as agreeing', () => {
-    const [network] = compare([node('swarm-1', [entry('3', 1)]), node('swarm-2', [entry('3', 2)])]);
+    const [network] = compareNetworkDbs([node('swarm-1', [entry('3', 1)]), node('swarm-2', [entry('3', 2)])]);
     expect(network!.entries.map(({ name, differs }) => [name.slice(0, 5), differs])).toEqual([['web.3', false]]);
     expect(page([node('swarm-1', [entry('3', 1)]), node('swarm-2', [entry('3', 2)])])).toContain('✓ All nodes agree.');
   });
 
   it("a NetworkDB entry that a node deleted or lacks is flagged, unless the node isn't on that network", () => {
     const known = [entry('3', 1), entry('4', 1)];
-    const [network] = compare([
+    const [network] = compareNetworkDbs([
       node('swarm-1', [...known, entry('5', 1)]),
       node('swarm-2', [known[0]!, tombstone, entry('5', 1)]),
       node('swarm-3', []),

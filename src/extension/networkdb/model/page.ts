@@ -1,14 +1,14 @@
 import { timestamp } from '../../../simulation/runtime';
-import { moment } from '../../../views/model/age';
+import { formatDateTime } from '../../../views/model/age';
 import { t } from '../../../views/model/l10n';
-import { cell, escapeMarkdown } from '../../../views/model/markdown';
+import { escapeMarkdown, escapeTableCell } from '../../../views/model/markdown';
 import type { ComparedEntry, ComparedNetwork, KnownEntry, NodeDatabase } from './read';
-import { compare } from './read';
+import { compareNetworkDbs } from './read';
 
 /** The mark of a row on which the nodes disagree. */
 const DIFFERENT = '≠';
 
-const time = (micros: number): string => moment(timestamp(Math.floor(micros))).slice(11);
+const time = (micros: number): string => formatDateTime(timestamp(Math.floor(micros))).slice(11);
 
 export interface PageOptions {
   readonly title: string;
@@ -20,7 +20,7 @@ export interface PageOptions {
  * Renders the nodes' NetworkDB entries as Markdown: one table per network, with entries as rows and nodes as columns.
  */
 export function networkDbPage(nodes: readonly NodeDatabase[], options: PageOptions): string {
-  const networks = compare(nodes);
+  const networks = compareNetworkDbs(nodes);
   const differing = networks.flatMap(({ entries }) => entries).filter(({ differs }) => differs).length;
   return [
     `# ${escapeMarkdown(options.title)}`,
@@ -32,7 +32,7 @@ export function networkDbPage(nodes: readonly NodeDatabase[], options: PageOptio
       .map((network) => ({ network, name: options.networkName(network.id) }))
       .sort((a, b) => (a.name < b.name ? -1 : 1))
       .map(({ network, name }) => networkTable(name, network, nodes)),
-    `*${escapeMarkdown(t('As of {0} (swarm time).', moment(options.now)))}*`,
+    `*${escapeMarkdown(t('As of {0} (swarm time).', formatDateTime(options.now)))}*`,
   ]
     .filter((part) => part)
     .join('\n\n')
@@ -61,11 +61,11 @@ function networkTable(name: string, { entries, members }: ComparedNetwork, nodes
       if (nodes[index]?.off) return t('off');
       const text = knownText(known, members[index] ?? false);
       // Bold text, not colour, marks a difference.
-      return entry.differs ? `**${cell(text)}**` : cell(text);
+      return entry.differs ? `**${escapeTableCell(text)}**` : escapeTableCell(text);
     });
-    return [nameOf(entry, many), cell(entry.address), cell(nonBreaking(entry.owner)), ...cells];
+    return [nameOf(entry, many), escapeTableCell(entry.address), escapeTableCell(nonBreaking(entry.owner)), ...cells];
   });
-  const table = [head.map(cell), head.map(() => '---'), ...lines].map((line) => `| ${line.join(' | ')} |`);
+  const table = [head.map(escapeTableCell), head.map(() => '---'), ...lines].map((line) => `| ${line.join(' | ')} |`);
   return `## ${escapeMarkdown(t('Network {0}', name))}\n\n${table.join('\n')}`;
 }
 
@@ -77,7 +77,7 @@ function nameOf(entry: ComparedEntry, many: boolean): string {
   // Strip the task's ID from the name, as it means nothing to the user.
   const name = entry.name.replace(/\.[0-9a-z]{25}$/, '') || entry.key.slice(0, 12);
   const text = entry.service && !name.startsWith(`${entry.service}.`) ? `${name} (${entry.service})` : name;
-  return mark + cell(nonBreaking(text));
+  return mark + escapeTableCell(nonBreaking(text));
 }
 
 function knownText(known: KnownEntry | undefined, member: boolean): string {

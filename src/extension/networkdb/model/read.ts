@@ -52,7 +52,7 @@ export interface ComparedNetwork {
 }
 
 /** Compares the nodes' entries. Groups them by network ID, and sorts them by service and name. */
-export function compare(nodes: readonly NodeDatabase[]): ComparedNetwork[] {
+export function compareNetworkDbs(nodes: readonly NodeDatabase[]): ComparedNetwork[] {
   const networks = new Map<string, Map<string, (KnownEntry | undefined)[]>>();
   for (const [index, { entries }] of nodes.entries()) {
     for (const entry of entries) {

@@ -39,6 +39,6 @@ export function applyKnobs(knobs: Knobs, spec: ServiceSpec): ServiceSpec {
 }
 
 /** Returns true if the changed spec replaces the service's tasks. */
-export function replaces(changed: ServiceSpec, spec: ServiceSpec): boolean {
+export function wouldReplaceTasks(changed: ServiceSpec, spec: ServiceSpec): boolean {
   return JSON.stringify(changed.TaskTemplate) !== JSON.stringify(spec.TaskTemplate);
 }

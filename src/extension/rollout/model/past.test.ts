@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { TrialCluster } from '../../../trials/copy/trial-cluster';
-import { configOf, pastUpdate, updateStarts } from './past';
+import { configOfUpdate, pastUpdate, updateStarts } from './past';
 import { chartOf } from './rollout-chart';
 
 it("ORCH-85: the rollout chart rebuilds past updates and rollbacks from the simulation's history", async () => {
@@ -35,10 +35,10 @@ it("ORCH-85: the rollout chart rebuilds past updates and rollbacks from the simu
   while (past.read < last) past = await lab.servicePast(ID);
   const starts = updateStarts(past);
   const images = starts.map((start) => {
-    const { rows, before, outcome } = chartOf(pastUpdate(past, start)!, configOf(past, start));
+    const { rows, before, outcome } = chartOf(pastUpdate(past, start)!, configOfUpdate(past, start));
     return [before, outcome, ...rows[0]!.bars.map(({ image }) => image.replace('nginx:', ''))].join(' ');
   });
   expect(images).toEqual(['3 completed 1.27 1.28', '3 completed 1.28 1.29', '3 rollback_completed 1.29 1.28']);
-  expect(configOf(past, starts[1]!)).toMatchObject({ Parallelism: 2, Order: 'start-first' });
+  expect(configOfUpdate(past, starts[1]!)).toMatchObject({ Parallelism: 2, Order: 'start-first' });
   await trial.close();
 });

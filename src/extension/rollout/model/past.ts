@@ -12,15 +12,15 @@ export function updateStarts({ updates }: LabServicePast): readonly string[] {
 }
 
 /** Returns the spec that the update starting at `started` applied. */
-export function specOf({ specs }: LabServicePast, started: string): ServiceSpec | undefined {
+export function specOfUpdate({ specs }: LabServicePast, started: string): ServiceSpec | undefined {
   const begin = parseTimestamp(started);
   return specs.findLast(({ at }) => parseTimestamp(at) <= begin)?.spec;
 }
 
 /** Returns the update or rollback settings that governed the update starting at `started`. */
-export function configOf(past: LabServicePast, started: string): UpdateConfig | undefined {
+export function configOfUpdate(past: LabServicePast, started: string): UpdateConfig | undefined {
   const begin = parseTimestamp(started);
-  const spec = specOf(past, started);
+  const spec = specOfUpdate(past, started);
   const asked = past.updates.find(({ at }) => parseTimestamp(at) >= begin)?.state === 'rollback_started';
   return asked ? spec?.RollbackConfig : spec?.UpdateConfig;
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Service, Task, TaskState } from '../../../api';
 import { checkKnobs, readKnobs } from './knobs';
-import { byReplacement, chartOf, countsAt } from './rollout-chart';
+import { chartOf, countsAt, sortByReplacement } from './rollout-chart';
 import { duration, ticks } from './time';
 import { UpdateRecorder } from './update-recorder';
 
@@ -44,7 +44,7 @@ describe('the rollout chart', () => {
   it('the rollout chart can sort slots in the order of their replacement', () => {
     const tasks = [old(1, 700, 900), fresh(1, 1_000), old(2, 9_000, 9_000), old(3, 0, 200), fresh(3, 400)];
     const { rows } = chartOf({ tasks, updates: [], end: 6_000, live: false }, undefined);
-    expect(byReplacement(rows).map(({ slot }) => slot)).toEqual(['3', '1', '2']);
+    expect(sortByReplacement(rows).map(({ slot }) => slot)).toEqual(['3', '1', '2']);
   });
 
   it("ORCH-90: the rollout chart counts a new task's failure only within the monitor period", () => {

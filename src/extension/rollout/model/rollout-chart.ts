@@ -191,7 +191,7 @@ function runningOf(bars: readonly Bar[], end: number): [number, number][] {
  * Sorts rows by the time of their replacement, which keeps a large chart readable. Slots that keep their task come
  * last.
  */
-export function byReplacement(rows: readonly Row[]): readonly Row[] {
+export function sortByReplacement(rows: readonly Row[]): readonly Row[] {
   const first = ({ bars }: Row): number =>
     Math.min(
       ...bars.filter(({ fresh }) => fresh).map(({ spans }) => spans[0]?.from ?? Number.MAX_VALUE),

@@ -1,6 +1,6 @@
 import { say } from '../../../views/webview/dom';
 import type { Bar, RolloutChart, Row } from '../model/rollout-chart';
-import { byReplacement } from '../model/rollout-chart';
+import { sortByReplacement } from '../model/rollout-chart';
 import { duration, ticks } from '../model/time';
 
 /**
@@ -62,7 +62,7 @@ export class ChartView {
         Math.floor((room - strip - axis) / Math.max(1, chart.rows.length)),
       ),
     );
-    const rows = height < minReadableHeight ? byReplacement(chart.rows) : chart.rows;
+    const rows = height < minReadableHeight ? sortByReplacement(chart.rows) : chart.rows;
     this.element.replaceChildren(this.#top(chart), this.#rows(rows, height));
   }
 

@@ -4,5 +4,5 @@ export function htmlText(text: string): string {
 
 export const section = (title: string, count: number, body: string): string =>
   count === 0 ? '' : `<section><h2>${htmlText(title)}</h2>${body}</section>`;
-export const list = (items: readonly string[]): string =>
+export const htmlList = (items: readonly string[]): string =>
   `<ul>${items.map((item) => `<li>${item}</li>`).join('')}</ul>`;

@@ -2,7 +2,7 @@ import type { ConnectionQuestion } from '../../../trials/connections/connection'
 import type { Plan } from '../../../trials/plan/plan';
 import { brokenConnectionsOf } from '../../../trials/plan/verdict';
 import { t } from '../../../views/model/l10n';
-import { htmlText, list, section } from './html';
+import { htmlList, htmlText, section } from './html';
 
 /**
  * Renders a plan's connections between services: those that would break, those that are already broken, and the rest in
@@ -22,7 +22,7 @@ export function connectionParts(plan: Plan, ask?: (question: ConnectionQuestion)
       areNew && found.some(({ question }) => link(question))
         ? `<p class="quiet">${htmlText(t('The DNS panel asks the swarm as it runs now, without this deployment.'))}</p>`
         : '';
-    return section(title, items.length, list(items) + note);
+    return section(title, items.length, htmlList(items) + note);
   };
   const others = connections
     .filter(({ result }) => result !== 'fails')
@@ -35,6 +35,6 @@ export function connectionParts(plan: Plan, ask?: (question: ConnectionQuestion)
     broken(t('Connections that fail already'), false),
     others.length === 0
       ? ''
-      : `<details class="connections"><summary>${connectionNotes.map(htmlText).join('<br>')}</summary>${list(others)}</details>`,
+      : `<details class="connections"><summary>${connectionNotes.map(htmlText).join('<br>')}</summary>${htmlList(others)}</details>`,
   ];
 }

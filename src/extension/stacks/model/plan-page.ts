@@ -9,15 +9,15 @@ import {
   flawsOf,
   hasChanges,
   isRefusedByChance,
-  isSound,
   outagesOf,
+  planSucceeds,
   unexplainedNames,
   unexplainedTasks,
   warningTexts,
 } from '../../../trials/plan/verdict';
 import { assumedImageAdvice } from '../../../views/model/assumed-images';
 import { t } from '../../../views/model/l10n';
-import { htmlText, list, section } from './html';
+import { htmlList, htmlText, section } from './html';
 import { connectionParts } from './plan-connections';
 import { planStyle } from './plan-style';
 import { durationText, timelineSvg } from './timeline-svg';
@@ -99,21 +99,25 @@ export function planPage(plan: Plan, options: PageOptions): string {
         `<p class="bad">${htmlText(message)}</p><pre>${htmlText(evidence.join('\n'))}</pre>${fix && `<p>${htmlText(fix)}</p>`}`,
     ),
     ...connectionParts(plan, options.ask),
-    section(t('Data stays behind'), leftData.length, list(leftData.map(({ message }) => htmlText(message)))),
-    section(t('Goes down'), outages.length, list(outages.map(htmlText))),
-    section(t('Not checked'), doubts.length, list(doubts.map(htmlText))),
+    section(t('Data stays behind'), leftData.length, htmlList(leftData.map(({ message }) => htmlText(message)))),
+    section(t('Goes down'), outages.length, htmlList(outages.map(htmlText))),
+    section(t('Not checked'), doubts.length, htmlList(doubts.map(htmlText))),
     section(
       t('Images that the simulation assumes to work'),
       assumedImages.length,
-      `<p class="quiet">${htmlText(assumedImageAdvice())}</p>${list(assumedImages.map((image) => `<code>${htmlText(image)}</code>`))}`,
+      `<p class="quiet">${htmlText(assumedImageAdvice())}</p>${htmlList(assumedImages.map((image) => `<code>${htmlText(image)}</code>`))}`,
     ),
-    section(t('Wrong in the files'), errors.length, list(errors)),
-    section(t('Warnings'), warnings.others.length + flaws.length, list([...warnings.others.map(htmlText), ...flaws])),
+    section(t('Wrong in the files'), errors.length, htmlList(errors)),
+    section(
+      t('Warnings'),
+      warnings.others.length + flaws.length,
+      htmlList([...warnings.others.map(htmlText), ...flaws]),
+    ),
     section(t('Tasks that would not run'), pending.length, pendingRows(pending)),
     section(
       t('Names that would no longer resolve'),
       lostNames.length,
-      list(lostNames.map(({ name, from }) => `<code>${htmlText(name)}</code> ${htmlText(t('from {0}', from))}`)),
+      htmlList(lostNames.map(({ name, from }) => `<code>${htmlText(name)}</code> ${htmlText(t('from {0}', from))}`)),
     ),
     section(
       t('Changes'),
@@ -143,7 +147,7 @@ export function planPage(plan: Plan, options: PageOptions): string {
 /** Renders the buttons. The primary one is the likely next step. */
 function navigation(plan: Plan, { file, link, variables, deploys = true, changes = [] }: PageOptions): string {
   const { emptied, defaulted } = warningTexts(plan);
-  const isSafe = isSound(plan) && emptied.length + defaulted.length + brokenConnectionsOf(plan, true).length === 0;
+  const isSafe = planSucceeds(plan) && emptied.length + defaulted.length + brokenConnectionsOf(plan, true).length === 0;
   const next = changes.length > 0 ? 'planStack' : isSafe ? 'deployStack' : 'openStackFile';
   const action = (command: Parameters<typeof link>[0], text: string | false | undefined) =>
     text ? button(link(command), text, command === next ? 'primary' : '') : '';
@@ -206,7 +210,7 @@ function valueText({ path, old, new: now }: FieldChange): string {
 }
 
 function pendingRows(pending: Plan['pending']): string {
-  return list(
+  return htmlList(
     groupWaitingTasks(pending).flatMap(({ tasks, more }) => [
       ...tasks.map(({ service, slot, state, message, remedies }) => {
         const advice =

@@ -2,12 +2,12 @@ import * as vscode from 'vscode';
 import { homeFolder } from '../../../client/node/home';
 import { Backup } from '../../../client/user-files/node/backup/backup';
 import type { Run } from '../../../client/user-files/node/backup/journal';
-import { listRuns, summaryOf } from '../../../client/user-files/node/backup/journal';
+import { listRuns, summarizeFileChanges } from '../../../client/user-files/node/backup/journal';
 import type { RestoreResult, SkippedFile } from '../../../client/user-files/node/backup/restore';
 import { restoreRun } from '../../../client/user-files/node/backup/restore';
 import { recoverKilledRestores } from '../../../client/user-files/node/backup/transaction';
 import { disk, nativePath, shownPath } from '../../../client/user-files/node/disk';
-import { isAtOrBelow, pathFrom } from '../../../formats/paths';
+import { isAtOrBelow, relativeIfInside } from '../../../formats/paths';
 import { withoutLinks } from '../../../simulation/unix/files/paths';
 import { t } from '../../../views/model/l10n';
 import type { CommandInput } from '../../commands/command';
@@ -23,12 +23,12 @@ export function backupIn(folder: string, name: string): Pick<Backup, 'files' | '
 const maxNames = 8;
 
 function namesOf({ folder }: Run, paths: readonly string[]): string {
-  const names = paths.slice(0, maxNames).map((path) => pathFrom(folder, path));
+  const names = paths.slice(0, maxNames).map((path) => relativeIfInside(folder, path));
   return [...names, ...(paths.length > maxNames ? [`… (${paths.length})`] : [])].join(', ');
 }
 
 function effectsOf(run: Run): readonly string[] {
-  const { changed, created } = summaryOf(run.changes);
+  const { changed, created } = summarizeFileChanges(run.changes);
   return [
     ...(changed.length > 0 ? [t('Restores: {0}', namesOf(run, changed))] : []),
     ...(created.length > 0 ? [t('Removes: {0}', namesOf(run, created))] : []),
@@ -52,7 +52,7 @@ async function pick(runs: readonly Run[]): Promise<Run | undefined> {
 /** Lists the files that weren't restored, and compares the chosen one with its original. */
 async function showSkipped({ folder }: Run, left: readonly SkippedFile[]): Promise<void> {
   const items = left.map((file) => ({
-    label: pathFrom(folder, file.path),
+    label: relativeIfInside(folder, file.path),
     description: t('changed since then'),
     file,
   }));
@@ -71,7 +71,7 @@ async function report(run: Run, { restored, removed, left }: RestoreResult): Pro
   const done = t('Files restored: {0}. Removed: {1}.', restored.length, removed.length);
   const failed = left.find(({ error }) => error);
   if (failed) {
-    const name = pathFrom(run.folder, failed.path);
+    const name = relativeIfInside(run.folder, failed.path);
     await notify('error', t('Can’t restore {0}: {1}. No file was changed, so you can try again.', name, failed.error!));
   } else if (left.length === 0) await notify('information', done);
   else if (await notify('warning', `${done} ${t('Left alone: {0}.', left.length)}`, t('Show Files')))

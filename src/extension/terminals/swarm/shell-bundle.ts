@@ -8,7 +8,7 @@ export { promptGuesses } from '../../../imitations/tutorials/prompt-guesses';
 export { loadShellLibrary } from '../../../simulation/engine/listeners/shell-library';
 export { complete, completeAt } from '../../../terminal/completion';
 export { commandAt } from '../../../terminal/completion/command-line';
-export { dockerPlace } from '../../../terminal/completion/docker';
+export { parsePartialDockerLine } from '../../../terminal/completion/docker';
 export { CellShell } from '../../../terminal/session/cell-shell';
 export { Session } from '../../../terminal/session/session';
 export { ShownText } from '../../../terminal/session/shown-text';

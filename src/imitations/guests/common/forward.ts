@@ -17,7 +17,7 @@ export function passedHeaders({ connection: _, 'keep-alive': __, ...rest }: Read
  * Tries the upstream servers in order and returns the first response, or `failure` if none responds. The result lists
  * the hops that the request took. `finish` may change a server's response.
  */
-export function passOn<Server extends Place>(
+export function forwardToUpstreams<Server extends Place>(
   process: { readonly hostname: string; http(address: string, port: number, request: HttpRequest): HttpOutcome },
   proxy: string,
   places: readonly Server[],

@@ -20,14 +20,14 @@ export const unknownApi = json(200, {
 /**
  * Returns a response with its headers in Go's order: the given ones sorted by name, then `Date` and `Content-Length`.
  */
-export function ofGo(status: number, body: string, headers: Readonly<Record<string, string>> = {}): HttpReply {
+export function goResponse(status: number, body: string, headers: Readonly<Record<string, string>> = {}): HttpReply {
   const own = Object.entries(headers).sort(([a], [b]) => (a < b ? -1 : 1));
   return { status, headers: { ...Object.fromEntries(own), date: '', 'content-length': '' }, body };
 }
 
 /** Returns a plain-text error response, like Go's `http.Error`. */
 export const goError = (status: number, text: string, headers: Readonly<Record<string, string>> = {}): HttpReply =>
-  ofGo(status, `${text}\n`, {
+  goResponse(status, `${text}\n`, {
     'content-type': 'text/plain; charset=utf-8',
     'x-content-type-options': 'nosniff',
     ...headers,

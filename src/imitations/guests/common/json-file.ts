@@ -11,14 +11,14 @@ export const fieldsOf = (value: unknown): Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : {};
 
 /** Returns an object's fields with lower-case names, because Go ignores case in JSON field names. */
-export const lowered = (value: unknown): Fields =>
+export const lowerCaseFields = (value: unknown): Fields =>
   Object.fromEntries(Object.entries(fieldsOf(value)).map(([name, one]) => [name.toLowerCase(), one]));
 
 const isWithin = (value: unknown, depth: number): boolean =>
   typeof value !== 'object' || (depth > 0 && Object.values(value ?? {}).every((one) => isWithin(one, depth - 1)));
 
 /** Parses a text as an object. Returns an empty object if the text is invalid or nested more than 100 levels deep. */
-export function objectIn(text = '', parse: (text: string) => unknown = JSON.parse): Fields {
+export function parseObjectOrEmpty(text = '', parse: (text: string) => unknown = JSON.parse): Fields {
   try {
     const value = parse(text);
     return isWithin(value, 100) ? fieldsOf(value) : {};
@@ -31,13 +31,13 @@ export function objectIn(text = '', parse: (text: string) => unknown = JSON.pars
  * Returns true if files at or below a path may come from a bind-mounted host folder whose contents the simulation
  * doesn't know.
  */
-export const isAssumed = ({ machine }: Process, path: string): boolean =>
+export const isInAssumedMount = ({ machine }: Process, path: string): boolean =>
   (machine?.mounts ?? []).some(
     ({ assumed, target }) => assumed && (`${path}/`.startsWith(`${target}/`) || target.startsWith(`${path}/`)),
   );
 
 /** Stores a server's data in a JSON file. The first line is a checksum, so the rest needs no validation. */
-export class Kept<Data> {
+export class JsonFileStore<Data> {
   /** The file's new text, if writing it failed. It stays in memory until the server stops. */
   #unwritten: string | undefined;
 

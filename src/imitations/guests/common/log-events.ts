@@ -7,12 +7,12 @@ import { formattedTime } from '../../../simulation/unix/programs/system/date';
 export type LogEvent = Readonly<Record<string, unknown>>;
 
 /** Returns the log event that a Docker logging driver sent, or undefined for any other request. */
-export function sentLine(method: string, body: string): LogEvent | undefined {
+export function driverLogEvent(method: string, body: string): LogEvent | undefined {
   return method === 'LOG' ? (JSON.parse(body) as LogEvent) : undefined;
 }
 
 /** Adds an event to an Elasticsearch index. `place` is a URL or `host:port`. */
-export function index(process: Process, place: string, name: string, event: LogEvent): void {
+export function indexLogEvent(process: Process, place: string, name: string, event: LogEvent): void {
   const [, host = '', port = '9200'] = /^(?:\w+:\/\/)?(?:[^@/]*@)?([^:/]+)(?::(\d+))?/.exec(place) ?? [];
   const [address] = hostAddresses(process, host);
   // The sender's credentials aren't read from its configuration. They are assumed to be valid.
@@ -22,7 +22,7 @@ export function index(process: Process, place: string, name: string, event: LogE
 }
 
 /** Fills the current date into an index name such as `logstash-%{+YYYY.MM.dd}`. */
-export const dated = ({ sim }: Process, name: string): string =>
+export const datedIndexName = ({ sim }: Process, name: string): string =>
   name.replace(/%\{\+([^}]*)\}/g, (_, form: string) =>
     formattedTime(
       sim.now,
@@ -30,5 +30,5 @@ export const dated = ({ sim }: Process, name: string): string =>
     ),
   );
 
-export const momentOf = ({ sim }: Process): string =>
+export const logEventTime = ({ sim }: Process): string =>
   timestamp(sim.now).replace(/(?:\.(\d{3})\d*)?Z$/, (_, part = '000') => `.${part}Z`);

@@ -14,7 +14,7 @@ export const nextPush =
     return () => all.delete(resume);
   };
 
-export function pushed(sim: Simulation): void {
+export function notifyPush(sim: Simulation): void {
   const all = waiting.get(sim);
   waiting.delete(sim);
   for (const resume of all ?? []) resume();

@@ -2,11 +2,17 @@ import type { HttpReply } from '../../../simulation/daemon/guest';
 import { hashText } from '../../../simulation/runtime/hash';
 import type { Process } from '../../../simulation/unix';
 import { hostAddresses, httpRequest, parseUrl } from '../../../simulation/unix';
-import { Kept } from './json-file';
+import { JsonFileStore } from './json-file';
 
 /** Replicates data among the servers of a cluster. Each server keeps a copy on its volume, and the newest copy wins. */
-export function shared<Data>(process: Process, file: string, cluster: string, label: string, first: () => Data) {
-  const kept = new Kept(process, file, 8, () => ({ changes: 0, data: first() }));
+export function replicatedData<Data>(
+  process: Process,
+  file: string,
+  cluster: string,
+  label: string,
+  first: () => Data,
+) {
+  const kept = new JsonFileStore(process, file, 8, () => ({ changes: 0, data: first() }));
   // Puts a checksum before a copy. The checksum shows that the copy is well formed and comes from this cluster.
   const sealed = (text: string) => `${hashText(cluster + text)}\n${text}`;
   const takeNewer = (copy: { changes: number }, given = '') => {

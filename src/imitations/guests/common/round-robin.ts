@@ -1,5 +1,5 @@
 /** Smooth weighted round robin, as in nginx: with weights 3 and 1, every fourth request goes to the second server. */
-export class Turns {
+export class WeightedRoundRobin {
   /** The running weight of each server, by group. The server with the highest is chosen next. */
   readonly #leads = new Map<string, number[]>();
 

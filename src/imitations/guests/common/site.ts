@@ -27,7 +27,7 @@ export function headersOfFile(
 
 const types: Readonly<Record<string, string>> = { ...mediaTypes, ico: 'image/x-icon', xml: 'text/xml' };
 
-export function typeOf(path: string, other = 'application/octet-stream'): string {
+export function mediaTypeOfFile(path: string, other = 'application/octet-stream'): string {
   return types[path.replace(/^.*\./, '').toLowerCase()] ?? other;
 }
 
@@ -35,16 +35,16 @@ export function typeOf(path: string, other = 'application/octet-stream'): string
  * Returns the interval of a server's periodic work: the configured one, or `usual` if that is missing or below a
  * millisecond.
  */
-export const pauseOf = (given: Micros, usual: Micros): Micros => (given >= millisecond ? given : usual);
+export const workInterval = (given: Micros, usual: Micros): Micros => (given >= millisecond ? given : usual);
 
 /** Joins a folder and a path. `..` in the path can't leave the folder. */
-export const below = (folder: string, path: string): string => normalizePath(`${folder}/${normalizePath(path)}`);
+export const joinWithin = (folder: string, path: string): string => normalizePath(`${folder}/${normalizePath(path)}`);
 
 /**
  * Returns true if a server's workers can't read a file that only root may read. A server started by root runs its
  * workers as another user, unless the `settings` file says `user root`.
  */
-export function isOfRootAlone({ fs, user }: Process, file: string, settings = ''): boolean {
+export function isReadableOnlyByRoot({ fs, user }: Process, file: string, settings = ''): boolean {
   const stat = fs.stat(file);
   if (stat?.uid !== 0 || stat.gid !== 0 || stat.mode & 0o004 || !/^(?:root|0|)$/.test(user)) return false;
   return !/^\s*user\s+root\b/m.test(fs.read(settings) ?? '');
@@ -54,5 +54,5 @@ export function isOfRootAlone({ fs, user }: Process, file: string, settings = ''
  * Builds a proxy's health check request. The simulation sends a check with every client request, so the check must not
  * advance a load balancer's round robin, which would then skip tasks.
  */
-export const checkRequest = (path: string, host: string): HttpRequest =>
+export const healthCheckRequest = (path: string, host: string): HttpRequest =>
   httpRequest(path, { headers: { host }, isProbe: true, isSequel: true, isConfigured: true });

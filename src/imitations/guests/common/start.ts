@@ -7,10 +7,11 @@ import type { Process } from '../../../simulation/unix';
 import { normalizePath } from '../../../simulation/unix/files/file-system';
 
 /** Returns true if a user may have changed a server's files. An image's own files are assumed to work. */
-export const isCustom = ({ definition, files, given, hostConfig, mounts, task }: Container): boolean =>
+export const mayHaveCustomFiles = ({ definition, files, given, hostConfig, mounts, task }: Container): boolean =>
   Boolean(given.User || hostConfig.ReadonlyRootfs || mounts.length > 0 || task?.files || files || definition.servers);
 
-export const failsWith = (said: string | false | undefined): FailedStart | undefined => (said ? { said } : undefined);
+export const failedStartWith = (said: string | false | undefined): FailedStart | undefined =>
+  said ? { said } : undefined;
 
 /** Returns true if the server is started by the entry script of the given official image. */
 export const isOfficial = ({ container }: GuestHost, { byEntryScript }: Start, image: string): boolean =>
@@ -36,7 +37,7 @@ export const startLog =
     part === 'logs' && usual ? change(usual, host) : usual;
 
 /** Returns true if a database's flags close a port to other hosts. Local clients can always use its socket file. */
-export function isClosed(argv: readonly string[], port: number): boolean {
+export function isPortClosedByFlags(argv: readonly string[], port: number): boolean {
   const line = `${argv.filter((word) => !word.includes(' ')).join(' ')} `;
   const told = / (?:-p |--port[ =]|-c port=)(\d+) /.exec(line)?.[1];
   const isLocal = / (?:--bind[-_](?:ip|address)[ =]|-c listen_addresses=)(?:127\.0\.0\.1|localhost) /.test(line);
@@ -50,7 +51,10 @@ export function isClosed(argv: readonly string[], port: number): boolean {
 export const keepsData = ({ mounts, task }: Container): boolean => !task || mounts.some(({ anonymous }) => !anonymous);
 
 /** Returns the value of the first of these environment variables that is set, directly or through `NAME_FILE`. */
-export function givenTo({ cwd, env, fs }: Pick<Process, 'cwd' | 'env' | 'fs'>, ...names: readonly string[]): string {
+export function envOrFileValue(
+  { cwd, env, fs }: Pick<Process, 'cwd' | 'env' | 'fs'>,
+  ...names: readonly string[]
+): string {
   // MariaDB prefers its own variables to MySQL's, which callers list first.
   for (const name of env.has('MARIADB_VERSION') ? names.toReversed() : names) {
     const value = env.get(name) || fs.read(normalizePath(env.get(`${name}_FILE`) ?? '', cwd))?.trimEnd();
@@ -60,7 +64,7 @@ export function givenTo({ cwd, env, fs }: Pick<Process, 'cwd' | 'env' | 'fs'>, .
 }
 
 /** Writes a file at a server's first start, unless it already has content. The file gets the owner of its folder. */
-export function keepFirst({ fs }: Pick<Process, 'fs'>, path: string, text: string): void {
+export function writeAtFirstStart({ fs }: Pick<Process, 'fs'>, path: string, text: string): void {
   try {
     if (fs.read(path)) return;
     fs.write(path, text);

@@ -2,7 +2,7 @@
 import { Connections } from '../../../simulation/network/connections';
 import { noteTroubles } from '../../../simulation/network/troubles';
 import type { HttpOutcome, HttpRequest, Process } from '../../../simulation/unix';
-import { candidatesOf, known } from '../../../simulation/unix/programs/dns/dns-client';
+import { getaddrinfoCandidates, resolveWithoutDns } from '../../../simulation/unix/programs/dns/dns-client';
 import { staysOpen } from '../../../simulation/unix/programs/http/kept-connections';
 
 /**
@@ -47,7 +47,7 @@ export function noteCachedAddress(
     process.sandbox?.lookup(one.replace(/\.?$/, '.'), 'A').answers.some(({ data }) => data === address) ?? true;
   noteTroubles(
     () =>
-      !known(process, name) &&
-      !candidatesOf(process, name).some(hasIt) && { kind: 'cached-address', proxy, name, address, setting },
+      !resolveWithoutDns(process, name) &&
+      !getaddrinfoCandidates(process, name).some(hasIt) && { kind: 'cached-address', proxy, name, address, setting },
   );
 }

@@ -2,13 +2,13 @@
 // machine's disk records that they run.
 
 import type { MachineServer, StartedServer } from '../../../formats/machine-servers';
-import { readStarted, serverAt, serverMark, serverVersions } from '../../../formats/machine-servers';
+import { parseStartedServer, serverAt, serverMark, serverVersions } from '../../../formats/machine-servers';
 import type { Guest, Server } from '../../../simulation/daemon/guest';
 import { hasTls } from '../../../simulation/daemon/guest';
 import type { Simulation } from '../../../simulation/runtime';
 import type { HttpOutcome, HttpRequest, Process } from '../../../simulation/unix';
 import { httpRequest } from '../../../simulation/unix';
-import { timed } from '../../../simulation/unix/answer-time';
+import { withAnswerDelay } from '../../../simulation/unix/answer-time';
 import type { Files } from '../../../simulation/unix/files';
 import { addToLog } from '../../../simulation/unix/log-file';
 import { certificatesIn, tlsHello } from '../../../simulation/unix/programs/http/http';
@@ -87,7 +87,7 @@ class MachineServers {
       };
     this.#depth++;
     try {
-      const [{ headers = {}, hops = [], ...reply }, took, behind] = timed(() => site.answer(port, request));
+      const [{ headers = {}, hops = [], ...reply }, took, behind] = withAnswerDelay(() => site.answer(port, request));
       return {
         ...known,
         ...reply,
@@ -107,7 +107,7 @@ class MachineServers {
       const path = name === 'nginx' ? `/var/log/nginx/${file}.log` : '/var/log/haproxy.log';
       addToLog(fs, path, text);
     };
-    const process = serverProcess(name, readStarted(mark), {
+    const process = serverProcess(name, parseStartedServer(mark), {
       fs,
       sim,
       hostname,

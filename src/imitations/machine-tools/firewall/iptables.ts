@@ -1,5 +1,5 @@
-import { hostOf } from '../../../simulation/network/address';
-import { overlaps } from '../../../simulation/network/ipam';
+import { stripPrefixLength } from '../../../simulation/network/address';
+import { cidrsOverlap } from '../../../simulation/network/ipam';
 import type { Program } from '../../../simulation/unix';
 import { readOptions } from '../../../simulation/unix/options';
 import type { Balancer, Kernel, Namespace } from '../../../simulation/unix/outside';
@@ -7,8 +7,8 @@ import { subnetOf } from '../../../simulation/unix/programs/network/interfaces';
 import { resolverPort } from '../../../simulation/unix/programs/network/listeners';
 import { portNames } from '../../../simulation/unix/programs/network/port-names';
 import { derive, finish } from '../../../simulation/unix/run-command';
-import { enteredBy } from '../../../terminal/tools/namespaces';
-import { changeFilter, filterOf } from './packet-filter';
+import { enteredNamespace } from '../../../terminal/tools/namespaces';
+import { changeFilter, filterTableOf } from './packet-filter';
 
 /** An iptables table: each chain with its rules, as `iptables -S` prints them. */
 type Table = Readonly<Record<string, readonly string[]>>;
@@ -21,7 +21,7 @@ const subnet = (address: string): string => `${subnetOf(address).network}/${subn
 const meshOf = ({ namespaces }: Kernel) => namespaces.find((one): one is Balancer => one.name === 'ingress_sbox');
 
 const bridgeTo = ({ bridges }: Kernel, address: string) =>
-  bridges.find((one) => overlaps(one.address, `${address}/32`))?.name;
+  bridges.find((one) => cidrsOverlap(one.address, `${address}/32`))?.name;
 
 /** Builds the machine's `nat` table, which sends published ports to containers or to the ingress sandbox. */
 function ofMachine(kernel: Kernel): Table {
@@ -31,7 +31,7 @@ function ofMachine(kernel: Kernel): Table {
     .flatMap(({ ports }) => ports)
     .map(
       ({ protocol, port }) =>
-        `${toPort(protocol, port)} -j DNAT --to-destination ${hostOf(links[1]?.address ?? '')}:${port}`,
+        `${toPort(protocol, port)} -j DNAT --to-destination ${stripPrefixLength(links[1]?.address ?? '')}:${port}`,
     );
   const withMesh = (rule: string) => (mesh.length > 0 ? [rule] : []);
   const local = '-m addrtype --dst-type LOCAL -j DOCKER';
@@ -137,7 +137,9 @@ function inNamespace(namespace: Namespace, kernel: Kernel): Table {
     OUTPUT: [`-d ${resolver}/32 -j DOCKER_OUTPUT`],
     POSTROUTING: [
       `-d ${resolver}/32 -j DOCKER_POSTROUTING`,
-      ...balanced.map(({ address }) => `-d ${subnet(address)} -m ipvs --ipvs -j SNAT --to-source ${hostOf(address)}`),
+      ...balanced.map(
+        ({ address }) => `-d ${subnet(address)} -m ipvs --ipvs -j SNAT --to-source ${stripPrefixLength(address)}`,
+      ),
     ],
     DOCKER_OUTPUT: own.map(
       ({ protocol, port }) => `-d ${resolver}/32 ${toPort(protocol, 53)} -j DNAT --to-destination ${resolver}:${port}`,
@@ -180,7 +182,7 @@ export const iptables: Program = function* (process) {
     stdout('iptables v1.8.9 (nf_tables)\n');
     return 0;
   }
-  const entered = enteredBy(process);
+  const entered = enteredNamespace(process);
   if (!argv.slice(1).some((word) => /^(-[a-z]*[LS][a-z]*|--list(-rules)?)$/.test(word))) {
     if (entered) throw new Error('in this namespace, the simulation only lists rules');
     return yield* changeFilter(process);
@@ -188,7 +190,8 @@ export const iptables: Program = function* (process) {
   const long = { table: 't', list: 'L', 'list-rules': 'S', numeric: 'n', verbose: 'v', 'line-numbers': 'l' };
   const { flags, values, operands } = readOptions(argv.slice(1), { long, flags: 'LSlnvwx', values: 't' });
   const name = values.get('t')?.at(-1) ?? 'filter';
-  const { chains: own, policies } = name === 'filter' && !entered ? filterOf(process) : { chains: {}, policies: {} };
+  const { chains: own, policies } =
+    name === 'filter' && !entered ? filterTableOf(process) : { chains: {}, policies: {} };
   let table: Table = own;
   if (name === 'mangle' || name === 'nat') {
     const kernel = yield* process.outside!.kernel(process);
@@ -243,7 +246,7 @@ export const iptablesSave: Program = function* (process) {
   const wanted = readOptions(process.argv.slice(1), { values: 't', long: { table: 't' } }).value('t');
   const stdout = (text: string) =>
     process.stdout(text.replace(/^-[PN] (\S+) ?(.*)/, (_, chain, policy) => `:${chain} ${policy || '-'} [0:0]`));
-  for (const table of wanted ? [wanted] : [enteredBy(process) ? 'mangle' : 'filter', 'nat']) {
+  for (const table of wanted ? [wanted] : [enteredNamespace(process) ? 'mangle' : 'filter', 'nat']) {
     stdout(`*${table}\n`);
     if (yield* finish(iptables, derive(process, { argv: ['iptables', '-t', table, '-S'], stdout }))) return 1;
     stdout('COMMIT\n');

@@ -1,11 +1,11 @@
 import type { LabNode, LabPlane } from '../../../api';
-import { filterFile, vxlanPort } from '../../../api';
-import { overlaps } from '../../../simulation/network/ipam';
+import { iptablesRulesFile, vxlanPort } from '../../../api';
+import { cidrsOverlap } from '../../../simulation/network/ipam';
 import type { Process } from '../../../simulation/unix';
 import { normalizePath } from '../../../simulation/unix/files/file-system';
 import { readAll } from '../../../simulation/unix/input';
 import type { Run } from '../../../simulation/unix/run-command';
-import { hasAddress, isCalled } from '../../../terminal/shell/engines';
+import { hasAddress, hasHostname } from '../../../terminal/shell/engines';
 import { waitFor } from '../../../terminal/shell/wait-for';
 import { diskOf } from '../../../terminal/tools/disks';
 import type { Cut } from '../../../terminal/tools/own-machine';
@@ -18,13 +18,13 @@ interface Filter {
   readonly policies: Record<string, string>;
 }
 
-export const filterOf = ({ fs }: Pick<Process, 'fs'>): Filter =>
-  JSON.parse(fs.read(filterFile) ?? '{"chains":{"INPUT":[],"OUTPUT":[]},"policies":{}}');
+export const filterTableOf = ({ fs }: Pick<Process, 'fs'>): Filter =>
+  JSON.parse(fs.read(iptablesRulesFile) ?? '{"chains":{"INPUT":[],"OUTPUT":[]},"policies":{}}');
 
 /** Returns ufw's rules as a filter table, after the user's own ACCEPT rules. */
 function ufwFilterOf(machine: Pick<Process, 'fs'>): Filter {
   const chainOf = (name: 'INPUT' | 'OUTPUT') => [
-    ...(filterOf(machine).chains[name] ?? []).filter((rule) => rule.includes('-j ACCEPT')),
+    ...(filterTableOf(machine).chains[name] ?? []).filter((rule) => rule.includes('-j ACCEPT')),
     ...ufwChain(machine, name),
   ];
   return { chains: { INPUT: chainOf('INPUT'), OUTPUT: chainOf('OUTPUT') }, policies: {} };
@@ -54,7 +54,7 @@ function meets(option: string, value: string, packet: Packet, machines: readonly
   const some = (fits: (one: string) => boolean) => value.split(',').some(fits);
   const isAt = (node: LabNode) =>
     some((one) =>
-      one.includes('/') ? overlaps(one, `${node.Address}/32`) : hasAddress(node, one) || isCalled(node, one),
+      one.includes('/') ? cidrsOverlap(one, `${node.Address}/32`) : hasAddress(node, one) || hasHostname(node, one),
     );
   const isInRange = (number: number) =>
     some((range) => Number(range.split(':')[0]) <= number && number <= Number(range.split(':').at(-1) || 65_535));
@@ -96,7 +96,7 @@ function targetOf(filter: Filter, chain: string, packet: Packet, machines: reado
 }
 
 /** Returns DROP or REJECT if either machine's rules block a connection to a swarm port, or undefined if it passes. */
-export function* stopOf(
+export function* blockingVerdict(
   process: Process,
   from: LabNode,
   to: LabNode,
@@ -106,7 +106,7 @@ export function* stopOf(
   if (from === to || ![2_377, 7_946].includes(dport)) return undefined;
   const packet = { protocol: 'tcp', from, to, sport: 49_152, dport };
   const far = { fs: (yield* diskOf(process, to.Hostname)).files };
-  const targets = [filterOf, ufwFilterOf].flatMap((rulesOf) => [
+  const targets = [filterTableOf, ufwFilterOf].flatMap((rulesOf) => [
     targetOf(rulesOf(process), 'OUTPUT', packet, machines),
     targetOf(rulesOf(far), 'INPUT', packet, machines),
   ]);
@@ -182,7 +182,7 @@ export function* changeFilter(process: Process): Run {
     /^\S+(.*?) -([ACDFINP])(?: ([^-\s]\S*))?(?: (\d+))?( .*)?$/.exec(line) ?? [];
   const own = verb && !line.includes(' -t ') ? yield* ownMachine(process) : undefined;
   if (!own) return 0;
-  const filter = filterOf(process);
+  const filter = filterTableOf(process);
   const { chains, policies } = filter;
   const rule = `${before}${after}`.trim();
   if (verb === 'N' || forwarding.test(chain)) chains[chain] ??= [];
@@ -218,7 +218,7 @@ export function* restoreFilter(process: Process): Run {
   const [table] = /^\s*\*filter\b.*?^\s*COMMIT/ms.exec(text) ?? [];
   const own = yield* ownMachine(process);
   if (!table || !own || argv.some((word) => /^(?:-t|--test)$/.test(word))) return 0;
-  const filter = filterOf(process);
+  const filter = filterTableOf(process);
   const { chains, policies } = filter;
   if (!argv.some((word) => /^(?:-n|--noflush)$/.test(word))) for (const name of Object.keys(chains)) chains[name] = [];
   for (const line of table.split('\n').filter((one) => !/^\S* ?DOCKER(?!-USER)|-j DOCKER/.test(one))) {
@@ -239,7 +239,7 @@ export function* restoreFilter(process: Process): Run {
 }
 
 function* setFilter(process: Process, filter: Filter): Run {
-  process.fs.write(filterFile, JSON.stringify(filter));
+  process.fs.write(iptablesRulesFile, JSON.stringify(filter));
   yield* applyFilter(process);
   return 0;
 }
@@ -249,7 +249,7 @@ export function* applyFilter(process: Process): Run<void> {
   const own = yield* ownMachine(process);
   if (!own) return;
   const machines = yield* waitFor(labOf(process).nodes());
-  yield* setCuts(process, 'iptables', cutsOf(filterOf(process), own, machines));
+  yield* setCuts(process, 'iptables', cutsOf(filterTableOf(process), own, machines));
   yield* setCuts(
     process,
     'ufw',

@@ -11,11 +11,11 @@ import type { Options } from '../../../simulation/unix/options';
 import { readOptions } from '../../../simulation/unix/options';
 import { BrokenPipe } from '../../../simulation/unix/pipe';
 import { textInput } from '../../../simulation/unix/process';
-import { given } from '../../../simulation/unix/programs/given';
+import { readFileOrStdin } from '../../../simulation/unix/programs/given';
 import { writeFile } from '../../../simulation/unix/programs/text/tee';
 import type { Run } from '../../../simulation/unix/run-command';
 import { derive } from '../../../simulation/unix/run-command';
-import { ciphers, countOf, locked, lockOf, noData } from './message';
+import { ciphers, decodeS2kCount, encryptWithPassphrase, noData, readEncryptedMessage } from './message';
 
 const each = (letter: string, names: string) => Object.fromEntries(names.split(' ').map((name) => [name, letter]));
 
@@ -56,7 +56,9 @@ function* passphraseOf(process: Process, options: Options): Run<readonly [Uint8A
     throw new Error("the question for a passphrase isn't simulated: use --batch with --passphrase-file FILE");
   const isInput = number === '0' || file === '-' || file === '/dev/stdin';
   const stdin = isInput ? process.stdin : process.descriptors?.get(Number(number))?.source;
-  const text = stdin ? yield* readAll(derive(process, { stdin })) : yield* given(process, file ?? `/dev/fd/${number}`);
+  const text = stdin
+    ? yield* readAll(derive(process, { stdin }))
+    : yield* readFileOrStdin(process, file ?? `/dev/fd/${number}`);
   if (text === undefined) throw new Error('no passphrase given');
   const [, line = '', rest = ''] = /^([^\n]*)\n?(.*)/s.exec(text)!;
   return [bytesOf(line), isInput ? derive(process, { stdin: textInput(rest) }) : process];
@@ -66,11 +68,11 @@ function* passphraseOf(process: Process, options: Options): Run<readonly [Uint8A
 function* crypted(process: Process, options: Options): Run<string | undefined> {
   if (options.wrong) throw new Error(`${options.wrong.replace(/.* '(.*)'/, '$1')} isn't simulated`);
   const [passphrase, reader] = yield* passphraseOf(process, options);
-  const text = yield* given(reader, options.operands[0]);
+  const text = yield* readFileOrStdin(reader, options.operands[0]);
   if (text === undefined) return undefined;
   const rest = () => sleep(process.sim, millisecond);
   if (!options.has('c')) {
-    const { cipher, open } = lockOf(dearmored(text) ?? bytesOf(text));
+    const { cipher, open } = readEncryptedMessage(dearmored(text) ?? bytesOf(text));
     if (cipher && !options.has('q'))
       process.stderr(`gpg: ${cipher}.CFB encrypted data\ngpg: encrypted with 1 passphrase\n`);
     return contentOf(yield* open(passphrase, rest));
@@ -80,8 +82,8 @@ function* crypted(process: Process, options: Options): Run<string | undefined> {
   const [cipher] = [...ciphers].find(([, [one]]) => one === name) ?? [];
   if (cipher === undefined) throw new Error(`the cipher ${name} isn't simulated: AES, AES192 and AES256 are`);
   let count = 255;
-  while (count > 96 && countOf(count - 1) >= Number(options.value('S'))) count--;
-  const message = yield* locked(bytesOf(text), passphrase, { cipher, count }, rest);
+  while (count > 96 && decodeS2kCount(count - 1) >= Number(options.value('S'))) count--;
+  const message = yield* encryptWithPassphrase(bytesOf(text), passphrase, { cipher, count }, rest);
   return options.has('a') ? armored(message) : contentOf(message);
 }
 
@@ -96,7 +98,7 @@ function* work(process: Process, options: Options): Run {
   if (!isKey && !options.has('c') && !options.has('d') && !isBare) return 0;
   const beside = options.has('c') ? `${file}.${options.has('a') ? 'asc' : 'gpg'}` : file.replace(/\.\w+$/, '');
   const target = options.value('o') ?? (file === '-' || isKey || options.has('d') ? '-' : beside);
-  const text = yield* isKey ? given(process, file) : crypted(process, options);
+  const text = yield* isKey ? readFileOrStdin(process, file) : crypted(process, options);
   if (text === undefined) return 2;
   const key = isKey ? dearmored(text) : undefined;
   if (isKey && !key) throw new Error(noData);

@@ -29,7 +29,7 @@ const slice = 1 << 18;
 export const noData = 'no valid OpenPGP data found.';
 
 /** Decodes an S2K count: the number of bytes to hash when deriving a key. */
-export const countOf = (code: number): number => (16 + (code & 15)) << ((code >> 4) + 6);
+export const decodeS2kCount = (code: number): number => (16 + (code & 15)) << ((code >> 4) + 6);
 
 /** Derives the key from a passphrase. `head` is the packet with the cipher, hash, salt and count. */
 function* keyOf(head: Uint8Array, passphrase: Uint8Array, rest: () => Wait): Run<Uint8Array> {
@@ -42,7 +42,7 @@ function* keyOf(head: Uint8Array, passphrase: Uint8Array, rest: () => Wait): Run
   let key = new Uint8Array();
   for (let round = 0; key.length < size; round++) {
     const sum = hash.create().update(new Uint8Array(round));
-    for (let left = Math.max(countOf(head[12]!), seed.length); left > 0; left -= many.length) {
+    for (let left = Math.max(decodeS2kCount(head[12]!), seed.length); left > 0; left -= many.length) {
       sum.update(many.subarray(0, left));
       yield rest();
     }
@@ -85,7 +85,7 @@ function packetsIn(bytes: Uint8Array): ReadonlyMap<number, Uint8Array> {
 }
 
 /** Encrypts content with a passphrase. `count` is the encoded S2K count; `rest` yields to other work. */
-export function* locked(
+export function* encryptWithPassphrase(
   content: Uint8Array,
   passphrase: Uint8Array,
   { cipher, count }: { readonly cipher: number; readonly count: number },
@@ -102,7 +102,7 @@ export function* locked(
 }
 
 /** Returns a message's cipher name and a function that decrypts the message. Errors are thrown with GnuPG's wording. */
-export function lockOf(message: Uint8Array) {
+export function readEncryptedMessage(message: Uint8Array) {
   const packets = packetsIn(message);
   const [head, body] = [packets.get(tags.key), packets.get(tags.encrypted)];
   if (packets.size === 0) throw new Error(noData);

@@ -10,7 +10,7 @@ import { inFront, startJob } from '../../../simulation/unix/shell/jobs';
 import type { Command, Rule } from './makefile';
 import { Makefile } from './makefile';
 import { MakeError, stemOf } from './variables';
-import { wordsOf } from './words';
+import { splitMakeWords } from './words';
 
 interface Wanted {
   /** True for `make -n`, which prints the commands without running them. */
@@ -165,7 +165,7 @@ class Maker {
   *#run(argv: readonly string[], env: Map<string, string>, place: string): Run {
     const { process, name } = this;
     const program = plainProgram(argv);
-    const found = program && findProgram(derive(process, { env, argv: wordsOf(argv[2]!) }), program);
+    const found = program && findProgram(derive(process, { env, argv: splitMakeWords(argv[2]!) }), program);
     if (typeof found === 'string') {
       process.stderr(
         `${name}: ${program}: ${found === 'denied' ? 'Permission denied' : 'No such file or directory'}\n`,
@@ -249,7 +249,7 @@ function* run(process: Process, words: readonly string[], name: string, level: n
     options.values.get('f') ??
     ['GNUmakefile', 'makefile', 'Makefile'].filter((file) => fs.exists(normalizePath(file, process.cwd))).slice(0, 1);
   for (const file of files) yield* makefile.read(file);
-  const added = readOptions(wordsOf(yield* variables.value('MAKEFLAGS')), optionSpec);
+  const added = readOptions(splitMakeWords(yield* variables.value('MAKEFLAGS')), optionSpec);
   const has = (letter: string): boolean => options.has(letter) || added.has(letter);
   process.env.set(
     'MAKEFLAGS',

@@ -3,7 +3,7 @@ import { normalizePath } from '../../../simulation/unix/files/file-system';
 import type { Run } from '../../../simulation/unix/run-command';
 import type { Origin } from './variables';
 import { MakeError, stemOf, Variables } from './variables';
-import { filesOf, wordsOf } from './words';
+import { expandMakeWildcard, splitMakeWords } from './words';
 
 /** One line of a recipe, with its position in the Makefile. */
 export interface Command {
@@ -162,12 +162,15 @@ export class Makefile {
     }
     const [, directive, rest = ''] = /^(-?include|sinclude|export|unexport|vpath)(?:\s+(.*))?$/s.exec(line) ?? [];
     if (directive?.endsWith('include')) {
-      for (const path of wordsOf(yield* variables.expand(rest)))
-        for (const file of filesOf(this.process, path).length > 0 ? filesOf(this.process, path) : [path])
+      for (const path of splitMakeWords(yield* variables.expand(rest)))
+        for (const file of expandMakeWildcard(this.process, path).length > 0
+          ? expandMakeWildcard(this.process, path)
+          : [path])
           if (directive === 'include' || this.process.fs.exists(normalizePath(file, this.process.cwd)))
             yield* this.read(file);
     } else if (directive === 'export')
-      for (const one of rest === '' ? ['*'] : wordsOf(yield* variables.expand(rest))) variables.exported.add(one);
+      for (const one of rest === '' ? ['*'] : splitMakeWords(yield* variables.expand(rest)))
+        variables.exported.add(one);
     else if (directive === undefined) yield* this.#ruleLine(line, raw, place);
   }
 
@@ -179,7 +182,7 @@ export class Makefile {
       if (text.trim() === '') return;
       throw new MakeError('*** missing separator.  Stop.', variables.place);
     }
-    const targets = wordsOf(yield* variables.expand(front));
+    const targets = splitMakeWords(yield* variables.expand(front));
     const rules = targets.map((target) => this.#rule(target));
     this.first ??= targets.find((target) => !/^\.[A-Z_]+$|%/.test(target));
     const [, words = '', name, operator = '', text = ''] = assignment.exec(back.trim()) ?? [];
@@ -194,8 +197,10 @@ export class Makefile {
     const [usual = '', before = ''] = (yield* variables.expand(needs)).split('|');
     for (const [at, rule] of rules.entries()) {
       if (pattern !== undefined) rule.stem = stemOf(pattern, targets[at]!) ?? '';
-      const wanted = (words: string) => wordsOf(words).map((one) => one.replace('%', rule.stem ?? '%'));
-      rule.needs.push(...wanted(usual).flatMap((one) => (/[*?]/.test(one) ? filesOf(this.process, one) : one)));
+      const wanted = (words: string) => splitMakeWords(words).map((one) => one.replace('%', rule.stem ?? '%'));
+      rule.needs.push(
+        ...wanted(usual).flatMap((one) => (/[*?]/.test(one) ? expandMakeWildcard(this.process, one) : one)),
+      );
       rule.before.push(...wanted(before));
     }
     this.#open = targets;

@@ -2,7 +2,7 @@ import type { Process } from '../../../simulation/unix';
 import { normalizePath } from '../../../simulation/unix/files/file-system';
 import type { Run } from '../../../simulation/unix/run-command';
 import { call, derive } from '../../../simulation/unix/run-command';
-import { filesOf, wordsOf } from './words';
+import { expandMakeWildcard, splitMakeWords } from './words';
 
 /** An error that stops `make`. If `place` is set, the message starts with that instead of `make`. */
 export class MakeError extends Error {
@@ -67,36 +67,36 @@ export function stemOf(pattern: string, word: string): string | undefined {
 }
 
 const replaced = (from: string, to: string, words: string): string =>
-  wordsOf(words)
+  splitMakeWords(words)
     .map((word) => {
       const stem = stemOf(from, word);
       return stem === undefined ? word : from.includes('%') ? to.replace('%', stem) : to;
     })
     .join(' ');
 
-const each = (change: (word: string) => string) => (text: string) => wordsOf(text).map(change).join(' ');
+const each = (change: (word: string) => string) => (text: string) => splitMakeWords(text).map(change).join(' ');
 const fitting = (patterns: string, words: string, wanted: boolean): string =>
-  wordsOf(words)
-    .filter((word) => wordsOf(patterns).some((pattern) => stemOf(pattern, word) !== undefined) === wanted)
+  splitMakeWords(words)
+    .filter((word) => splitMakeWords(patterns).some((pattern) => stemOf(pattern, word) !== undefined) === wanted)
     .join(' ');
 
 /** Make's text and file name functions. Each gets its arguments already expanded. */
 const plain: Readonly<Record<string, (...given: string[]) => string>> = {
   subst: (from: string, to: string, text: string) => text.replaceAll(from, to),
   patsubst: (from: string, to: string, text: string) => replaced(from.trim(), to.trim(), text),
-  strip: (text: string) => wordsOf(text).join(' '),
+  strip: (text: string) => splitMakeWords(text).join(' '),
   findstring: (part: string, text: string) => (text.includes(part) ? part : ''),
   filter: (patterns: string, words: string) => fitting(patterns, words, true),
   'filter-out': (patterns: string, words: string) => fitting(patterns, words, false),
-  sort: (text: string) => [...new Set(wordsOf(text))].sort().join(' '),
-  word: (number: string, text: string) => wordsOf(text)[Number(number) - 1] ?? '',
+  sort: (text: string) => [...new Set(splitMakeWords(text))].sort().join(' '),
+  word: (number: string, text: string) => splitMakeWords(text)[Number(number) - 1] ?? '',
   wordlist: (from: string, to: string, text: string) =>
-    wordsOf(text)
+    splitMakeWords(text)
       .slice(Number(from) - 1, Number(to))
       .join(' '),
-  words: (text: string) => String(wordsOf(text).length),
-  firstword: (text: string) => wordsOf(text)[0] ?? '',
-  lastword: (text: string) => wordsOf(text).at(-1) ?? '',
+  words: (text: string) => String(splitMakeWords(text).length),
+  firstword: (text: string) => splitMakeWords(text)[0] ?? '',
+  lastword: (text: string) => splitMakeWords(text).at(-1) ?? '',
   dir: each((path) => (path.includes('/') ? path.replace(/[^/]*$/, '') : './')),
   notdir: each((path) => path.replace(/^.*\//, '')),
   suffix: each((path) => /\.[^./]*$/.exec(path)?.[0] ?? ''),
@@ -233,7 +233,7 @@ export class Variables {
       case 'foreach': {
         const [variable = '', list = '', body = ''] = words;
         const made: string[] = [];
-        for (const word of wordsOf(yield* this.expand(list))) {
+        for (const word of splitMakeWords(yield* this.expand(list))) {
           const restore = this.within({ [variable.trim()]: word });
           made.push(yield* this.expand(body));
           restore();
@@ -265,8 +265,8 @@ export class Variables {
       case 'shell':
         return yield* this.#shell(yield* this.expand(text));
       case 'wildcard': {
-        const patterns = wordsOf(yield* this.expand(text));
-        return patterns.flatMap((pattern) => filesOf(process, pattern)).join(' ');
+        const patterns = splitMakeWords(yield* this.expand(text));
+        return patterns.flatMap((pattern) => expandMakeWildcard(process, pattern)).join(' ');
       }
       case 'abspath':
       case 'realpath':
@@ -285,7 +285,10 @@ export class Variables {
 
   /** Returns the argv that runs a command in the Makefile's shell. */
   *commandLine(command: string): Run<string[]> {
-    return [...wordsOf(`${(yield* this.value('SHELL')) || '/bin/sh'} ${yield* this.value('.SHELLFLAGS')}`), command];
+    return [
+      ...splitMakeWords(`${(yield* this.value('SHELL')) || '/bin/sh'} ${yield* this.value('.SHELLFLAGS')}`),
+      command,
+    ];
   }
 
   /** Runs a shell command and returns its output, with newlines replaced by spaces. */

@@ -1,10 +1,10 @@
 import type { Process } from '../../../simulation/unix';
 import { normalizePath } from '../../../simulation/unix/files/file-system';
 
-export const wordsOf = (text: string): string[] => text.split(/\s+/).filter((word) => word !== '');
+export const splitMakeWords = (text: string): string[] => text.split(/\s+/).filter((word) => word !== '');
 
 /** Expands a wildcard pattern with `*` and `?`. The paths keep their folders as written in the pattern. */
-export function filesOf({ fs, cwd }: Process, pattern: string): string[] {
+export function expandMakeWildcard({ fs, cwd }: Process, pattern: string): string[] {
   let found = [pattern.startsWith('/') ? '/' : ''];
   for (const part of pattern.split('/').filter((one) => one !== '')) {
     const isPattern = /[*?[]/.test(part);

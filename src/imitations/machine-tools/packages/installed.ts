@@ -2,7 +2,7 @@
 import { askedPackagesFile } from '../../../formats/paths';
 import type { Process, Program } from '../../../simulation/unix';
 import type { Files } from '../../../simulation/unix/files';
-import { bringFiles, clearPlace } from '../../../simulation/unix/programs/packages/package-files';
+import { installPackageFiles, removeSimulatedPath } from '../../../simulation/unix/programs/packages/package-files';
 import type { Run } from '../../../simulation/unix/run-command';
 import { gluster, glusterPackage } from '../storage/gluster';
 import { startUnit } from '../systemd/units';
@@ -41,10 +41,10 @@ export function* install(process: Process, name: string, starts: boolean): Run<s
   const before = process.fs.read(markOf(program));
   process.fs.write(markOf(program), `${before ?? ''}${name}\n`);
   if (before !== undefined) return found.version;
-  bringFiles(process, program, 'debian', true);
+  installPackageFiles(process, program, 'debian', true);
   for (const [unit, settings] of Object.entries(found.units)) {
     const file = `/etc/systemd/system/${unit}.service`;
-    clearPlace(process.fs, file);
+    removeSimulatedPath(process.fs, file);
     process.fs.write(file, `[Service]\n${settings}`);
     if (starts) yield* startUnit(process, unit);
   }
@@ -61,10 +61,10 @@ export function notePackages(fs: Files, names: readonly string[], areThere: bool
 }
 
 /** Records a package that isn't simulated, so that a script can still write its settings and start its service. */
-export function leaveOut({ fs }: Process, name: string): void {
+export function noteUnsimulatedPackage({ fs }: Process, name: string): void {
   if (!/^[a-z][\w.+-]*$/.test(name)) return;
   fs.write(markOf(`${name}.left-out`), '');
   if (!fs.exists(`/etc/${name}`)) fs.makeFolder(`/etc/${name}`);
 }
 
-export const isLeftOut = (fs: Files, name: string): boolean => fs.exists(markOf(`${name}.left-out`));
+export const isUnsimulatedPackage = (fs: Files, name: string): boolean => fs.exists(markOf(`${name}.left-out`));

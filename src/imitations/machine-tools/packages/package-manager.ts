@@ -7,16 +7,16 @@ import { sleep } from '../../../simulation/unix';
 import type { Files } from '../../../simulation/unix/files';
 import { hasPerson } from '../../../simulation/unix/input';
 import { readOptions } from '../../../simulation/unix/options';
-import { asksOfPackages, dpkg as ofContainers, queryPackages } from '../../../simulation/unix/programs/packages/dpkg';
-import { clearPlace } from '../../../simulation/unix/programs/packages/package-files';
+import { dpkgQueryOption, dpkg as ofContainers, queryPackages } from '../../../simulation/unix/programs/packages/dpkg';
+import { removeSimulatedPath } from '../../../simulation/unix/programs/packages/package-files';
 import { debianPackage } from '../../../simulation/unix/programs/packages/package-lists';
-import { aptGoesOn, packageSource } from '../../../simulation/unix/programs/packages/packages';
+import { confirmAptInstall, packageSource } from '../../../simulation/unix/programs/packages/packages';
 import type { Run } from '../../../simulation/unix/run-command';
 import { fitsPattern } from '../../../simulation/unix/shell/expansion/pattern';
 import { pageAt } from '../../../terminal/internet/pages';
 import { waitFor } from '../../../terminal/shell/wait-for';
 import { outsideOf } from '../../../terminal/tools/own-machine';
-import { askedPackages, install, installedVersions, leaveOut, notePackages } from './installed';
+import { askedPackages, install, installedVersions, notePackages, noteUnsimulatedPackage } from './installed';
 
 /** Packages that are preinstalled on a simulated machine. */
 const there =
@@ -92,7 +92,7 @@ function* showRemoval(process: Process, patterns: readonly string[], asks: boole
   ];
   process.stdout(plan.join(''));
   if (gone.length === 0) return true;
-  if (asks && !(yield* aptGoesOn(process))) return false;
+  if (asks && !(yield* confirmAptInstall(process))) return false;
   process.stdout(gone.map((name) => `Removing ${name} (${all.get(name)}) ...\n`).join(''));
   return true;
 }
@@ -135,7 +135,7 @@ export const packageManager: Program = function* (process) {
   if (/^(?:(?:auto)?remove|purge|erase|del)$/.test(verb ?? '') && named.length > 0) notePackages(fs, named, false);
   if (verb !== 'install' && verb !== 'add') return 0;
   say(says.before);
-  if (asks && bringsMore(packages, fs) && !(yield* aptGoesOn(process))) return 1;
+  if (asks && bringsMore(packages, fs) && !(yield* confirmAptInstall(process))) return 1;
   for (const one of packages) noteUnchecked(process.sim, 'package', one);
   let added = 0;
   for (const one of packages.map((wanted) => wanted.replace(/=.*/, ''))) {
@@ -155,7 +155,7 @@ export const packageManager: Program = function* (process) {
     else {
       // A missing package only prints a warning, because most scripts need nothing but Docker.
       stderr(`${name}: ${one}: this shell runs its own commands, and can't install others\n`);
-      leaveOut(process, one);
+      noteUnsimulatedPackage(process, one);
     }
   }
   yield sleep(sim, 5 * second);
@@ -232,7 +232,7 @@ export function addRepository(process: Process): number {
   const [url, name] = /https?:\/\/\S+\/([\w.-]+\.repo)\b/.exec(process.argv.join(' ')) ?? [];
   if (!url) return 0;
   const file = `/etc/yum.repos.d/${name}`;
-  clearPlace(process.fs, file);
+  removeSimulatedPath(process.fs, file);
   process.fs.write(file, pageAt('download.docker.com', `/linux/centos/${name}`, '')?.body ?? '');
   process.stdout(`Adding repo from: ${url}\n`);
   return 0;
@@ -265,7 +265,7 @@ export const rpm: Program = function* (process) {
 };
 
 export const dpkg: Program = (process) =>
-  (asksOfPackages.test(process.argv[1] ?? '') ? dpkgQuery : ofContainers)(process);
+  (dpkgQueryOption.test(process.argv[1] ?? '') ? dpkgQuery : ofContainers)(process);
 
 /** Imitates `apt-cache policy` and `madison`. They know only one version of Docker's packages: the running engine's. */
 export const aptCache: Program = function* (process) {

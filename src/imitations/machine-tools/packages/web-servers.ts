@@ -1,15 +1,15 @@
 // The commands and packages of nginx and HAProxy on a machine. The machine itself serves their requests.
 
 import type { MachineServer, StartedServer } from '../../../formats/machine-servers';
-import { serverMark, serverVersions, startedText } from '../../../formats/machine-servers';
+import { formatStartedServer, serverMark, serverVersions } from '../../../formats/machine-servers';
 import type { Process, Program } from '../../../simulation/unix';
 import type { Files } from '../../../simulation/unix/files';
 import { normalizePath } from '../../../simulation/unix/files/file-system';
 import { optionValue } from '../../../simulation/unix/option-value';
-import { addressesOf, isAddress } from '../../../simulation/unix/programs/dns/dns-client';
+import { isAddress, resolveHostAddresses } from '../../../simulation/unix/programs/dns/dns-client';
 import type { Run } from '../../../simulation/unix/run-command';
 import { derive, finish } from '../../../simulation/unix/run-command';
-import { keep } from '../../../terminal/tools/login';
+import { storeWrittenFiles } from '../../../terminal/tools/login';
 import { outsideOf, ownMachine } from '../../../terminal/tools/own-machine';
 import { Haproxy } from '../../guests/proxies/haproxy/haproxy';
 import { nginxCommand, readTexts } from '../../guests/proxies/nginx/command';
@@ -36,7 +36,7 @@ function* startOf(process: Process, file: string, whole: string): Run<StartedSer
     if (own.includes(host)) continue;
     const [address] = isAddress(host)
       ? [upstreamFor && (yield* upstreamFor(process, host))]
-      : yield* addressesOf(process, host);
+      : yield* resolveHostAddresses(process, host);
     if (address !== undefined) hosts.set(host, address);
   }
   return { file, ports: [...new Set(ports)], hosts };
@@ -56,8 +56,8 @@ function* run(process: Process, name: MachineServer, started: StartedServer): Ru
   for (const [host, address] of started.hosts)
     if (isAddress(host))
       outsideOf(process).guesses.say?.(`# ${host} isn't a machine of this simulation: ${address} answers instead\n`);
-  process.fs.write(serverMark(name), startedText(started, process.sim.now));
-  yield* keep(process, process.hostname);
+  process.fs.write(serverMark(name), formatStartedServer(started, process.sim.now));
+  yield* storeWrittenFiles(process, process.hostname);
   return 0;
 }
 
@@ -91,7 +91,7 @@ export const nginx: Program = function* (process) {
     return fails(process, 'nginx: [error] open() "/run/nginx.pid" failed (2: No such file or directory)\n');
   if (signal === 'stop' || signal === 'quit') {
     for (const mark of [serverMark('nginx'), activeMark('nginx')]) fs.remove(mark);
-    yield* keep(process, process.hostname);
+    yield* storeWrittenFiles(process, process.hostname);
     return 0;
   }
   const taken = runs && !signal ? started.ports[0] : yield* takenPort(process, 'nginx', started);

@@ -3,15 +3,15 @@
 
 import type { Share } from '../../../formats/mount-table';
 import { mountTable, readShares, replicaDevice, sharesText } from '../../../formats/mount-table';
-import { overlap } from '../../../formats/paths';
-import { identity } from '../../../simulation/daemon/images/registry';
+import { pathsOverlap } from '../../../formats/paths';
+import { digestFromName } from '../../../simulation/daemon/images/registry';
 import type { Process, Program } from '../../../simulation/unix';
 import { normalizePath } from '../../../simulation/unix/files/file-system';
 import { readAnswer } from '../../../simulation/unix/input';
 import type { Neighbour } from '../../../simulation/unix/outside';
 import type { Run } from '../../../simulation/unix/run-command';
-import { bringOver, diskOf } from '../../../terminal/tools/disks';
-import { keep, machineOf } from '../../../terminal/tools/login';
+import { diskOf, syncLoginFiles } from '../../../terminal/tools/disks';
+import { machineOf, storeWrittenFiles } from '../../../terminal/tools/login';
 import type { MachinePackage } from '../packages/package';
 
 interface Brick {
@@ -68,12 +68,12 @@ function* keepPool(process: Process, pool: Pool): Run<void> {
   for (const name of pool.peers.keys()) {
     if (!(yield* process.outside!.machine(process, name, true))) continue;
     (yield* diskOf(process, name)).files.write(poolFile, textOf(pool));
-    yield* keep(process, name);
+    yield* storeWrittenFiles(process, name);
   }
 }
 
 const uuidOf = (name: string): string =>
-  identity('gluster', name).replace(/^sha256:(.{8})(.{4}).(...).(...)(.{12}).*/, '$1-$2-4$3-8$4-$5');
+  digestFromName('gluster', name).replace(/^sha256:(.{8})(.{4}).(...).(...)(.{12}).*/, '$1-$2-4$3-8$4-$5');
 
 /** An error that `gluster` prints before it exits with code 1. */
 class Failure extends Error {}
@@ -133,7 +133,11 @@ function* create(process: Process, pool: Pool, name: string, words: readonly str
     if (!machine || !pool.peers.has(machine.name)) throw fail(`Host ${host} is not in 'Peer in Cluster' state`);
     const brick = { name: one, machine: { name: machine.name, address: machine.address }, path: normalizePath(path) };
     const others = [...pool.volumes.values()].flatMap((volume) => volume.bricks);
-    if ([...others, ...bricks].some((other) => other.machine.name === machine.name && overlap(other.path, brick.path)))
+    if (
+      [...others, ...bricks].some(
+        (other) => other.machine.name === machine.name && pathsOverlap(other.path, brick.path),
+      )
+    )
       throw fail(`Brick: ${one} not available. Brick may be containing or be contained by an existing brick.`);
     bricks.push(brick);
   }
@@ -145,9 +149,9 @@ function* create(process: Process, pool: Pool, name: string, words: readonly str
     const share = { device: replicaDevice, target: path, address: first.address, source };
     if (at > 0 && at < replica - Number(hasArbiter))
       files.write(mountTable, sharesText([...readShares(files.read(mountTable)), share]));
-    yield* keep(process, machine.name);
+    yield* storeWrittenFiles(process, machine.name);
   }
-  yield* bringOver(process);
+  yield* syncLoginFiles(process);
   const usual = ['storage.fips-mode-rchecksum on', 'transport.address-family inet', 'nfs.disable on'];
   const options =
     replica > 1 ? ['cluster.granular-entry-heal on', ...usual, 'performance.client-io-threads off'] : usual;

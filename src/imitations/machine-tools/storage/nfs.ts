@@ -9,14 +9,14 @@ import type { Files } from '../../../simulation/unix/files';
 import { normalizePath } from '../../../simulation/unix/files/file-system';
 import { mount as listMounts } from '../../../simulation/unix/programs/files/mount';
 import type { Run } from '../../../simulation/unix/run-command';
-import { bringOver, diskOf } from '../../../terminal/tools/disks';
-import { machineOf, rowsOf } from '../../../terminal/tools/login';
+import { diskOf, syncLoginFiles } from '../../../terminal/tools/disks';
+import { machineOf, readConfigRows } from '../../../terminal/tools/login';
 import { ownMachine } from '../../../terminal/tools/own-machine';
 import { hasVolumes, placeOfVolume } from './gluster';
 
 /** Returns the folders in `/etc/exports`, each with its clients. */
 const exportsOf = (fs: Files): { readonly path: string; readonly clients: readonly string[] }[] =>
-  rowsOf(fs, '/etc/exports').map(([path, ...clients]) => ({ path: normalizePath(path!), clients }));
+  readConfigRows(fs, '/etc/exports').map(([path, ...clients]) => ({ path: normalizePath(path!), clients }));
 
 const hostOf = (client: string): string => client.replace(/\(.*/, '') || '*';
 
@@ -27,14 +27,14 @@ const hostOf = (client: string): string => client.replace(/\(.*/, '') || '*';
 function* serverAt(process: Process, host: string): Run<{ address: string; files: Files } | undefined> {
   const machine = yield* machineOf(process, host);
   if (!machine) return undefined;
-  yield* bringOver(process);
+  yield* syncLoginFiles(process);
   return { address: machine.address, files: (yield* diskOf(process, machine.name)).files };
 }
 
 function* setShares(process: Process, shares: readonly Share[]): Run<void> {
   process.fs.write(mountTable, sharesText(shares));
   yield* process.outside!.store(process, process.hostname, {});
-  yield* bringOver(process);
+  yield* syncLoginFiles(process);
 }
 
 function* mountShare(process: Process, device: string, target: string, readOnly: boolean): Run {
@@ -112,7 +112,7 @@ export const mount: Program = function* (process) {
     });
   const wanted =
     second === undefined
-      ? rowsOf(fs, '/etc/fstab').filter(
+      ? readConfigRows(fs, '/etc/fstab').filter(
           ([, target = '']) => isAll || normalizePath(target) === normalizePath(first!, cwd),
         )
       : [[first!, second]];

@@ -9,7 +9,7 @@ import { formattedTime } from '../../../simulation/unix/programs/system/date';
 import type { Run } from '../../../simulation/unix/run-command';
 import { call, derive } from '../../../simulation/unix/run-command';
 import { waitFor } from '../../../terminal/shell/wait-for';
-import { ofEngine } from '../../../terminal/tools/engine-log';
+import { engineStartLines } from '../../../terminal/tools/engine-log';
 import { labOf, ownMachine } from '../../../terminal/tools/own-machine';
 import { activeSince } from './units';
 
@@ -18,7 +18,7 @@ export function engineJournal(process: Process, isBare = false): string[] {
   const started = activeSince(process, 'docker');
   const iso = formattedTime(started, '%Y-%m-%dT%H:%M:%S.%NZ');
   const head = logHead(started, process.hostname);
-  return ofEngine.map(([from, text]) => (isBare ? '' : `${head} ${from}: `) + text.replace('TIME', iso));
+  return engineStartLines.map(([from, text]) => (isBare ? '' : `${head} ${from}: `) + text.replace('TIME', iso));
 }
 
 /** Returns the engine's log lines about its current problems. */

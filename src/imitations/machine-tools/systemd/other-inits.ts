@@ -3,7 +3,7 @@ import type { Process, Program } from '../../../simulation/unix';
 import { readOptions } from '../../../simulation/unix/options';
 import type { Run } from '../../../simulation/unix/run-command';
 import { derive, finish } from '../../../simulation/unix/run-command';
-import { leaveOut } from '../packages/installed';
+import { noteUnsimulatedPackage } from '../packages/installed';
 import { serviceManager } from './service-manager';
 import { hasService, isAlpine } from './service-state';
 
@@ -25,7 +25,7 @@ function systemctl(process: Process, ...words: readonly string[]): Run {
  * are accepted.
  */
 function* change(process: Process, verb: string, name: string): Run {
-  if (!hasService(process, unitOf(name))) leaveOut(process, name);
+  if (!hasService(process, unitOf(name))) noteUnsimulatedPackage(process, name);
   return yield* systemctl(process, verb, unitOf(name), ...(name === 'docker' ? ['docker.socket'] : []));
 }
 

@@ -8,8 +8,8 @@ import { journalOf, logHead } from '../../../simulation/unix/log-file';
 import { enginePid } from '../../../simulation/unix/programs/network/listeners';
 import type { Run } from '../../../simulation/unix/run-command';
 import { derive, finish } from '../../../simulation/unix/run-command';
-import { bringOver } from '../../../terminal/tools/disks';
-import { whyNoStart } from '../../../terminal/tools/engine-start';
+import { syncLoginFiles } from '../../../terminal/tools/disks';
+import { engineStartError } from '../../../terminal/tools/engine-start';
 import { setLink, switchEngine } from '../../../terminal/tools/own-machine';
 import { signalEngine } from '../docker-processes';
 import { applyFilter } from '../firewall/packet-filter';
@@ -18,16 +18,16 @@ import type { ServiceCommand, ServiceState } from './service-state';
 import { hasSystemd, hasUnit, isEngine, isMasked, isServiceRunning, systemServices } from './service-state';
 import { startTimer } from './timers';
 import {
+  effectiveUnitPath,
   failedMark,
-  fileOf,
   isActive,
   linkLine,
-  linksOf,
   linkUnit,
   reloadUnit,
-  shownFile,
   startUnit,
   stopUnit,
+  unitFileName,
+  unitInstallLinks,
 } from './units';
 
 /** Maps the verbs that start or stop a service to their basic action. */
@@ -62,12 +62,12 @@ function updateMarks(process: Process, { verb, isQuiet }: ServiceCommand, marked
   for (const unit of marked) {
     const mark = unitMark(unit, verb.endsWith('mask') ? 'masked' : 'disabled');
     const target = { docker: 'multi-user', 'docker.socket': 'sockets' }[unit];
-    const link = `/etc/systemd/system/${target}.target.wants/${fileOf(unit)}`;
+    const link = `/etc/systemd/system/${target}.target.wants/${unitFileName(unit)}`;
     // Prints the link message only for a packaged unit. For an engine unit that a script wrote, `linkUnit` creates the
     // link and prints the message.
-    const isOfPackage = target && hasSystemd(process) && linksOf(process, unit).length === 0;
+    const isOfPackage = target && hasSystemd(process) && unitInstallLinks(process, unit).length === 0;
     if (isOfPackage && !isQuiet && verb === (fs.exists(mark) ? 'enable' : 'disable'))
-      stderr(linkLine(link, shownFile(process, unit), verb === 'enable'));
+      stderr(linkLine(link, effectiveUnitPath(process, unit), verb === 'enable'));
     if (/^(?:disable|mask)$/.test(verb)) fs.write(mark, '');
     if (/^(?:(?:re)?enable|preset|unmask)$/.test(verb)) fs.remove(mark);
   }
@@ -109,14 +109,14 @@ function* switchUnits(
 /** Starts, stops or restarts the Docker engine. A failed start goes to the journal, with its reason. */
 function* changeEngine(process: Process, change: string, isOn: boolean): Run {
   const { fs, stderr } = process;
-  const why = change === 'stop' ? undefined : yield* whyNoStart(process);
+  const why = change === 'stop' ? undefined : yield* engineStartError(process);
   if (isOn) yield* switchEngine(process, ['stopped']);
   if (change !== 'stop' && why === undefined) {
     yield* switchEngine(process, ['on']);
     // The command returns once the engine is ready, which is after its node has rejoined the swarm.
     yield sleep(process.sim, 3.5 * second);
   }
-  if (change !== 'stop') yield* bringOver(process);
+  if (change !== 'stop') yield* syncLoginFiles(process);
   if (change !== 'stop' && fs.remove(restoredMark)) stderr(emptyBackupNote);
   if (change !== 'stop') for (const file of [journalOf('docker'), failedMark('docker')]) fs.remove(file);
   if (why === undefined) return 0;
@@ -137,7 +137,7 @@ export function* changeServices(process: Process, command: ServiceCommand, state
     changes[verb] ?? (args.includes('--now') ? { enable: 'start', disable: 'stop', mask: 'stop' }[verb] : undefined);
   const masked = /^(?:re)?start$/.test(change ?? '') ? marked.find((unit) => isMasked(process, unit)) : undefined;
   if (masked !== undefined) {
-    stderr(`Failed to ${change} ${fileOf(masked)}: Unit ${fileOf(masked)} is masked.\n`);
+    stderr(`Failed to ${change} ${unitFileName(masked)}: Unit ${unitFileName(masked)} is masked.\n`);
     return 1;
   }
   updateMarks(process, command, marked);

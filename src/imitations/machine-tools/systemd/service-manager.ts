@@ -11,16 +11,16 @@ import { hostname as tellHostname } from '../../../simulation/unix/programs/netw
 import type { Run } from '../../../simulation/unix/run-command';
 import { derive, finish } from '../../../simulation/unix/run-command';
 import { signalOf } from '../../../simulation/unix/signal-names';
-import { asked, keep } from '../../../terminal/tools/login';
+import { dockerMachineOutput, storeWrittenFiles } from '../../../terminal/tools/login';
 import { outsideOf, ownMachine, switchEngine } from '../../../terminal/tools/own-machine';
-import { dropLogins, rebootsAside, startLater } from '../../../terminal/tools/reboot';
+import { dropLogins, rebootsInBackground, schedulePowerOn } from '../../../terminal/tools/reboot';
 import { signalEngine } from '../docker-processes';
 import { changeServices, reloadServices } from './service-changes';
 import { activeStateOf, listedServices, listUnits, showUnit, showUnitStatus } from './service-reports';
 import type { ServiceCommand } from './service-state';
 import { hasService, hasSystemd, serviceNameOf, serviceStateOf } from './service-state';
 import { setProperties } from './unit-properties';
-import { failedMark, fileOf, unitText } from './units';
+import { failedMark, unitFileName, unitText } from './units';
 
 /** Each verb's error message and exit code for a service that doesn't exist. */
 const missing: Readonly<Record<string, readonly [text: string, status: number]>> = {
@@ -65,7 +65,7 @@ function reportMissing({ stderr }: Process, { verb, stdout }: ServiceCommand, un
     return 3;
   }
   const [text, status] = missing[verb] ?? [`Failed to ${verb} NAME: Unit NAME not found.`, 5];
-  stderr(`${text.replaceAll('NAME', fileOf(unit))}\n`);
+  stderr(`${text.replaceAll('NAME', unitFileName(unit))}\n`);
   return status;
 }
 
@@ -158,16 +158,16 @@ function* switchPower(process: Process, again: boolean): Run {
   if (!isForced && (yield* ownMachine(process))?.power === 'on') yield* switchEngine(process, ['stopped']);
   dropLogins(process, process.hostname);
   // Saves the disk, so that the machine boots with the changes of earlier commands.
-  yield* keep(process, process.hostname);
+  yield* storeWrittenFiles(process, process.hostname);
   // Waits until the machine is up again, unless the reboot runs in the background. A reboot that is scheduled for later
   // also waits, so that the machine still accepts the next login.
   const waits =
     again &&
-    (!rebootsAside(process) ||
+    (!rebootsInBackground(process) ||
       process.argv.some((word) => /^\+?[1-9]|^\d+:/.test(word) && process.argv[0] === 'shutdown'));
   for (const verb of isForced ? ['kill', ...(waits ? ['start'] : [])] : [waits ? 'restart' : 'stop'])
-    if ((yield* asked(process, [verb, process.hostname])) === undefined) return 1;
-  if (again && !waits) startLater(process);
+    if ((yield* dockerMachineOutput(process, [verb, process.hostname])) === undefined) return 1;
+  if (again && !waits) schedulePowerOn(process);
   return 0;
 }
 
@@ -200,7 +200,7 @@ export const powerSwitch: Program = function* (process): Run {
  * A no-op for commands that print nothing on a real machine and change nothing on a simulated one: those that manage
  * keys, package sources or kernel parameters, or open a browser.
  */
-export const setting: Program = () => 0;
+export const noOpProgram: Program = () => 0;
 
 /** Imitates `chattr`. Simulated files have no attributes, so it warns if an attribute would protect a file. */
 export const chattr: Program = ({ argv, cwd, fs, stderr }) => {
@@ -257,7 +257,7 @@ function* named(process: Process, name: string): Run {
   }
   if (!(yield* process.outside!.machine(process, process.hostname))) return 1;
   process.fs.write('/etc/hostname', `${name}\n`);
-  yield* keep(process, process.hostname);
+  yield* storeWrittenFiles(process, process.hostname);
   return 0;
 }
 

@@ -11,13 +11,23 @@ import { shownProperties } from '../system-facts';
 import { engineJournal } from './journal';
 import type { ServiceCommand, ServiceState } from './service-state';
 import { hasUnit, isEngine, isServiceEnabled, isServiceRunning } from './service-state';
-import { listTimers, moment, triggerLines } from './timers';
+import { listTimers, timeWithDistance, triggerLines } from './timers';
 import { serviceProperties } from './unit-properties';
-import { activeSince, dropInsOf, failedMark, fileOf, pathOf, shownFile, subStateOf, titleOf, written } from './units';
+import {
+  activeSince,
+  dropInsOf,
+  effectiveUnitPath,
+  failedMark,
+  scriptWrittenUnits,
+  subStateOf,
+  unitDescription,
+  unitFileName,
+  writtenUnitPath,
+} from './units';
 
 /** Returns the services that systemctl lists: the standard ones and those that a script wrote. */
 export function listedServices(process: Process): readonly string[] {
-  const own = written(process, '.service');
+  const own = scriptWrittenUnits(process, '.service');
   return [...new Set(['containerd.service', 'cron.service', 'docker.service', 'ssh.service', ...own])].sort();
 }
 
@@ -39,10 +49,10 @@ export function* listUnits(process: Process, verb: string, patterns: readonly st
       if (verb === 'list-unit-files')
         return `${unit.padEnd(28)} ${isServiceEnabled(process, name) ? 'enabled ' : 'disabled'} enabled\n`;
       if (process.fs.exists(failedMark(name)))
-        return `● ${unit.padEnd(26)} loaded failed failed  ${titleOf(process, name)}\n`;
+        return `● ${unit.padEnd(26)} loaded failed failed  ${unitDescription(process, name)}\n`;
       const isOn = isEngine(name) ? isEngineOn : isServiceRunning(process, name);
       return isOn && !wantsFailed
-        ? `  ${unit.padEnd(26)} loaded active ${subStateOf(process, name).padEnd(7)} ${titleOf(process, name)}\n`
+        ? `  ${unit.padEnd(26)} loaded active ${subStateOf(process, name).padEnd(7)} ${unitDescription(process, name)}\n`
         : [];
     });
   const [head, kind] =
@@ -66,12 +76,12 @@ export function showUnit(process: Process, { args, stdout }: ServiceCommand, sta
     ...(isFailed && { Result: 'exit-code', ExecMainStatus: '' }),
     // Only the engine has a known PID.
     ...(isOn && { MainPID: namesEngine ? `${dockerd.pid}` : '' }),
-    Id: fileOf(marked[0]!),
-    Description: titleOf(process, names[0]!),
+    Id: unitFileName(marked[0]!),
+    Description: unitDescription(process, names[0]!),
     LoadState: !isFound ? 'not-found' : enabled === 'masked' ? enabled : 'loaded',
     ActiveState: activeStateOf(state),
     SubState: isOn ? subStateOf(process, names[0]!) : isFailed ? 'failed' : 'dead',
-    FragmentPath: isFound ? shownFile(process, marked[0]!) : '',
+    FragmentPath: isFound ? effectiveUnitPath(process, marked[0]!) : '',
     DropInPaths: dropInsOf(process, marked[0]!).join(' '),
     UnitFileState: isFound ? enabled : '',
     ...(!isFound && { Type: '' }),
@@ -90,8 +100,8 @@ export function showUnitStatus(
   const unit = names[0]!;
   const [sign, state] = isFailed ? ['×', 'failed (Result: exit-code)'] : ['○', 'inactive (dead)'];
   stdout(
-    `${isOn ? '●' : sign} ${fileOf(unit)} - ${titleOf(process, unit)}\n` +
-      `     Loaded: loaded (${hasUnit(process, unit) ? pathOf(process, unit) : `/lib/systemd/system/${fileOf(unit)}`}; ${enabled}; preset: enabled)\n     Active: ${isOn ? `active (${subStateOf(process, unit)}) since ${moment(activeSince(process, unit), process.sim.now)}` : state}\n`,
+    `${isOn ? '●' : sign} ${unitFileName(unit)} - ${unitDescription(process, unit)}\n` +
+      `     Loaded: loaded (${hasUnit(process, unit) ? writtenUnitPath(process, unit) : `/lib/systemd/system/${unitFileName(unit)}`}; ${enabled}; preset: enabled)\n     Active: ${isOn ? `active (${subStateOf(process, unit)}) since ${timeWithDistance(activeSince(process, unit), process.sim.now)}` : state}\n`,
   );
   if (unit.endsWith('.timer')) stdout(triggerLines(process, unit));
   if (unit === 'docker') stdout('TriggeredBy: ● docker.socket\n       Docs: https://docs.docker.com\n');

@@ -2,8 +2,8 @@ import { socketMark, unitMark } from '../../../formats/paths';
 import type { Process } from '../../../simulation/unix';
 import type { Run } from '../../../simulation/unix/run-command';
 import { ownMachine } from '../../../terminal/tools/own-machine';
-import { isLeftOut } from '../packages/installed';
-import { failedMark, isActive, linksOf, pathOf } from './units';
+import { isUnsimulatedPackage } from '../packages/installed';
+import { failedMark, isActive, unitInstallLinks, writtenUnitPath } from './units';
 
 /** System services that don't affect a swarm. A machine only records whether they are on. */
 export const systemServices =
@@ -18,12 +18,12 @@ export const hasSystemd = ({ env, fs, user }: Process): boolean =>
   user !== 'docker' && env.get('SUDO_USER') !== 'docker' && !isAlpine(fs);
 
 export const hasUnit = (process: Process, unit: string): boolean =>
-  [`/etc/systemd/system/${unit}`, pathOf(process, unit), pathOf(process, `${unit}.socket`)].some((path) =>
-    process.fs.exists(path),
+  [`/etc/systemd/system/${unit}`, writtenUnitPath(process, unit), writtenUnitPath(process, `${unit}.socket`)].some(
+    (path) => process.fs.exists(path),
   );
 
 export const hasService = (process: Process, unit: string): boolean =>
-  isEngine(unit) || systemServices.test(unit) || hasUnit(process, unit) || isLeftOut(process.fs, unit);
+  isEngine(unit) || systemServices.test(unit) || hasUnit(process, unit) || isUnsimulatedPackage(process.fs, unit);
 
 /** Returns true if a service other than the engine is running. */
 export const isServiceRunning = (process: Process, unit: string): boolean =>
@@ -34,7 +34,7 @@ export const isServiceRunning = (process: Process, unit: string): boolean =>
  * enabled by default.
  */
 export function isServiceEnabled(process: Process, unit: string): boolean {
-  const links = isEngine(unit) ? [] : linksOf(process, unit);
+  const links = isEngine(unit) ? [] : unitInstallLinks(process, unit);
   return links.length > 0
     ? links.some((link) => process.fs.exists(link))
     : !process.fs.exists(unitMark(unit, 'disabled'));

@@ -9,10 +9,20 @@ import { formattedTime } from '../../../simulation/unix/programs/system/date';
 import type { Run } from '../../../simulation/unix/run-command';
 import { derive } from '../../../simulation/unix/run-command';
 import { startJob } from '../../../simulation/unix/shell/jobs';
-import { bringOver } from '../../../terminal/tools/disks';
-import { keep } from '../../../terminal/tools/login';
+import { syncLoginFiles } from '../../../terminal/tools/disks';
+import { storeWrittenFiles } from '../../../terminal/tools/login';
 import { ownMachine } from '../../../terminal/tools/own-machine';
-import { activeMark, fileOf, isActive, lastStartOf, nameInLog, note, settings, startUnit, written } from './units';
+import {
+  activeMark,
+  isActive,
+  lastStartOf,
+  logUnitMessage,
+  nameInLog,
+  scriptWrittenUnits,
+  startUnit,
+  unitFileName,
+  unitSettingValues,
+} from './units';
 
 const day = 24 * 60 * minute;
 
@@ -74,7 +84,7 @@ function nextOf(event: string, after: Micros): Micros {
 }
 
 const serviceOf = (process: Process, timer: string): string =>
-  (settings(process, timer, 'Unit').at(-1) ?? timer).replace(/\.(?:service|timer)$/, '');
+  (unitSettingValues(process, timer, 'Unit').at(-1) ?? timer).replace(/\.(?:service|timer)$/, '');
 
 /** Returns the path of the file that records when a timer last started its service. */
 const stampOf = (timer: string): string => `/run/systemd/${timer}.stamp`;
@@ -87,9 +97,9 @@ function dueAt(process: Process, timer: string): Micros {
   const ran = lastStartOf(process, serviceOf(process, timer));
   const bases = { Active: since, Boot: boot, Startup: boot, UnitActive: ran, UnitInactive: ran };
   const times = Object.entries(bases).flatMap(([name, base]) =>
-    base === undefined ? [] : settings(process, timer, `On${name}Sec`).map((span) => base + spanOf(span)),
+    base === undefined ? [] : unitSettingValues(process, timer, `On${name}Sec`).map((span) => base + spanOf(span)),
   );
-  const events = settings(process, timer, 'OnCalendar').map((event) => nextOf(event, Math.max(since, stamp)));
+  const events = unitSettingValues(process, timer, 'OnCalendar').map((event) => nextOf(event, Math.max(since, stamp)));
   return Math.min(...[...times, ...events].filter((time) => time > stamp));
 }
 
@@ -107,13 +117,15 @@ export function startTimer(process: Process, timer: string): void {
     for (;;) {
       // Wakes at least once per `OnUnit...Sec` interval, because another command may start the service and so change
       // the timer's due time.
-      const pauses = ['Active', 'Inactive'].flatMap((name) => settings(job, timer, `OnUnit${name}Sec`).map(spanOf));
+      const pauses = ['Active', 'Inactive'].flatMap((name) =>
+        unitSettingValues(job, timer, `OnUnit${name}Sec`).map(spanOf),
+      );
       yield sleep(sim, Math.max(second, Math.min(60 * minute, ...pauses, dueAt(job, timer) - sim.now)));
       if (dueAt(job, timer) > sim.now) continue;
       while (yield* isOff(job)) yield sleep(sim, minute);
       // Syncs the machine's files, because a reboot may have stopped the timer.
-      yield* keep(job, job.hostname);
-      yield* bringOver(job);
+      yield* storeWrittenFiles(job, job.hostname);
+      yield* syncLoginFiles(job);
       if (fs.read(activeMark(timer)) !== `${job.pid}`) return 0;
       fs.write(stampOf(timer), `${sim.now}`);
       // The service runs as its own job, so that it continues if its timer is stopped.
@@ -129,7 +141,7 @@ export function startTimer(process: Process, timer: string): void {
         };
     }
   };
-  note(process, timer, `Started ${nameInLog(process, timer)}.`, true);
+  logUnitMessage(process, timer, `Started ${nameInLog(process, timer)}.`, true);
   const { pid } = startJob(waiting, derive(process, { descriptors: new Map(), joinGroup: undefined }), {
     argv: [timer],
   });
@@ -155,24 +167,24 @@ function distance(time: Micros, now: Micros): string {
 }
 
 /** Formats a time and its distance from now, as `systemctl status` prints them. */
-export const moment = (time: Micros, now: Micros): string => `${shownTime(time)}; ${distance(time, now)}`;
+export const timeWithDistance = (time: Micros, now: Micros): string => `${shownTime(time)}; ${distance(time, now)}`;
 
 /** Returns the `Trigger` lines that `systemctl status` prints only for timers. */
 export function triggerLines(process: Process, timer: string): string {
   const due = isActive(process, timer) ? dueAt(process, timer) : Number.NaN;
-  const when = Number.isFinite(due) ? moment(due, process.sim.now) : 'n/a';
-  return `    Trigger: ${when}\n   Triggers: ● ${fileOf(serviceOf(process, timer))}\n`;
+  const when = Number.isFinite(due) ? timeWithDistance(due, process.sim.now) : 'n/a';
+  return `    Trigger: ${when}\n   Triggers: ● ${unitFileName(serviceOf(process, timer))}\n`;
 }
 
 /** Runs `systemctl list-timers` for the active timers that a script wrote and that `fits` accepts. */
 export function listTimers(process: Process, fits: (timer: string) => boolean): void {
   const { argv, fs, sim, stdout } = process;
   const isAll = argv.some((word) => /^(?:-a|--all)$/.test(word));
-  const timers = written(process, '.timer').filter((timer) => fits(timer) && isActive(process, timer));
+  const timers = scriptWrittenUnits(process, '.timer').filter((timer) => fits(timer) && isActive(process, timer));
   const rows = timers.map((timer) => [
     ...[dueAt(process, timer), Number(fs.read(stampOf(timer)))].flatMap((at) => [shownTime(at), distance(at, sim.now)]),
     timer,
-    fileOf(serviceOf(process, timer)),
+    unitFileName(serviceOf(process, timer)),
   ]);
   const isBare = argv.includes('--no-legend');
   if (!isBare) rows.unshift(['NEXT', 'LEFT', 'LAST', 'PASSED', 'UNIT', 'ACTIVATES']);

@@ -1,5 +1,5 @@
 import type { Process } from '../../../simulation/unix';
-import { controlFolder, fileOf, settings, shownFile, wordsOf } from './units';
+import { controlFolder, effectiveUnitPath, splitUnitArguments, unitFileName, unitSettingValues } from './units';
 
 /** The properties of `systemctl show` that come from a unit's settings, with their defaults, in systemd's order. */
 const defaults =
@@ -35,21 +35,21 @@ function shownValue(name: string, text: string): string {
   if (name.endsWith('USec')) return spanOf(text.endsWith('%') ? `${Number.parseFloat(text) / 100}` : text);
   if (/^(?:Delegate|RemainAfterExit)$/.test(name)) return /^(?:no|false|off|0)$/.test(text) ? 'no' : 'yes';
   if (name !== 'ExecStart' || text === '') return text;
-  const words = wordsOf(text.replace(/^[-+!]+/, ''));
+  const words = splitUnitArguments(text.replace(/^[-+!]+/, ''));
   const rest = 'start_time=[n/a] ; stop_time=[n/a] ; pid=0 ; code=(null) ; status=0/0';
   return `{ path=${words[0]} ; argv[]=${words.join(' ')} ; ignore_errors=${text.startsWith('-') ? 'yes' : 'no'} ; ${rest} }`;
 }
 
 /** Returns the properties that a service's unit files define. Other kinds of unit have none. */
 export function serviceProperties(process: Process, unit: string): Readonly<Record<string, string>> {
-  if (!fileOf(unit).endsWith('.service')) return {};
-  const values = (name: string) => settings(process, unit, name, shownFile(process, unit));
+  if (!unitFileName(unit).endsWith('.service')) return {};
+  const values = (name: string) => unitSettingValues(process, unit, name, effectiveUnitPath(process, unit));
   const isOnce = values('Type').at(-1) === 'oneshot';
   const entries = defaults.map(([name, usual]) => {
     if (name === 'Environment') {
       const pairs = new Map(
         values(name)
-          .flatMap(wordsOf)
+          .flatMap(splitUnitArguments)
           .map((pair) => [pair.split('=')[0], pair]),
       );
       return [name, [...pairs.values()].map((pair) => (/[\s*]/.test(pair) ? `"${pair}"` : pair)).join(' ')];
@@ -63,7 +63,7 @@ export function serviceProperties(process: Process, unit: string): Readonly<Reco
 
 /** Runs `systemctl set-property UNIT NAME=VALUE...`, which writes one drop-in file per property. */
 export function setProperties({ fs }: Process, unit: string, pairs: readonly string[]): void {
-  const folder = `${controlFolder}/${fileOf(unit)}.d`;
+  const folder = `${controlFolder}/${unitFileName(unit)}.d`;
   if (!fs.isFolder(folder)) fs.makeFolder(folder);
   for (const pair of pairs.filter((one) => /^\w+=/.test(one)))
     fs.write(`${folder}/50-${pair.split('=')[0]}.conf`, `[Service]\n${pair}\n`);

@@ -8,7 +8,7 @@ import type { Run } from '../../../simulation/unix/run-command';
 import { call, derive } from '../../../simulation/unix/run-command';
 import { startJob } from '../../../simulation/unix/shell/jobs';
 import { bootTime } from '../../../terminal/shell/descriptors';
-import { isInLogin, keep } from '../../../terminal/tools/login';
+import { isInLogin, storeWrittenFiles } from '../../../terminal/tools/login';
 
 /** Runs the systemd services that a script has written. */
 
@@ -37,32 +37,32 @@ export const controlFolder = `${units}.control`;
 /**
  * Lists the units of one kind, such as `.service`, that a script wrote, plus their active or failed template instances.
  */
-export function written({ fs }: Process, kind: string): readonly string[] {
+export function scriptWrittenUnits({ fs }: Process, kind: string): readonly string[] {
   const list = (folder: string) => (fs.isFolder(folder) ? fs.list(folder) : []);
   const instances = list('/run/systemd').flatMap((name) => /^(.+@.+)\.(?:active|failed)$/.exec(name)?.[1] ?? []);
   const files = list(units).filter((name) => !fs.readLink(`${units}/${name}`));
-  return [...new Set([...files, ...instances.map(fileOf)])].filter((name) => name.endsWith(kind));
+  return [...new Set([...files, ...instances.map(unitFileName)])].filter((name) => name.endsWith(kind));
 }
 
 /** Returns a unit's file name, adding `.service` if it has no known suffix. */
-export const fileOf = (unit: string): string =>
+export const unitFileName = (unit: string): string =>
   /\.(?:mount|path|socket|target|timer)$/.test(unit) ? unit : `${unit}.service`;
 
 /** Returns the template's file name for an instance such as `a@b.timer`. Other units keep their own file name. */
-const templateOf = (unit: string): string => fileOf(unit).replace(/@.*\./, '@.');
+const templateOf = (unit: string): string => unitFileName(unit).replace(/@.*\./, '@.');
 
 /** Returns the path of the file that a script wrote for a unit, or for its template. */
-export const pathOf = ({ fs }: Process, unit: string): string =>
-  `${units}/${fs.exists(`${units}/${fileOf(unit)}`) ? fileOf(unit) : templateOf(unit)}`;
+export const writtenUnitPath = ({ fs }: Process, unit: string): string =>
+  `${units}/${fs.exists(`${units}/${unitFileName(unit)}`) ? unitFileName(unit) : templateOf(unit)}`;
 
 export const dropInsOf = ({ fs }: Process, unit: string): readonly string[] =>
-  [...new Set([templateOf(unit), fileOf(unit)])]
+  [...new Set([templateOf(unit), unitFileName(unit)])]
     .flatMap((name) => [`${controlFolder}/${name}.d`, `${units}/${name}.d`])
     .flatMap((folder) => (fs.isFolder(folder) ? fs.list(folder).map((one) => `${folder}/${one}`) : []));
 
 /** Replaces the specifiers `%i`, `%I`, `%n`, `%N` and `%p` with the parts of a unit's name. */
 function withName(text: string, unit: string): string {
-  const [n, N] = [fileOf(unit), fileOf(unit).replace(/\.\w+$/, '')];
+  const [n, N] = [unitFileName(unit), unitFileName(unit).replace(/\.\w+$/, '')];
   const [p = '', i = ''] = N.split(/@(.*)/);
   const I = i.replaceAll('-', '/').replace(/\\x(\w\w)/g, (_, code) => String.fromCharCode(Number.parseInt(code, 16)));
   const parts: Readonly<Record<string, string>> = { i, I, n, N, p };
@@ -70,11 +70,11 @@ function withName(text: string, unit: string): string {
 }
 
 /** Returns a setting's values from a unit's file and drop-ins. An empty value discards the earlier ones. */
-export function settings(
+export function unitSettingValues(
   process: Process,
   unit: string,
   name: string,
-  file = pathOf(process, unit),
+  file = writtenUnitPath(process, unit),
 ): readonly string[] {
   const text = [file, ...dropInsOf(process, unit)].map((path) => process.fs.read(path) ?? '').join('\n');
   const lines = text.replace(/\\\n/g, ' ').matchAll(new RegExp(`^[ \\t]*${name} *=(.*)`, 'gm'));
@@ -83,17 +83,19 @@ export function settings(
 }
 
 /** Returns the path of a unit's file: the one that a script wrote, or else the packaged one. */
-export const shownFile = (process: Process, unit: string): string =>
-  process.fs.exists(pathOf(process, unit)) ? pathOf(process, unit) : `/lib/systemd/system/${fileOf(unit)}`;
+export const effectiveUnitPath = (process: Process, unit: string): string =>
+  process.fs.exists(writtenUnitPath(process, unit))
+    ? writtenUnitPath(process, unit)
+    : `/lib/systemd/system/${unitFileName(unit)}`;
 
 /** Returns a unit's file and its drop-ins, as `systemctl cat` prints them. */
 export function unitText(process: Process, unit: string): string {
   const { fs } = process;
-  const files = [shownFile(process, unit), ...dropInsOf(process, unit)];
+  const files = [effectiveUnitPath(process, unit), ...dropInsOf(process, unit)];
   return files.map((path) => `# ${path}\n${fs.read(path) ?? ''}`).join('\n');
 }
 
-export const wordsOf = (line: string): readonly string[] =>
+export const splitUnitArguments = (line: string): readonly string[] =>
   (line.match(/(?:"(?:[^"\\]|\\.)*"|'[^']*'|\S)+/g) ?? []).map((word) =>
     word.replace(/"((?:[^"\\]|\\.)*)"|'([^']*)'/g, (_, double, single) => single ?? double.replace(/\\(["\\])/g, '$1')),
   );
@@ -102,28 +104,30 @@ export const wordsOf = (line: string): readonly string[] =>
  * Builds a service's environment, which doesn't inherit the script's variables. In a login, DOCKER_HOST stays, because
  * it points to the machine's engine.
  */
-export function environment(process: Process, unit: string): Map<string, string> {
+export function unitEnvironment(process: Process, unit: string): Map<string, string> {
   const { env } = process;
   const kept = ['HOME', 'DOCKER_CONFIG', ...(isInLogin(process) ? ['DOCKER_HOST'] : [])].filter((name) =>
     env.has(name),
   );
-  const files = settings(process, unit, 'EnvironmentFile').map((path) => process.fs.read(path.replace(/^-/, '')) ?? '');
+  const files = unitSettingValues(process, unit, 'EnvironmentFile').map(
+    (path) => process.fs.read(path.replace(/^-/, '')) ?? '',
+  );
   const pairs = [
     'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
     `INVOCATION_ID=${process.fs.read(invocationOf(unit)) ?? ''}`,
     ...kept.map((name) => `${name}=${env.get(name)}`),
-    ...settings(process, unit, 'Environment').flatMap(wordsOf),
-    ...files.flatMap((text) => text.match(/^\w+=.*/gm) ?? []).map((line) => wordsOf(line).join(' ')),
+    ...unitSettingValues(process, unit, 'Environment').flatMap(splitUnitArguments),
+    ...files.flatMap((text) => text.match(/^\w+=.*/gm) ?? []).map((line) => splitUnitArguments(line).join(' ')),
   ];
   return new Map(pairs.map((pair) => pair.split(/=(.*)/s, 2) as [string, string]));
 }
 
 /** Returns a unit's name and description, as systemd's log lines show them. */
 export const nameInLog = (process: Process, unit: string): string =>
-  [fileOf(unit), descriptionOf(process, unit) ?? []].flat().join(' - ');
+  [unitFileName(unit), descriptionOf(process, unit) ?? []].flat().join(' - ');
 
 /** Writes a systemd message to a unit's journal. With `isStart`, also records the unit's start time. */
-export function note({ fs, hostname, sim }: Process, unit: string, text: string, isStart = false): void {
+export function logUnitMessage({ fs, hostname, sim }: Process, unit: string, text: string, isStart = false): void {
   const end = /[^\n]$/.test(fs.read(journalOf(unit)) ?? '') ? '\n' : '';
   addToLog(fs, journalOf(unit), `${end}${logHead(sim.now, hostname)} systemd[1]: ${text}\n`);
   if (isStart) fs.write(startMark(unit), `${sim.now}`);
@@ -132,12 +136,12 @@ export function note({ fs, hostname, sim }: Process, unit: string, text: string,
 /** Runs the commands of a setting such as `ExecStart` until one fails. Their output goes to the journal. */
 function* commands(process: Process, unit: string, name: string): Run {
   const { fs, sim, hostname } = process;
-  const env = environment(process, unit);
-  const cwd = settings(process, unit, 'WorkingDirectory').at(-1)?.replace(/^-/, '') ?? '/';
-  for (const line of settings(process, unit, name)) {
-    const argv = wordsOf(line.replace(/^[-+!]+/, '').replaceAll('%%', '%')).flatMap((word) =>
+  const env = unitEnvironment(process, unit);
+  const cwd = unitSettingValues(process, unit, 'WorkingDirectory').at(-1)?.replace(/^-/, '') ?? '/';
+  for (const line of unitSettingValues(process, unit, name)) {
+    const argv = splitUnitArguments(line.replace(/^[-+!]+/, '').replaceAll('%%', '%')).flatMap((word) =>
       /^\$\w+$/.test(word)
-        ? wordsOf(env.get(word.slice(1)) ?? '')
+        ? splitUnitArguments(env.get(word.slice(1)) ?? '')
         : word.replace(/\$\$|\$\{(\w+)\}/g, (_, variable) => (variable ? (env.get(variable) ?? '') : '$')),
     );
     const stdout = (text: string): void => {
@@ -159,8 +163,8 @@ function* commands(process: Process, unit: string, name: string): Run {
  * a command.
  */
 export const isActive = (process: Process, unit: string): boolean | undefined =>
-  settings(process, unit, 'ExecStart').length + settings(process, unit, 'ExecStop').length > 0 ||
-  (unit.endsWith('.timer') && process.fs.exists(pathOf(process, unit)))
+  unitSettingValues(process, unit, 'ExecStart').length + unitSettingValues(process, unit, 'ExecStop').length > 0 ||
+  (unit.endsWith('.timer') && process.fs.exists(writtenUnitPath(process, unit)))
     ? process.fs.exists(activeMark(unit))
     : undefined;
 
@@ -183,7 +187,7 @@ const conditions = [
 function* unmetCondition(process: Process, unit: string): Run<string | undefined> {
   const triggers: boolean[] = [];
   for (const [name, ...command] of conditions)
-    for (const value of settings(process, unit, `Condition${name}`)) {
+    for (const value of unitSettingValues(process, unit, `Condition${name}`)) {
       const [, isTrigger, not, path = ''] = /^(\|?)(!?)(.*)/.exec(value)!;
       const holds = ((yield* call(derive(process, { argv: [...command, path], stderr: () => {} }))) === 0) === !not;
       if (isTrigger) triggers.push(holds);
@@ -196,21 +200,23 @@ function* unmetCondition(process: Process, unit: string): Run<string | undefined
 export function* startUnit(process: Process, unit: string): Run<boolean> {
   const { fs } = process;
   if (unit.endsWith('.mount')) {
-    const [type, what, where] = ['Type', 'What', 'Where'].map((name) => settings(process, unit, name).at(-1) ?? '');
+    const [type, what, where] = ['Type', 'What', 'Where'].map(
+      (name) => unitSettingValues(process, unit, name).at(-1) ?? '',
+    );
     if (!fs.isFolder(where!)) fs.makeFolder(where!);
     return (yield* call(derive(process, { argv: ['mount', '-t', type!, what!, where!] }))) === 0;
   }
   if (isActive(process, unit) !== false) return true;
-  const [file, title] = [fileOf(unit), nameInLog(process, unit)];
+  const [file, title] = [unitFileName(unit), nameInLog(process, unit)];
   const unmet = yield* unmetCondition(process, unit);
   if (unmet) {
-    note(process, unit, `${title} was skipped because ${unmet}.`);
+    logUnitMessage(process, unit, `${title} was skipped because ${unmet}.`);
     return true;
   }
   fs.remove(failedMark(unit));
   fs.write(invocationOf(unit), sha256(`${process.hostname} ${unit} ${process.sim.now}`).slice(0, 32));
-  const remains = /^(?:yes|true|on|1)$/.test(settings(process, unit, 'RemainAfterExit').at(-1) ?? '');
-  const type = settings(process, unit, 'Type').at(-1);
+  const remains = /^(?:yes|true|on|1)$/.test(unitSettingValues(process, unit, 'RemainAfterExit').at(-1) ?? '');
+  const type = unitSettingValues(process, unit, 'Type').at(-1);
   let isLacking = false;
   const passes = (status: number): boolean => {
     isLacking ||= status === 127;
@@ -219,14 +225,14 @@ export function* startUnit(process: Process, unit: string): Run<boolean> {
   const isAwaited = type === 'oneshot' || type === 'forking';
   const fail = (status: number, role: string): false => {
     const cause = ['', 'FAILURE', 'INVALIDARGUMENT'][status] ?? 'n/a';
-    note(process, unit, `${file}: ${role} process exited, code=exited, status=${status}/${cause}`);
-    note(process, unit, `${file}: Failed with result 'exit-code'.`);
-    if (isAwaited || role !== 'Main') note(process, unit, `Failed to start ${title}.`);
+    logUnitMessage(process, unit, `${file}: ${role} process exited, code=exited, status=${status}/${cause}`);
+    logUnitMessage(process, unit, `${file}: Failed with result 'exit-code'.`);
+    if (isAwaited || role !== 'Main') logUnitMessage(process, unit, `Failed to start ${title}.`);
     fs.write(failedMark(unit), '');
     return false;
   };
-  if (isAwaited || settings(process, unit, 'ExecStartPre').length > 0)
-    note(process, unit, `Starting ${title}...`, true);
+  if (isAwaited || unitSettingValues(process, unit, 'ExecStartPre').length > 0)
+    logUnitMessage(process, unit, `Starting ${title}...`, true);
   if (!passes(yield* commands(process, unit, 'ExecCondition'))) return true;
   const prepared = yield* commands(process, unit, 'ExecStartPre');
   if (!passes(prepared)) return fail(prepared, 'Control');
@@ -235,15 +241,15 @@ export function* startUnit(process: Process, unit: string): Run<boolean> {
     const status = yield* commands(child, unit, 'ExecStart');
     if (!passes(status)) fail(status, type === 'forking' ? 'Control' : 'Main');
     else if (remains || isLacking || type === 'forking') return status;
-    else note(process, unit, `${file}: Deactivated successfully.`);
+    else logUnitMessage(process, unit, `${file}: Deactivated successfully.`);
     fs.remove(activeMark(unit));
     return status;
   };
   if (isAwaited) {
     if (!passes(yield* main(process) as Run)) return false;
-    note(process, unit, `${type === 'oneshot' ? 'Finished' : 'Started'} ${title}.`);
+    logUnitMessage(process, unit, `${type === 'oneshot' ? 'Finished' : 'Started'} ${title}.`);
   } else {
-    note(process, unit, `Started ${title}.`, true);
+    logUnitMessage(process, unit, `Started ${title}.`, true);
     const { pid, code } = startJob(main, derive(process, { descriptors: new Map(), joinGroup: undefined }), {
       argv: [unit],
     });
@@ -258,14 +264,14 @@ export function* stopUnit(process: Process, unit: string): Run<void> {
   const pid = process.fs.read(activeMark(unit));
   if (pid === undefined) return;
   const title = nameInLog(process, unit);
-  if (!unit.endsWith('.timer')) note(process, unit, `Stopping ${title}...`);
+  if (!unit.endsWith('.timer')) logUnitMessage(process, unit, `Stopping ${title}...`);
   yield* commands(process, unit, 'ExecStop');
   const running = process.processes.get(Number(pid));
   if (running?.argv[0] === unit) running.signal(15);
   process.fs.remove(activeMark(unit));
-  note(process, unit, `${fileOf(unit)}: Deactivated successfully.`);
-  note(process, unit, `Stopped ${title}.`);
-  yield* keep(process, process.hostname);
+  logUnitMessage(process, unit, `${unitFileName(unit)}: Deactivated successfully.`);
+  logUnitMessage(process, unit, `Stopped ${title}.`);
+  yield* storeWrittenFiles(process, process.hostname);
 }
 
 /** Runs an active service's `ExecReload`. Returns false if that fails. */
@@ -291,26 +297,26 @@ const titles = new Map(
   }),
 );
 
-export const titleOf = (process: Process, unit: string): string =>
-  descriptionOf(process, unit) ?? titles.get(unit) ?? fileOf(unit);
+export const unitDescription = (process: Process, unit: string): string =>
+  descriptionOf(process, unit) ?? titles.get(unit) ?? unitFileName(unit);
 
 /** Returns systemd's sub-state for an active unit, such as `running` or `exited`. */
 export function subStateOf(process: Process, unit: string): string {
   if (/\.(?:path|timer)$/.test(unit)) return 'waiting';
   if (unit.endsWith('.mount')) return 'mounted';
   const usual = /^(?:apparmor|networking|nfs-(?:kernel-)?server|ufw)$/.test(unit) ? 'oneshot' : 'simple';
-  return (settings(process, unit, 'Type').at(-1) ?? usual) === 'oneshot' ? 'exited' : 'running';
+  return (unitSettingValues(process, unit, 'Type').at(-1) ?? usual) === 'oneshot' ? 'exited' : 'running';
 }
 
 const descriptionOf = (process: Process, unit: string): string | undefined =>
-  settings(process, unit, 'Description').at(-1);
+  unitSettingValues(process, unit, 'Description').at(-1);
 
 /** Returns the links that `systemctl enable` creates for a unit's `[Install]` section. */
-export const linksOf = (process: Process, unit: string): readonly string[] =>
+export const unitInstallLinks = (process: Process, unit: string): readonly string[] =>
   Object.entries({ WantedBy: 'wants', RequiredBy: 'requires' }).flatMap(([name, folder]) =>
-    settings(process, unit, name)
-      .flatMap(wordsOf)
-      .map((target) => `/etc/systemd/system/${target}.${folder}/${fileOf(unit)}`),
+    unitSettingValues(process, unit, name)
+      .flatMap(splitUnitArguments)
+      .map((target) => `/etc/systemd/system/${target}.${folder}/${unitFileName(unit)}`),
   );
 
 /** Returns the line that systemctl prints when it creates or removes a link to a unit's file. */
@@ -320,9 +326,9 @@ export const linkLine = (link: string, file: string, isMade: boolean): string =>
 /** Creates or removes a unit's `[Install]` links, and returns systemctl's output. */
 export function linkUnit(process: Process, unit: string, isWanted: boolean): string {
   const { fs } = process;
-  const file = pathOf(process, unit);
+  const file = writtenUnitPath(process, unit);
   let lines = '';
-  for (const link of linksOf(process, unit).filter((one) => fs.exists(one) !== isWanted)) {
+  for (const link of unitInstallLinks(process, unit).filter((one) => fs.exists(one) !== isWanted)) {
     if (isWanted) {
       fs.makeFolder(normalizePath('..', link));
       fs.link(link, file);

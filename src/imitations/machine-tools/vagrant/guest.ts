@@ -8,16 +8,16 @@ import type { Process } from '../../../simulation/unix';
 import type { Files } from '../../../simulation/unix/files';
 import type { Run } from '../../../simulation/unix/run-command';
 import { call, derive } from '../../../simulation/unix/run-command';
-import { sizeOf, urlOf } from '../../../terminal/machine/machines';
-import { switchInOrder } from '../../../terminal/machine/power';
+import { machineEngineUrl, parseMachineSize } from '../../../terminal/machine/machines';
+import { switchPowerCleanly } from '../../../terminal/machine/power';
 import { filesOfUbuntu, releaseOfBox } from '../../../terminal/machine/ubuntu';
-import { isCalled, isOn } from '../../../terminal/shell/engines';
+import { hasHostname, isOn } from '../../../terminal/shell/engines';
 import type { Forward } from '../../../terminal/shell/tunnels';
 import { forwardsFile, forwardsText, readForwards } from '../../../terminal/shell/tunnels';
 import { waitFor } from '../../../terminal/shell/wait-for';
 import { diskOf, forgetRemoved } from '../../../terminal/tools/disks';
-import { keep, loggedIn } from '../../../terminal/tools/login';
-import { isPast } from '../../../terminal/tools/own-login';
+import { runLoginShell, storeWrittenFiles } from '../../../terminal/tools/login';
+import { isShowingPast } from '../../../terminal/tools/own-login';
 import { cutsBy, labOf, outsideOf, setCuts } from '../../../terminal/tools/own-machine';
 import { syncFolders } from './synced-folders';
 import type { Machine } from './vagrantfile';
@@ -103,7 +103,7 @@ export class Guest {
   /** Calls `work` with the machine's files, then saves them. */
   *change<Result>(work: (files: Files) => Result, name = this.node!.Hostname): Run<Result> {
     const result = work((yield* diskOf(this.process, name)).files);
-    yield* keep(this.process, name);
+    yield* storeWrittenFiles(this.process, name);
     return result;
   }
 
@@ -113,7 +113,7 @@ export class Guest {
     const lab = labOf(process);
     yield* forgetRemoved(process);
     const nodes = yield* waitFor(lab.nodes());
-    const isTaken = nodes.some((node) => isCalled(node, hostname));
+    const isTaken = nodes.some((node) => hasHostname(node, hostname));
     const name = isTaken ? this.#otherName : hostname;
     const address = addresses.find((one) => one !== undefined);
     const owner = nodes.find(({ Address }) => Address === address);
@@ -124,7 +124,9 @@ export class Guest {
     if (addresses.length > 1) process.stderr(`# ${machine.name} gets one network: the simulation has no others\n`);
     this.say(`Importing base box '${box}'...`);
     const place = { ...(address && { address }), ...(addresses.length > 0 && { hasNat: true }) };
-    yield* waitFor(lab.addNode({ name, join: false, ...place, ...sizeOf(cpus, megabytes && `${megabytes}m`) }));
+    yield* waitFor(
+      lab.addNode({ name, join: false, ...place, ...parseMachineSize(cpus, megabytes && `${megabytes}m`) }),
+    );
     yield* this.change((files) => {
       files.write(vagrantNameFile, machine.name);
       files.write(`${home}/.ssh/authorized_keys`, '');
@@ -141,7 +143,7 @@ export class Guest {
   }
 
   *power(to: 'on' | 'off' | 'remove'): Run<void> {
-    yield* waitFor(switchInOrder(labOf(this.process), this.node!.Hostname, to));
+    yield* waitFor(switchPowerCleanly(labOf(this.process), this.node!.Hostname, to));
     outsideOf(this.process).disturbed('machine');
     yield* this.find();
   }
@@ -183,7 +185,7 @@ export class Guest {
     const { process } = this;
     const textFor = (files: Files) =>
       forwardsText(changed(readForwards(files.read(forwardsFile))).toSorted((a, b) => Number(a.near) - Number(b.near)));
-    if (textFor(process.fs) !== (process.fs.read(forwardsFile) ?? '') && !(yield* isPast(process)))
+    if (textFor(process.fs) !== (process.fs.read(forwardsFile) ?? '') && !(yield* isShowingPast(process)))
       yield* this.change((files) => files.write(forwardsFile, textFor(files)), process.hostname);
   }
 
@@ -191,6 +193,10 @@ export class Guest {
   login(words: readonly string[], process = this.process): Run {
     const { Hostname: name } = this.node!;
     // The login's home folder starts empty, instead of showing the current folder.
-    return loggedIn(derive(process, { cwd: '/nonexistent' }), { name, user: 'vagrant', url: urlOf(this.node!) }, words);
+    return runLoginShell(
+      derive(process, { cwd: '/nonexistent' }),
+      { name, user: 'vagrant', url: machineEngineUrl(this.node!) },
+      words,
+    );
   }
 }

@@ -13,7 +13,7 @@ import { ownMachine } from '../../../terminal/tools/own-machine';
 import { endReboots } from '../../../terminal/tools/reboot';
 import { Guest, home } from './guest';
 import type { Place } from './provision';
-import { hosts, namesOf, provisioned, upload } from './provision';
+import { provisionerTypeAndName, runProvisioner, upload, writeHostsFile } from './provision';
 import { trigger } from './triggers';
 import { projectOf, version } from './vagrantfile';
 
@@ -27,7 +27,7 @@ const valued = /^(?:-c|--command|--provider|--provision-with|--host|--name|--box
 function* provision(place: Place, words: readonly string[], isForced: boolean): Run<void> {
   const { guest } = place;
   const chosen = optionValue(words, '--provision-with')?.split(',');
-  if (guest.machine.managesHosts) yield* hosts(place);
+  if (guest.machine.managesHosts) yield* writeHostsFile(place);
   const hasRun = yield* guest.change((files) => files.exists(provisionedFile));
   const isDue = !words.includes('--no-provision') && (isForced || !hasRun || chosen !== undefined);
   if (isDue) yield* guest.change((files) => files.write(provisionedFile, ''));
@@ -35,9 +35,9 @@ function* provision(place: Place, words: readonly string[], isForced: boolean): 
   for (const one of guest.machine.provisioners) {
     const when = one.settings.text('run');
     const isMeant = chosen
-      ? namesOf(one).some((name) => chosen.includes(name))
+      ? provisionerTypeAndName(one).some((name) => chosen.includes(name))
       : when === 'always' || (isDue && when !== 'never');
-    if (isMeant) yield* provisioned(place, one);
+    if (isMeant) yield* runProvisioner(place, one);
   }
 }
 
@@ -98,7 +98,7 @@ const commands: Readonly<Record<string, (place: Place, words: readonly string[])
     yield* provision(place, words, true);
   },
   rsync: ({ guest }) => guest.connect(),
-  hostmanager: hosts,
+  hostmanager: writeHostsFile,
   *destroy({ guest }, words) {
     const { process, machine } = guest;
     if (!words.some((word) => /^(?:-f|--force)$/.test(word))) {

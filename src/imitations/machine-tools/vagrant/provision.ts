@@ -3,12 +3,12 @@
 import type { Files } from '../../../simulation/unix/files';
 import { normalizePath } from '../../../simulation/unix/files/file-system';
 import { noInput } from '../../../simulation/unix/process';
-import { copy } from '../../../simulation/unix/programs/files/copy-sides';
+import { copyBetweenSides } from '../../../simulation/unix/programs/files/copy-sides';
 import { shellQuoted } from '../../../simulation/unix/programs/text/printf';
 import type { Run } from '../../../simulation/unix/run-command';
 import { derive } from '../../../simulation/unix/run-command';
 import type { Value } from '../../guests/languages/ruby/values';
-import { isTrue, listOf, textOf } from '../../guests/languages/ruby/values';
+import { isTrue, rubyToArray, rubyToString } from '../../guests/languages/ruby/values';
 import type { Guest } from './guest';
 import { home } from './guest';
 import type { Call, Settings } from './vagrantfile';
@@ -35,7 +35,7 @@ function* execute(guest: Guest, command: string, asRoot = true): Run<void> {
 }
 
 /** Puts a value in double quotes as Vagrant does, so the machine's shell expands variables in it. */
-const inQuotes = (value: Value = null): string => `"${textOf(value).replaceAll('"', '\\"')}"`;
+const inQuotes = (value: Value = null): string => `"${rubyToString(value).replaceAll('"', '\\"')}"`;
 
 function* restart(guest: Guest): Run<void> {
   yield* guest.power('off');
@@ -70,24 +70,24 @@ function withCalledScripts(files: Files, script: string): string {
   });
 }
 
-export function* shell({ guest, folder }: Place, settings: Settings): Run<void> {
+export function* runShellProvisioner({ guest, folder }: Place, settings: Settings): Run<void> {
   const { values } = settings;
   const [path, name] = [settings.text('path'), settings.text('name')];
   const script = settings.text('upload_path') ?? '/tmp/vagrant-shell';
   const isRemote = /^https?:/.test(path ?? '');
   const text =
     path === undefined
-      ? listOf(values.get('inline')).map(textOf).join('\n')
+      ? rubyToArray(values.get('inline')).map(rubyToString).join('\n')
       : isRemote
         ? `set -o pipefail; curl -fsSL ${shellQuoted(path)} | bash -s -- "$@"`
         : guest.process.fs.read(normalizePath(path, folder));
   if (text === undefined) throw new Error(`Path for shell provisioner does not exist on the host system: ${path}`);
   if (text !== '') {
     const args = values.get('args');
-    const words = Array.isArray(args) ? args.map(inQuotes).join(' ') : textOf(args);
-    const env = listOf(values.get('env'))
-      .map(listOf)
-      .map(([key, value]) => `${textOf(key)}=${inQuotes(value)} `);
+    const words = Array.isArray(args) ? args.map(inQuotes).join(' ') : rubyToString(args);
+    const env = rubyToArray(values.get('env'))
+      .map(rubyToArray)
+      .map(([key, value]) => `${rubyToString(key)}=${inQuotes(value)} `);
     yield* guest.change((files) => files.write(script, withCalledScripts(files, text.replaceAll('\r\n', '\n'))));
     guest.detail(`Running: ${name === undefined ? (path ?? 'inline script') : `script: ${name}`}`);
     yield* execute(
@@ -113,19 +113,21 @@ export function* upload({ guest, folder }: Place, source: string, destination: s
   const to = normalizePath(destination.replace(/^(?:~|\$HOME)/, home), home);
   yield* guest.change((files) => {
     const isInto = !source.endsWith('.') && (destination.endsWith('/') || (!fs.isFolder(from) && files.isFolder(to)));
-    copy({ fs, path: from }, { fs: files, path: isInto ? to + from.slice(from.lastIndexOf('/')) : to });
+    copyBetweenSides({ fs, path: from }, { fs: files, path: isInto ? to + from.slice(from.lastIndexOf('/')) : to });
   });
 }
 
 /** Returns the shell command for the `docker` provisioner's `run "NAME", image: ...`. */
 function runCommand({ values: [given], settings }: Call): string {
-  const name = textOf(given).replace(/[/:]/g, '-');
+  const name = rubyToString(given).replace(/[/:]/g, '-');
   const isOff = (option: string) => settings.values.get(option) === false;
   const flags = [
     isOff('daemonize') ? '' : '-d',
     isOff('auto_assign_name') ? '' : `--name ${name}`,
     `--restart=${settings.text('restart') ?? 'always'}`,
-    ...['args', 'image', 'cmd'].map((option) => settings.text(option) ?? (option === 'image' ? textOf(given) : '')),
+    ...['args', 'image', 'cmd'].map(
+      (option) => settings.text(option) ?? (option === 'image' ? rubyToString(given) : ''),
+    ),
   ];
   return `docker start ${name} > /dev/null 2>&1 || docker run ${flags.join(' ')} > /dev/null`;
 }
@@ -134,24 +136,24 @@ function* docker(place: Place, settings: Settings): Run<void> {
   const { guest } = place;
   yield* guest.change((files) => files.write(installedMark, ''));
   const calls = (kind: string) => settings.calls.filter(({ name }) => name === kind);
-  for (const one of calls('post_install_provision')) yield* provisioned(place, one);
+  for (const one of calls('post_install_provision')) yield* runProvisioner(place, one);
   for (const image of [
-    ...listOf(settings.values.get('images')),
+    ...rubyToArray(settings.values.get('images')),
     ...calls('pull_images').flatMap(({ values }) => values),
   ])
-    yield* execute(guest, `docker pull ${textOf(image)}`);
+    yield* execute(guest, `docker pull ${rubyToString(image)}`);
   for (const { values, settings } of calls('build_image'))
-    yield* execute(guest, `docker build ${settings.text('args') ?? ''} ${textOf(values[0])}`);
+    yield* execute(guest, `docker build ${settings.text('args') ?? ''} ${rubyToString(values[0])}`);
   for (const one of calls('run')) yield* execute(guest, runCommand(one));
 }
 
 function* compose({ guest }: Place, { values }: Settings): Run<void> {
-  const files = listOf(values.get('yml')).map((one) => `-f ${inQuotes(one)}`);
+  const files = rubyToArray(values.get('yml')).map((one) => `-f ${inQuotes(one)}`);
   if (files.length > 0) yield* execute(guest, `docker-compose ${files.join(' ')} up -d`);
 }
 
 /** Writes the names of all machines into one machine's `/etc/hosts`. */
-export function* hosts({ guest, guests }: Place): Run<void> {
+export function* writeHostsFile({ guest, guests }: Place): Run<void> {
   const lines = guests.flatMap(({ machine, hostname, node }) => {
     const address = node?.Address ?? machine.addresses[0];
     return address === undefined
@@ -165,23 +167,23 @@ export function* hosts({ guest, guests }: Place): Run<void> {
 }
 
 const provisioners: Readonly<Record<string, (place: Place, settings: Settings) => Run<void>>> = {
-  shell,
+  shell: runShellProvisioner,
   file,
   docker,
   docker_compose: compose,
-  hosts,
-  hostmanager: hosts,
+  hosts: writeHostsFile,
+  hostmanager: writeHostsFile,
   reload: ({ guest }) => restart(guest),
 };
 
 /** Returns a provisioner's type and name. An unnamed provisioner has its type as its name. */
-export const namesOf = ({ values: [first], settings }: Call): readonly [type: string, name: string] => [
-  settings.text('type') ?? textOf(first),
-  textOf(first),
+export const provisionerTypeAndName = ({ values: [first], settings }: Call): readonly [type: string, name: string] => [
+  settings.text('type') ?? rubyToString(first),
+  rubyToString(first),
 ];
 
-export function* provisioned(place: Place, one: Call): Run<void> {
-  const [type, name] = namesOf(one);
+export function* runProvisioner(place: Place, one: Call): Run<void> {
+  const [type, name] = provisionerTypeAndName(one);
   place.guest.say(`Running provisioner: ${name === type ? type : `${name} (${type})`}...`);
   if (Object.hasOwn(provisioners, type)) yield* provisioners[type]!(place, one.settings);
   else

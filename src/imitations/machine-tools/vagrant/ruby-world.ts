@@ -6,7 +6,7 @@ import type { Process } from '../../../simulation/unix';
 import { normalizePath } from '../../../simulation/unix/files/file-system';
 import { Expression } from '../../../simulation/unix/library/expression';
 import type { Hash, RubyObject, RubyWorld, Value } from '../../guests/languages/ruby/values';
-import { fromPlain, listOf, objectOf, textOf } from '../../guests/languages/ruby/values';
+import { rubyObjectOf, rubyToArray, rubyToString, rubyValueOf } from '../../guests/languages/ruby/values';
 import { compiledOnce } from '../../guests/languages/runtime/interpreter';
 import { interpreterLibrary } from '../../guests/languages/runtime/library';
 
@@ -38,7 +38,10 @@ export interface ProjectWorld {
 /** Returns a Ruby `IPAddr` object. Vagrantfiles use it to number their machines' addresses. */
 function addressObject({ family, value }: Address): RubyObject {
   const after = (count: Value = 1) => addressObject({ family, value: value + BigInt(Number(count)) });
-  return { ...objectOf({ succ: () => after(), '+': ([count]) => after(count) }), asText: formatAddress(family, value) };
+  return {
+    ...rubyObjectOf({ succ: () => after(), '+': ([count]) => after(count) }),
+    asText: formatAddress(family, value),
+  };
 }
 
 /** Runs a Ruby file with the extra constants in `more`. Throws an error that names the line, or a `NeedsCommand`. */
@@ -46,23 +49,24 @@ export function runFile(file: string, project: ProjectWorld, more: Readonly<Reco
   const { process, folder, results, printed } = project;
   const { fs, env } = process;
   const at = (path: Value = '', from = folder) =>
-    normalizePath(textOf(path).replace(/^~(?=\/|$)/, env.get('HOME') ?? '~'), from);
+    normalizePath(rubyToString(path).replace(/^~(?=\/|$)/, env.get('HOME') ?? '~'), from);
   const read = ([path]: Value[]): string => {
     const text = fs.read(at(path));
-    if (text === undefined) throw new Error(`No such file or directory - ${textOf(path)}`);
+    if (text === undefined) throw new Error(`No such file or directory - ${rubyToString(path)}`);
     return text.replace(/^\ufeff/, '').replaceAll('\r\n', '\n');
   };
-  const dirname = ([path]: Value[]) => textOf(path).replace(/\/?[^/]*$/, '') || (textOf(path)[0] === '/' ? '/' : '.');
+  const dirname = ([path]: Value[]) =>
+    rubyToString(path).replace(/\/?[^/]*$/, '') || (rubyToString(path)[0] === '/' ? '/' : '.');
   const lines = (values: Value[]) =>
-    (values.length > 0 ? values.flatMap(listOf) : ['']).map((one) => textOf(one).replace(/\n?$/, '\n'));
+    (values.length > 0 ? values.flatMap(rubyToArray) : ['']).map((one) => rubyToString(one).replace(/\n?$/, '\n'));
   const write = ([path, text]: Value[]): number => {
-    fs.write(at(path), textOf(text));
-    return textOf(text).length;
+    fs.write(at(path), rubyToString(text));
+    return rubyToString(text).length;
   };
   const opened = (path: Value, mode: string): RubyObject => {
     if (/^w/.test(mode)) fs.write(at(path), '');
-    const add = (texts: Value[]) => write([path, (fs.read(at(path)) ?? '') + texts.map(textOf).join('')]);
-    return objectOf({
+    const add = (texts: Value[]) => write([path, (fs.read(at(path)) ?? '') + texts.map(rubyToString).join('')]);
+    return rubyObjectOf({
       read: () => read([path]),
       write: add,
       print: add,
@@ -76,20 +80,20 @@ export function runFile(file: string, project: ProjectWorld, more: Readonly<Reco
     fs.makeFolder(at(path));
     return 0;
   };
-  const yaml = ([text]: Value[]) => fromPlain(parse(textOf(text), { version: '1.1' }));
+  const yaml = ([text]: Value[]) => rubyValueOf(parse(rubyToString(text), { version: '1.1' }));
   const yamlFile = (values: Value[]) => yaml([read(values)]);
   const result = (values: Value[]): CommandResult => {
-    const command = values.map(textOf).join(' ');
+    const command = values.map(rubyToString).join(' ');
     const known = results.get(command);
     if (!known) throw new NeedsCommand(command);
     return known;
   };
   const print = (texts: Value[]) => {
-    printed.push(...texts.map(textOf));
+    printed.push(...texts.map(rubyToString));
     return null;
   };
   const fail = (values: Value[]) => {
-    throw new Error(textOf(values.at(-1) ?? 'the file ends here'));
+    throw new Error(rubyToString(values.at(-1) ?? 'the file ends here'));
   };
   const loaded = new Set<string>();
   const run = (path: string) => {
@@ -100,7 +104,7 @@ export function runFile(file: string, project: ProjectWorld, more: Readonly<Reco
   };
   const load = ([path]: Value[]) => run(fs.exists(at(path)) ? at(path) : `${at(path)}.rb`);
   const readlines = (values: Value[]) => read(values).match(/.*\n|.+/g) ?? [];
-  const files = objectOf({
+  const files = rubyObjectOf({
     'exist?': exists,
     'exists?': exists,
     'file?': (values) => exists(values) && !isFolder(values),
@@ -109,10 +113,10 @@ export function runFile(file: string, project: ProjectWorld, more: Readonly<Reco
     readlines,
     foreach: (values, block) => readlines(values).map((line) => (block ? block(line) : line)),
     write,
-    open: ([path = '', mode = 'r'], block) => (block ?? ((file) => file))(opened(path, textOf(mode))),
-    join: (parts) => parts.map(textOf).join('/').replace(/\/+/g, '/'),
+    open: ([path = '', mode = 'r'], block) => (block ?? ((file) => file))(opened(path, rubyToString(mode))),
+    join: (parts) => parts.map(rubyToString).join('/').replace(/\/+/g, '/'),
     dirname,
-    basename: ([path]) => textOf(path).replace(/^.*\//, ''),
+    basename: ([path]) => rubyToString(path).replace(/^.*\//, ''),
     expand_path: ([path, from]) => at(path, at(from)),
     absolute_path: ([path]) => at(path),
   });
@@ -125,31 +129,31 @@ export function runFile(file: string, project: ProjectWorld, more: Readonly<Reco
       ['host_cpu', 'x86_64'],
     ]),
     // `is_a?` calls a class's `has?` to check whether a value is an instance.
-    Array: objectOf({
+    Array: rubyObjectOf({
       new: (values) => (values.length === 0 ? [] : fail(["Array.new with a size isn't simulated"])),
       'has?': ([value]) => Array.isArray(value),
     }),
-    Hash: objectOf({ new: () => new Map(), 'has?': ([value]) => value instanceof Map }),
-    Integer: objectOf({ 'has?': ([value]) => Number.isInteger(value) }),
-    String: objectOf({ 'has?': ([value]) => typeof value === 'string' }),
-    IPAddr: objectOf({
+    Hash: rubyObjectOf({ new: () => new Map(), 'has?': ([value]) => value instanceof Map }),
+    Integer: rubyObjectOf({ 'has?': ([value]) => Number.isInteger(value) }),
+    String: rubyObjectOf({ 'has?': ([value]) => typeof value === 'string' }),
+    IPAddr: rubyObjectOf({
       new: ([text]) => {
-        const address = parseAddress(textOf(text));
-        return address ? addressObject(address) : fail([`IPAddr of ${textOf(text)} isn't simulated`]);
+        const address = parseAddress(rubyToString(text));
+        return address ? addressObject(address) : fail([`IPAddr of ${rubyToString(text)} isn't simulated`]);
       },
     }),
     File: files,
     IO: files,
-    Dir: objectOf({ pwd: () => folder, home: () => at('~'), 'exist?': isFolder, mkdir: makeFolder }),
-    FileUtils: objectOf({ mkdir_p: makeFolder }),
-    JSON: objectOf({ parse: ([text]) => fromPlain(JSON.parse(textOf(text))) }),
-    YAML: objectOf({ load: yaml, safe_load: yaml, load_file: yamlFile, safe_load_file: yamlFile }),
+    Dir: rubyObjectOf({ pwd: () => folder, home: () => at('~'), 'exist?': isFolder, mkdir: makeFolder }),
+    FileUtils: rubyObjectOf({ mkdir_p: makeFolder }),
+    JSON: rubyObjectOf({ parse: ([text]) => rubyValueOf(JSON.parse(rubyToString(text))) }),
+    YAML: rubyObjectOf({ load: yaml, safe_load: yaml, load_file: yamlFile, safe_load_file: yamlFile }),
   };
   const world: RubyWorld = {
     names: new Map(Object.entries({ ...constants, ...more })),
-    kernel: objectOf({
+    kernel: rubyObjectOf({
       // Requiring a library always succeeds, since the simulated parts are built in. Only paths are loaded.
-      require: (values) => (/^\.{0,2}\//.test(textOf(values[0])) ? load(values) : true),
+      require: (values) => (/^\.{0,2}\//.test(rubyToString(values[0])) ? load(values) : true),
       require_relative: load,
       load,
       __dir__: () => folder,
@@ -161,9 +165,9 @@ export function runFile(file: string, project: ProjectWorld, more: Readonly<Reco
       exit: () => fail([]),
       lambda: (_, block) => block ?? null,
       proc: (_, block) => block ?? null,
-      Array: ([value]) => listOf(value),
+      Array: ([value]) => rubyToArray(value),
       Integer: ([value]) =>
-        /^\s*-?\d+\s*$/.test(textOf(value)) ? Number(value) : fail([`invalid value for Integer(): ${value}`]),
+        /^\s*-?\d+\s*$/.test(rubyToString(value)) ? Number(value) : fail([`invalid value for Integer(): ${value}`]),
       '`': (values) => result(values).output,
       system(values) {
         const { status, output } = result(values);

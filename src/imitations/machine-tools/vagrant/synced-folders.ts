@@ -6,14 +6,14 @@ import { DiskWatch, randomName } from '../../../client/user-files/disk-watch';
 import type { SendRequest } from '../../../client/user-files/user-files';
 import { TooManyFiles, UserFiles } from '../../../client/user-files/user-files';
 import { syncedFile } from '../../../formats/paths';
-import { hasPrint, printOf } from '../../../simulation/daemon/copies';
+import { fileFingerprint, hasFingerprint } from '../../../simulation/daemon/copies';
 import type { Process } from '../../../simulation/unix';
 import type { Files } from '../../../simulation/unix/files';
 import type { Run } from '../../../simulation/unix/run-command';
 import { waitFor } from '../../../terminal/shell/wait-for';
 import { diskOf } from '../../../terminal/tools/disks';
-import { keep } from '../../../terminal/tools/login';
-import { isPast } from '../../../terminal/tools/own-login';
+import { storeWrittenFiles } from '../../../terminal/tools/login';
+import { isShowingPast } from '../../../terminal/tools/own-login';
 import { labOf, outsideOf } from '../../../terminal/tools/own-machine';
 
 /** The number of characters after which a request is sent, so that none blocks the editor or the simulation. */
@@ -27,10 +27,10 @@ const textOf = (file: LabFiles[string]): string | undefined =>
  * file and differs from the `last` copy.
  */
 function isUsersChange(real: Files, path: string, file: LabFiles[string], last: string | undefined): boolean {
-  if (file === null) return last !== undefined && !hasPrint(real, path, last);
-  if (last !== undefined && printOf(file) === last) return false;
+  if (file === null) return last !== undefined && !hasFingerprint(real, path, last);
+  if (last !== undefined && fileFingerprint(file) === last) return false;
   const text = textOf(file);
-  return text === undefined ? hasPrint(real, path, printOf(file)) : real.read(path) === text;
+  return text === undefined ? hasFingerprint(real, path, fileFingerprint(file)) : real.read(path) === text;
 }
 
 /** Copies the user's file changes to the host machine, for one shell. */
@@ -97,7 +97,7 @@ const copiers = new WeakMap<Process['processes'], Map<string, Copier>>();
 /** Copies the user's changes in the given folders to the machine `host`. */
 export function* syncFolders(process: Process, host: string, sources: readonly string[]): Run<void> {
   // Stores the shell's pending writes first, so that it sees the latest changes that machines made.
-  yield* keep(process, process.hostname);
+  yield* storeWrittenFiles(process, process.hostname);
   const known = copiers.get(process.processes) ?? new Map<string, Copier>();
   const copier = known.get(host) ?? new Copier(process, host);
   copiers.set(process.processes, known.set(host, copier));
@@ -118,7 +118,7 @@ export function* syncFolders(process: Process, host: string, sources: readonly s
   }
   const listed = files.read(syncedFile) ?? '';
   const missing = sources.filter((source) => !listed.split('\n').includes(source));
-  if (missing.length === 0 || (yield* isPast(process))) return;
+  if (missing.length === 0 || (yield* isShowingPast(process))) return;
   files.write(syncedFile, `${listed}${missing.join('\n')}\n`);
-  yield* keep(process, process.hostname);
+  yield* storeWrittenFiles(process, process.hostname);
 }

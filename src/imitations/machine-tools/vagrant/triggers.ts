@@ -5,9 +5,9 @@ import { noInput } from '../../../simulation/unix/process';
 import type { Run } from '../../../simulation/unix/run-command';
 import { call, derive } from '../../../simulation/unix/run-command';
 import type { Value } from '../../guests/languages/ruby/values';
-import { listOf, textOf } from '../../guests/languages/ruby/values';
+import { rubyToArray, rubyToString } from '../../guests/languages/ruby/values';
 import type { Place } from './provision';
-import { shell } from './provision';
+import { runShellProvisioner } from './provision';
 import { Settings } from './vagrantfile';
 
 const settingsIn = (value: Value | undefined): Settings | undefined =>
@@ -23,7 +23,7 @@ function* onHost({ guest, folder }: Place, settings: Settings): Run<void> {
   const words = path
     ? [normalizePath(path, folder)]
     : inline.map((word) => word.replace(/"([^"]*)"|'([^']*)'/g, '$1$2'));
-  const argv = [...words, ...listOf(settings.values.get('args')).map(textOf)];
+  const argv = [...words, ...rubyToArray(settings.values.get('args')).map(rubyToString)];
   guest.detail(path ? `Running local script: ${path}` : 'Running local: Inline script');
   let text = '';
   const stdout = (more: string): void => {
@@ -40,8 +40,9 @@ function* onHost({ guest, folder }: Place, settings: Settings): Run<void> {
 export function* trigger(place: Place, moment: 'before' | 'after', command: string): Run<void> {
   const { guest } = place;
   for (const { name, values, settings } of guest.machine.triggers) {
-    const named = (key: string) => listOf(settings.values.get(key)).map(textOf);
-    if (name !== moment || !values.flatMap(listOf).some((one) => [command, 'all'].includes(textOf(one)))) continue;
+    const named = (key: string) => rubyToArray(settings.values.get(key)).map(rubyToString);
+    if (name !== moment || !values.flatMap(rubyToArray).some((one) => [command, 'all'].includes(rubyToString(one))))
+      continue;
     const chosen = named('only_on');
     if (
       named('ignore').includes(command) ||
@@ -57,7 +58,7 @@ export function* trigger(place: Place, moment: 'before' | 'after', command: stri
       if (local) yield* onHost(place, local);
       if (remote && !guest.isRunning)
         throw new Error(`Could not run remote script on ${guest.machine.name}: it isn't running`);
-      if (remote) yield* shell(place, remote);
+      if (remote) yield* runShellProvisioner(place, remote);
     } catch (error) {
       if (settings.text('on_error') !== 'continue') throw error;
       guest.say('Trigger configured to continue on error...');

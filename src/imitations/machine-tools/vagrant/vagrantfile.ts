@@ -7,7 +7,7 @@ import { noInput } from '../../../simulation/unix/process';
 import type { Run } from '../../../simulation/unix/run-command';
 import { call, derive } from '../../../simulation/unix/run-command';
 import type { Block, Hash, RubyObject, Value } from '../../guests/languages/ruby/values';
-import { isTrue, listOf, objectOf, textOf } from '../../guests/languages/ruby/values';
+import { isTrue, rubyObjectOf, rubyToArray, rubyToString } from '../../guests/languages/ruby/values';
 import type { CommandResult, ProjectWorld } from './ruby-world';
 import { NeedsCommand, runFile } from './ruby-world';
 
@@ -54,7 +54,7 @@ export class Settings implements RubyObject {
   /** Returns a setting as a string, or undefined if it isn't set. */
   text(name: string): string | undefined {
     const value = this.values.get(name) ?? null;
-    return value === null || value instanceof Settings ? undefined : textOf(value);
+    return value === null || value instanceof Settings ? undefined : rubyToString(value);
   }
 }
 
@@ -88,9 +88,11 @@ function hardwareOf(providers: readonly Call[]): Pick<Machine, 'cpus' | 'megabyt
   const kind = kinds.includes('virtualbox') ? 'virtualbox' : kinds[0];
   const all = new Settings();
   for (const { values, block } of providers) if (values[0] === kind) block?.(all, new Settings());
-  const words = all.calls.filter(({ name }) => name === 'customize').flatMap(({ values }) => listOf(values.at(-1)));
+  const words = all.calls
+    .filter(({ name }) => name === 'customize')
+    .flatMap(({ values }) => rubyToArray(values.at(-1)));
   const of = (name: string) =>
-    words.includes(`--${name}`) ? textOf(words[words.lastIndexOf(`--${name}`) + 1]) : all.text(name);
+    words.includes(`--${name}`) ? rubyToString(words[words.lastIndexOf(`--${name}`) + 1]) : all.text(name);
   return { cpus: of('cpus'), megabytes: of('memory') };
 }
 
@@ -136,8 +138,8 @@ function machineOf(
   const forwarded = networks.filter(({ values }) => values[0] === 'forwarded_port');
   const folders = new Map([['/vagrant', folder]]);
   for (const one of calls('synced_folder')) {
-    const target = normalizePath(textOf(one.values[1]));
-    if (used(one)) folders.set(target, normalizePath(textOf(one.values[0]), folder));
+    const target = normalizePath(rubyToString(one.values[1]));
+    if (used(one)) folders.set(target, normalizePath(rubyToString(one.values[0]), folder));
     else folders.delete(target);
   }
   const options = new Map(defines.flatMap(({ settings }) => [...settings.values]));
@@ -162,19 +164,19 @@ function machinesIn(file: string, project: ProjectWorld): Machine[] {
   const taken = new Set<string>();
   const platform = { 'linux?': () => true, 'windows?': () => false, 'darwin?': () => false, 'wsl?': () => false };
   runFile(file, project, {
-    Vagrant: objectOf({
+    Vagrant: rubyObjectOf({
       configure: (_, block) => blocks.push(block),
       require_version: () => null,
       // Every plugin counts as installed, because the simulation accepts all their settings.
       'has_plugin?': () => true,
     }),
     'Vagrant::VERSION': version,
-    'Vagrant::Util::Platform': objectOf(platform),
+    'Vagrant::Util::Platform': rubyObjectOf(platform),
   });
   const common = new Settings();
   for (const block of blocks) block?.(common);
   const defines = common.part('vm').calls.filter(({ name }) => name === 'define');
-  const nameOf = ({ values }: Call) => textOf(values[0]);
+  const nameOf = ({ values }: Call) => rubyToString(values[0]);
   const names = defines.length > 0 ? new Set(defines.map(nameOf)) : ['default'];
   const asked = project.words.filter((word) => [...names].includes(word));
   return [...names].map((name) => {

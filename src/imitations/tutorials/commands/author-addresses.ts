@@ -1,13 +1,13 @@
 import type { LabNode } from '../../../api';
 import type { EngineClient } from '../../../client/engine-client';
-import { hostOf } from '../../../simulation/network/address';
-import { overlaps } from '../../../simulation/network/ipam';
+import { stripPrefixLength } from '../../../simulation/network/address';
+import { cidrsOverlap } from '../../../simulation/network/ipam';
 import type { Process } from '../../../simulation/unix';
 import { derive } from '../../../simulation/unix/derive';
 import type { Run } from '../../../simulation/unix/run-command';
 import { bridgesOf } from '../../../terminal/internet/bridges';
 import { listenersOf } from '../../../terminal/internet/listeners';
-import { isCalled } from '../../../terminal/shell/engines';
+import { hasHostname } from '../../../terminal/shell/engines';
 import { waitFor } from '../../../terminal/shell/wait-for';
 import { labOf, outsideOf } from '../../../terminal/tools/own-machine';
 import { sayGuess } from '../notes';
@@ -22,7 +22,7 @@ async function isOfService({ services, tasks }: EngineClient, address: string): 
   return [
     ...found.flatMap(({ Endpoint }) => Endpoint?.VirtualIPs?.map(({ Addr }) => Addr) ?? []),
     ...running.flatMap(({ NetworksAttachments }) => NetworksAttachments?.flatMap(({ Addresses }) => Addresses) ?? []),
-  ].some((one) => one !== undefined && hostOf(one) === address);
+  ].some((one) => one !== undefined && stripPrefixLength(one) === address);
 }
 
 /**
@@ -30,7 +30,7 @@ async function isOfService({ services, tasks }: EngineClient, address: string): 
  * address may also be a website's, so it only counts when the swarm publishes the port. `engineOf` returns the engine
  * of another machine.
  */
-export async function isForeign(
+export async function isAuthorsAddress(
   client: EngineClient,
   address: string,
   port?: number,
@@ -46,7 +46,7 @@ export async function isForeign(
   const containers = engineOf && address.startsWith('172.') ? await client.lab.containers().catch(none) : [];
   for (const engine of [client, ...[...new Set(containers.map(({ node }) => node))].map((node) => engineOf!(node))]) {
     const bridges = await bridgesOf(engine).catch(none);
-    if (bridges.some((bridge) => overlaps(bridge.address, `${address}/32`))) return false;
+    if (bridges.some((bridge) => cidrsOverlap(bridge.address, `${address}/32`))) return false;
   }
   return !(await isOfService(client, address));
 }
@@ -76,7 +76,7 @@ function nodesForAddresses() {
     );
     // A node whose own address is in the same /24 network can't be the one meant, so skip it.
     const isFree = ({ Hostname, Address, advertised = Address }: LabNode) =>
-      ![...given.values()].includes(Hostname) && !overlaps(`${advertised}/24`, `${address}/32`);
+      ![...given.values()].includes(Hostname) && !cidrsOverlap(`${advertised}/24`, `${address}/32`);
     const name = given.get(address) ?? ready.find(isFree)?.Hostname;
     if (name !== undefined) given.set(address, name);
     return ready.find(({ Hostname }) => Hostname === name);
@@ -95,15 +95,15 @@ export function hostsForAddresses(engine: (process: Process) => EngineClient) {
    */
   return async (process: Process, address: string, port?: number): Promise<string | undefined> => {
     const engineOf = (hostname: string) => engine(derive(process, { hostname }));
-    if (!(await isForeign(engine(process), address, port, engineOf))) return undefined;
+    if (!(await isAuthorsAddress(engine(process), address, port, engineOf))) return undefined;
     const machines = await engine(process).lab.nodes();
-    const own = machines.find((node) => isCalled(node, process.hostname) && node.ID !== undefined);
+    const own = machines.find((node) => hasHostname(node, process.hostname) && node.ID !== undefined);
     const manager = [own, ...machines].find((node) => node?.isManager && node.power === 'on');
     const first = own ?? manager;
     const swarm = manager && engine(derive(process, { hostname: manager.Hostname, env: new Map() }));
     const node = (first && swarm && port && (await nodeFor(address, port, [first, ...machines], swarm))) || first;
     const other = node === own ? undefined : node;
-    const answering = other ?? machines.find((one) => isCalled(one, process.hostname));
+    const answering = other ?? machines.find((one) => hasHostname(one, process.hostname));
     const name = answering?.renamed ?? answering?.Hostname ?? process.hostname;
     const key = `${address} ${other?.Hostname}`;
     if (!foreign.has(key))
@@ -119,7 +119,7 @@ export function hostsForAddresses(engine: (process: Process) => EngineClient) {
  */
 export function* upstreamFor(process: Process, address: string): Run<string | undefined> {
   if (address.startsWith('127.') || (yield* process.outside!.machine(process, address, true))) return undefined;
-  if (!(yield* waitFor(isForeign(outsideOf(process).client(process), address)))) return undefined;
+  if (!(yield* waitFor(isAuthorsAddress(outsideOf(process).client(process), address)))) return undefined;
   const members = (yield* waitFor(labOf(process).nodes())).filter(({ ID }) => ID !== undefined);
   return (members.find(({ Hostname }) => Hostname !== process.hostname) ?? members[0])?.Address;
 }

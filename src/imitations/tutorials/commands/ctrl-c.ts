@@ -4,7 +4,13 @@ import { BrokenPipe, TextQueue } from '../../../simulation/unix/pipe';
 import { engineStream } from '../../../simulation/unix/programs/engine-socket';
 import type { Run } from '../../../simulation/unix/run-command';
 import { derive, finish } from '../../../simulation/unix/run-command';
-import { attached, compose, docker, lineOf, notDetached } from '../../../terminal/shell/docker-lines';
+import {
+  attachedStartPattern,
+  composeLinePattern,
+  dockerLinePattern,
+  matchableLine,
+  notDetached,
+} from '../../../terminal/shell/docker-lines';
 import type { ShellMachine } from '../../../terminal/shell/machine';
 
 /** Milliseconds after which the shell presses Ctrl-C for most commands that never exit by themselves. */
@@ -14,18 +20,21 @@ export const ctrlCDelay = 60_000;
 const forStubborn = 15_000;
 
 /** Matches `docker exec`, its options and the container, up to the command that runs in the container. */
-export const inside = new RegExp(
-  `${docker} (?:container )?exec (?:(?:-[a-z]*[euw]|--(?:detach-keys|env|env-file|user|workdir))[ =]\\S+ |-\\S+ )*\\S+ `,
+export const dockerExecPrefix = new RegExp(
+  `${dockerLinePattern} (?:container )?exec (?:(?:-[a-z]*[euw]|--(?:detach-keys|env|env-file|user|workdir))[ =]\\S+ |-\\S+ )*\\S+ `,
 );
 
-const following = new RegExp(`${docker} (?:(?:container|service) )?logs (?:.* )?(?:-[a-z]*f|--follow )`);
+const following = new RegExp(`${dockerLinePattern} (?:(?:container|service) )?logs (?:.* )?(?:-[a-z]*f|--follow )`);
 
 /** Commands that end only with Ctrl-C, and the milliseconds after which the shell presses it. */
 const endless: readonly (readonly [RegExp, number])[] = [
   [following, ctrlCDelay],
-  [new RegExp(`${docker} (?:(?:system )?events (?!.*--until)|(?:container )?stats (?!.*--no-stream))`), ctrlCDelay],
-  [new RegExp(`${compose} logs (?:.* )?(?:-[a-z]*f|--follow )`), ctrlCDelay],
-  [new RegExp(`${compose} (?:events|stats(?!.* --no-stream)|watch) `), ctrlCDelay],
+  [
+    new RegExp(`${dockerLinePattern} (?:(?:system )?events (?!.*--until)|(?:container )?stats (?!.*--no-stream))`),
+    ctrlCDelay,
+  ],
+  [new RegExp(`${composeLinePattern} logs (?:.* )?(?:-[a-z]*f|--follow )`), ctrlCDelay],
+  [new RegExp(`${composeLinePattern} (?:events|stats(?!.* --no-stream)|watch) `), ctrlCDelay],
   [/^watch (?:(?:-\S+|[\d.]+) )*(?:-g|--chgexit) /, 10 * ctrlCDelay],
   [/^(?:ngrep|tcpdump|top|watch) /, ctrlCDelay],
   [
@@ -36,24 +45,28 @@ const endless: readonly (readonly [RegExp, number])[] = [
   [/^tail (?!.*--pid\b)(?:.* )?(?:-[a-z0-9]*[fF]|--follow)/, ctrlCDelay],
   [/^ping (?!(?:.* )?-[a-zA-Z]*[cw])/, ctrlCDelay],
   [
-    new RegExp(`${compose} up (?!(?:.* )?(?:-[a-z]*d|--detach|--wait|--no-start|--abort-on|--exit-code-from))`),
+    new RegExp(
+      `${composeLinePattern} up (?!(?:.* )?(?:-[a-z]*d|--detach|--wait|--no-start|--abort-on|--exit-code-from))`,
+    ),
     10 * ctrlCDelay,
   ],
   [
-    new RegExp(`${docker} (?:container )?(?:(?:attach|run) ${notDetached}|${attached})|${compose} run ${notDetached}`),
+    new RegExp(
+      `${dockerLinePattern} (?:container )?(?:(?:attach|run) ${notDetached}|${attachedStartPattern})|${composeLinePattern} run ${notDetached}`,
+    ),
     10 * ctrlCDelay,
   ],
 ];
 
 /** Returns true if `docker exec` forwards keys to a terminal in the container (`-it`). */
 const hasKeys = (argv: readonly string[]): boolean =>
-  / (?:-(?:it|ti)|-i -t|-t -i) /.test(inside.exec(lineOf(argv))?.[0] ?? '');
+  / (?:-(?:it|ti)|-i -t|-t -i) /.test(dockerExecPrefix.exec(matchableLine(argv))?.[0] ?? '');
 
 function delayFor(argv: readonly string[]): number | undefined {
   if (!/^(?:curl|docker(?:-compose)?|watch|ngrep|tcpdump|top|tail|ping|python3?)$/.test(argv[0] ?? ''))
     return undefined;
-  const [exec = ''] = inside.exec(lineOf(argv)) ?? [];
-  const line = lineOf(argv).slice(exec.length);
+  const [exec = ''] = dockerExecPrefix.exec(matchableLine(argv)) ?? [];
+  const line = matchableLine(argv).slice(exec.length);
   // A program with a terminal may wait for keys, which a script never presses.
   return endless.find(([pattern]) => pattern.test(line))?.[1] ?? (hasKeys(argv) ? 10 * ctrlCDelay : undefined);
 }
@@ -123,7 +136,7 @@ export function withCtrlC(program: Program, machine: ShellMachine, shell: () => 
     };
     const press = async (): Promise<void> => {
       let running = await after(delay ?? ctrlCDelay);
-      if (running && following.test(lineOf(process.argv))) {
+      if (running && following.test(matchableLine(process.argv))) {
         await awaitPassing(machine, process.argv.slice(2), 9 * ctrlCDelay, over.signal).catch(() => {});
         running = over.signal.aborted ? undefined : running;
       }

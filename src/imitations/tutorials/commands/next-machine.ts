@@ -3,7 +3,7 @@ import { joinHostPort, splitHostPort } from '../../../formats/host-port';
 import type { Api } from '../../../terminal/docker/api';
 import type { Cli } from '../../../terminal/docker/cli';
 import type { JoinBody, Role } from '../../../terminal/docker/guesses';
-import { isBeside } from '../../../terminal/machine/machines';
+import { isBelowVirtualBoxRange } from '../../../terminal/machine/machines';
 import { hasAddress } from '../../../terminal/shell/engines';
 import { sayGuess } from '../notes';
 import { roleByName } from '../pages/roles';
@@ -233,7 +233,8 @@ export async function joinNextMachine(cli: Cli, api: Api, wish: JoinBody): Promi
   if (isNamed && Object.values(swarm.JoinTokens).includes(wish.JoinToken)) return undefined;
   const { lab } = api.engine;
   // The machine that runs docker-machine isn't one of the script's nodes.
-  const isFree = ({ ID, power, Address }: LabNode) => ID === undefined && power === 'on' && !isBeside(Address);
+  const isFree = ({ ID, power, Address }: LabNode) =>
+    ID === undefined && power === 'on' && !isBelowVirtualBoxRange(Address);
   const next =
     (await lab.nodes()).find(isFree) ?? (standIns.has(clock) ? await lab.addNode({ join: false }) : undefined);
   if (!next) return undefined;

@@ -23,7 +23,7 @@ const between = 200;
  * Returns true if the process was already in the background before a change at `time` (in milliseconds). Such a process
  * is there to observe the change, so it doesn't wait.
  */
-export const watches = ({ backgroundSince }: Process, time = 0): boolean =>
+export const wasInBackgroundBefore = ({ backgroundSince }: Process, time = 0): boolean =>
   backgroundSince !== undefined && backgroundSince < Math.floor(time) * 1_000;
 
 /**
@@ -69,7 +69,7 @@ export class Pace {
   *answer(process: Process, ask: () => Promise<HttpOutcome>, maxTime?: number): Run<HttpOutcome> {
     const now = this.clock.now();
     const timeout = maxTime && !this.isCopied ? Math.min(longest, maxTime * 1_000 - between) : longest;
-    const end = now - this.#began < typing && !watches(process, this.#began) ? now + timeout : now;
+    const end = now - this.#began < typing && !wasInBackgroundBefore(process, this.#began) ? now + timeout : now;
     for (let isRepeated = false; ; isRepeated = true) {
       const outcome = yield* waitFor(ask());
       // Retry if a proxy answered from an outdated list of tasks: a tutorial's reader is slow enough for it to refresh

@@ -6,8 +6,8 @@ import type { Run } from '../../../simulation/unix/run-command';
 import { derive, finish } from '../../../simulation/unix/run-command';
 import { waitFor } from '../../../terminal/shell/wait-for';
 import { sayGuess } from '../notes';
-import { travels } from '../pages/machine-remarks';
-import { ofManager } from '../pages/step-machines';
+import { reachesOtherMachines } from '../pages/machine-remarks';
+import { managerOnlyCommand } from '../pages/step-machines';
 
 const anyWorker = '<worker>';
 
@@ -25,7 +25,9 @@ function leaversIn(page: string, countsForced: boolean): (readonly string[])[] {
     const [next = '', names] = [lines[at + 1], removed(lines[at + 1])];
     // A forced `swarm leave` is meant for a worker if a manager command or another forced leave follows (the manager
     // leaves last).
-    return [names.length === 0 && isForced(line) && (isForced(next) || ofManager.test(next)) ? [anyWorker] : names];
+    return [
+      names.length === 0 && isForced(line) && (isForced(next) || managerOnlyCommand.test(next)) ? [anyWorker] : names,
+    ];
   });
 }
 
@@ -33,12 +35,12 @@ function leaversIn(page: string, countsForced: boolean): (readonly string[])[] {
  * Runs a tutorial's `docker swarm leave` on the machines that it is meant for. `nodeFor` resolves an argument of
  * `docker node rm` to a node.
  */
-export function onLeavers(
+export function redirectSwarmLeave(
   page: string,
   engine: (host: string | undefined) => EngineClient,
   nodeFor: (client: EngineClient, word: string) => Promise<string>,
 ) {
-  const staysHere = !travels.test(page);
+  const staysHere = !reachesOtherMachines.test(page);
   const leavers = leaversIn(page, staysHere);
 
   /**

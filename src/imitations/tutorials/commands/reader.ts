@@ -8,9 +8,9 @@ import type { ShellMachine } from '../../../terminal/shell/machine';
 import { waitFor } from '../../../terminal/shell/wait-for';
 import type { ShellOutside } from '../../../terminal/tools/own-machine';
 import { withAddresses } from '../pages/placeholders';
-import { client, typedVariable } from '../pages/typed-lines';
-import { watches } from './pace';
-import { pauseAfter, untilFollowed, untilMissed } from './pauses';
+import { databaseClientName, typedVariable } from '../pages/typed-lines';
+import { wasInBackgroundBefore } from './pace';
+import { nodeDownPause, pauseAfter, settlePause } from './pauses';
 import { withTypedInput } from './typed-input';
 
 /** The longest time that a reader waits for tasks, in milliseconds. */
@@ -61,7 +61,7 @@ const isUnderWay = ({ DesiredState, Status: { State, Err } }: Task): boolean =>
 
 /** Returns true if a service is updating with delays too short for a reader to type a command in between. */
 const isUpdatingBriskly = ({ Spec, UpdateStatus }: Service): boolean =>
-  UpdateStatus?.State === 'updating' && (Spec.UpdateConfig?.Delay ?? 0) <= untilFollowed * 1e6;
+  UpdateStatus?.State === 'updating' && (Spec.UpdateConfig?.Delay ?? 0) <= settlePause * 1e6;
 
 /**
  * Imitates the pace of a person typing a tutorial's commands: after a change to the swarm, the next command that looks
@@ -133,7 +133,7 @@ export function atReadersPace(
    * end. Other repeated commands do wait, because they need a new service's tasks.
    */
   async function followsChange({ argv, env }: Process): Promise<boolean> {
-    const typed = changed === undefined ? 0 : changed + untilFollowed;
+    const typed = changed === undefined ? 0 : changed + settlePause;
     if (clock.now() < typed) await clock.sleep(typed - clock.now());
     if (showsProgress.test(argv.join(' '))) return true;
     if (!request.test(argv[0]!)) return false;
@@ -147,16 +147,17 @@ export function atReadersPace(
   const paced = (program: Program, unpaced: FindProgram): Program =>
     function* (process): Run {
       const line = process.argv.join(' ');
-      if (watches(process, changed) && pauseAfter(line) === undefined)
+      if (wasInBackgroundBefore(process, changed) && pauseAfter(line) === undefined)
         return yield* finish(withTypedInput(withAddresses(program, page), page), process);
       const words = `${line} ${process.env.get(typedVariable) ?? ''}`.split(/\s/);
       const isScript = startsScript(process);
-      const isClient = client.test(process.argv[0]!);
+      const isClient = databaseClientName.test(process.argv[0]!);
       if (
         changed !== undefined &&
         (isClient ||
           readsData.test(line) ||
-          (/^docker.* (?:exec|run (?:.* )?-(?:it|ti)) /.test(line) && words.some((word) => client.test(word))))
+          (/^docker.* (?:exec|run (?:.* )?-(?:it|ti)) /.test(line) &&
+            words.some((word) => databaseClientName.test(word))))
       )
         next = { earliest: changed + untilServing, latest: changed + longest };
       else if (changed !== undefined && removal.test(line))
@@ -192,12 +193,12 @@ export function atReadersPace(
         isScript ? derive(process, { ownProgram: unpaced }) : process,
       );
       const isSwitched = machines !== undefined && machines !== (yield* waitFor(machinesOn()));
-      const pause = isSwitched ? untilMissed : isScript ? untilFollowed : pauseAfter(line);
+      const pause = isSwitched ? nodeDownPause : isScript ? settlePause : pauseAfter(line);
       if (pause !== undefined) follow(pause);
       // Shell builtins and redirections can't be delayed, so wait now if the tutorial uses them on a volume's folder.
       if (next && /^docker (?:service create|stack deploy) /.test(line) && entersVolume.test(page()))
         yield* waitFor(rest(process, next).then(() => machine.sync?.()));
       return status;
     };
-  return { paced, disturbed: (what) => follow(what === 'machine' ? untilMissed : untilFollowed) };
+  return { paced, disturbed: (what) => follow(what === 'machine' ? nodeDownPause : settlePause) };
 }

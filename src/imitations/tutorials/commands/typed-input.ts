@@ -5,9 +5,17 @@ import type { Run } from '../../../simulation/unix/run-command';
 import { derive, finish } from '../../../simulation/unix/run-command';
 import { sayGuess } from '../notes';
 import { noEditor } from '../pages/edited-lines';
-import { client, ctrlC, detachKeys, insteadMark, quit, statement, typedVariable } from '../pages/typed-lines';
-import { ctrlCDelay, inside } from './ctrl-c';
-import { pauseWithin } from './pauses';
+import {
+  clientQuitCommand,
+  ctrlC,
+  databaseClientName,
+  databaseStatement,
+  detachKeys,
+  insteadMark,
+  typedVariable,
+} from '../pages/typed-lines';
+import { ctrlCDelay, dockerExecPrefix } from './ctrl-c';
+import { pauseAtContainerPrompt } from './pauses';
 
 /** Matches the end of a prompt, after which a program waits for a line of input. */
 const prompt = /(?:[#$%>]|password(?: for user \S+)?:) ?$|(?:^|\n)\.\.\. $/i;
@@ -29,7 +37,7 @@ const wantsTerminal = (argv: readonly string[]): boolean =>
 function* givenPassword(program: Program, process: Process, lines: readonly string[]): Run<string> {
   const command = process.argv.join(' ');
   // Mask the spaces inside arguments such as placeholders, so that the arguments can be counted.
-  const [start] = inside.exec(process.argv.map((word) => word.replaceAll(' ', '_')).join(' ')) ?? [];
+  const [start] = dockerExecPrefix.exec(process.argv.map((word) => word.replaceAll(' ', '_')).join(' ')) ?? [];
   const exec = start && process.argv.slice(0, start.trim().split(' ').length);
   const asks = [command, ...lines].find((line) => /\b(?:mariadb|mysql) (?:.* )?(?:-p|--password)(?: |$)/.test(line));
   if (!exec || !asks) return '';
@@ -68,7 +76,7 @@ export const withTypedInput = (program: Program, page: () => string): Program =>
     const password =
       (yield* givenPassword(program, process, lines)) || passwordOfPage(page, [process.argv.join(' '), ...lines]);
     const stdin = new TextQueue();
-    const isOwn = client.test(process.argv[0]!);
+    const isOwn = databaseClientName.test(process.argv[0]!);
     let isSecret = false;
     // Sends keys to the program. A client that runs directly on the machine has no container terminal, so echo the keys
     // and convert the line endings here.
@@ -134,12 +142,16 @@ export const withTypedInput = (program: Program, page: () => string): Program =>
         while (isAtPrompt && !text.endsWith('... ') && lines[0]?.trim() === '') lines.shift();
         // Type the database password, because tutorials don't show the one that their author typed.
         const [next = 'exit'] = lines;
-        if (isSecret && password && (statement.test(next) || quit.test(next) || next.endsWith(';'))) {
+        if (
+          isSecret &&
+          password &&
+          (databaseStatement.test(next) || clientQuitCommand.test(next) || next.endsWith(';'))
+        ) {
           sayGuess(process, '# The page shows no password: the shell types the one that the container was given\n');
           lines.unshift(password);
         }
         if (question.test(text) && !/^\s*(?:y|yes|n|no)\s*$/i.test(next)) lines.unshift('y');
-        if (isAtPrompt) soon(glance + pauseWithin(last.trim()) * millisecond, nextKeys);
+        if (isAtPrompt) soon(glance + pauseAtContainerPrompt(last.trim()) * millisecond, nextKeys);
         else if (wasAtPrompt) soon(ctrlCDelay * millisecond, () => '\x03');
       };
     const own = isOwn && { stderr: watched(process.stderr), isTerminal: () => true };
@@ -151,7 +163,7 @@ export const withTypedInput = (program: Program, page: () => string): Program =>
         derive(process, { stdin, stdout: watched(process.stdout), isTerminal, terminal: undefined, ...own }),
       );
       if (hidden) process.stdout(hidden);
-      const left = lines.filter((line) => line.trim() !== '' && !quit.test(line.trim()));
+      const left = lines.filter((line) => line.trim() !== '' && !clientQuitCommand.test(line.trim()));
       if (status !== 0 && last === '' && left.length > 0)
         process.stderr(
           `# The command gave no prompt, so the lines for it didn't run, from: ${left[0]!.split(insteadMark)[0]!.trim()}\n`,

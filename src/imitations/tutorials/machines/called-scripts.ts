@@ -4,12 +4,18 @@ import path from 'node:path';
 import { disk, shownPath } from '../../../client/user-files/node/disk';
 import { glob } from '../../../simulation/unix/shell/expansion/glob';
 import { withoutPrompts } from '../pages/prompts';
-import { keptIn } from './named-nodes';
-import { commandsOf, onWorkers, ownFile, ownFolder, withPlainPrograms } from './script-text';
+import { defaultNodeNamesIn } from './named-nodes';
+import {
+  customFolderMount,
+  localFileMount,
+  normalizedCommands,
+  withPlainPrograms,
+  workerOnlyConstraint,
+} from './script-text';
 import { isServerName } from './side-servers';
 
 /** Returns the text of a regular file under 1 MB, or undefined for anything else. */
-export function textAt(file: string): string | undefined {
+export function readSmallFile(file: string): string | undefined {
   try {
     const facts = fs.statSync(file);
     return facts.isFile() && facts.size < 1_000_000 ? fs.readFileSync(file, 'utf8') : undefined;
@@ -26,7 +32,7 @@ function recipeOf(makefile: string, target: string, seen: Set<string>): string {
   const [, needs = '', recipe = ''] = (!seen.has(key) && rule.exec(makefile)) || [];
   seen.add(key);
   const before = needs.match(/[\w-]+/g)?.map((need) => recipeOf(makefile, need, seen)) ?? [];
-  return [...before, commandsOf(recipe.replace(/^\t[@-]*/gm, '  '))].join('\n');
+  return [...before, normalizedCommands(recipe.replace(/^\t[@-]*/gm, '  '))].join('\n');
 }
 
 /** Returns the commands that a `make` line runs: those of the given targets, or of the Makefile's first target. */
@@ -35,7 +41,7 @@ function recipesOf(line: string, folder: string, seen: Set<string>): string | un
   if (given === undefined) return undefined;
   const inner = path.resolve(folder, / -C *(\S+)/.exec(given)?.[1] ?? '.');
   const names = / -f *(\S+)/.exec(given)?.slice(1) ?? ['Makefile', 'makefile'];
-  const text = names.map((name) => textAt(path.resolve(inner, name))).find(Boolean) ?? '';
+  const text = names.map((name) => readSmallFile(path.resolve(inner, name))).find(Boolean) ?? '';
   const words = given.replace(/ -[Cf] *\S+/g, '');
   const makefile = text.replaceAll('\r\n', '\n');
   const targets = words.match(/(?<= )[a-z][\w-]*(?!\S)/gi) ?? /^\w[\w-]*(?= *:(?!=))/m.exec(makefile) ?? [];
@@ -61,7 +67,9 @@ function needsOf(stack: string): string {
     .join('\n')
     .replace(/\bvolumes: *\[(.*?)\]/g, (_, items: string) => `,${items}`.replace(/, */g, '\n- '));
   const [words] =
-    (onOthers.test(stack) ? onWorkers.exec(stack) : (ownFile.exec(unplaced) ?? ownFolder.exec(unplaced))) ?? [];
+    (onOthers.test(stack)
+      ? workerOnlyConstraint.exec(stack)
+      : (localFileMount.exec(unplaced) ?? customFolderMount.exec(unplaced))) ?? [];
   return words ? `\n${words}` : '';
 }
 
@@ -83,7 +91,7 @@ const registryOf = (stack: string): string => stack.match(/\n[ \t]+image: *["']?
 
 /** Returns a `keeps=` line for each default node name, such as `swarm-2`, that a stack file uses. */
 const nodesOf = (stack: string): string =>
-  keptIn(stack.replace(/#.*/g, ''))
+  defaultNodeNamesIn(stack.replace(/#.*/g, ''))
     .map((name) => `\nkeeps=${name}`)
     .join('');
 
@@ -97,7 +105,7 @@ const pinsOf = (stack: string): string =>
     .join('');
 
 /** Returns the names, without tags, of the images that have `build` in a script's stack files. */
-export const withSourcesIn = (script: string): readonly string[] => script.match(/(?<=^ *sources-of=).+/gm) ?? [];
+export const imagesWithBuild = (script: string): readonly string[] => script.match(/(?<=^ *sources-of=).+/gm) ?? [];
 
 /** Expands a loop such as `for step in steps/*.sh` into one line for each matching file. */
 const withListed = (script: string, folder: string): string =>
@@ -131,7 +139,7 @@ function foldersIn(script: string, folders: readonly string[]): readonly string[
 function withCalled(script: string, given: readonly string[], seen = new Set<string>()): string {
   const folders = [...given, ...foldersIn(script, given)];
   // Start a new line after each call of a script, `make` or `chmod`, so that the next call is found too.
-  const calls = commandsOf(script).replace(
+  const calls = normalizedCommands(script).replace(
     /((?:\.(?:ba)?sh|\bmake|\bchmod)\b(?:[^\n;&|"']| \| )*)(?:;|&&)(?=.*(?:\.(?:ba)?sh|\bmake)\b)/g,
     '$1\n',
   );
@@ -141,7 +149,7 @@ function withCalled(script: string, given: readonly string[], seen = new Set<str
     if (entered) folders.unshift(path.resolve(folders[0]!, entered));
     const made = recipesOf(line, folders[0]!, seen);
     const stack = /[\w./-]+\.ya?ml\b/.exec(plain)?.[0];
-    const stacks = stack ? folders.map((folder) => textAt(path.join(folder, stack)) ?? '') : [];
+    const stacks = stack ? folders.map((folder) => readSmallFile(path.join(folder, stack)) ?? '') : [];
     const told =
       line +
       needsOf(stacks.join('\n').replace(/#.*/g, '')) +
@@ -165,7 +173,7 @@ function withCalled(script: string, given: readonly string[], seen = new Set<str
 function calledText(name: string, folders: readonly string[], seen: Set<string>): string {
   for (const file of folders.map((folder) => path.join(folder, name))) {
     if (seen.has(file)) break;
-    const text = textAt(file);
+    const text = readSmallFile(file);
     if (text && !/^#!(?!.*sh\b)|\0/.test(text))
       return `\n${withCalled(text, [...folders, path.dirname(file)], seen.add(file)).replace(/^/gm, '  ')}`;
   }
@@ -176,16 +184,16 @@ function calledText(name: string, folders: readonly string[], seen: Set<string>)
  * Returns the commands that the shell will run, as far as they can be read from files. A `-c` command line only counts
  * if it just calls scripts.
  */
-export function scriptOf([, file = '', line = '']: readonly string[], cwd: string, piped?: string): string {
+export function readScriptWithCalls([, file = '', line = '']: readonly string[], cwd: string, piped?: string): string {
   if (file === '-c') return /\bdocker\b(?![\w-]*\.sh)/.test(line) ? '' : withCalled(line.replace(/;|&&/g, '\n'), [cwd]);
   const own = path.resolve(cwd, file);
-  const text = withoutPrompts(piped ?? textAt(own) ?? '');
+  const text = withoutPrompts(piped ?? readSmallFile(own) ?? '');
   return withPlainPrograms(withCalled(text, [cwd, path.dirname(own)], new Set([own])));
 }
 
 /** Returns the text of a file that was copied from a tutorial, or '' for a real script, which starts with `#!`. */
-export const pageOf = ([, file = '']: readonly string[], cwd: string, piped?: string): string =>
-  (piped ?? textAt(path.resolve(cwd, file)) ?? '').replace(/^\ufeff?#!.*|\r(?=\n)/gs, '');
+export const readTutorialText = ([, file = '']: readonly string[], cwd: string, piped?: string): string =>
+  (piped ?? readSmallFile(path.resolve(cwd, file)) ?? '').replace(/^\ufeff?#!.*|\r(?=\n)/gs, '');
 
 /** Returns the home folders, such as `/home/ubuntu`, that a script uses but doesn't create. */
 export const homesIn = (script: string): readonly string[] =>

@@ -1,10 +1,10 @@
 import { ubuntuFor } from '../../../terminal/machine/ubuntu';
-import { withSourcesIn } from './called-scripts';
+import { imagesWithBuild } from './called-scripts';
 import type { Expected, Given } from './expected';
-import { keptIn, soughtIn, workersIn } from './named-nodes';
+import { defaultNodeNamesIn, searchedNodeNames, workersIn } from './named-nodes';
 import {
   dismissesOthers,
-  fittedTo,
+  fitSwarmToScript,
   lacksWorkers,
   letsOthersJoin,
   needsInit,
@@ -12,26 +12,26 @@ import {
   returnAddress,
 } from './own-swarm';
 import { withMachinesOf, withOwnAddress } from './page-machines';
-import { standsBeside } from './side-servers';
-import { builtIn, pulledIn, startsRegistry } from './unbuilt-images';
+import { isServerOutsideSwarm } from './side-servers';
+import { imagesBuiltIn, imagesPulledIn, startsRegistry } from './unbuilt-images';
 
 /**
  * Works out which machines a script expects, with a note for the user. `page` is the script's text if it was copied
  * from a tutorial.
  */
-export function expectedBy(script: string, page: string, given: Given): Expected & { readonly note?: string } {
+export function expectedMachines(script: string, page: string, given: Given): Expected & { readonly note?: string } {
   const joinsOthers = letsOthersJoin(script);
   const fitted = withMachinesOf(
     page,
-    fittedTo(script, {
+    fitSwarmToScript(script, {
       ...given,
       workers: workersIn(script, page),
-      isBeside: (names) => standsBeside(names, script),
-      sought: soughtIn(script),
-      kept: keptIn(script),
-      builds: [...builtIn(page), ...pulledIn(page || script)],
+      isBeside: (names) => isServerOutsideSwarm(names, script),
+      sought: searchedNodeNames(script),
+      kept: defaultNodeNamesIn(script),
+      builds: [...imagesBuiltIn(page), ...imagesPulledIn(page || script)],
       hasRegistry: startsRegistry(script),
-      withSources: withSourcesIn(script),
+      withSources: imagesWithBuild(script),
       joinsOwn: page === '' ? joinsOthers : /\bnode\.hostname ?==[\s\S]*\bswarm join /.test(page),
       joinsByLogin: joinsOthers || /^ssh \S+\n(?:(?!exit$).*\n){0,20}?.*\bswarm join /m.test(script),
       tokenHosts:
@@ -48,7 +48,11 @@ export function expectedBy(script: string, page: string, given: Given): Expected
 /**
  * Returns a sentence for each difference between the machines that the user asked for and those that the script gets.
  */
-export function notesOn(given: Given, { swarm, machine }: Expected, note: string | undefined): readonly string[] {
+export function machineChangeNotes(
+  given: Given,
+  { swarm, machine }: Expected,
+  note: string | undefined,
+): readonly string[] {
   const nodes = typeof swarm.nodes === 'number' || swarm.nodes === given.swarm.nodes ? [] : swarm.nodes;
   const fitted = nodes
     .filter(({ name, address }) => address || (name && !note?.includes(name)))

@@ -1,5 +1,5 @@
 import type { EngineClient } from '../../../client/engine-client';
-import { routeOf } from '../../../client/user-files/user-files';
+import { bareRoutePath } from '../../../client/user-files/user-files';
 
 /**
  * Matches the API routes for swarm objects. A script that changes such an object, or lists the nodes, counts as using
@@ -14,10 +14,10 @@ const changing = /^\/(?:configs|nodes|secrets|services|swarm)\b/;
 export function firstInit(clientOf: (machine: string) => EngineClient, say: (text: string) => void) {
   let isChanged = false;
   return async (machine: string, method: string, path: string, body: unknown): Promise<boolean> => {
-    const changes = method !== 'GET' && (changing.test(routeOf(path)) || Object(body).Driver === 'overlay');
-    if (isChanged || !(changes || routeOf(path) === '/nodes')) return false;
+    const changes = method !== 'GET' && (changing.test(bareRoutePath(path)) || Object(body).Driver === 'overlay');
+    if (isChanged || !(changes || bareRoutePath(path) === '/nodes')) return false;
     isChanged = true;
-    if (routeOf(path) !== '/swarm/init' || Object(body).ForceNewCluster) return false;
+    if (bareRoutePath(path) !== '/swarm/init' || Object(body).ForceNewCluster) return false;
     const members = (await clientOf(machine).lab.nodes()).filter(({ ID }) => ID !== undefined);
     if (members.some(({ power }) => power === 'off') || !members.some(({ Hostname }) => Hostname === machine))
       return false;

@@ -1,5 +1,5 @@
 import type { EngineClient } from '../../../client/engine-client';
-import { routeOf } from '../../../client/user-files/user-files';
+import { bareRoutePath } from '../../../client/user-files/user-files';
 
 /**
  * Joins the other machines as workers, as the script's reader would. This happens once, when the machine that created
@@ -13,7 +13,7 @@ export function lateWorkers(
 ): (machine: string, path: string) => Promise<void> {
   let isDone = false;
   return async (machine, path) => {
-    if (isDone || !/^\/(?:nodes|services)\b/.test(routeOf(path))) return;
+    if (isDone || !/^\/(?:nodes|services)\b/.test(bareRoutePath(path))) return;
     const { lab, swarm, system } = clientOf(machine);
     const { Swarm } = await system.info();
     if (isDone || !Swarm.ControlAvailable) return;

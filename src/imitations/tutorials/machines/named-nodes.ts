@@ -1,17 +1,17 @@
 import type { Node, ServiceSpec } from '../../../api';
 import type { EngineClient } from '../../../client/engine-client';
 import type { UserFiles } from '../../../client/user-files/user-files';
-import { hasServiceSpec, routeOf } from '../../../client/user-files/user-files';
-import { closest } from '../../../formats/spelling';
+import { bareRoutePath, hasServiceSpec } from '../../../client/user-files/user-files';
+import { closestSpelling } from '../../../formats/spelling';
 import type { Constraint } from '../../../simulation/swarm/constraint';
 import { nodeMatches, parseConstraints } from '../../../simulation/swarm/constraint';
-import { isCalled } from '../../../terminal/shell/engines';
+import { hasHostname } from '../../../terminal/shell/engines';
 import { callsMachineTool } from '../pages/machine-calls';
 import { remarkedWorkers } from '../pages/machine-remarks';
 import { withoutPrompts } from '../pages/prompts';
 import { roleByName } from '../pages/roles';
 import { nodeRow } from '../pages/step-machines';
-import { isOnlyHere } from './unbuilt-images';
+import { isLocalOnlyImage } from './unbuilt-images';
 
 /**
  * Matches typical machine names in tutorials: `worker1`, `prod-db-2`, `swarm-manager`, `node-b`, `ip-10-0-0-7`. IDs
@@ -21,11 +21,11 @@ const usual =
   /^(?:(?=[a-z])(?:(?:[a-z]*\d{0,3}|k[038]s)[._-])*[a-z]*\d{1,3}|(?:[a-z]+[_-])*(?:manager|master|leader|worker|slave)(?:\d*[_-](?:host|node|server|vm)|[_-]?(?:one|two|three))?|(?:[a-z]+[_-])+[a-e]|(?:manager|node|worker)[a-e])$/i;
 
 /** Matches the cloud or company domain after a machine's name, such as `.ec2.internal`. */
-export const domain =
+export const domainSuffix =
   /(?:\.[a-z][\w-]*)*\.(?:com|example|home|internal|lab|lan|local|localdomain|net|org|test|[a-z]{2})$/;
 
 /** Returns the note that says that a machine was created because the script named it. */
-export const newMachine = (host: string): string => `# ${host} is a new machine of the simulation, with Docker\n`;
+export const newMachineNote = (host: string): string => `# ${host} is a new machine of the simulation, with Docker\n`;
 
 /** Matches the default node names, such as `swarm-1`. */
 const unnamed = /^swarm-[1-9]\d*$/;
@@ -35,7 +35,7 @@ const longest = 30;
 
 /** Returns the node names in an API request: the node being inspected, or those in a service's constraints. */
 function namesIn(method: string, path: string, body: unknown): readonly string[] {
-  const route = routeOf(path);
+  const route = bareRoutePath(path);
   const asked = method === 'GET' ? /^\/nodes\/([^/]+)$/.exec(route)?.[1] : undefined;
   if (asked !== undefined) return [asked];
   return constrained(method, path, body, /\bnode\.hostname ?== ?([\w.-]+)/g);
@@ -43,7 +43,7 @@ function namesIn(method: string, path: string, body: unknown): readonly string[]
 
 /** Returns the names in the constraints that match `form`, if the request creates or updates a service. */
 function constrained(method: string, path: string, body: unknown, form: RegExp): readonly string[] {
-  if (method !== 'POST' || !hasServiceSpec(routeOf(path))) return [];
+  if (method !== 'POST' || !hasServiceSpec(bareRoutePath(path))) return [];
   return [...JSON.stringify(body ?? '').matchAll(form)].map(([, name]) => name!);
 }
 
@@ -101,7 +101,7 @@ function repeated(script: string, isPage: boolean): readonly string[] {
   // Exclude IDs (digits and no dash) and placeholders (only capitals).
   const isName = (name: string) =>
     !isOther.test(name.toLowerCase()) && !/^(?:[a-z\d]*\d[a-z\d]*|[A-Z-]{3,}|XX)$/.test(name);
-  const isNumbered = (name: string) => /\d/.test(name) && usual.test(name.replace(domain, ''));
+  const isNumbered = (name: string) => /\d/.test(name) && usual.test(name.replace(domainSuffix, ''));
   return names.filter((name, at) => names.indexOf(name) < at && isName(name) && !isNumbered(name));
 }
 
@@ -126,7 +126,7 @@ export function workersIn(script: string, page = ''): readonly string[] {
  * Returns the numbered node names that a script searches for before using a node, as in `docker node ls | grep worker2`
  * or a task filter. Returns none if the script joins machines.
  */
-export function soughtIn(script: string): readonly string[] {
+export function searchedNodeNames(script: string): readonly string[] {
   if (/\bswarm join /.test(script) || callsMachineTool.test(script)) return [];
   if (!/\bdocker node (?:inspect|promote|ps|update)\b|\bnode\.(?:hostname|id) ?==|\bnode=/.test(script)) return [];
   const lists = script.matchAll(
@@ -138,7 +138,8 @@ export function soughtIn(script: string): readonly string[] {
 }
 
 /** Returns the default node names, such as `swarm-2`, that a script or stack file uses. */
-export const keptIn = (script: string): readonly string[] => script.match(/(?<![\w.]|\w-)swarm-\d+(?![\w-])/g) ?? [];
+export const defaultNodeNamesIn = (script: string): readonly string[] =>
+  script.match(/(?<![\w.]|\w-)swarm-\d+(?![\w-])/g) ?? [];
 
 /** Picks the node to rename: preferably one that matches the name's address, number or letter, otherwise a worker. */
 function nodeFor(name: string, nodes: readonly Node[], role = roleByName(name), among = nodes): Node | undefined {
@@ -169,7 +170,7 @@ function isMisspelt(name: string, nodes: readonly Node[]): boolean {
   if (end === undefined) return false;
   const names = nodes.map(({ Description }) => Description.Hostname ?? '');
   const alike = names.filter((one) => one.startsWith(before) && one.endsWith(end));
-  return closest(name, alike, 1) !== undefined;
+  return closestSpelling(name, alike, 1) !== undefined;
 }
 
 /** Renames the swarm's nodes to the names that the script's author used. */
@@ -202,18 +203,18 @@ export class NamedNodes {
   readonly before: UserFiles['before'] = async (method, path, body) => {
     for (const name of constrained(method, path, body, /\bnode\.hostname ?[=!]= ?([\w.-]+)/g)) this.kept.add(name);
     const names = [
-      ...(method !== 'DELETE' && routeOf(path).startsWith('/nodes') ? this.sought.splice(0) : []),
+      ...(method !== 'DELETE' && bareRoutePath(path).startsWith('/nodes') ? this.sought.splice(0) : []),
       ...namesIn(method, path, body),
     ];
     const isStack = names.length > 0 && JSON.stringify(body ?? '').includes('com.docker.stack.namespace');
     for (const name of names) {
       // Accept even unusual names from a stack file, which is written for a swarm that has those machines.
       const isOfStack = isStack && !isOther.test(name) && !isNoMachine.test(name);
-      if (usual.test(name.replace(domain, '')) || this.workers.includes(name) || isOfStack)
+      if (usual.test(name.replace(domainSuffix, '')) || this.workers.includes(name) || isOfStack)
         await this.give(name, body as Partial<ServiceSpec> | undefined);
     }
     for (const name of constrained(method, path, body, /\bnode\.hostname ?!= ?([\w.-]+)/g)) {
-      if (!usual.test(name.replace(domain, '')) || isNoMachine.test(name) || /exist/.test(name)) continue;
+      if (!usual.test(name.replace(domainSuffix, '')) || isNoMachine.test(name) || /exist/.test(name)) continue;
       // For a `node.hostname != NAME` constraint, rename a node only if another one is left to run the service, and
       // never add a node.
       const members = await this.client.nodes.list().catch(() => []);
@@ -224,7 +225,7 @@ export class NamedNodes {
   /** Returns this machine's node if it hasn't been renamed yet and has the image, which is in no registry. */
   async #builderOf(image: string | undefined, members: readonly Node[]): Promise<Node | undefined> {
     const found = image && (await this.client.images.list()).find(({ RepoTags }) => RepoTags?.includes(image));
-    if (!found || !(await isOnlyHere(this.client, image, found))) return undefined;
+    if (!found || !(await isLocalOnlyImage(this.client, image, found))) return undefined;
     const { NodeID } = (await this.client.system.info()).Swarm;
     return this.#open(members).find(({ ID, Description }) => ID === NodeID && unnamed.test(Description.Hostname ?? ''));
   }
@@ -282,14 +283,14 @@ export class NamedNodes {
   /** Assigns a name to a node, unless one already has it. Prefers a node that can run `service`. */
   async give(name: string, service?: Partial<ServiceSpec>): Promise<void> {
     const { lab, nodes } = this.client;
-    if ((await lab.nodes()).some((machine) => isCalled(machine, name))) return;
+    if ((await lab.nodes()).some((machine) => hasHostname(machine, name))) return;
     // If this machine isn't a manager, leave it to the engine to report that.
     const members = await nodes.list().catch(() => []);
     // Check the node list, because a node stays in the swarm even after its machine is gone.
     const isMember = members.some(({ Description }) => Description.Hostname === name);
     if (members.length === 0 || isMember || isMisspelt(name, members)) return;
     // A login may already have given a machine this name without the domain.
-    const short = members.find(({ Description }) => Description.Hostname === name.replace(domain, ''));
+    const short = members.find(({ Description }) => Description.Hostname === name.replace(domainSuffix, ''));
     const constraints = otherConstraints(service);
     const role = roleByName(name) ?? roleIn(constraints) ?? (this.workers.includes(name) ? 'worker' : undefined);
     const fitting = members.filter((one) => nodeMatches(constraints, { ...one, Role: one.Spec.Role }));
@@ -310,7 +311,7 @@ export class NamedNodes {
     if (free !== undefined) return this.#rename(free, name);
     if (!this.mayAdd) return;
     await lab.addNode({ name, join: true, role: role ?? 'worker' });
-    this.say(newMachine(name));
+    this.say(newMachineNote(name));
     await this.#known(name);
   }
 

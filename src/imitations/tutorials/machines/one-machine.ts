@@ -1,6 +1,6 @@
 // Detects scripts that were written for a swarm of one machine.
 import { callsSsh } from '../pages/machine-calls';
-import { fromFirstService, functionsIn, onWorkers, ownFile, ownFolder } from './script-text';
+import { customFolderMount, fromFirstService, functionsIn, localFileMount, workerOnlyConstraint } from './script-text';
 
 /** Matches a command other than `ssh` that reaches another machine. */
 const travels =
@@ -101,7 +101,7 @@ function mountsMade(script: string): boolean {
       script,
     )?.[1];
   const made = script.match(/\bmkdir .*/g)?.join() ?? '';
-  return [ownFolder.exec(script)?.[0], ofService].some((source = '') => {
+  return [customFolderMount.exec(script)?.[0], ofService].some((source = '') => {
     const [, variable, top] = /\$\{?(\w+)|(~\/|\/\w+\/)/.exec(source) ?? [];
     return variable ? new RegExp(`\\$\\{?${variable}\\b`).test(made) : top !== undefined && made.includes(top);
   });
@@ -118,15 +118,15 @@ const pushesHere = (script: string): boolean =>
  */
 const keepsFiles = (script: string): boolean =>
   (/\bdocker(?:[ -]compose(?: -\S+ \S+)*| buildx| image)? build\b/.test(script) ||
-    ((ownFile.test(script) || ownMount.test(script) || mountsMade(script)) && !script.includes('constraint'))) &&
+    ((localFileMount.test(script) || ownMount.test(script) || mountsMade(script)) && !script.includes('constraint'))) &&
   /\b(?:service create|stack deploy)\b/.test(script) &&
   (!/\bpush\b/.test(script) || pushesHere(script)) &&
   !/\b(?:docker (?:image )?save|scp|rsync|node (?:update|promote|demote|rm)|node\.hostname)\b/.test(script);
 
 /** Returns which things a script expects on its own machine, or undefined if it expects none or uses other machines. */
-export function keptHere(commands: string): 'containers' | 'images and files' | undefined {
+export function expectedOnOwnMachine(commands: string): 'containers' | 'images and files' | undefined {
   const whole = withoutTexts(commands);
-  if (callsSsh.test(whole) || travels.test(whole) || onWorkers.test(whole)) return undefined;
+  if (callsSsh.test(whole) || travels.test(whole) || workerOnlyConstraint.test(whole)) return undefined;
   const script = withoutOwnNode(whole);
   if (looksHere(script)) return 'containers';
   if (keepsFiles(script)) return 'images and files';

@@ -1,13 +1,13 @@
 import type { Expected } from './expected';
-import { keptHere } from './one-machine';
+import { expectedOnOwnMachine } from './one-machine';
 import {
-  commandsOf,
-  declared,
   fromFirstService,
   functionsIn,
   inCalledOrder,
   longLogin,
-  onWorkers,
+  normalizedCommands,
+  shellFunctionPattern,
+  workerOnlyConstraint,
 } from './script-text';
 
 /** Matches an unconditional `docker swarm init`, whether it runs locally, over ssh or through a wrapper function. */
@@ -30,7 +30,7 @@ const refuses = /^\s*if [^\n!]*\bactive\b[^\n!]*\n(?:(?![ \t]*fi\b).*\n){0,8}?[ 
 const joinsOthers =
   /\b(?:p?ssh\w*\}?"? |multipass exec |docker (?:-H|--host|--context|exec )|DOCKER_HOST=).*(?:\bswarm join |\$\(cat \S*join|\$\{?\w*join(?:_?c(?:m|omman)d)?\b)|\bexport DOCKER_HOST=["']?(?:ssh|tcp):[\s\S]*\bswarm join /i;
 
-/** Returns true if a script, as returned by `scriptOf`, joins other machines to the swarm. */
+/** Returns true if a script, as returned by `readScriptWithCalls`, joins other machines to the swarm. */
 export const letsOthersJoin = (script: string): boolean => joinsOthers.test(script);
 
 /**
@@ -51,7 +51,7 @@ const task = /^[ \t]*["']?-*(?:init|create|setup|deploy|status|up|start|1)\b[^()
 /** Removes the functions that are never called from a part of a script. */
 function withoutUncalled(script: string): string {
   const words = script.split(/[^\w-]+/);
-  return script.replace(declared, (whole, _, name: string) =>
+  return script.replace(shellFunctionPattern, (whole, _, name: string) =>
     words.indexOf(name) < words.lastIndexOf(name) ? whole : '',
   );
 }
@@ -81,7 +81,7 @@ const usesSwarm = /^(?:[^\s|][^|\n]*\| *)?(?:sudo )?docker (?:(?:config|secret|s
 
 /** Returns true if a script creates its own swarm. `words` are the script's arguments. */
 export function makesSwarm(text: string, words: readonly string[] = []): boolean {
-  const all = commandsOf(text);
+  const all = normalizedCommands(text);
   // Ignore `--force-new-cluster`, which repairs an existing swarm, unless the script goes on to build a swarm.
   const builds = joinsOthers.test(all) && !/\bnode (?:rm|demote)\b/.test(all);
   const script = builds ? all : all.replace(/^.*--force-new-cluster.*/gm, '');
@@ -121,7 +121,7 @@ const ofOtherNode =
 export const lacksWorkers = (script: string): boolean =>
   !script.includes('swarm join ') &&
   !joinsOthers.test(script) &&
-  (onWorkers.test(script) ||
+  (workerOnlyConstraint.test(script) ||
     /^(?:sudo )?docker node promote [<[]/m.test(script) ||
     ofOtherNode.test(fromFirstService(script).replace(/ --role[ =]worker/g, '')));
 
@@ -164,7 +164,7 @@ function leavesFirst(script: string): boolean {
  * address first.
  */
 export function registryAddress(text: string): string | undefined {
-  const script = commandsOf(text);
+  const script = normalizedCommands(text);
   const init = /^(?:sudo +)?docker swarm init .*--advertise-addr[ =](\d+(?:\.\d+){3})\b/m.exec(script);
   const before = script.slice(0, init?.index ?? 0);
   const isAway = before
@@ -200,14 +200,14 @@ const machineManagers = (script: string): readonly string[] =>
  * Returns true if a script creates its machines and their swarm in one run. Other scripts may expect machines from an
  * earlier run.
  */
-export const createsAll = (script: string): boolean =>
+export const createsMachinesAndSwarm = (script: string): boolean =>
   /^\s*docker-machine (?:-\S+ )*create\b[\s\S]*\bswarm init\b/m.test(script) &&
   !task.test(script) &&
   !/\bif .*\$\{?1\b/.test(script);
 
 /** Returns the machines that a script expects at its start, with a note for the user. */
-export function fittedTo(text: string, wanted: Expected): Expected & { readonly note?: string } {
-  const script = commandsOf(text);
+export function fitSwarmToScript(text: string, wanted: Expected): Expected & { readonly note?: string } {
+  const script = normalizedCommands(text);
   const { nodes, init } = wanted.swarm;
   if (wanted.host !== undefined) return wanted;
   const creates = /\bdocker-machine (?:-\S+ )*create\b|\bmultipass launch\b|\bvagrant up\b/.test(script);
@@ -224,7 +224,7 @@ export function fittedTo(text: string, wanted: Expected): Expected & { readonly 
   const { swarm } = fitted;
   // If the user asked for several managers, keep the existing swarm.
   if (swarm.managers !== 1) return fitted;
-  const staysHere = wanted.isOpen && keptHere(script);
+  const staysHere = wanted.isOpen && expectedOnOwnMachine(script);
   // Give the single machine enough CPUs and memory for everything that the default three machines would run.
   const room = staysHere && { cpus: 8, memoryGiB: 32 };
   if (init && makesSwarm(text, wanted.argv.slice(2))) {

@@ -4,9 +4,9 @@ import { callsOthers } from '../pages/machine-calls';
 import { stepsOf } from '../pages/page-steps';
 import { roleByName } from '../pages/roles';
 import type { Step } from '../pages/step-machines';
-import { nodeRow, ofManager } from '../pages/step-machines';
+import { managerOnlyCommand, nodeRow } from '../pages/step-machines';
 import type { Expected } from './expected';
-import { domain } from './named-nodes';
+import { domainSuffix } from './named-nodes';
 import { isServerName } from './side-servers';
 
 const isName = (host: string): boolean => /^(?!localhost\b)[a-z][a-z\d.-]*$/i.test(host);
@@ -49,7 +49,7 @@ const onlyServes = (name: string, steps: readonly Step[]): boolean =>
 function placeOf(name: string, steps: readonly Step[], listed: string | undefined): 'manager' | 'none' | 'worker' {
   const typed = steps.filter(({ host }) => host === name);
   const first = typed.find(
-    ({ command }) => ofManager.test(command[0]!) || /\bswarm (?:join|leave)\b/.test(command[0]!),
+    ({ command }) => managerOnlyCommand.test(command[0]!) || /\bswarm (?:join|leave)\b/.test(command[0]!),
   );
   if (/\bswarm join /.test(first?.command[0] ?? '')) return 'none';
   const change = steps
@@ -63,7 +63,7 @@ function placeOf(name: string, steps: readonly Step[], listed: string | undefine
   if (change)
     return change.includes('demote') || change[change.indexOf('--role') + 1] === 'worker' ? 'manager' : 'worker';
   if (listed !== undefined) return listed ? 'manager' : 'worker';
-  if (first && ofManager.test(first.command[0]!) && !first.shown.join().includes('not a swarm manager'))
+  if (first && managerOnlyCommand.test(first.command[0]!) && !first.shown.join().includes('not a swarm manager'))
     return 'manager';
   if (onlyServes(name, steps)) return 'none';
   // A machine that only runs ssh is the author's own computer, outside the swarm.
@@ -127,7 +127,7 @@ export function withMachinesOf<Fitted extends Expected & { readonly note?: strin
   const note = `The swarm has the nodes of this page: ${members.join(', ')}`;
   // Machines get the short names from the prompts, and their nodes get the full names from the node list.
   const whole = [...page.matchAll(nodeRow)].map(([, name]) => name!);
-  const longer = whole.filter((name) => !members.includes(name) && members.includes(name.replace(domain, '')));
+  const longer = whole.filter((name) => !members.includes(name) && members.includes(name.replace(domainSuffix, '')));
   const sought = [...(wanted.sought ?? []), ...longer];
   return { ...fitted, swarm: { ...swarm, nodes, managers: managers.length, init }, note, sought };
 }

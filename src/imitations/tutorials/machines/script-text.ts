@@ -7,7 +7,7 @@ export const longLogin = /\bssh\w*\}?"? (?:.*<<-? *['"\\]?(\w+).*\n[\s\S]*?^\s*\
  * Returns a script's commands, one per line, without comments and lines that only print text. A remote `swarm join` or
  * `swarm init` gets an `ssh` prefix.
  */
-export const commandsOf = (script: string): string =>
+export const normalizedCommands = (script: string): string =>
   script
     .replace(/^[ \t]*#.*/gm, '')
     .replace(/^((?:[^'"#\n]|'[^'\n]*'|"[^"\n]*"|(?<=\S)#){1,500})(?<=[ \t])#.*/gm, (_, command) => command.trimEnd())
@@ -19,9 +19,10 @@ export const commandsOf = (script: string): string =>
     );
 
 /** Matches a shell function, with its name in the second group. Functions of inlined scripts are indented. */
-export const declared = /^( *)(?:function +|(?=[\w-]+ *\(\)))([\w-]+) *(?:\(\))?\s*\{(?:.*\}$|(?:.*\n){1,500}?\1\})/gm;
+export const shellFunctionPattern =
+  /^( *)(?:function +|(?=[\w-]+ *\(\)))([\w-]+) *(?:\(\))?\s*\{(?:.*\}$|(?:.*\n){1,500}?\1\})/gm;
 
-export const functionsIn = (script: string): readonly RegExpMatchArray[] => [...script.matchAll(declared)];
+export const functionsIn = (script: string): readonly RegExpMatchArray[] => [...script.matchAll(shellFunctionPattern)];
 
 /** Moves each function's body to just after its first call. */
 export function inCalledOrder(script: string): string {
@@ -31,7 +32,7 @@ export function inCalledOrder(script: string): string {
       const body = bodies.get(name);
       return body && bodies.delete(name) ? `${call}\n${expand(body)}\n` : call;
     });
-  return expand(script.replace(declared, ''));
+  return expand(script.replace(shellFunctionPattern, ''));
 }
 
 /** Matches a remote command, such as ssh, that runs the arguments of the enclosing function. */
@@ -60,14 +61,14 @@ export function withPlainPrograms(given: string): string {
 }
 
 /** Matches a constraint that keeps tasks off managers. */
-export const onWorkers = /\bnode\.role ?(?:== ?worker|!= ?manager)/;
+export const workerOnlyConstraint = /\bnode\.role ?(?:== ?worker|!= ?manager)/;
 
 /** Matches a stack's mount of a file next to the stack file, which other machines don't have. */
-export const ownFile = /^[ \t]*(?:- ["']?(?:\.|\$\{?PWD\}?)\/\S*:\/|source: ["']?(?:\.|\$\{?PWD\}?)\/)/m;
+export const localFileMount = /^[ \t]*(?:- ["']?(?:\.|\$\{?PWD\}?)\/\S*:\/|source: ["']?(?:\.|\$\{?PWD\}?)\/)/m;
 
 export const fromFirstService = (script: string): string =>
   /\b(?:service create|stack deploy)\b.*/s.exec(script)?.[0] ?? '';
 
 /** Matches a stack's mount of a folder that doesn't exist on a fresh machine. */
-export const ownFolder =
+export const customFolderMount =
   /^[ \t]*(?:- ["']?(?=\S*:\/)|(?:device|source): ["']?)(?:\$|~|\/(?:data|home|opt|srv|tmp|var\/(?:data|www))\b)\S*/m;

@@ -1,7 +1,7 @@
 // Matches the names of file servers and jump hosts, which a script logs in to but which aren't in its swarm. `lb` and
 // `storage` are left out, as they are often nodes.
 import { roleByName } from '../pages/roles';
-import { commandsOf, functionsIn, longLogin } from './script-text';
+import { functionsIn, longLogin, normalizedCommands } from './script-text';
 
 const ofServer = /(?<![a-z])(?:bastion|jump|nas|nfs)(?:box|host|server|srv)?(?![a-z])/i;
 
@@ -47,8 +47,8 @@ function withVariables(names: readonly string[], script: string): ReadonlySet<st
  * Returns true if the machine with these names isn't a node: its name or variable suggests a server, and the script
  * runs no swarm commands on it.
  */
-export function standsBeside(names: readonly string[], text: string): boolean {
-  const script = commandsOf(text);
+export function isServerOutsideSwarm(names: readonly string[], text: string): boolean {
+  const script = normalizedCommands(text);
   const own = [...script.matchAll(ofOneMachine)].flatMap(([, variable, , value]) =>
     names.includes(value!) ? variable! : [],
   );

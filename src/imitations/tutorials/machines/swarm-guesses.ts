@@ -7,7 +7,7 @@ import { roleByName } from '../pages/roles';
 import type { Expected } from './expected';
 import { firstInit } from './first-init';
 import { lateWorkers } from './late-workers';
-import { NamedNodes, newMachine } from './named-nodes';
+import { NamedNodes, newMachineNote } from './named-nodes';
 import { unbuiltImages } from './unbuilt-images';
 
 export type Place = Pick<LabAddNode, 'name' | 'address'>;
@@ -73,7 +73,7 @@ export async function swarmGuesses(
     const role = wanted.workers?.includes(host) ? 'worker' : roleByName(name);
     if (role === undefined && wanted.isBeside?.([host, name, address ?? ''].filter(Boolean))) {
       servers.add(await add({ ...place, join: false }));
-      say(newMachine(host).replace('\n', ', outside of the swarm\n'));
+      say(newMachineNote(host).replace('\n', ', outside of the swarm\n'));
       return undefined;
     }
     // If the script joins machines itself, only the shell's machine and the first manager start in the swarm, because
@@ -104,7 +104,7 @@ export async function swarmGuesses(
     // up.
     if (join && (await lab.nodes()).some(({ isManager, power }) => isManager && power === 'off')) await sleep(60_000);
     await add({ ...place, join, role: role ?? (wanted.dismissesOthers ? 'worker' : 'manager') });
-    say(newMachine(host));
+    say(newMachineNote(host));
     // Give the managers time to register the new node.
     await sleep(2_000);
     return undefined;

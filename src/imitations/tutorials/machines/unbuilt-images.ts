@@ -1,7 +1,7 @@
 import type { ImageSummary } from '../../../api';
 import { descriptionLabel } from '../../../api';
 import type { EngineClient } from '../../../client/engine-client';
-import { hasServiceSpec, routeOf } from '../../../client/user-files/user-files';
+import { bareRoutePath, hasServiceSpec } from '../../../client/user-files/user-files';
 import { officialImages } from '../../../formats/image-names';
 import { loginImage } from '../../../simulation/daemon/images/own-registry';
 import type { Expected } from './expected';
@@ -12,13 +12,13 @@ const repositoryOf = (image: string): string => image.replace(/[:@].*/, '');
 const isPrivate = (image: string): boolean => !image.includes('/') && !officialImages.has(repositoryOf(image));
 
 /** Returns the names, without tags, of the images that a tutorial builds. */
-export const builtIn = (page: string): readonly string[] =>
+export const imagesBuiltIn = (page: string): readonly string[] =>
   [...page.matchAll(/\bdocker (?:image |buildx )?build .{0,200}?(?:-t|--tag)[ =]+([\w.-]+)(?![\w./-])/g)].map(
     ([, name]) => name!,
   );
 
 /** Returns the names, without tags, of the images that a script pulls without an account prefix. */
-export const pulledIn = (script: string): readonly string[] =>
+export const imagesPulledIn = (script: string): readonly string[] =>
   script.match(/(?<=\bdocker (?:image )?pull (?:-q )?)[a-z][\w.-]*(?![\w./$-]|:\d+\/|.*\|\|)/g) ?? [];
 
 /** Returns true if a script starts its own registry. Its images can't exist at that address beforehand. */
@@ -32,7 +32,7 @@ export const startsRegistry = (script: string): boolean =>
  * a service.
  */
 function wantedImage(path: string): string | undefined {
-  const route = routeOf(path);
+  const route = bareRoutePath(path);
   if (route !== '/images/create') return /^\/distribution\/(.+)\/json$/.exec(route)?.[1];
   const query = new URLSearchParams(path.replace(/^[^?]*/, ''));
   const name = query.get('fromImage')?.replace(/^docker\.io\/(?:library\/)?/, '');
@@ -45,7 +45,7 @@ function wantedImage(path: string): string | undefined {
  * Returns true if a local image isn't in any registry under this name. A digest doesn't prove that an image was pushed,
  * because containerd gives every image name a digest.
  */
-export const isOnlyHere = async (
+export const isLocalOnlyImage = async (
   { images }: EngineClient,
   name: string,
   { RepoDigests }: ImageSummary,
@@ -68,7 +68,7 @@ export function unbuiltImages(
   let passing: string | undefined;
   return async (client: EngineClient, path: string, body: unknown): Promise<void> => {
     const { images, lab } = client;
-    const route = routeOf(path);
+    const route = bareRoutePath(path);
     const passed = passing;
     passing = undefined;
     if (passed !== undefined) await lab.removeFault(passed);
@@ -87,7 +87,8 @@ export function unbuiltImages(
     if (!image || !isPrivate(image) || faults.has(image) || described.includes(repositoryOf(image))) return;
     const own: string[] = [];
     for (const one of await images.list())
-      for (const name of one.RepoTags?.filter(isPrivate) ?? []) if (await isOnlyHere(client, name, one)) own.push(name);
+      for (const name of one.RepoTags?.filter(isPrivate) ?? [])
+        if (await isLocalOnlyImage(client, name, one)) own.push(name);
     if (own.some((name) => repositoryOf(name) === repositoryOf(image))) return;
     const isLater = builds.includes(repositoryOf(image));
     // A typo such as `docker create network` asks for an image named `network`.

@@ -44,7 +44,10 @@ const withoutLastComments = (lines: readonly string[]): readonly string[] =>
  * Replaces an editor command with one that writes the lines that follow it in the tutorial. Returns that command and
  * the number of lines used, or undefined if the line opens no editor or no text follows.
  */
-export function editedBy(page: readonly string[], at: number): readonly [line: string, count: number] | undefined {
+export function replaceEditorCommand(
+  page: readonly string[],
+  at: number,
+): readonly [line: string, count: number] | undefined {
   const [opened, sudo = '', file = 'the crontab'] = editor.exec(page[at]!) ?? [];
   if (opened === undefined) return undefined;
   const rest = page.slice(at + 1);
@@ -75,12 +78,12 @@ export function editedBy(page: readonly string[], at: number): readonly [line: s
 }
 
 /** Returns the file that a line opens in an editor. */
-export const openedBy = (line: string): string | undefined => editor.exec(line)?.[2];
+export const fileOpenedInEditor = (line: string): string | undefined => editor.exec(line)?.[2];
 
 /** Returns a command that replaces an editor by writing the text that the tutorial shows for the file afterwards. */
-export function savedBy(line: string, text: string): string | undefined {
+export function writeShownFileCommand(line: string, text: string): string | undefined {
   const [, sudo = '', file = ''] = editor.exec(line)!;
-  if (ofMachine.test(file) || gap.test(text)) return editedBy([line, ...text.split('\n'), ':wq'], 0)?.[0];
+  if (ofMachine.test(file) || gap.test(text)) return replaceEditorCommand([line, ...text.split('\n'), ':wq'], 0)?.[0];
   const note = `echo ${singleQuoted(`${noEditor}: it writes what the page shows of ${file}`)} >&2`;
   return `${note}; ${sudo}tee ${file} > /dev/null <<< ${singleQuoted(text.trimEnd())}`;
 }
@@ -89,7 +92,10 @@ export function savedBy(line: string, text: string): string | undefined {
  * Passes the following lines as input to a command that reads typed text, up to Ctrl-D or the next command. Returns the
  * new command and the number of lines used.
  */
-export function readBy(page: readonly string[], at: number): readonly [line: string, count: number] | undefined {
+export function feedFollowingLines(
+  page: readonly string[],
+  at: number,
+): readonly [line: string, count: number] | undefined {
   if (talking.test(page[at]!)) {
     const isSaid = (line: string) => spoken.test(line) || line.startsWith('Host: ');
     const later = page.slice(at + 1);

@@ -2,8 +2,8 @@
 import { singleQuoted } from '../../../formats/words';
 import { callsOthers } from './machine-calls';
 import { withQuotedPlaceholders } from './placeholders';
-import { ofManager } from './step-machines';
-import { mistakeOf } from './typed-lines';
+import { managerOnlyCommand } from './step-machines';
+import { shellSyntaxErrorIn } from './typed-lines';
 
 const pattern = (source: string, flags = ''): RegExp => new RegExp(source, `i${flags}`);
 
@@ -26,14 +26,14 @@ const ofSeveral = pattern(
 const ofManagers = pattern('manager|master|leader|管理|매니저|マネージャ|менеджер');
 
 /** Matches non-interactive commands whose result depends on the machine that runs them. */
-export const ofOneMachine =
+export const machineLocalCommand =
   /^(?:sudo +)?(?:docker (?:(?:container )?(?:kill|logs|ls|ps|rm|stop)|images|info|(?:network|volume) (?:inspect|ls)|swarm leave)\b|hostname(?= -|$)|systemctl \w+ docker|service docker \w+|(?:halt|init [06]|reboot|poweroff|shutdown)\b)[^\\#]*(?<![|&])$/;
 const join = /^(?:sudo +)?docker swarm join .*[^\\]$/;
 const continuedJoin = /(?<=^[ \t]*(?:sudo +)?docker swarm join )(?:[^#\n]*\\\n)+/gm;
 const renaming =
   /^(?:sudo +)?hostnamectl +(?:--static +)?(?:set-)?hostname +(?:--static +)?["']?(\w[\w.-]*)["']?(?: +--static)?$/;
 /** Matches commands with which a tutorial reaches its other machines by itself. */
-export const travels = new RegExp(
+export const reachesOtherMachines = new RegExp(
   String.raw`^(?!\s*#).*(?:\b(?:dind|DOCKER_HOST|docker context)\b|${callsOthers.source})`,
   'm',
 );
@@ -144,7 +144,8 @@ function leaderIn(lines: readonly string[], init: number): string | undefined {
   const joined = parts.flatMap(([command], at) => (/\bswarm join /.test(command) ? [machinesAt(lines, at)] : []));
   const areNamed = joined.length > 0 && joined.every((names) => names.length > 0);
   for (const [at, [command, remark]] of parts.entries()) {
-    if (at !== init && !(at > init && areNamed && ofManager.test(command) && /^\W*on /i.test(remark))) continue;
+    if (at !== init && !(at > init && areNamed && managerOnlyCommand.test(command) && /^\W*on /i.test(remark)))
+      continue;
     const [name, second] = [...machinesIn(remark, page), ...managerIn(remark, page)];
     if (name && !second && !command.includes(name) && (at === init || !joined.flat().includes(name))) return name;
   }
@@ -184,7 +185,7 @@ const visit = /^(?:sudo +)?ssh +[\w.@-]+ +[^\s#-](?!.*\bswarm (?:init|join) )/;
 
 /** Returns how many of a tutorial's first lines are typed on its own machine. */
 function ownCount(lines: readonly string[]): number {
-  const count = lines.findIndex((line) => travels.test(line) && !visit.test(line));
+  const count = lines.findIndex((line) => reachesOtherMachines.test(line) && !visit.test(line));
   return count < 0 ? lines.length : count;
 }
 
@@ -197,7 +198,9 @@ export function remarkedWorkers(page: string): readonly string[] {
   const lines = page.split('\n');
   const parts = remarkedIn(lines).filter(([command, remark]) => command !== '' && remark !== '');
   const ofLeaders = parts.flatMap(([command, remark]) =>
-    ofManager.test(command) || /\bswarm init\b/.test(command) || ofManagers.test(remark) ? remark.toLowerCase() : [],
+    managerOnlyCommand.test(command) || /\bswarm init\b/.test(command) || ofManagers.test(remark)
+      ? remark.toLowerCase()
+      : [],
   );
   const leaders = new Set(ofLeaders.flatMap((remark) => remark.match(hostName) ?? []));
   const hasManager = ofLeaders.some((remark) => /^\W*on /.test(remark) && isFirstManager(remark));
@@ -208,14 +211,14 @@ export function remarkedWorkers(page: string): readonly string[] {
     !page.includes(`--name ${name}`) &&
     (hasManager || /worker|slave|[2-9]$/i.test(name));
   const names = remarkedIn(lines.slice(0, ownCount(lines))).flatMap(([command, remark]) =>
-    ofOneMachine.test(command) ? machinesIn(remark, page).filter((name) => isWorker(name, remark)) : [],
+    machineLocalCommand.test(command) ? machinesIn(remark, page).filter((name) => isWorker(name, remark)) : [],
   );
   return [...new Set(names)];
 }
 
 /** Keeps only the first hostname when a tutorial sets one for each machine before its first login. */
 function withFirstName(page: string): string {
-  const end = page.search(travels);
+  const end = page.search(reachesOtherMachines);
   const before = page.slice(0, end);
   if (/\bswarm init\b[\s\S]*\b(?:set-|hostnamectl )hostname /.test(before)) return page;
   const lines = before.split('\n');
@@ -230,9 +233,11 @@ function withFirstName(page: string): string {
  * and additional hostnames go to the next machines.
  */
 export function withRemarkedMachines(page: string): string {
-  const isBuiltHere = /\bswarm init\b[\s\S]*\bswarm join /.test(page.slice(0, Math.max(0, page.search(travels))));
+  const isBuiltHere = /\bswarm init\b[\s\S]*\bswarm join /.test(
+    page.slice(0, Math.max(0, page.search(reachesOtherMachines))),
+  );
   if (
-    travels.test(page) &&
+    reachesOtherMachines.test(page) &&
     !isBuiltHere &&
     /\b(?:swarm (?:init|join)|(?:set-|hostnamectl )hostname)\s/.test(`${page}\n`)
   )
@@ -289,7 +294,7 @@ export function withRemarkedMachines(page: string): string {
     const listsOwn = isSent && /^(?:sudo +)?docker node ps(?: *\| *\w[^\\|&]*)?$/.test(command);
     if (
       !hasWorkers ||
-      !(isTried || listsOwn || ofOneMachine.test(command)) ||
+      !(isTried || listsOwn || machineLocalCommand.test(command)) ||
       /worker/i.test(command) ||
       !isPlace(remark!, known)
     )
@@ -314,7 +319,7 @@ export function withRemarkedMachines(page: string): string {
       const other = command === '' || index >= end ? undefined : changed(command, remark ?? above, index);
       if (command !== '' && other === undefined) above = undefined;
       if (index > init && joins.includes(command)) joined += other?.match(/\bswarm join /g)?.length ?? 1;
-      if (other === undefined || mistakeOf(lines.slice(begin, index).map(withQuotedPlaceholders))?.incomplete)
+      if (other === undefined || shellSyntaxErrorIn(lines.slice(begin, index).map(withQuotedPlaceholders))?.incomplete)
         return line;
       begin = index + 1;
       return other;

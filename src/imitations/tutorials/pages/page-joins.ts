@@ -142,7 +142,7 @@ export function missingJoins(steps: readonly Step[]): { readonly at: number; rea
  * Runs a `docker swarm leave` at a prompt without a hostname on the worker that the next node list shows as down.
  * `command` belongs to the first of `steps`.
  */
-export function onLeaver(command: string, steps: readonly Step[]): string {
+export function leaveOnDownWorker(command: string, steps: readonly Step[]): string {
   if (!/^(?:sudo )?docker swarm leave\s*$/.test(command) || !steps[0]!.shown.join().includes('Node left'))
     return command;
   const rows = steps.flatMap(({ shown }) => [...shown.join('\n').matchAll(nodeRow)]);

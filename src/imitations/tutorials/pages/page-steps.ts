@@ -5,7 +5,7 @@ import { withQuotedPlaceholders } from './placeholders';
 import { roleByName } from './roles';
 import type { Step } from './step-machines';
 import { lastOfMachine, withFirstNamed, withListedNames, withManagers } from './step-machines';
-import { mistakeOf, python, sessionOf } from './typed-lines';
+import { pythonName, sessionOf, shellSyntaxErrorIn } from './typed-lines';
 
 /** Matches a prompt without a hostname: `$ `, `% `, `❯ ` or `➜ folder `. */
 const bare =
@@ -16,7 +16,9 @@ const named =
 /** Matches a prompt with only a typical hostname: `[vm1]$ `, `node2:~# ` or `manager$ `. */
 const unowned =
   /[[@]?(?!(?:ba)?sh-)([a-z][a-z-]*\d+|(?:[a-z]+-)*(?:manager|master|worker))\]?(?::[~/][^\s$#]*)?[$#]>? +/;
-export const ofShell = new RegExp(`^(?:\\([\\w.-]+\\) )?(?:${bare.source}|${named.source}|${unowned.source})`);
+export const shellPromptPattern = new RegExp(
+  `^(?:\\([\\w.-]+\\) )?(?:${bare.source}|${named.source}|${unowned.source})`,
+);
 /** Matches root's bare `#` prompt, which looks like a comment. `# on node1` is still treated as a comment. */
 const ofRoot = /^ ?# (?=[a-z./])(?!on )/;
 /**
@@ -29,7 +31,7 @@ export const tableHead = /^(?:(?:CONTAINER |NETWORK )?ID|NAME|REPOSITORY) {2}/;
 const ofPull =
   /Unable to find image |Using default tag: |\S+: Pulling from |[0-9a-f]{12}: [A-Z]|Digest: sha256:|Status: (?:Downloaded|Image is)/;
 /** Matches lines that only Docker prints. */
-export const ofOutput = new RegExp(
+export const dockerOutputLine = new RegExp(
   `${tableHead.source}|^(?:Swarm initialized|To add a \\w+ to this swarm|This node joined a swarm|overall progress:|\\d+/\\d+: |verify: |(?:Creating|Removing) (?:config|network|secret|service) |(?=.*\\d)(?:[0-9a-z]{25}|[0-9a-f]{64})\\s*$|${ofPull.source})`,
 );
 /** Matches lines that aren't commands: markup, JSON, sentences and table rows. */
@@ -40,10 +42,10 @@ const ofMachines = /^(?:docker-machine|multipass|vagrant) /;
  * Matches Windows prompts such as `PS C:\lab> `. A bare `> ` is only a prompt if the tutorial starts with it and a
  * docker command.
  */
-export const ofWindows = /^(?:PS [^>\n]*|[A-Z]:\\[^>\n]*)> */gm;
+export const windowsPrompt = /^(?:PS [^>\n]*|[A-Z]:\\[^>\n]*)> */gm;
 const ofAngle = /(?<!\\\r?\n)^> /gm;
 /** Matches a prompt with no space between it and a docker command. */
-export const unspaced = /^[ \t]*(?:\[?[a-z][\w-]*\]?[$#]|\$)(?=(?:sudo )?docker )/gm;
+export const unspacedPrompt = /^[ \t]*(?:\[?[a-z][\w-]*\]?[$#]|\$)(?=(?:sudo )?docker )/gm;
 /** Matches the comments before a tutorial's first prompt. */
 const remarks = new RegExp(`^(?:#(?! docker ).*[\\r\\n]+)+(?=\\$ |${named.source})`);
 /** Matches the comments before root's first bare `#` prompt. */
@@ -52,14 +54,14 @@ const rootRemarks = /^(?:#(?! docker ).*[\r\n]+)+(?=# docker )/;
 export const abovePlayground = /^\[([\w.-]+)\] \(local\) (\w+)@.*/;
 const ofPlayground = new RegExp(String.raw`${abovePlayground.source}\s+\$ `, 'gm');
 /** Matches container prompts that have no hostname, such as `/ #`. */
-export const ofContainer = /^(?:[/~]\S* #|(?:ba)?sh-[\d.]+[$#]) +(?=\S)/;
-export const ofClient = /^(?:mysql>|MariaDB \[\S*\]>|\w+=[#>]|[\w.]+:\d+>) +(?=\S)/;
+export const containerPromptPattern = /^(?:[/~]\S* #|(?:ba)?sh-[\d.]+[$#]) +(?=\S)/;
+export const databasePrompt = /^(?:mysql>|MariaDB \[\S*\]>|\w+=[#>]|[\w.]+:\d+>) +(?=\S)/;
 
 /**
  * Matches a docker command without a prompt. `docker swarm join` is excluded, as it is the only command in Docker's own
  * output.
  */
-export const unprompted =
+export const bareDockerCommand =
   /^ {0,2}(?:sudo )?docker (?:build|compose|config|container|context|cp|events|exec|images?|info|inspect|kill|login|logs|network|node|ps|pull|push|restart|rmi?|run|secret|service|stack|start|stats|stop|swarm (?!join )\S+|system|tag|volume)(?: |$)/;
 /** Matches commands such as `cd` and `curl` that can't be mistaken for output, even without a prompt. */
 const ofTool =
@@ -68,15 +70,15 @@ const ofTool =
  * Matches common shell commands. Such a line without a prompt only counts as a command if the previous command had no
  * prompt either.
  */
-export const ofRun =
+export const followUpCommand =
   /^(?:\w+=|\.\/|exit$|(?:apt|apt-get|cat|chmod|cp|echo|export|for|git|ls|mv|ping|rm|sed|sleep|ssh|sudo|touch|vim?|nano|watch|wget|while|yum)(?: \S|$))/;
 /** Matches commands such as `cat` and `history`, whose output may contain lines that look like commands. */
 const showsFile = /^(?:sudo )?(?:cat|grep|head|history|less|more|nano|tail|vim?)\b|\.sh\b/;
 
 /** Returns true if a command continues on the next line. */
-export const goesOn = (command: readonly string[]): boolean =>
+export const continuesOnNextLine = (command: readonly string[]): boolean =>
   /\\\s*(?:#.*)?$/.test(command.findLast((line) => !/^\s*#/.test(line)) ?? '') ||
-  mistakeOf(command.map(withQuotedPlaceholders))?.incomplete === true;
+  shellSyntaxErrorIn(command.map(withQuotedPlaceholders))?.incomplete === true;
 
 /**
  * Returns true if a new hostname in a prompt belongs to a container. If docker commands are typed at that prompt, it is
@@ -86,7 +88,7 @@ function isContainer(host: string, last: Step | undefined, lines: readonly strin
   const isEntered = sessionOf(last?.command.join('\n') ?? '')?.kind === 'container';
   if (isEntered && lines.some((line) => /dind|docker\.sock/.test(line))) return true;
   const hasDocker = lines.some(
-    (line) => ofShell.exec(line)?.[0].includes(host) && /[$#%] *(?:sudo )?docker /.test(line),
+    (line) => shellPromptPattern.exec(line)?.[0].includes(host) && /[$#%] *(?:sudo )?docker /.test(line),
   );
   return !hasDocker && (isEntered || /^[0-9a-f]{12}$/.test(host));
 }
@@ -99,10 +101,10 @@ export const withUsualPrompt = (lines: readonly string[]) =>
   usualPrompts(
     lines,
     (line) =>
-      ofShell.test(line) ||
-      ofClient.test(line) ||
+      shellPromptPattern.test(line) ||
+      databasePrompt.test(line) ||
       line.startsWith('> ') ||
-      (ofContainer.test(line) && !ofContainer.test(lines[0]!)),
+      (containerPromptPattern.test(line) && !containerPromptPattern.test(lines[0]!)),
   );
 
 /**
@@ -111,14 +113,14 @@ export const withUsualPrompt = (lines: readonly string[]) =>
  */
 export function isCommand(line: string, { command: [first = ''], shown, prompt }: Step, isBare: boolean): boolean {
   if (showsFile.test(first) && !first.includes('<<')) return false;
-  if (unprompted.test(line) || (prompt === 'machine' && ofTool.test(line))) return true;
+  if (bareDockerCommand.test(line) || (prompt === 'machine' && ofTool.test(line))) return true;
   // `swarm init` and `swarm join-token` each print one `docker swarm join` line.
   const printsJoin =
     /\bswarm (?:init|join-token)\b|^echo /.test(first) && !shown.some((one) => one.includes('swarm join '));
   const isAnnounced = /:\s*$/.test(shown.findLast((one) => one.trim() !== '') ?? '');
   if (/^(?:sudo )?docker swarm join /.test(line)) return !printsJoin && !isAnnounced;
-  if (isBare && ofRun.test(line) && shown.every((one) => /^\s*(?:#|$)/.test(one))) return true;
-  if (!unprompted.test(line.trimStart().replace(/^(?:cat|echo|printf) .*\| */, ''))) return false;
+  if (isBare && followUpCommand.test(line) && shown.every((one) => /^\s*(?:#|$)/.test(one))) return true;
+  if (!bareDockerCommand.test(line.trimStart().replace(/^(?:cat|echo|printf) .*\| */, ''))) return false;
   // An indented command isn't meant to run if it is in Docker's help or follows a sentence that ends with a colon.
   return !/\[[A-Z]/.test(line) && !isAnnounced;
 }
@@ -127,7 +129,7 @@ export function isCommand(line: string, { command: [first = ''], shown, prompt }
 function withoutIndents(page: string): string {
   let indent = '';
   return page.replace(/^([ \t\u00a0\u3000]*)(.*)/gm, (line, blanks: string, rest: string) => {
-    const command = rest.replace(ofShell, '').replace(ofContainer, '');
+    const command = rest.replace(shellPromptPattern, '').replace(containerPromptPattern, '');
     if ((command !== rest && /^[\w./]/.test(command)) || /^\S[^'"]{0,60}[$>] +(?:sudo )?docker /.test(rest))
       indent = blanks;
     return line.startsWith(indent) ? line.slice(indent.length) : line;
@@ -139,17 +141,17 @@ function linesOf(page: string): readonly string[] {
   // Don't read `$docker` as a prompt and a command if the tutorial sets a variable `docker`.
   let spaced = page;
   if (!/\bdocker=/.test(page)) {
-    spaced = page.replace(unspaced, '$& ');
+    spaced = page.replace(unspacedPrompt, '$& ');
     if (/^\$(?:sudo )?docker /m.test(page)) spaced = spaced.replace(/^\$(?=[a-z.])/gm, '$$ ');
   }
   const own = withoutIndents(spaced)
     .trimStart()
     .replace(upperLine, '')
     .replace(ofPlayground, '$2@$1:~$$ ')
-    .replace(ofWindows, '$$ ')
+    .replace(windowsPrompt, '$$ ')
     .split('\n');
   const plain = own.map(withUsualPrompt(own)).join('\n');
-  const hasPrompts = plain.split('\n').some((line) => ofShell.test(line));
+  const hasPrompts = plain.split('\n').some((line) => shellPromptPattern.test(line));
   const given = (/^> (?:sudo )?docker[ -]/.test(plain) ? plain.replace(ofAngle, '$$ ') : plain).replace(
     hasPrompts ? remarks : rootRemarks,
     '',
@@ -160,7 +162,7 @@ function linesOf(page: string): readonly string[] {
     const isTyped =
       root &&
       /^# [ -~]+$/.test(line) &&
-      (unprompted.test(line.replace(/^# (?:.*\| *)?/, '')) || /^# cat [\w./-]+\s*$/.test(line));
+      (bareDockerCommand.test(line.replace(/^# (?:.*\| *)?/, '')) || /^# cat [\w./-]+\s*$/.test(line));
     const isShown = line.startsWith('# docker ') && tableHead.test(all[at + 1] ?? '');
     // Run the tutorial's first command on the machine named in root's first full prompt.
     if (isTyped && at === 0) return line.replace(ofRoot, () => root[0]);
@@ -179,14 +181,17 @@ function prompted(lines: readonly string[]): readonly Step[] {
     const last = steps.at(-1);
     // Other programs also print `>>>` and `...`, so they only count as prompts inside Python.
     const typed = /^(?:>>>|\.\.\.)(?: |$)(.*)/.exec(line)?.[1];
-    if (typed !== undefined && (last!.isPython || python.test(last!.command.join().trim().split(' ').at(-1)!))) {
+    if (typed !== undefined && (last!.isPython || pythonName.test(last!.command.join().trim().split(' ').at(-1)!))) {
       steps.push({ prompt: 'client', login: '', host: '', command: [typed], shown: [], isPython: true });
       continue;
     }
     const found: RegExpExecArray | null =
-      ofShell.exec(line) ?? ofContainer.exec(line) ?? ofClient.exec(line) ?? (hasRoot ? ofRoot.exec(line) : null);
+      shellPromptPattern.exec(line) ??
+      containerPromptPattern.exec(line) ??
+      databasePrompt.exec(line) ??
+      (hasRoot ? ofRoot.exec(line) : null);
     if (!found) {
-      if (last!.shown.length === 0 && goesOn(last!.command)) last!.command.push(line.replace(/^ *> /, ''));
+      if (last!.shown.length === 0 && continuesOnNextLine(last!.command)) last!.command.push(line.replace(/^ *> /, ''));
       else if (isCommand(line, last!, last === bareStep)) {
         bareStep = { ...lastOfMachine(steps, line), prompt: 'machine', command: [line.trimStart()], shown: [] };
         steps.push(bareStep);
@@ -196,7 +201,11 @@ function prompted(lines: readonly string[]): readonly Step[] {
     const login = found.slice(1).join('');
     const host = login.replace(/^.*@/, '');
     if (!prompts.has(host)) prompts.set(host, host && isContainer(host, last, lines) ? 'container' : 'machine');
-    const prompt = ofShell.test(line) ? prompts.get(host)! : ofClient.test(line) ? 'client' : 'container';
+    const prompt = shellPromptPattern.test(line)
+      ? prompts.get(host)!
+      : databasePrompt.test(line)
+        ? 'client'
+        : 'container';
     const folder = /(?:^|:)(\/[\w./-]+) ?[$#]/.exec(found[0])?.[1];
     steps.push({ prompt, login, host, folder, command: [line.slice(found[0].length)], shown: [] });
     // `sh` in a container or namespace shows root's bare `#` prompt.
@@ -213,7 +222,7 @@ function prompted(lines: readonly string[]): readonly Step[] {
 function plainSteps(lines: readonly string[], later: readonly Step[]): readonly Step[] {
   const last = lines.findLastIndex((line) => line.trim() !== '');
   const opens = sessionOf(lines[last]!) !== undefined;
-  const hasDocker = lines.some((line) => unprompted.test(line));
+  const hasDocker = lines.some((line) => bareDockerCommand.test(line));
   const workers = later.filter(
     ({ host, command }) => command[0]!.includes('swarm join ') || roleByName(host) === 'worker',
   );
@@ -233,10 +242,14 @@ function plainSteps(lines: readonly string[], later: readonly Step[]): readonly 
  */
 export function stepsOf(page: string): readonly Step[] {
   const lines = /^\ufeff?#!/.test(page) ? [] : linesOf(page);
-  const first = lines.findIndex((line) => ofShell.test(line));
+  const first = lines.findIndex((line) => shellPromptPattern.test(line));
   if (first < 0) return [];
   const [before, steps] = [lines.slice(0, first), prompted(lines.slice(first))];
   if (first === 0) return withListedNames(withManagers(withFirstNamed(steps)));
-  const showsOutput = steps.some(({ shown }) => shown.some((line) => ofOutput.test(line) || ofOthers.test(line)));
-  return showsOutput && !mistakeOf(before)?.incomplete ? withListedNames([...plainSteps(before, steps), ...steps]) : [];
+  const showsOutput = steps.some(({ shown }) =>
+    shown.some((line) => dockerOutputLine.test(line) || ofOthers.test(line)),
+  );
+  return showsOutput && !shellSyntaxErrorIn(before)?.incomplete
+    ? withListedNames([...plainSteps(before, steps), ...steps])
+    : [];
 }

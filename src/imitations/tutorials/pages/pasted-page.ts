@@ -1,20 +1,26 @@
 // Extracts the commands from a block pasted with a tutorial's prompts and output. The swarm may be real, so a doubtful
 // line doesn't run.
 
-import { commandAt, commandsOf, countLines, indentOf, isOpen } from '../../../terminal/session/typed-commands';
+import {
+  commandAt,
+  commandsOf,
+  countLines,
+  indentOf,
+  isIncompleteCommand,
+} from '../../../terminal/session/typed-commands';
 import type { Pasted, Surroundings } from '../../../terminal/shell/guesses';
 import { upperLine } from './own-prompts';
 import {
   abovePlayground,
+  bareDockerCommand,
+  containerPromptPattern,
+  databasePrompt,
+  dockerOutputLine,
+  followUpCommand,
   isCommand,
-  ofClient,
-  ofContainer,
-  ofOutput,
-  ofRun,
-  ofShell,
-  ofWindows,
-  unprompted,
-  unspaced,
+  shellPromptPattern,
+  unspacedPrompt,
+  windowsPrompt,
   withUsualPrompt,
 } from './page-steps';
 import { sessionOf } from './typed-lines';
@@ -38,7 +44,7 @@ const mostListed = 5;
 
 const isSilent = (line: string): boolean => /^\s*(?:#|$)/.test(line);
 const isOfRoot = (line: string): boolean =>
-  /^\s*# (?:sudo )?docker swarm join /.test(line) || unprompted.test(line.replace(/^\s*# /, ''));
+  /^\s*# (?:sudo )?docker swarm join /.test(line) || bareDockerCommand.test(line.replace(/^\s*# /, ''));
 const isUpper = (line: string): boolean =>
   abovePlayground.test(line.trim()) || `${line.trim()}\n`.search(upperLine) === 0;
 const folders = /\b[A-Z]:\\[^>]*|:?[~/][^\s$#%>\]]*|(?<=\u279c).*/g;
@@ -51,17 +57,17 @@ function promptsOf(lines: readonly string[], { hasVariable }: Surroundings): (li
     // Don't read `$docker` or `$sudo` as a prompt and a command if the shell has such a variable.
     const name = /^\$(\w+)/.exec(line)?.[1];
     if (!name || !(hasVariable(name) || lines.some((one) => one.includes(`${name}=`))))
-      line = line.replace(unspaced, '$& ');
+      line = line.replace(unspacedPrompt, '$& ');
     // Don't look for a custom prompt in a plain command, because `echo next > docker ps` would look like one.
-    const isPlain = ofRun.test(line) || line.startsWith('docker ');
+    const isPlain = followUpCommand.test(line) || line.startsWith('docker ');
     // Append a dummy word so that a prompt without a command matches too.
-    const whole = `${isPlain ? line : usual(line.replace(ofWindows, '$$ '))} x`;
-    const found = ofShell.exec(whole) ?? ofContainer.exec(whole) ?? ofClient.exec(whole);
+    const whole = `${isPlain ? line : usual(line.replace(windowsPrompt, '$$ '))} x`;
+    const found = shellPromptPattern.exec(whole) ?? containerPromptPattern.exec(whole) ?? databasePrompt.exec(whole);
     if (!found || isSilent(line)) return undefined;
     const typed = whole.slice(found[0].length, -2);
     const prompt = line.slice(0, line.length - typed.length).trim();
     const place = /\w@([\w.-]+)/.exec(prompt)?.[1] ?? prompt.replace(folders, '').replace(/#$/, '$$');
-    return { place, typed, isInner: !ofShell.test(whole) || /^[0-9a-f]{12}$/.test(place) };
+    return { place, typed, isInner: !shellPromptPattern.test(whole) || /^[0-9a-f]{12}$/.test(place) };
   };
 }
 
@@ -71,7 +77,7 @@ function wholeCommand(lines: readonly string[], at: number, first: string): stri
   const end = lines.findIndex((line, index) => index > at && !mark.test(line));
   const marked = lines.slice(at, end < 0 ? undefined : end).map((line) => line.replace(mark, ''));
   const command = commandAt(marked, 0, first);
-  return isOpen(command) ? commandAt(lines, at, first) : command;
+  return isIncompleteCommand(command) ? commandAt(lines, at, first) : command;
 }
 
 /** Returns true if the lines after a block's only prompt are all commands, and not that command's output. */
@@ -118,7 +124,8 @@ export function readPasted(text: string, surroundings: Surroundings): Pasted {
     // Run nothing if the text was copied with root's bare `#` prompt: its commands look like comments, and their output
     // mustn't run.
     const isRoots =
-      lines.slice(0, begin < 0 ? undefined : begin).some(isOfRoot) && (first === undefined || ofOutput.test(first));
+      lines.slice(0, begin < 0 ? undefined : begin).some(isOfRoot) &&
+      (first === undefined || dockerOutputLine.test(first));
     if (isRoots)
       return {
         commands: [],

@@ -2,7 +2,7 @@ import type { Process, Program } from '../../../simulation/unix';
 import { normalizePath } from '../../../simulation/unix/files/file-system';
 import type { Run } from '../../../simulation/unix/run-command';
 import { derive, finish } from '../../../simulation/unix/run-command';
-import { afterLogin } from '../../../terminal/tools/login';
+import { sshRemoteCommand } from '../../../terminal/tools/login';
 import { ownMachine } from '../../../terminal/tools/own-machine';
 import { sayGuess } from '../notes';
 
@@ -135,11 +135,11 @@ function isKnown(process: Process, word: string): boolean {
   return isValue || (process.fs.read('/etc/hosts') ?? '').split(/\s/).includes(word);
 }
 
-export const wordsOf = (text: string): readonly string[] => text.toLowerCase().match(/[a-z\d]+/g) ?? [];
+export const lowercaseWords = (text: string): readonly string[] => text.toLowerCase().match(/[a-z\d]+/g) ?? [];
 
 /** Turns a placeholder into a name for a machine, a user or part of an image: `<Worker 1 IP>` becomes `worker-1`. */
 const loginName = (name: string): string =>
-  wordsOf(name)
+  lowercaseWords(name)
     .filter((word) => !/^(?:ip|addr|address|of|public|private|the|your)$/.test(word))
     .join('-') || 'server';
 
@@ -167,7 +167,7 @@ export const withAddresses = (program: Program, commands: () => string): Program
     if (!/^(?:ab|curl|docker|nc|nmap|ping|ssh|telnet|wget)$/.test(argv[0]!)) return yield* finish(program, process);
     const login =
       argv[0] === 'ssh'
-        ? argv.findLastIndex((word, at) => /@|^</.test(word) && afterLogin(argv.slice(1, at + 1))?.length === 0)
+        ? argv.findLastIndex((word, at) => /@|^</.test(word) && sshRemoteCommand(argv.slice(1, at + 1))?.length === 0)
         : -1;
     for (const [at, word] of process.argv.entries())
       for (const [name] of [...word.matchAll(everyPlaceholder), ...(at === login ? [] : word.matchAll(bareAddress))]) {

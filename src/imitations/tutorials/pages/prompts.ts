@@ -1,12 +1,20 @@
 // Extracts the commands that a reader would type from a tutorial with prompts and output.
 
 import { singleQuoted } from '../../../formats/words';
-import { editedBy, openedBy, savedBy } from './edited-lines';
-import { ofOneMachine } from './machine-remarks';
-import { missingJoins, onLeaver } from './page-joins';
-import { goesOn, ofClient, ofOutput, ofShell, stepsOf, tableHead, withUsualPrompt } from './page-steps';
+import { fileOpenedInEditor, replaceEditorCommand, writeShownFileCommand } from './edited-lines';
+import { machineLocalCommand } from './machine-remarks';
+import { leaveOnDownWorker, missingJoins } from './page-joins';
+import {
+  continuesOnNextLine,
+  databasePrompt,
+  dockerOutputLine,
+  shellPromptPattern,
+  stepsOf,
+  tableHead,
+  withUsualPrompt,
+} from './page-steps';
 import type { Step } from './step-machines';
-import { mistakeOf, quit, sessionOf } from './typed-lines';
+import { clientQuitCommand, sessionOf, shellSyntaxErrorIn } from './typed-lines';
 
 /** Matches the answer that a tutorial shows after a y/n question. */
 const answer = /\[y\/n\] (y|n)$/im;
@@ -22,7 +30,7 @@ const textOf = ({ shown }: Step): string => shown.join('\n').replace(/^```.*/ms,
 
 /** Returns the file that a step opens in an editor, if the tutorial shows no text for it there. */
 const silentlyEdited = (step: Step): string | undefined =>
-  textOf(step).trim() === '' ? openedBy(step.command.join('\n')) : undefined;
+  textOf(step).trim() === '' ? fileOpenedInEditor(step.command.join('\n')) : undefined;
 
 /** Returns the text that `cat` shows for a file right after a step that edited it without showing any. */
 function shownAfter(step: Step, later: readonly Step[]): string | undefined {
@@ -42,12 +50,12 @@ function commandOf(step: Step, before: readonly Step[], later: readonly Step[]):
   const command = step.command.join('\n');
   if (step.isPlain) return withoutStrayPrompts(command);
   const saved = shownAfter(step, later);
-  if (saved) return savedBy(command, saved) ?? command;
+  if (saved) return writeShownFileCommand(command, saved) ?? command;
   const text = textOf(step);
   if (step.prompt !== 'machine' || text.trim() === '') return command;
   const said = /^(?:sudo )?docker [^|;&<]*$/.test(command) && answer.exec(text)?.[1];
   if (said) return `${command}\n${said}`;
-  const edited = editedBy([command, ...text.split('\n'), ':wq'], 0);
+  const edited = replaceEditorCommand([command, ...text.split('\n'), ':wq'], 0);
   if (edited) return edited[0];
   const file = source.exec(command)?.[1];
   if (!file) return command;
@@ -81,20 +89,20 @@ function withoutStrayPrompts(page: string): string {
   const usual = withUsualPrompt(lines);
   const isScript = /^\ufeff?#!/.test(page);
   for (let at = 0; at < lines.length; at++) {
-    const typed = usual(lines[at]!.trimStart()).replace(ofShell, '');
-    const command = (isScript ? typed : typed.replace(ofClient, '')).replace(
+    const typed = usual(lines[at]!.trimStart()).replace(shellPromptPattern, '');
+    const command = (isScript ? typed : typed.replace(databasePrompt, '')).replace(
       /^\/ # +|^> (?=(?:sudo )?docker(?!.* swarm join )[ -])/,
       '',
     );
     const isList = !isScript && /^\[\s*$/.test(lines[at]!);
-    const isOutput = isList || ofOutput.test(command) || /^> \S+ [^#]/.test(command);
+    const isOutput = isList || dockerOutputLine.test(command) || /^> \S+ [^#]/.test(command);
     if ((command === lines[at]!.trimStart() && !isOutput) || lines[at - 1]?.endsWith('\\')) continue;
-    if (mistakeOf(lines.slice(begin, at))?.incomplete) continue;
+    if (shellSyntaxErrorIn(lines.slice(begin, at))?.incomplete) continue;
     [lines[at], begin] = [isOutput ? '' : command, at];
     // Drop the output of `docker inspect`, which is indented up to its closing bracket.
     while (isList && /^(?:\s|\]\s*$)/.test(lines[at + 1] ?? '')) lines[++at] = '';
     while (tableHead.test(command) && isRow(lines[at + 1])) lines[++at] = '';
-    while (lines[at + 1]?.startsWith('> ') && goesOn(lines.slice(begin, at + 1))) {
+    while (lines[at + 1]?.startsWith('> ') && continuesOnNextLine(lines.slice(begin, at + 1))) {
       at++;
       lines[at] = lines[at]!.slice(2);
     }
@@ -174,9 +182,9 @@ export function withoutPrompts(page: string): string {
     if (at === joins?.at) lines.push(...joins.commands);
     // Keep the comment that says which machine a bare prompt belongs to, and the empty line that ends its effect.
     const above = steps[at - 1]?.shown.at(-1) ?? '-';
-    if (prompt === 'machine' && host === '' && /^\s*(?:#|$)/.test(above) && ofOneMachine.test(command))
+    if (prompt === 'machine' && host === '' && /^\s*(?:#|$)/.test(above) && machineLocalCommand.test(command))
       lines.push(above);
-    lines.push(joins && host === '' ? onLeaver(command, steps.slice(at)) : command);
+    lines.push(joins && host === '' ? leaveOnDownWorker(command, steps.slice(at)) : command);
     session = step.isPlain ? undefined : sessionOf(command);
     if (session?.kind === 'container') {
       const again = / exec /.test(command) ? command : session.name && `docker exec -it ${session.name} sh`;
@@ -187,7 +195,7 @@ export function withoutPrompts(page: string): string {
     // a network namespace shows the machine's usual prompt, unless it is `sh`.
     if (session?.kind === 'namespace') open.push(steps[at + 1]?.prompt === 'container' ? 'namespace' : 'root');
     else if (session?.kind === 'container' || session?.kind === 'root') open.push(session.kind);
-    if ((quit.test(command.trim()) || command.trim() === 'logout') && !open.pop()) here = own;
+    if ((clientQuitCommand.test(command.trim()) || command.trim() === 'logout') && !open.pop()) here = own;
   }
   return `${lines.join('\n')}\n`;
 }

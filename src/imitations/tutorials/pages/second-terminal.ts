@@ -37,7 +37,7 @@ export function keepsTerminal(first: string, commandAt: (offset: number) => stri
  * Returns true if a tutorial's reader would stop the foreground server in the first terminal before running this
  * command. A command that stops containers may stop it itself.
  */
-export const endsLooking = (command: string): boolean =>
+export const endsFirstTerminal = (command: string): boolean =>
   command !== '' && !look.test(command) && !/\bdocker\S* (?:\S+ )*?(?:down|kill|restart|rm|stop)\b/.test(command);
 
 const note = '# The next commands need that one running: they go to a second terminal';
@@ -47,4 +47,4 @@ export const inFirstTerminal = (command: string): string =>
   `${command} & SWARMSCOPE_FIRST=$!; sleep 30; ! kill -0 $! 2> /dev/null || echo '${note}' >&2`;
 
 /** Shell code that stops the first terminal's command, and waits out the ten seconds that containers get to exit. */
-export const afterLooking = 'kill $SWARMSCOPE_FIRST 2> /dev/null && sleep 11; ';
+export const stopFirstTerminal = 'kill $SWARMSCOPE_FIRST 2> /dev/null && sleep 11; ';

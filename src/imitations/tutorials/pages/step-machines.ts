@@ -22,12 +22,12 @@ export interface Step {
 export const nodeRow =
   /^[ \t]*[0-9a-z]{25}(?: +\*)? +(\S+) +(?:Accepted +)?(?:Ready|Down|Unknown) +(?:Active|Drain|Pause) *(Leader|Reachable|Unreachable)?/gm;
 /** Matches commands that only work on a manager. */
-export const ofManager =
+export const managerOnlyCommand =
   /\bdocker +(?:config|network create .*overlay|node|secret|service|stack|swarm (?:join-token|update))\b/;
 
 /** Returns true if a step shows that its machine is a manager. */
 const leads = ({ command: [first = ''], shown }: Step): boolean =>
-  (ofManager.test(first) || first.includes('swarm init')) && !shown.join().includes('not a swarm manager');
+  (managerOnlyCommand.test(first) || first.includes('swarm init')) && !shown.join().includes('not a swarm manager');
 
 /**
  * Returns the user and machine of the latest prompt outside a container. If `line` needs a manager, prefers a machine
@@ -37,7 +37,7 @@ export function lastOfMachine(steps: readonly Step[], line: string): Pick<Step, 
   const last = steps.findLast(({ prompt }) => prompt === 'machine');
   const leader = (host?: string) =>
     steps.findLast((step) => step.prompt === 'machine' && step.host === (host ?? step.host) && leads(step));
-  const { host = '', login = '' } = (ofManager.test(line) && (leader(last?.host) ?? leader())) || last || {};
+  const { host = '', login = '' } = (managerOnlyCommand.test(line) && (leader(last?.host) ?? leader())) || last || {};
   // After a login, the shell is on another machine, whose name isn't known yet.
   return sessionOf(steps.at(-1)!.command.join('\n'))?.kind === 'login' ? { host: '', login: '' } : { host, login };
 }
@@ -64,7 +64,7 @@ export function withListedNames(steps: readonly Step[]): readonly Step[] {
 export function withFirstNamed(steps: readonly Step[]): readonly Step[] {
   const has = (pattern: RegExp) => (step: Step) => step.prompt === 'machine' && pattern.test(step.command[0]!);
   const begin = steps.findIndex(has(/\bswarm init\b/));
-  const named = steps.find((step) => step.host !== '' && has(ofManager)(step));
+  const named = steps.find((step) => step.host !== '' && has(managerOnlyCommand)(step));
   const isOther = steps.some(
     (step) => has(callsOthers)(step) || (step.host === named?.host && has(/\bswarm join /)(step)),
   );

@@ -1,10 +1,10 @@
 import { singleQuoted } from '../../../formats/words';
 import type { Files } from '../../../simulation/unix/files';
 import { parseShell, ShellSyntaxError } from '../../../simulation/unix/shell/syntax';
-import { afterLogin } from '../../../terminal/tools/login';
-import { editedBy, readBy } from './edited-lines';
+import { sshRemoteCommand } from '../../../terminal/tools/login';
+import { feedFollowingLines, replaceEditorCommand } from './edited-lines';
 import { substitutions, withQuotedPlaceholders } from './placeholders';
-import { afterLooking, endsLooking, inFirstTerminal, keepsTerminal } from './second-terminal';
+import { endsFirstTerminal, inFirstTerminal, keepsTerminal, stopFirstTerminal } from './second-terminal';
 
 /** The environment variable that passes a command the lines that a reader would type into it. */
 export const typedVariable = 'SWARMSCOPE_TYPED';
@@ -18,11 +18,11 @@ export const insteadMark = '\x1f';
 const exit = /^(?:exit|logout);?$/;
 /** Matches commands that shut down or reboot the machine, which ends a login. */
 const powerOff = /^(?:sudo +)?(?:halt|init [06]|poweroff|reboot|shutdown (?:-\w+ )*now)$/;
-export const quit = /^(?:exit(?:\(\))?|quit(?:\(\))?|\\q);?$/i;
+export const clientQuitCommand = /^(?:exit(?:\(\))?|quit(?:\(\))?|\\q);?$/i;
 const shell = /^(?:\/usr)?(?:\/bin\/)?(?:ba|a|da|z)?sh$/;
-export const client = /^(?:mariadb|mongo|mongosh|mysql|psql|(?:redis|valkey|keydb)-cli)$/;
+export const databaseClientName = /^(?:mariadb|mongo|mongosh|mysql|psql|(?:redis|valkey|keydb)-cli)$/;
 /** Matches the Python interpreter's name, or that of its image. */
-export const python = /^python[\d.]*(?::[\w.-]+)?$/;
+export const pythonName = /^python[\d.]*(?::[\w.-]+)?$/;
 /** Matches a database client started through a container's shell, as in `sh -c 'exec mysql -p'`. */
 const wrappedClient = / \S*sh -c (['"])(?:exec )?((?:mariadb|mongo|mongosh|mysql|psql|redis-cli)\b.*)\1$/;
 /** Matches commands that may ask for confirmation. */
@@ -31,7 +31,7 @@ const asking = /^(?:sudo +)?(?:apt|apt-get|dnf|docker|docker-compose|docker-mach
 const removing =
   /^(?:sudo +)?(?:docker \w+ prune|docker network (?:rm|remove)|docker-machine rm|vagrant destroy|gluster vol\w* (?:create|delete|stop))(?!.* (?:-[a-z]*[fy]|--force)\b)(?: [^|;&<]*)?$/;
 /** Matches lines that are database statements and not shell commands. */
-export const statement =
+export const databaseStatement =
   /^(?:\\\w|(?:db|rs)\.|(?:alter|create|delete|desc|drop|get|grant|incr|insert|keys|select|show|update|use)\w* |set [^-+])/i;
 /** Matches images whose default command is a shell. */
 const system = /^(?:alpine|amazonlinux|busybox|centos|debian|fedora|nicolaka\/netshoot|ubuntu)(?::[\w.-]+)?$/;
@@ -82,7 +82,7 @@ export function sessionOf(line: string): Session | undefined {
   const last = words.at(-1) ?? '';
   const isLogin =
     name === 'ssh'
-      ? afterLogin(words)?.length === 0 && !words.some((word) => /^-[a-zA-Z]*[NTf]$/.test(word))
+      ? sshRemoteCommand(words)?.length === 0 && !words.some((word) => /^-[a-zA-Z]*[NTf]$/.test(word))
       : name === 'docker-machine' && words[0] === 'ssh' && words.length <= 2;
   // `ssh -t NODE docker exec -it ...` opens the container's prompt.
   const [, login, command] = /^(\s*ssh -t+ [^\s'"]+) +(docker [^'"]*)$/.exec(text) ?? [];
@@ -100,7 +100,10 @@ export function sessionOf(line: string): Session | undefined {
     return { kind: 'namespace', with: (lines) => `${text}${shell.test(last) ? '' : ' sh'} -c ${lines}` };
   const options = ` ${words.join(' ')} `;
   const typedInto = (lines: string) => text.replace(/^\s*(?:sudo +)?/, (sudo) => `${sudo}${typedVariable}=${lines} `);
-  if (client.test(name!) && !/ (?:-[A-Za-z]*[cef] |-[lV] |--(?:command|eval|execute|file|help|version))/.test(options))
+  if (
+    databaseClientName.test(name!) &&
+    !/ (?:-[A-Za-z]*[cef] |-[lV] |--(?:command|eval|execute|file|help|version))/.test(options)
+  )
     return { kind: 'client', with: typedInto };
   if (!/^docker(?:-compose)?$/.test(name!)) return undefined;
   const hasTerminal = /^(?:docker-compose|docker compose) /.test(`${name}${options}`)
@@ -109,17 +112,17 @@ export function sessionOf(line: string): Session | undefined {
   const isAttach = /^ (?:container )?(?:attach|start (?:-ai|-ia|-i|-a -i)) \S+ $/.test(options);
   if (!isAttach && (!/ (?:exec|run) /.test(options) || !hasTerminal)) return undefined;
   // A `-d` after a database client names the database and doesn't mean detach.
-  const clientAt = words.findLastIndex((word) => client.test(word));
+  const clientAt = words.findLastIndex((word) => databaseClientName.test(word));
   const isDetached = words.slice(0, clientAt < 0 ? undefined : clientAt).some((word) => /^(?:-d|--detach)$/.test(word));
   if (isDetached || / (?:-l?c|-e \W|--eval) /.test(options)) return undefined;
   const program =
     /--entrypoint[ =]["']?([^\s"']+)["']? (?:.* )?[^-]\S* $/.exec(options)?.[1] ??
     words.findLast((word) => !/^(?:-l|--login)$/.test(word))!.replace(/^(["'])(.*)\1$/, '$2');
-  const isPython = python.test(last) && !/ (?:add|install|p?grep|which) /.test(options);
+  const isPython = pythonName.test(last) && !/ (?:add|install|p?grep|which) /.test(options);
   const kind =
     isAttach || shell.test(program) || system.test(last)
       ? 'container'
-      : (isPython || words.some((word) => client.test(word))) && 'client';
+      : (isPython || words.some((word) => databaseClientName.test(word))) && 'client';
   if (!kind) return undefined;
   return {
     kind,
@@ -140,7 +143,7 @@ function isNeeded(name: string, lines: readonly string[]): boolean {
 }
 
 /** Returns the shell's syntax error for these lines, or undefined if they parse. */
-export function mistakeOf(lines: readonly string[]): ShellSyntaxError | undefined {
+export function shellSyntaxErrorIn(lines: readonly string[]): ShellSyntaxError | undefined {
   try {
     parseShell(lines.join('\n'));
     return undefined;
@@ -166,7 +169,7 @@ const ofBlock =
  */
 const failsAlone = (line: string): boolean =>
   ((/[()<>|;&]/.test(line) && !ofBlock.test(line)) || /^[^()]*\}[\s,;]*$/.test(line)) &&
-  mistakeOf([line])?.incomplete === false;
+  shellSyntaxErrorIn([line])?.incomplete === false;
 
 /**
  * Returns how many lines belong to a session, and whether the last one exits it. If the tutorial omits `exit`, the
@@ -190,12 +193,15 @@ function extentOf(
   const unleft = (end: number) => {
     const own = lines.slice(0, end).map(bare);
     if (kind !== 'client') return [end, false] as const;
-    const begins = statement.test(own.find((line) => line !== '') ?? '');
-    return [begins ? own.findLastIndex((line) => statement.test(line) || line.endsWith(';')) + 1 : 0, false] as const;
+    const begins = databaseStatement.test(own.find((line) => line !== '') ?? '');
+    return [
+      begins ? own.findLastIndex((line) => databaseStatement.test(line) || line.endsWith(';')) + 1 : 0,
+      false,
+    ] as const;
   };
   for (let at = 0; at < lines.length; at++) {
     const line = bare(lines[at]!);
-    if ((kind === 'client' ? quit : exit).test(line)) {
+    if ((kind === 'client' ? clientQuitCommand : exit).test(line)) {
       // Two exits in a row leave a client inside the container, and then the container's shell.
       const isTwice = kind === 'container' && !isInner && exit.test(bare(lines[at + 1] ?? ''));
       return [at + (isTwice ? 2 : 1), true];
@@ -203,7 +209,7 @@ function extentOf(
     if (kind === 'login' && powerOff.test(line)) return [at + 1, false];
     const inner = sessionOf(lines[at]!);
     // A database client started in a container's shell belongs to that session.
-    const isOwnClient = kind === 'container' && client.test(line.split(' ')[0]!);
+    const isOwnClient = kind === 'container' && databaseClientName.test(line.split(' ')[0]!);
     if (
       (inner && !isOwnClient && (isInside(kind) || kinds.indexOf(inner.kind) <= kinds.indexOf(kind))) ||
       (outer.test(line) && (isInner || kind !== 'container' || !hasEngines))
@@ -273,7 +279,7 @@ function inContainer(given: readonly string[], hasEngines: boolean): string {
   const lines = isSilent ? given.map((line) => line.replace(ofRootInside, '')) : given;
   const result: string[] = [];
   for (let at = 0; at < lines.length; at++) {
-    const [edited, count = 0] = editedBy(lines, at) ?? [];
+    const [edited, count = 0] = replaceEditorCommand(lines, at) ?? [];
     const isSaved = edited !== undefined && /^\s*:/.test(lines[at + count]!);
     const isOfDocker = hasEngines && /^\s*docker /.test(lines[at]!);
     result.push(
@@ -314,7 +320,7 @@ export function withTypedLines(page: string, reading: Reading, after?: readonly 
    */
   const isAtCommand = (): boolean => {
     if (isBroken || isInDocument) return false;
-    const mistake = mistakeOf(result.slice(Math.max(whole, read)));
+    const mistake = shellSyntaxErrorIn(result.slice(Math.max(whole, read)));
     isInDocument = mistake?.message === 'unterminated here-document';
     if (!hasPatterns && !mistake) read = result.length;
     isBroken = !hasPatterns && mistake?.incomplete === false && result.length - Math.max(whole, read) > longestCommand;
@@ -328,11 +334,11 @@ export function withTypedLines(page: string, reading: Reading, after?: readonly 
     if (documentEnds.has(/[^\s;&|<>()]+/.exec(last)?.[0] ?? '')) isInDocument = false;
     // Parse up to the end of a finished block now, so that later checks can start after it.
     if (!hasPatterns && /^(?:\}|done|esac|fi)\s*$/.test(last) && result.length - read > 50) isAtCommand();
-    if (hasSecondTerminal && endsLooking(bare(lines[at]!)) && isAtCommand()) {
+    if (hasSecondTerminal && endsFirstTerminal(bare(lines[at]!)) && isAtCommand()) {
       closing.add(result.length);
       hasSecondTerminal = false;
     }
-    const edited = editedBy(lines, at) ?? (hasPerson ? undefined : readBy(lines, at));
+    const edited = replaceEditorCommand(lines, at) ?? (hasPerson ? undefined : feedFollowingLines(lines, at));
     if (edited && isAtCommand()) {
       whole = result.push(edited[0]);
       at += edited[1];
@@ -390,5 +396,5 @@ export function withTypedLines(page: string, reading: Reading, after?: readonly 
     whole = result.push(session.with(singleQuoted(`${count > 0 ? '\n' : ''}${text}${stays ? detachKeys : ''}`)));
     at += count;
   }
-  return withAliases(result.map((line, at) => (closing.has(at) ? afterLooking : '') + line).join('\n'));
+  return withAliases(result.map((line, at) => (closing.has(at) ? stopFirstTerminal : '') + line).join('\n'));
 }

@@ -25,7 +25,7 @@ import type { CreateRequest } from '../containers/create';
 import { hostNetworkError, sharedNetworkError } from '../containers/network/networking';
 import { checkMounts } from './task-mounts';
 import type { TemplateContext } from './template';
-import { expand } from './template';
+import { expandTaskTemplate } from './template';
 
 /** Returns true for the engine's built-in networks (`host`, `bridge`), which are looked up by name (ALLOC-12). */
 export function isPredefined({ Spec }: SwarmNetwork): boolean {
@@ -168,7 +168,7 @@ function filesOf(
   const functions = {
     // The engine expands the task's variables before it renders secrets and configs, so their templates can get the
     // node's name through a variable.
-    env: (name: string) => expand(env.get(name) ?? '', context),
+    env: (name: string) => expandTaskTemplate(env.get(name) ?? '', context),
     // A template refers to other secrets and configs by their file names in this task, and gets their unexpanded
     // content.
     secret: (name: string) => {
@@ -193,7 +193,7 @@ function filesOf(
     try {
       if (object.Spec.Templating.Name !== 'golang') throw new Error('unrecognized template type');
       // A template in a secret or config sees only the node's ID.
-      return expand(text, { ...context, description: {} }, functions);
+      return expandTaskTemplate(text, { ...context, description: {} }, functions);
     } catch (error) {
       unreadable ??= `unable to get ${kind} from ${kind} store: failed to expand templated ${kind} ${object.ID}: ${messageOf(error)}`;
       return '';
@@ -224,7 +224,7 @@ function filesOf(
 
 function expandMount(mount: Mount, context: TemplateContext): Mount {
   const each = (texts: Readonly<Record<string, string>>) =>
-    Object.fromEntries(Object.entries(texts).map(([key, text]) => [key, expand(text, context)]));
+    Object.fromEntries(Object.entries(texts).map(([key, text]) => [key, expandTaskTemplate(text, context)]));
   const { VolumeOptions: volume } = mount;
   const driver = volume?.DriverConfig;
   return {
@@ -236,8 +236,8 @@ function expandMount(mount: Mount, context: TemplateContext): Mount {
         ...(driver?.Options && { DriverConfig: { ...driver, Options: each(driver.Options) } }),
       },
     }),
-    ...(mount.Source ? { Source: expand(mount.Source, context) } : {}),
-    ...(mount.Target ? { Target: expand(mount.Target, context) } : {}),
+    ...(mount.Source ? { Source: expandTaskTemplate(mount.Source, context) } : {}),
+    ...(mount.Target ? { Target: expandTaskTemplate(mount.Target, context) } : {}),
   };
 }
 
@@ -368,13 +368,13 @@ export function containerRequest(
     Image: spec.Image ?? '',
     // Spreading `noLabels` first keeps V8 from creating a new hidden class for each task's labels.
     Labels: spec.Labels ? { ...noLabels, ...spec.Labels, ...labels } : labels,
-    Env: spec.Env?.length ? spec.Env.map((pair) => expand(pair, context)) : noEnv,
+    Env: spec.Env?.length ? spec.Env.map((pair) => expandTaskTemplate(pair, context)) : noEnv,
     Tty: spec.TTY ?? false,
     OpenStdin: spec.OpenStdin ?? false,
   };
   if (spec.Command?.length) config.Entrypoint = spec.Command;
   if (spec.Args?.length) config.Cmd = spec.Args;
-  if (spec.Hostname) config.Hostname = expand(spec.Hostname, context);
+  if (spec.Hostname) config.Hostname = expandTaskTemplate(spec.Hostname, context);
   if (spec.Dir) config.WorkingDir = spec.Dir;
   if (spec.User) config.User = spec.User;
   if (spec.StopSignal) config.StopSignal = spec.StopSignal;

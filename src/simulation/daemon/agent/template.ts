@@ -15,7 +15,7 @@ export interface TemplateContext {
  * Expands `{{...}}` in the hostname, environment and mounts, or with `functions` in secrets and configs. Throws the
  * template engine's errors.
  */
-export function expand(
+export function expandTaskTemplate(
   text: string,
   { task, nodeID, description }: TemplateContext,
   functions?: PayloadFunctions,

@@ -6,7 +6,7 @@ const proxies = ['HTTP_PROXY', 'HTTPS_PROXY', 'FTP_PROXY', 'NO_PROXY', 'ALL_PROX
 ]);
 
 /** Returns the proxy variables among a build's arguments. Every RUN gets them without an ARG. */
-export function proxiesOf(args: Readonly<Record<string, string | null>>): (readonly [string, string])[] {
+export function proxyBuildArguments(args: Readonly<Record<string, string | null>>): (readonly [string, string])[] {
   return proxies.flatMap((name) => {
     const value = args[name];
     return value ? [[name, value] as const] : [];

@@ -6,7 +6,7 @@ import { normalizePath } from '../../unix/files/file-system';
 import { ofLibraries } from '../../unix/process';
 import { systemFile } from '../../unix/table';
 import { isDistroless } from '../images/assumed-image';
-import { contentsOf } from '../images/contents';
+import { imageContents } from '../images/contents';
 import type { ImageDefinition } from '../images/definition';
 import { makeFolders } from './copy';
 import type { Instruction } from './dockerfile';
@@ -28,7 +28,7 @@ const variableOf = ({ env }: ImageDefinition, name: string): string | undefined 
   env?.find((pair) => pair.startsWith(`${name}=`))?.slice(name.length + 1);
 
 const javaHomeOf = (image: ImageDefinition): string | undefined =>
-  contentsOf(image).tools.has('java') ? (variableOf(image, 'JAVA_HOME') ?? '/opt/java/openjdk') : undefined;
+  imageContents(image).tools.has('java') ? (variableOf(image, 'JAVA_HOME') ?? '/opt/java/openjdk') : undefined;
 
 /**
  * Returns the programs that an image gains by copying paths from another stage: a Java runtime, uv's Python, and the
@@ -39,7 +39,7 @@ export function copiedTools({ image, guessed }: Source, paths: readonly string[]
   const java = javaHomeOf(image);
   const hasPython =
     guessed.has('uv') && takes(variableOf(image, 'UV_PYTHON_INSTALL_DIR') ?? '/root/.local/share/uv/python');
-  const hasPackages = image.anyTool && !to.anyTool && (hasPython || contentsOf(to).tools.has('python3'));
+  const hasPackages = image.anyTool && !to.anyTool && (hasPython || imageContents(to).tools.has('python3'));
   return [
     ...(java && takes(java) ? ['java'] : []),
     ...(hasPython ? ['python', 'python3'] : []),
@@ -69,7 +69,8 @@ export function addAssumedFiles(
       continue;
     }
     const tool = path.slice(path.lastIndexOf('/') + 1);
-    const isProgram = to.source && !/^\/(?:app|code|src)\//.test(path) && contentsOf(to.source.image).tools.has(tool);
+    const isProgram =
+      to.source && !/^\/(?:app|code|src)\//.test(path) && imageContents(to.source.image).tools.has(tool);
     const isLibrary = to.source && libraryFolder.test(normalizePath(path));
     if (isLibrary) to.stage.hasGaps = true;
     if (!isProgram && !isLibrary && !to.source?.guessed.size && !(to.source && systemFile.test(path))) {

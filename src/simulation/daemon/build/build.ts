@@ -1,10 +1,9 @@
 import type { ContainerConfig } from '../../../api';
 import { DaemonError, messageOf } from '../../../api/errors';
-import { IgnoreList } from '../../../formats/ignore-list';
 import { LazyBytes } from '../../../formats/lazy-bytes';
 import { asText } from '../../../formats/octets';
 import { familiarName, parseReference, pathInRegistry } from '../../../formats/reference';
-import { closest } from '../../../formats/spelling';
+import { closestSpelling } from '../../../formats/spelling';
 import { timestamp } from '../../runtime';
 import { hashText } from '../../runtime/hash';
 import { noteUnchecked } from '../../runtime/unchecked';
@@ -15,20 +14,21 @@ import { hasUnlistedFiles } from '../containers/files/unknown-files';
 import type { Daemon } from '../daemon';
 import { withChanges } from '../images/changes';
 import type { LocalImage } from '../images/image-store';
-import { asBase, assumedServer, withMain, withWritten } from '../images/made-image';
-import { identity } from '../images/registry';
+import { asBase, assumedServer, withMainBehaviour, withWrittenFiles } from '../images/made-image';
+import { digestFromName } from '../images/registry';
 import { expandHeredoc, expandWord, parsePairs, splitWords } from '../images/words';
-import { platformArguments, proxiesOf } from './arguments';
+import { platformArguments, proxyBuildArguments } from './arguments';
 import type { Source } from './assumed-files';
 import { addAssumedFiles, copiedTools } from './assumed-files';
-import { commandOf, scriptOf } from './command';
+import { runShellText, shebangHeredoc } from './command';
+import { hideIgnoredBuildFiles, unpackContext } from './context';
 import { addRemote, copyFiles, copyFlags, fingerprintOfWrites, isRepository, makeFolders, modeAfter } from './copy';
-import { runText, settingText } from './created-by';
+import { runHistoryEntry, settingHistoryEntry } from './created-by';
 import type { Instruction } from './dockerfile';
 import {
+  execForm,
   expandedText,
   instructionError,
-  jsonWords,
   neededStages,
   parseError,
   readDockerfile,
@@ -37,13 +37,13 @@ import {
 } from './dockerfile';
 import type { BuildLine, BuildRequest } from './request';
 import type { RunMount } from './run-mounts';
-import { mountsOf, withoutMountChanges, writeSecrets } from './run-mounts';
+import { parseRunMounts, withoutMountChanges, writeSecrets } from './run-mounts';
 import type { Stage } from './stage';
 import {
-  filesOf,
   hasKnownFiles,
+  imageFileSystem,
   knownOwner,
-  ownerOf,
+  resolveBuildOwner,
   scratch,
   shellOf,
   skippedStage,
@@ -57,10 +57,8 @@ import {
 type Wait = (resume: () => void) => void;
 type Steps<Result = void> = Generator<Wait, Result, void>;
 
-/** Matches the name that clients give to a Dockerfile from outside the context. */
-const isExternalDockerfile = (name: string) => /^\.dockerfile\.[0-9a-f]+$/.test(name);
 const idAfter = ({ id }: Stage, createdBy: string, content: string) =>
-  identity('build', `${id}\n${createdBy}\n${content}`);
+  digestFromName('build', `${id}\n${createdBy}\n${content}`);
 const short = (id: string) => id.slice(7, 19);
 
 /**
@@ -81,15 +79,7 @@ export class Build {
   ) {
     this.#global = request.neededOnly ? platformArguments(daemon.architecture) : new Map();
     this.#purpose = `image ${daemon.hostname} ${daemon.sim.now} ${request.names[0] ?? ''}`;
-    this.#context = new FileSystem();
-    for (const { name, kind, data, mode, target = '', time } of request.context) {
-      const path = normalizePath(name);
-      if (path === '/') continue;
-      if (kind === 'folder') this.#context.makeFolder(path);
-      else if (kind === 'link') this.#context.link(path, target);
-      else this.#context.write(path, data);
-      if (kind !== 'link') this.#context.change(path, { mode: mode & 0o7777, modified: time * 1_000_000 });
-    }
+    this.#context = unpackContext(request);
   }
 
   /** Starts the build and calls `done` when its output is complete. Throws 400 for an invalid Dockerfile. */
@@ -98,13 +88,7 @@ export class Build {
     const text = this.#context.read(normalizePath(dockerfile));
     if (text === undefined) throw new DaemonError('system', `Cannot locate specified Dockerfile: ${dockerfile}`);
     if (text.trim() === '') throw new DaemonError('system', `the Dockerfile (${dockerfile}) cannot be empty`);
-    // Clients always send the Dockerfile and `.dockerignore`. If the ignore patterns match these two files, hide them
-    // from COPY and ADD.
-    const own = `${dockerfile}.dockerignore`;
-    const list = this.request.neededOnly && this.#context.exists(normalizePath(own)) ? own : '.dockerignore';
-    const ignored = new IgnoreList(this.#context.read(normalizePath(list)) ?? '');
-    for (const name of [list, dockerfile])
-      if (ignored.ignores(name) || isExternalDockerfile(name)) this.#context.remove(normalizePath(name));
+    hideIgnoredBuildFiles(this.#context, this.request);
     const instructions = upToTarget(this.request.target, readDockerfile(text), this.daemon.profile.oldWords);
     const same = this.request.noCache ? undefined : this.#findCachedImage(this.#keyOf(instructions));
     if (same) {
@@ -149,7 +133,7 @@ export class Build {
       target,
       data instanceof LazyBytes ? data.sum() : hashText(asText(data)),
     ]);
-    return identity('build key', JSON.stringify([base.id, instructions, args, network, hosts, files]));
+    return digestFromName('build key', JSON.stringify([base.id, instructions, args, network, hosts, files]));
   }
 
   #findCachedImage(key: string | undefined): LocalImage | undefined {
@@ -204,7 +188,7 @@ export class Build {
     }
     useRecordedId(stage, this.#purpose, this.daemon.sim);
     const { images, sim } = this.daemon;
-    const made = withMain(withCompleteness(stage), stage.base);
+    const made = withMainBehaviour(withCompleteness(stage), stage.base);
     const { buildKey: _, ...definition } = made;
     const name = this.request.names[0] ?? '';
     const buildKey = this.#keyOf(instructions);
@@ -216,7 +200,7 @@ export class Build {
       this.#tagImage(same ?? images.add(whole, [], stage.id));
       return;
     }
-    const id = identity('build', `${stage.id}\n${sim.now}`);
+    const id = digestFromName('build', `${stage.id}\n${sim.now}`);
     this.#tagImage(images.add({ ...whole, renews: stage.id, steps: [{ ...last, id }, ...steps] }, [], id));
   }
 
@@ -238,12 +222,16 @@ export class Build {
       throw instructionError(instruction, `the name of the image is empty: give the argument a value with --build-arg`);
     const before = this.#stages.find((stage) => stage.name !== '' && stage.name === reference.toLowerCase());
     const image = before || reference === 'scratch' ? undefined : yield* this.#image(reference, this.request.pull);
-    const base = before ? withMain(before.image, before.base) : image ? asBase(image.definition, reference) : scratch;
+    const base = before
+      ? withMainBehaviour(before.image, before.base)
+      : image
+        ? asBase(image.definition, reference)
+        : scratch;
     const stage: Stage = {
       name: name.toLowerCase(),
       image: { ...base, steps: base.steps ?? stepsOf(image) },
       base,
-      id: before?.id ?? image?.id ?? identity('build', 'scratch'),
+      id: before?.id ?? image?.id ?? digestFromName('build', 'scratch'),
       guessed: new Set(before?.guessed ?? (image && hasUnlistedFiles(image.definition) ? [reference] : [])),
       args: new Map(this.request.neededOnly ? before?.args : []),
       hasCommand: false,
@@ -307,7 +295,7 @@ export class Build {
         this.#declare(instruction, stage.args, variables);
         break;
       case 'SHELL': {
-        const shell = jsonWords(text);
+        const shell = execForm(text);
         if (!shell?.length) throw parseError(instruction.line, 'SHELL requires the arguments to be in JSON form');
         stage.image = { ...stage.image, shell };
         break;
@@ -326,7 +314,7 @@ export class Build {
         const folder = normalizePath(text, stage.image.workingDir ?? '/');
         // BuildKit makes the stage's user the owner of the new folder.
         const owner = this.request.neededOnly ? stage.image.user : undefined;
-        this.#write(stage, (files) => makeFolders(files, folder, ownerOf(owner, files)));
+        this.#write(stage, (files) => makeFolders(files, folder, resolveBuildOwner(owner, files)));
         stage.image = { ...stage.image, workingDir: folder };
         break;
       }
@@ -334,7 +322,7 @@ export class Build {
         this.#configure({ ...instruction, text }, stage);
     }
     // Even an instruction that only changes settings creates a container, which never starts.
-    const setting = settingText({ name, text }, stage.image, this.daemon.profile);
+    const setting = settingHistoryEntry({ name, text }, stage.image, this.daemon.profile);
     const Cmd = [...shellOf(stage), ...(name === 'WORKDIR' ? [`#(nop) ${setting}`] : ['#(nop) ', setting])];
     const { container, removed } = this.#container(stage, { Cmd }, text);
     yield* removed();
@@ -348,7 +336,11 @@ export class Build {
     // BuildKit keeps what a step writes into the folder of a volume.
     if (this.request.neededOnly) bare.volumes = [];
     // The intermediate image is removed together with its container.
-    const image = images.add({ ...bare, name: 'build' }, [], identity('step', `${stage.id}\n${step}\n${sim.now}`));
+    const image = images.add(
+      { ...bare, name: 'build' },
+      [],
+      digestFromName('step', `${stage.id}\n${step}\n${sim.now}`),
+    );
     const container = containers.create({ config: { ...config, Image: image.id }, hostConfig });
     this.say({ stream: ` ---> Running in ${container.shortId}\n` });
     const removed = function* (): Steps {
@@ -366,7 +358,7 @@ export class Build {
   #configure(instruction: Instruction, stage: Stage): void {
     const { name, text } = instruction;
     let line = `${name} ${text}`;
-    if ((name === 'CMD' || name === 'ENTRYPOINT') && !jsonWords(text))
+    if ((name === 'CMD' || name === 'ENTRYPOINT') && !execForm(text))
       line = `${name} ${JSON.stringify([...shellOf(stage), text])}`;
     try {
       stage.image = withChanges(stage.image, [line.replaceAll('\n', ' ')], this.daemon.profile);
@@ -383,9 +375,9 @@ export class Build {
   }
 
   #write(stage: Stage, act: (files: FileSystem) => void): void {
-    const files = filesOf(stage.image);
+    const files = imageFileSystem(stage.image);
     act(files);
-    stage.image = withWritten(stage.image, files.state());
+    stage.image = withWrittenFiles(stage.image, files.state());
   }
 
   #isCached(id: string): boolean {
@@ -417,7 +409,7 @@ export class Build {
     }
     const mode = option.get('chmod');
     if (mode && !validMode.test(mode)) throw instructionError(instruction, `invalid chmod parameter: '${mode}'`);
-    const words = jsonWords(text)!;
+    const words = execForm(text)!;
     if (words.length < 2)
       throw parseError(instruction.line, `${name} requires at least two arguments, but only one was provided`);
     const target = words.at(-1)!;
@@ -427,7 +419,7 @@ export class Build {
     let content = source?.id ?? '';
     this.#write(stage, (files) => {
       const named = option.get('chown');
-      const facts = ownerOf(this.request.neededOnly ? knownOwner(named, stage, files) : named, files);
+      const facts = resolveBuildOwner(this.request.neededOnly ? knownOwner(named, stage, files) : named, files);
       const workingDir = stage.image.workingDir ?? '/';
       const own = new FileSystem();
       for (const document of documents)
@@ -461,14 +453,14 @@ export class Build {
     });
     if (source?.guessed.size) stage.hasGaps = true;
     const brought = source ? copiedTools(source, words.slice(0, -1), stage.image) : [];
-    if (brought.length > 0) stage.image = withWritten(stage.image, {}, brought);
+    if (brought.length > 0) stage.image = withWrittenFiles(stage.image, {}, brought);
     const hash = String(hashText(content));
     const options = [...option].map(([flag, value]) => `--${flag}=${value} `).join('');
     const owner = option.has('chown') ? `--chown=${option.get('chown')} ` : '';
     const [first = ''] = words;
     const isFolder = (source?.files ?? this.#context).isFolder(normalizePath(first));
     const kind = words.length > 2 || /[*?[]/.test(first) ? 'multi' : isFolder ? 'dir' : 'file';
-    const copied = `${kind}:${identity('copied', hash).slice('sha256:'.length)}`;
+    const copied = `${kind}:${digestFromName('copied', hash).slice('sha256:'.length)}`;
     this.#commitStep(
       stage,
       this.request.neededOnly
@@ -483,11 +475,11 @@ export class Build {
     const stage =
       this.#stages.slice(0, -1).find((candidate) => candidate.name !== '' && candidate.name === name.toLowerCase()) ??
       (/^\d+$/.test(name) ? this.#stages.slice(0, -1)[Number(name)] : undefined);
-    if (stage) return { files: filesOf(stage.image), image: stage.image, id: stage.id, guessed: stage.guessed };
+    if (stage) return { files: imageFileSystem(stage.image), image: stage.image, id: stage.id, guessed: stage.guessed };
     const { images } = this.daemon;
     // Catch misspelt stage names here: the simulated registry would otherwise assume an image for any name.
     const names = this.#stages.flatMap((earlier) => earlier.name || []);
-    const isAlike = /^build[\w-]*$/.test(name) || closest(name, names, 1) !== undefined;
+    const isAlike = /^build[\w-]*$/.test(name) || closestSpelling(name, names, 1) !== undefined;
     if (isAlike && !images.find(name) && !images.registry.catalogue.has(name))
       throw new DaemonError(
         'not found',
@@ -497,7 +489,7 @@ export class Build {
     // An application's image, or an image in which an installer ran, is assumed to have any file that a build copies
     // from it.
     const guessed = new Set(hasUnlistedFiles(image.definition) ? [name] : []);
-    return { files: filesOf(image.definition), image: image.definition, id: image.id, guessed };
+    return { files: imageFileSystem(image.definition), image: image.definition, id: image.id, guessed };
   }
 
   *#run(instruction: Instruction, stage: Stage): Steps {
@@ -505,12 +497,12 @@ export class Build {
     const unusual = flags.find(([flag]) => !['mount', 'network', 'security'].includes(flag));
     if (unusual) throw instructionError(instruction, `the option --${unusual[0]} can't be simulated`);
     const { containers } = this.daemon;
-    const script = scriptOf(instruction);
-    const line = script?.path ?? commandOf(instruction);
+    const script = shebangHeredoc(instruction);
+    const line = script?.path ?? runShellText(instruction);
     const variables = variablesIn(stage, this.request.neededOnly);
-    const mounts = mountsOf(instruction, variables, stage.image.workingDir ?? '/');
+    const mounts = parseRunMounts(instruction, variables, stage.image.workingDir ?? '/');
     for (const { target } of mounts.filter(({ type }) => type === 'cache'))
-      this.#write(stage, (files) => makeFolders(files, target, ownerOf(stage.image.user, files)));
+      this.#write(stage, (files) => makeFolders(files, target, resolveBuildOwner(stage.image.user, files)));
     const withMounts = { ...stage };
     let content = '';
     for (const mount of mounts) content += yield* this.#mount(mount, instruction, withMounts);
@@ -518,8 +510,8 @@ export class Build {
     if (this.request.secrets.length > 0)
       this.#write(withMounts, (files) => secrets.push(...writeSecrets(mounts, this.request.secrets, files)));
     const args = [...stage.args.keys()].map((name) => [name, variables.get(name)]);
-    const argv = jsonWords(text) ?? [...shellOf(stage), line];
-    const createdBy = runText(argv, stage, this.request.neededOnly);
+    const argv = execForm(text) ?? [...shellOf(stage), line];
+    const createdBy = runHistoryEntry(argv, stage, this.request.neededOnly);
     // The cache stores no files, so a cached step runs again without printing.
     const isSilent = this.#isCached(idAfter(stage, createdBy, content));
     const { container, removed } = this.#container(
@@ -527,7 +519,9 @@ export class Build {
       {
         Entrypoint: [argv[0]!],
         Cmd: argv.slice(1),
-        Env: [...args, ...proxiesOf(this.request.args)].map(([name, value]) => `${name}=${value}`).concat(secrets),
+        Env: [...args, ...proxyBuildArguments(this.request.args)]
+          .map(([name, value]) => `${name}=${value}`)
+          .concat(secrets),
       },
       text,
       { NetworkMode: this.request.network, ExtraHosts: this.request.hosts },
@@ -561,7 +555,7 @@ export class Build {
     const before = stage.image.size;
     if (!failure && exitCode === 0) {
       const written = withoutMountChanges(mounts, containers.filesOf(container).state(), stage.image.links);
-      stage.image = withWritten(stage.image, written, container.extraTools);
+      stage.image = withWrittenFiles(stage.image, written, container.extraTools);
     }
     yield* removed();
     if (failure) throw failure;

@@ -1,7 +1,7 @@
 /** Translates the classic builder's output into BuildKit's, for the built-in `docker` command and the real buildx. */
 import type { Instruction } from './dockerfile';
 import type { Plan } from './plan';
-import { wholeName } from './plan';
+import { qualifiedImageName } from './plan';
 
 export interface StepDisplay {
   begin(step: string): void;
@@ -100,7 +100,7 @@ export function showExportStep(display: StepDisplay, id: string, tags: readonly 
   display.begin('exporting to image');
   display.note('exporting layers');
   display.note(`${containerd ? 'exporting manifest list' : 'writing image'} ${id}`);
-  for (const tag of tags.map(wholeName)) {
+  for (const tag of tags.map(qualifiedImageName)) {
     display.note(`naming to ${containerd ? tag : tag.replace(/:latest$/, '')}`);
     if (containerd) display.note(`unpacking to ${tag}`);
   }

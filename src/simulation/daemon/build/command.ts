@@ -3,7 +3,7 @@ import type { Heredoc, Instruction } from './dockerfile';
 const isDocument = (text: string) => /^<<-?\s*["']?[\w.-]+["']?$/.test(text);
 
 /** Returns a RUN's heredoc and the path that it runs from, if the heredoc starts with `#!`. */
-export function scriptOf({
+export function shebangHeredoc({
   text,
   documents: [script],
 }: Instruction): (Heredoc & { readonly path: string }) | undefined {
@@ -16,7 +16,7 @@ export function scriptOf({
  * Returns the text that RUN passes to its shell. A lone heredoc is the script; otherwise heredocs follow the command
  * line.
  */
-export function commandOf({ text, documents }: Instruction): string {
+export function runShellText({ text, documents }: Instruction): string {
   const [script] = documents;
   if (!script) return text;
   if (isDocument(text)) return script.text;

@@ -2,15 +2,15 @@ import type { Profile } from '../../../api';
 import { formatDuration } from '../../../formats/duration';
 import { goQuote } from '../../../formats/template/literals';
 import type { ImageDefinition } from '../images/definition';
-import { parsePairs, variablesOf } from '../images/words';
-import { jsonWords } from './dockerfile';
+import { envToMap, parsePairs } from '../images/words';
+import { execForm } from './dockerfile';
 import type { Stage } from './stage';
 
 const quoted = (words: readonly string[] = []) => `[${words.map(goQuote).join(' ')}]`;
-const listed = (text: string) => `[${(jsonWords(text) ?? text.split(/\s+/)).join(' ')}]`;
+const listed = (text: string) => `[${(execForm(text) ?? text.split(/\s+/)).join(' ')}]`;
 
 /** Returns the history entry of an instruction that only changes a setting, with the resulting values. */
-export function settingText(
+export function settingHistoryEntry(
   { name, text }: { readonly name: string; readonly text: string },
   image: ImageDefinition,
   { oldWords }: Profile,
@@ -47,8 +47,8 @@ export function settingText(
 }
 
 /** Returns the history entry of a RUN, including the build arguments that it saw. */
-export function runText(argv: readonly string[], { args, image }: Stage, isBuildKit: boolean): string {
-  const own = variablesOf(isBuildKit ? [] : image.env);
+export function runHistoryEntry(argv: readonly string[], { args, image }: Stage, isBuildKit: boolean): string {
+  const own = envToMap(isBuildKit ? [] : image.env);
   const values = [...args].flatMap(([key, value]) => (own.has(key) ? [] : `${key}=${value}`)).sort();
   const command = [...(values.length > 0 ? [`|${values.length}`, ...values] : []), ...argv].join(' ');
   return isBuildKit ? `RUN ${command} # buildkit` : command;

@@ -60,7 +60,7 @@ export function readInstruction(text: string, line: number, documents: readonly 
 /** Parses a Dockerfile into its instructions. Throws 400 with the number of the invalid line. */
 export function readDockerfile(text: string): readonly Instruction[] {
   const lines = text.replace(/^\uFEFF/, '').split(/\r?\n/);
-  const backquote = /^#\s*escape\s*=\s*`\s*$/im.test(directives(lines));
+  const backquote = /^#\s*escape\s*=\s*`\s*$/im.test(parserDirectives(lines));
   const continues = backquote ? /`[ \t]*$/ : /\\[ \t]*$/;
   const instructions: Instruction[] = [];
   for (let at = 0; at < lines.length; at++) {
@@ -95,13 +95,13 @@ export function readDockerfile(text: string): readonly Instruction[] {
 }
 
 /** Returns the parser directives: the `# key=value` comments at the top of a Dockerfile. */
-export function directives(lines: readonly string[]): string {
+export function parserDirectives(lines: readonly string[]): string {
   const end = lines.findIndex((line) => !/^#\s*\w+\s*=/.test(line));
   return lines.slice(0, end < 0 ? undefined : end).join('\n');
 }
 
 /** Parses the JSON form of an instruction. Returns undefined for the shell form. */
-export function jsonWords(text: string): readonly string[] | undefined {
+export function execForm(text: string): readonly string[] | undefined {
   if (!text.startsWith('[')) return undefined;
   try {
     const list: unknown = JSON.parse(text);
@@ -120,7 +120,7 @@ const quoted = (word: string) => `"${word.replace(/["$\\]/g, '\\$&')}"`;
 export function expandedText({ name, text, line }: Instruction, variables: ReadonlyMap<string, string>): string {
   if (['ADD', 'COPY', 'VOLUME'].includes(name)) {
     // Outside the JSON form, the paths of ADD, COPY and VOLUME are split at spaces, even inside quotes.
-    const paths = jsonWords(text) ?? text.replace(/(<<-?)\s+/g, '$1').split(/\s+/);
+    const paths = execForm(text) ?? text.replace(/(<<-?)\s+/g, '$1').split(/\s+/);
     return JSON.stringify(paths.map((path) => expandWord(path, variables)));
   }
   if (['EXPOSE', 'STOPSIGNAL', 'USER', 'WORKDIR'].includes(name)) return expandWord(text, variables);

@@ -16,12 +16,12 @@ export interface Plan {
 }
 
 /** Returns an image's fully qualified name, such as `docker.io/library/nginx:latest`. */
-export function wholeName(name: string): string {
+export function qualifiedImageName(name: string): string {
   const { repository, tag, digest } = parseReference(name);
   return `${fullName(repository)}${digest ? `@${digest}` : `:${tag ?? 'latest'}`}`;
 }
 
-export function planOf(
+export function planBuildSteps(
   instructions: readonly Instruction[],
   args: Readonly<Record<string, string>>,
   target: string,
@@ -47,7 +47,7 @@ export function planOf(
     const isImage = base !== 'scratch' && !known.has(base.toLowerCase());
     if (own) known.add(own.toLowerCase());
     if (!needed.has(number)) continue;
-    if (isImage) images.add(wholeName(base));
+    if (isImage) images.add(qualifiedImageName(base));
     const steps = instructions
       .slice(from, stages[number + 1])
       .flatMap(({ name }, offset) => (runs.has(name) && (isImage || name !== 'FROM') ? [from + offset] : []));
@@ -56,7 +56,10 @@ export function planOf(
       if ((name === 'COPY' || name === 'ADD') && !flags.some(([flag]) => flag === 'from')) copies = true;
       const words = [name, ...flags.map(([flag, value]) => `--${flag}${value && `=${value}`}`), text].join(' ');
       const count = `${String(place + 1).padStart(String(steps.length).length)}/${steps.length}`;
-      names.set(index, `[${label && `${label} `}${count}] ${name === 'FROM' ? `FROM ${wholeName(base)}` : words}`);
+      names.set(
+        index,
+        `[${label && `${label} `}${count}] ${name === 'FROM' ? `FROM ${qualifiedImageName(base)}` : words}`,
+      );
     }
   }
   return { names, images: [...images], copies };

@@ -1,5 +1,5 @@
 import { DaemonError } from '../../../api/errors';
-import { allOf } from '../../../formats/lazy-bytes';
+import { materializeBytes } from '../../../formats/lazy-bytes';
 import { isAtOrBelow } from '../../../formats/paths';
 import type { TarEntry } from '../../unix/archive/tar';
 import type { FileFacts } from '../../unix/files/file-facts';
@@ -28,7 +28,11 @@ export interface RunMount {
   readonly secret?: SecretMount;
 }
 
-export function mountsOf({ flags }: Instruction, variables: ReadonlyMap<string, string>, folder: string): RunMount[] {
+export function parseRunMounts(
+  { flags }: Instruction,
+  variables: ReadonlyMap<string, string>,
+  folder: string,
+): RunMount[] {
   return flags
     .filter(([flag]) => flag === 'mount')
     .map(([, value]) => {
@@ -70,7 +74,7 @@ export function writeSecrets(mounts: readonly RunMount[], given: readonly TarEnt
       files.write(target, data);
       files.change(target, secret.facts);
     }
-    return secret.env ? `${secret.env}=${new TextDecoder().decode(data && allOf(data))}` : [];
+    return secret.env ? `${secret.env}=${new TextDecoder().decode(data && materializeBytes(data))}` : [];
   });
 }
 

@@ -5,12 +5,12 @@ import type { TarEntry } from '../../unix/archive/tar';
 import { normalizePath } from '../../unix/files/file-system';
 import { expandWord, parsePairs, splitWords } from '../images/words';
 import type { Instruction } from './dockerfile';
-import { jsonWords, readInstruction } from './dockerfile';
+import { execForm, readInstruction } from './dockerfile';
 
 /** Returns the context paths that an instruction names, with quotes and variables unexpanded. */
 export function writtenSources({ name, flags, text }: Instruction): readonly string[] {
   if (name === 'ADD' || name === 'COPY')
-    return flags.some(([flag]) => flag === 'from') ? [] : (jsonWords(text) ?? text.split(/\s+/)).slice(0, -1);
+    return flags.some(([flag]) => flag === 'from') ? [] : (execForm(text) ?? text.split(/\s+/)).slice(0, -1);
   return flags
     .filter(([flag, value]) => flag === 'mount' && !/type=(?!bind)|from=/i.test(value))
     .map(([, value]) => /(?:^|,)(?:source|src)=([^,]*)/i.exec(value)?.[1] ?? '.');

@@ -3,12 +3,12 @@ import type { FileFacts } from '../../unix/files/file-facts';
 import { FileSystem } from '../../unix/files/file-system';
 import { ofPackages } from '../../unix/process';
 import { groupID, hasEntry, userID } from '../containers/users';
-import { layersOf } from '../images/contents';
+import { imageFileLayers } from '../images/contents';
 import type { BuildStep, ImageDefinition } from '../images/definition';
 import type { LocalImage } from '../images/image-store';
 import { instructionsOf } from '../images/instructions';
 import { isFromRegistry } from '../images/layers';
-import { variablesOf } from '../images/words';
+import { envToMap } from '../images/words';
 
 export const scratch: ImageDefinition = {
   name: 'scratch',
@@ -28,8 +28,8 @@ export function stepsOf(image: LocalImage | undefined): readonly BuildStep[] {
   return [{ id: image.id, createdBy: `CMD ${JSON.stringify(command)}`, size, created, ...instructions }];
 }
 
-export function filesOf(image: ImageDefinition): FileSystem {
-  return new FileSystem(layersOf(image));
+export function imageFileSystem(image: ImageDefinition): FileSystem {
+  return new FileSystem(imageFileLayers(image));
 }
 
 export interface Stage {
@@ -85,7 +85,7 @@ export const shellOf = ({ image: { shell = ['/bin/sh', '-c'] } }: Stage) => shel
  * classic builder the ENV.
  */
 export function variablesIn({ args, image }: Stage, isBuildKit: boolean): Map<string, string> {
-  const env = variablesOf(image.env);
+  const env = envToMap(image.env);
   return new Map(isBuildKit ? [...env, ...args] : [...args, ...env]);
 }
 
@@ -101,7 +101,7 @@ export function knownOwner(owner: string | undefined, { base, guessed }: Stage, 
 }
 
 /** Resolves `--chown` or USER to numeric IDs. A numeric user without a group is also the group. */
-export function ownerOf(owner: string | undefined, files: FileSystem): FileFacts {
+export function resolveBuildOwner(owner: string | undefined, files: FileSystem): FileFacts {
   if (!owner) return {};
   const [user = '', group = /^\d+$/.test(user) ? user : undefined] = owner.split(':');
   return { uid: userID(files, user || '0'), gid: groupID(files, user, group) };

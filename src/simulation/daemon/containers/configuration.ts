@@ -1,5 +1,5 @@
 import type { ContainerConfig, Labels } from '../../../api';
-import { contentsOf } from '../images/contents';
+import { imageContents } from '../images/contents';
 import type { ImageDefinition } from '../images/definition';
 
 const noEnv: readonly string[] = [];
@@ -11,7 +11,7 @@ const usual = new WeakMap<ImageDefinition, readonly string[]>();
  * default host name. Called lazily, since most containers need only a few fields.
  */
 export function mergeConfig(given: ContainerConfig, definition: ImageDefinition, id: string): ContainerConfig {
-  const ports = contentsOf(definition).exposedPorts;
+  const ports = imageContents(definition).exposedPorts;
   const stopSignal = given.StopSignal || definition.stopSignal;
   const healthcheck = given.Healthcheck ?? definition.healthcheck;
   const ownEntrypoint = (given.Entrypoint?.length ?? 0) > 0;

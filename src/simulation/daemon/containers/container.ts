@@ -16,7 +16,7 @@ import type { HttpAnswer } from '../../unix/process';
 import type { Memory, Server } from '../guest';
 import type { Behaviour, ImageDefinition } from '../images/definition';
 import type { LocalImage } from '../images/image-store';
-import { describedBy } from '../images/label';
+import { withLabelDescription } from '../images/label';
 import type { Volume } from '../volumes/volume-store';
 import { mergeArgv, mergeConfig } from './configuration';
 import type { HealthMonitor } from './health';
@@ -227,7 +227,7 @@ export class Container {
 
   /** The image's definition, extended by the image description that the container's labels may contain. */
   get definition(): ImageDefinition {
-    this.#definition ??= describedBy(this.given.Labels, this.image.definition);
+    this.#definition ??= withLabelDescription(this.given.Labels, this.image.definition);
     return this.#definition;
   }
 

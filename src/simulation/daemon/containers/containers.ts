@@ -15,7 +15,7 @@ import { ContainerTable } from './container-table';
 import type { ContainerContext } from './context';
 import type { CreateRequest } from './create';
 import { makeContainer } from './create';
-import { filesOf } from './files/container-files';
+import { createContainerFileSystem } from './files/container-files';
 import { emitVolumeEvents, emptyUnusedTmpfs } from './files/volume-events';
 import { watchHealth } from './health-checks';
 import { checkName } from './names';
@@ -25,7 +25,7 @@ import { endGuestServers } from './processes/background-server';
 import { thaw } from './processes/freezer';
 import { deliverSignal, exitWhenStopped, signalNumber, stopSignal } from './processes/signals';
 import { outerPid } from './processes/top';
-import { restartLater, restarts, restartsWithEngine } from './restart-policy';
+import { restartLater, restartsByPolicy, restartsWithEngine } from './restart-policy';
 import type { StartHost } from './start';
 import { networkingError, resumeContainer, startContainer } from './start';
 import type { StoredContainer } from './stored-container';
@@ -260,7 +260,7 @@ export class Containers implements StartHost {
     if (container.status !== 'running') return;
     container.exitCode = exitCode;
     // Decide before notifying listeners: a listener may start the container at once, which isn't a restart by policy.
-    const again = restarts(container);
+    const again = restartsByPolicy(container);
     this.#markExited(container, exitCode);
     if (again) {
       this.#restartLater(container);
@@ -525,7 +525,7 @@ export class Containers implements StartHost {
   }
 
   filesOf(container: Container): FileSystem {
-    container.files ??= filesOf(container, this.context);
+    container.files ??= createContainerFileSystem(container, this.context);
     return container.files;
   }
 

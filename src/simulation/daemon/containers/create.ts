@@ -2,14 +2,14 @@ import type { Architecture, ContainerConfig, EndpointSettings, HostConfig } from
 import { DaemonError } from '../../../api/errors';
 import { normalizePath } from '../../unix/files/file-system';
 import { loggingOf } from '../engine-settings';
-import { contentsOf } from '../images/contents';
-import { describedBy } from '../images/label';
+import { imageContents } from '../images/contents';
+import { withLabelDescription } from '../images/label';
 import { mergeArgv } from './configuration';
 import type { TaskPlan } from './container';
 import { Container } from './container';
 import type { ContainerTable } from './container-table';
 import type { ContainerContext } from './context';
-import { filesOf } from './files/container-files';
+import { createContainerFileSystem } from './files/container-files';
 import { planMounts } from './files/mounts';
 import { checkName, randomName } from './names';
 import { checkConfig } from './validation/check-config';
@@ -58,7 +58,7 @@ export function makeContainer(request: CreateRequest, table: ContainerTable, con
   const noCommand = () => new DaemonError('invalid', `${oldWords ? 'N' : 'n'}o command specified`);
   if (!config.Image) throw noCommand();
   const image = context.images.get(config.Image);
-  const definition = describedBy(config.Labels, image.definition);
+  const definition = withLabelDescription(config.Labels, image.definition);
   if (mergeArgv(config, definition).length === 0) throw noCommand();
   checkLogConfig(LogConfig, context.logDrivers, context.profile.formerLogOptions);
   const name = request.name?.replace(/^\//, '');
@@ -101,10 +101,13 @@ export function makeContainer(request: CreateRequest, table: ContainerTable, con
     mounts,
     request.task,
   );
-  if (config.WorkingDir && filesOf(container, context).read(normalizePath(config.WorkingDir)) !== undefined)
+  if (
+    config.WorkingDir &&
+    createContainerFileSystem(container, context).read(normalizePath(config.WorkingDir)) !== undefined
+  )
     throw new DaemonError('invalid', `Cannot mkdir: ${config.WorkingDir} is not a directory`);
   const onFile = mounts.find(
-    ({ volume, part, target }) => volume && !part && contentsOf(image.definition).files.has(target),
+    ({ volume, part, target }) => volume && !part && imageContents(image.definition).files.has(target),
   );
   if (onFile)
     throw new DaemonError('system', `source /var/lib/docker/overlay2/${id}/merged${onFile.target} is not directory`);

@@ -1,4 +1,4 @@
-import { contentsOf } from '../images/contents';
+import { imageContents } from '../images/contents';
 import { mergeEnv } from './configuration';
 import type { Container } from './container';
 import { linkVariables } from './network/link-variables';
@@ -7,7 +7,7 @@ import { linkVariables } from './network/link-variables';
 function homeOf({ definition }: Container, user = ''): string {
   const [name] = user.split(':');
   if (!name || name === 'root' || name === '0') return '/root';
-  const accounts = String(contentsOf(definition).files.get('/etc/passwd') ?? '').split('\n');
+  const accounts = String(imageContents(definition).files.get('/etc/passwd') ?? '').split('\n');
   return accounts.map((line) => line.split(':')).find(([own, , id]) => own === name || id === name)?.[5] ?? '/';
 }
 

@@ -12,7 +12,7 @@ import type { Chunk } from './logs/log-buffer';
 import type { ProbeNotes, ProcessHost } from './processes/container-process';
 import { ContainerProcess } from './processes/container-process';
 import { commandText } from './processes/execs';
-import { isAssumed, isOneOfMany, programOf } from './processes/main-process';
+import { isInHighSlot, programOf, runsUnknownProgram } from './processes/main-process';
 
 const nothingToStop = () => {};
 
@@ -66,7 +66,7 @@ export function watchHealth(
       };
     },
     mayChange: () =>
-      (container.shellServers ?? [container]).some(({ site }) => site?.mayChange) && !isOneOfMany(container),
+      (container.shellServers ?? [container]).some(({ site }) => site?.mayChange) && !isInHighSlot(container),
     changed: (status) => {
       emit(container, `health_status: ${status}`);
       context.healthChanged(container, status);
@@ -146,7 +146,7 @@ function probe(
     // The simulated database clients report an error for queries that they don't support. That error doesn't fail the
     // check.
     const passes =
-      ((isDoubtful && (notes.guessed || isAssumed(container))) ||
+      ((isDoubtful && (notes.guessed || runsUnknownProgram(container))) ||
         (exitCode !== 0 && output.includes('this server has no data'))) &&
       host.trouble(container) === undefined;
     done({ exitCode: passes ? 0 : exitCode, output, ...(logged.length > 0 && { logged }) });

@@ -3,7 +3,7 @@ import { millisecond, minute, second } from '../../runtime';
 import type { Container } from './container';
 import type { ContainerContext } from './context';
 
-export function restarts(container: Container, isStopped = container.stoppedByHand): boolean {
+export function restartsByPolicy(container: Container, isStopped = container.stoppedByHand): boolean {
   const policy = container.hostConfig.RestartPolicy;
   if (!policy?.Name || policy.Name === 'no' || isStopped) return false;
   if (policy.Name !== 'on-failure') return true;
@@ -17,7 +17,7 @@ export function restarts(container: Container, isStopped = container.stoppedByHa
  */
 export const restartsWithEngine = (container: Container): boolean =>
   container.status === 'exited' &&
-  restarts(container, container.stoppedByHand && container.hostConfig.RestartPolicy?.Name === 'unless-stopped');
+  restartsByPolicy(container, container.stoppedByHand && container.hostConfig.RestartPolicy?.Name === 'unless-stopped');
 
 /** Returns the delay before a restart: 100 ms, doubled each time up to a minute, and reset after a long run. */
 function restartDelay(container: Container): Micros {

@@ -6,8 +6,8 @@ import { millisecond } from '../../runtime';
 import { noInput, Terminal } from '../../unix';
 import { FileSystem, normalizePath } from '../../unix/files/file-system';
 import { asDaemonError } from '../errors';
-import { contentsOf, layersOf } from '../images/contents';
-import { checkBound } from '../volumes/volume-place';
+import { imageContents, imageFileLayers } from '../images/contents';
+import { checkVolumeDevice } from '../volumes/volume-place';
 import type { Container, MountPoint } from './container';
 import type { ContainerContext } from './context';
 import { mountTmpfsVolume, placeOfMount } from './files/mounts';
@@ -23,7 +23,7 @@ import { ContainerProcess } from './processes/container-process';
 import { mainAtStart, programOf, restartedProgram } from './processes/main-process';
 import { resumedServer, serverProgram } from './processes/server-process';
 import { deliverSignal } from './processes/signals';
-import { withoutProgram } from './processes/wrapped-failure';
+import { commandNotFoundProgram } from './processes/wrapped-failure';
 import { checkUser } from './users';
 import { runtimeError } from './validation/check-runtime';
 import { checkStart } from './validation/check-start';
@@ -96,8 +96,8 @@ function checkMountKinds(container: Container, { hostFiles, profile }: Container
   );
   for (const { source, target, makesSource } of [...binds, ...taskFileMounts(container)]) {
     const isWrong = hostFiles.isFolder(source)
-      ? makesSource && contentsOf(definition).files.has(target)
-      : new FileSystem(layersOf(definition)).isFolder(target) &&
+      ? makesSource && imageContents(definition).files.has(target)
+      : new FileSystem(imageFileLayers(definition)).isFolder(target) &&
         !mounts.some((other) => target.startsWith(`${other.target}/`));
     if (!isWrong) continue;
     const call = profile.oldWords
@@ -151,7 +151,7 @@ export function startContainer(
   host: StartHost,
 ): void {
   for (const mount of container.mounts) {
-    if (mount.volume) checkBound(mount.volume, context.hostFiles);
+    if (mount.volume) checkVolumeDevice(mount.volume, context.hostFiles);
     mountTmpfsVolume(mount);
     if (mount.makesSource && !context.hostFiles.exists(mount.source)) context.hostFiles.makeFolder(mount.source);
     if (mount.type === 'bind' && !context.hostFiles.exists(mount.source)) {
@@ -178,7 +178,7 @@ export function startContainer(
       ? serverProgram(container, main.behaviour)
       : programOf(process, context.profile, isWrapped(container, process));
   const isLost = typeof found !== 'function' && found.exitCode === 127 && isWrapped(container, process);
-  const program = isLost ? withoutProgram(container) : found;
+  const program = isLost ? commandNotFoundProgram(container) : found;
   if (typeof program !== 'function') {
     container.exitCode = program.exitCode;
     throw new DaemonError('invalid', runtimeError(program.error, context.profile));

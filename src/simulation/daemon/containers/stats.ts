@@ -4,8 +4,8 @@ import { second, timestamp, zeroTime } from '../../runtime';
 import type { Container } from './container';
 import type { Usage } from './network/neighbours';
 import { processesIn } from './processes/first-processes';
-import { mainOf } from './processes/main-process';
-import { loads, processorUse, quotaOf } from './processes/processors';
+import { mainProcessOf } from './processes/main-process';
+import { cpuLoadsOf, processorUse, quotaOf } from './processes/processors';
 
 export interface StatsHost {
   readonly profile: Profile;
@@ -119,7 +119,7 @@ function throttling(container: Container, use: { time: Micros; cpus: number }, c
   const periods = Math.floor(busy / (Number(container.hostConfig.CpuPeriod) || 100_000));
   const wish = Math.min(
     cpus,
-    loads(container).reduce((all, load) => all + load.cpus, 0),
+    cpuLoadsOf(container).reduce((all, load) => all + load.cpus, 0),
   );
   const denied = use.cpus < quota ? 0 : wish - quota;
   return {
@@ -134,7 +134,8 @@ function throttling(container: Container, use: { time: Micros; cpus: number }, c
  * is paused or only waits.
  */
 function cpu(container: Container, at: Micros, { profile, cpus }: StatsHost) {
-  const works = container.status !== 'paused' && (mainOf(container).kind === 'server' || loads(container).length > 0);
+  const works =
+    container.status !== 'paused' && (mainProcessOf(container).kind === 'server' || cpuLoadsOf(container).length > 0);
   const idle = works ? (at - container.startedAt) / 1_000 : 0;
   const use = processorUse(container, at, cpus);
   const total = Math.floor((40_000 + idle + use.time) * nanoseconds);
@@ -162,7 +163,7 @@ function memory(container: Container, { profile, memory: machine }: StatsHost) {
   const behaviour = container.definition.behaviour;
   const limit = container.hostConfig.Memory || machine;
   const own = behaviour.memory ?? 2_400_000 + Math.floor(container.definition.size / 40);
-  const usage = loads(container).reduce((all, load) => Math.min(limit, all + load.memory), Math.min(limit, own));
+  const usage = cpuLoadsOf(container).reduce((all, load) => Math.min(limit, all + load.memory), Math.min(limit, own));
   const file = Math.floor(usage / 8);
   const rest = usage - file;
   const counted: Readonly<Record<string, number>> = {

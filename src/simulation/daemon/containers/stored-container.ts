@@ -1,5 +1,5 @@
 import type { Architecture, ContainerConfig, ContainerStateName, EndpointSettings, HostConfig } from '../../../api';
-import { listOf, textOf } from '../../../formats/json';
+import { arrayOrEmpty, jsonScalarText } from '../../../formats/json';
 import type { StoredSandbox } from '../../network/libnetwork';
 import type { Micros } from '../../runtime';
 import type { StoredFiles } from '../../unix/files/file-system';
@@ -174,9 +174,9 @@ export function restoredContainer(
   if (stored.ShellServer)
     container.shellServers = [...(stored.EarlierServers ?? []), stored.ShellServer].map((server) => ({ ...server }));
   if (stored.SiteMemory !== undefined)
-    container.siteMemory = listOf(stored.SiteMemory)
-      .map(listOf)
-      .map(([name, text]) => [textOf(name), textOf(text)]);
+    container.siteMemory = arrayOrEmpty(stored.SiteMemory)
+      .map(arrayOrEmpty)
+      .map(([name, text]) => [jsonScalarText(name), jsonScalarText(text)]);
   container.filesLeft = stored.FilesLeft;
   container.lastRun = stored.LastRun;
   container.ports = stored.Ports;

@@ -1,7 +1,7 @@
 import { DaemonError } from '../../../api/errors';
 import type { FileSystem } from '../../unix/files/file-system';
 import { hasPackages } from '../../unix/process';
-import { contentsOf } from '../images/contents';
+import { imageContents } from '../images/contents';
 import type { Container } from './container';
 
 /**
@@ -14,7 +14,7 @@ export function checkUser(user: string, container: Container, files: () => FileS
   const { anyTool, name: image } = definition;
   const [name = '', group = ''] = user.split(':');
   // The list of users may be incomplete: packages add their own, and new Ubuntu releases have the user `ubuntu`.
-  const complete = definition.complete && name !== 'ubuntu' && !contentsOf(definition).tools.has(hasPackages);
+  const complete = definition.complete && name !== 'ubuntu' && !imageContents(definition).tools.has(hasPackages);
   if (anyTool && !complete) return;
   if (
     name !== '' &&

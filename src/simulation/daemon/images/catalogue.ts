@@ -1,14 +1,14 @@
 import { withGuest } from '../installed-guests';
 import { assumedImage, defaultImage, namesDebian, ubuntuIn } from './assumed-image';
 import demos from './catalogue/demos.json';
-import { entries } from './catalogue/entries';
-import { adaptedToTag, hasWord, resolveTag, withBuildTools, withRuntime } from './catalogue/tags';
+import { catalogueEntries } from './catalogue/entries';
+import { adaptedToTag, resolveTag, tagHasWord, withBuildTools, withRuntime } from './catalogue/tags';
 import type { ImageDefinition } from './definition';
 import type { Description } from './description';
 import { readDescription } from './description';
 import { withOwnSettings } from './own-settings';
 import { platformsOf } from './processors';
-import { isBefore, releaseOf, versionIn } from './releases';
+import { isOlderVersion, releaseOf, versionIn } from './releases';
 import { releaseFiles } from './system-files';
 
 const read = new Map<string, Description>();
@@ -17,7 +17,7 @@ const read = new Map<string, Description>();
 const plainName = (name: string): string => name.replace(/^(?:lscr|ghcr)\.io\/(?=linuxserver\/)/, '');
 
 function builtIn(name: string): Description | undefined {
-  const entry = entries.get(plainName(name));
+  const entry = catalogueEntries.get(plainName(name));
   if (!entry) return undefined;
   let description = read.get(name);
   if (!description) {
@@ -27,7 +27,7 @@ function builtIn(name: string): Description | undefined {
   return description;
 }
 
-export const describedNames: readonly string[] = [...entries.keys()];
+export const describedNames: readonly string[] = [...catalogueEntries.keys()];
 
 export const isDemo = (name: string): boolean => demos.some((demo) => demo.name === name);
 
@@ -69,7 +69,7 @@ function withVersion(image: ImageDefinition, tag: string): ImageDefinition {
 
 const variantsOf = ({ variants }: Description, tag: string): readonly Description[] =>
   Object.entries(variants).flatMap(([word, variant]) =>
-    (word.startsWith('<') ? isBefore(tag, word.slice(1)) : hasWord(tag, word)) ? [variant] : [],
+    (word.startsWith('<') ? isOlderVersion(tag, word.slice(1)) : tagHasWord(tag, word)) ? [variant] : [],
   );
 
 /**
@@ -148,7 +148,7 @@ export class Catalogue {
   }
 
   has(repository: string): boolean {
-    return this.#added.has(repository) || entries.has(plainName(repository));
+    return this.#added.has(repository) || catalogueEntries.has(plainName(repository));
   }
 
   /** Returns the described image of a name, or undefined if it is unknown. */
@@ -199,10 +199,10 @@ export class Catalogue {
     for (const variant of variantsOf(description, tag)) image = extended(image, variant);
     // Only `-onbuild` tags have ONBUILD triggers (TALK-21).
     const { onBuild, refuses, ...rest } = image;
-    const refused = refuses?.filter(({ from }) => from === undefined || !isBefore(tag, from));
+    const refused = refuses?.filter(({ from }) => from === undefined || !isOlderVersion(tag, from));
     return {
       ...rest,
-      ...(onBuild && hasWord(tag, 'onbuild') && { onBuild }),
+      ...(onBuild && tagHasWord(tag, 'onbuild') && { onBuild }),
       ...(refused && { refuses: refused }),
       name: repository,
     };

@@ -1,8 +1,8 @@
 import type { HealthConfig, Profile } from '../../../api';
 import { DaemonError } from '../../../api/errors';
-import { durationOf } from '../../../formats/duration';
+import { tryParseDuration } from '../../../formats/duration';
 import type { ImageDefinition } from './definition';
-import { parsePairs, variablesOf } from './words';
+import { envToMap, parsePairs } from './words';
 
 type Change = (definition: ImageDefinition, text: string) => Partial<ImageDefinition>;
 
@@ -41,7 +41,7 @@ function healthcheck(text: string): HealthConfig {
   const check: Record<string, unknown> = {};
   for (const [, name = '', value = ''] of options.matchAll(/--([^\s=]+)=?(\S*)/g)) {
     const time = Object.hasOwn(healthTimes, name) ? healthTimes[name as keyof typeof healthTimes] : undefined;
-    const duration = time && durationOf(value);
+    const duration = time && tryParseDuration(value);
     if (duration !== undefined) check[time!] = duration;
     else if (name === 'retries' && /^\d+$/.test(value)) check.Retries = Number(value);
     else throw new DaemonError('invalid', `Unknown flag: ${name}`);
@@ -53,11 +53,11 @@ const changes: Readonly<Record<string, Change>> = {
   CMD: (_, text) => ({ command: words(text) }),
   ENTRYPOINT: (_, text) => ({ entrypoint: words(text) }),
   ENV: ({ env = [] }, text) => {
-    const before = variablesOf(env);
+    const before = envToMap(env);
     return { env: [...new Map([...before, ...parsePairs(text, before)])].map(([name, value]) => `${name}=${value}`) };
   },
   LABEL: ({ labels, env }, text) => ({
-    labels: { ...labels, ...Object.fromEntries(parsePairs(text, variablesOf(env))) },
+    labels: { ...labels, ...Object.fromEntries(parsePairs(text, envToMap(env))) },
   }),
   EXPOSE: ({ exposedPorts = [] }, text) => ({
     exposedPorts: [...new Set([...exposedPorts, ...text.split(/\s+/).filter(Boolean).flatMap(portsOf)])],

@@ -3,7 +3,7 @@ import { daemons, folderOf, toolsOf } from '../../unix';
 import type { FileSystemLayers } from '../../unix/files/file-system';
 import { FileSystem } from '../../unix/files/file-system';
 import type { ImageDefinition } from './definition';
-import { homeOf, programFile, systemFiles, systemLinks } from './system-files';
+import { programFile, programInstallFolder, systemFiles, systemLinks } from './system-files';
 
 /** Returns true for a program that every image with this base has and that isn't a daemon. */
 export function isBaseTool(name: string, { base }: ImageDefinition): boolean {
@@ -48,7 +48,8 @@ function* programPaths(tools: ReadonlySet<string>, definition: ImageDefinition):
     yield `${folderOf(name, base)}/${name}`;
     if (base === 'debian') yield `/bin/${name}`;
   }
-  for (const name of definition.tools ?? []) if (homeOf(name, definition)) yield placeOf(name, definition);
+  for (const name of definition.tools ?? [])
+    if (programInstallFolder(name, definition)) yield programPathInImage(name, definition);
 }
 
 /** Returns the programs of an image's base system. Other distributions get Debian's, without its package manager. */
@@ -63,7 +64,7 @@ function systemTools({ base, files }: ImageDefinition): readonly string[] {
 const known = new WeakMap<ImageDefinition, Contents>();
 
 /** Returns an image's programs and files, cached for all of its containers. */
-export function contentsOf(definition: ImageDefinition): Contents {
+export function imageContents(definition: ImageDefinition): Contents {
   let contents = known.get(definition);
   if (!contents) {
     // Assume that a catalogue image contains the program that its command starts. Don't assume this for an image built
@@ -98,17 +99,17 @@ export function contentsOf(definition: ImageDefinition): Contents {
 }
 
 /** Returns an image's contents as the base layers of a file system. */
-export function layersOf(definition: ImageDefinition): Pick<FileSystemLayers, 'base' | 'facts' | 'links'> {
-  const { files, links } = contentsOf(definition);
+export function imageFileLayers(definition: ImageDefinition): Pick<FileSystemLayers, 'base' | 'facts' | 'links'> {
+  const { files, links } = imageContents(definition);
   return { base: files, facts: definition.facts, links };
 }
 
-export function resolvedIn(definition: ImageDefinition, path: string): string {
-  const { links } = contentsOf(definition);
+export function resolveImagePath(definition: ImageDefinition, path: string): string {
+  const { links } = imageContents(definition);
   return links ? new FileSystem({ links }).resolve(path) : path;
 }
 
 /** Returns the path of a program in an image. */
-export function placeOf(name: string, definition: ImageDefinition): string {
-  return `${homeOf(name, definition) ?? folderOf(name, definition.base)}/${name}`;
+export function programPathInImage(name: string, definition: ImageDefinition): string {
+  return `${programInstallFolder(name, definition) ?? folderOf(name, definition.base)}/${name}`;
 }

@@ -1,7 +1,7 @@
 import type { Architecture } from '../../../api';
 import { allArchitectures, architectureOf } from '../../../api';
 import { isRecord } from '../../../formats/collections';
-import { durationOf } from '../../../formats/duration';
+import { tryParseDuration } from '../../../formats/duration';
 import { parseSize } from '../../../formats/size';
 import type { Micros } from '../../runtime';
 import { fromNanoseconds, second } from '../../runtime';
@@ -151,7 +151,7 @@ class FieldReader {
     const value = this.fields[name];
     const seconds = typeof value === 'string' ? Number(value || Number.NaN) : value;
     if (typeof seconds === 'number' && seconds >= 0) return Math.round(seconds * second);
-    const time = typeof value === 'string' ? durationOf(value) : undefined;
+    const time = typeof value === 'string' ? tryParseDuration(value) : undefined;
     if (time === undefined || time < 0) throw this.fieldError(name, 'must be a duration such as 20ms or 1.5s');
     return fromNanoseconds(time);
   }

@@ -5,15 +5,15 @@ import { asText, bytesOf, toStoredContent } from '../../../formats/octets';
 import { fullName } from '../../../formats/reference';
 import { second } from '../../runtime';
 import type { TarEntry } from '../../unix/archive/tar';
-import { farTar, readTar, writeTar } from '../../unix/archive/tar';
+import { readTar, writeLazyTar, writeTar } from '../../unix/archive/tar';
 import { usualFileMode, usualFolderMode } from '../../unix/files/file-facts';
 import { FileSystem } from '../../unix/files/file-system';
-import { contentsOf, placeOf } from './contents';
+import { imageContents, programPathInImage } from './contents';
 import type { BuildStep, ImageDefinition } from './definition';
-import { readConfiguration, texts, withConfiguration, writeConfiguration } from './image-configuration';
+import { readConfiguration, stringsInArray, withConfiguration, writeConfiguration } from './image-configuration';
 import type { LocalImage } from './image-store';
 import { derivedDigest, indexMediaType, layersOf, manifestMediaType, manifestOf } from './layers';
-import { asBase, withMain, withWritten } from './made-image';
+import { asBase, withMainBehaviour, withWrittenFiles } from './made-image';
 
 export interface LoadedImage {
   readonly id: string;
@@ -47,16 +47,16 @@ function file(name: string, data: Uint8Array | LazyBytes, mode = 0o644): TarEntr
  * file name.
  */
 export function programFiles(definition: ImageDefinition): TarEntry[] {
-  const { tools, files } = contentsOf(definition);
+  const { tools, files } = imageContents(definition);
   return [...tools]
-    .flatMap((name) => (name.includes('/') ? [] : placeOf(name, definition)))
+    .flatMap((name) => (name.includes('/') ? [] : programPathInImage(name, definition)))
     .filter((path) => !files.has(path))
     .map((path) => file(path.slice(1), new Uint8Array(), 0o755));
 }
 
 function layerOf(definition: ImageDefinition): Uint8Array | LazyBytes {
   const { facts = {}, links = {} } = definition;
-  const { files } = contentsOf(definition);
+  const { files } = imageContents(definition);
   const all = new FileSystem({ base: files });
   // A non-empty folder is listed only in `facts`, so it needs its own tar entry for its owner and mode.
   const folders = Object.keys(facts)
@@ -71,7 +71,7 @@ function layerOf(definition: ImageDefinition): Uint8Array | LazyBytes {
     const { modified = 0, ...own } = facts[`/${name}`] ?? {};
     return { ...usual, ...own, time: Math.floor(modified / second) };
   };
-  return farTar([
+  return writeLazyTar([
     ...programFiles(definition),
     ...[...folders, ...files].map(entryOf),
     ...Object.entries(links).map(([path, target]) => ({ ...folder(path.slice(1)), kind: 'link' as const, target })),
@@ -131,7 +131,7 @@ export function saveImages(
   profile: Profile,
   architecture: Architecture,
 ): Uint8Array | LazyBytes {
-  return farTar((profile.savesBlobs ? ociLayout : legacyLayout)(images, architecture, profile.containerdStore));
+  return writeLazyTar((profile.savesBlobs ? ociLayout : legacyLayout)(images, architecture, profile.containerdStore));
 }
 
 /** Returns the entries of the legacy archive layout, with a folder for each layer. */
@@ -308,7 +308,7 @@ export function loadImages(
   const manifest = read('manifest.json');
   if (!Array.isArray(manifest)) throw new Error('invalid manifest.json');
   return manifest.map((item: { Config?: unknown; RepoTags?: unknown; Layers?: unknown }) => {
-    const tags = texts(item.RepoTags);
+    const tags = stringsInArray(item.RepoTags);
     const name = String(item.Config ?? '');
     const {
       created,
@@ -319,7 +319,7 @@ export function loadImages(
     } = (read(name) ?? {}) as Readonly<Record<string, unknown>>;
     const configuration = readConfiguration(config);
     const { entrypoint = [], command = [] } = configuration;
-    const layers = texts(item.Layers).flatMap((layer) => {
+    const layers = stringsInArray(item.Layers).flatMap((layer) => {
       const found = entries.get(layer);
       return found ? readTar(found.data, { links: true }) : [];
     });
@@ -333,7 +333,7 @@ export function loadImages(
     };
     const filled = { ...withFiles(configured, layers), ...made };
     // The image's installed servers are derived from its programs.
-    const definition = base ? withMain(withWritten(filled, {}), base) : filled;
+    const definition = base ? withMainBehaviour(withWrittenFiles(filled, {}), base) : filled;
     const hex = /([0-9a-f]{64})/.exec(name)?.[1];
     if (!hex) throw new Error(`invalid image ID ${name}`);
     const blob = (path: string) => (entries.has(path) ? read(path) : undefined);

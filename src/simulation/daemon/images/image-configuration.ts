@@ -46,9 +46,9 @@ export function readConfiguration(value: unknown): Configuration {
   const config = fields(value);
   const text = (name: string) => (typeof config[name] === 'string' ? config[name] : '');
   const found = {
-    entrypoint: texts(config.Entrypoint),
-    command: texts(config.Cmd),
-    env: texts(config.Env),
+    entrypoint: stringsInArray(config.Entrypoint),
+    command: stringsInArray(config.Cmd),
+    env: stringsInArray(config.Env),
     workingDir: text('WorkingDir'),
     user: text('User'),
     labels: Object.fromEntries(Object.entries(fields(config.Labels)).map(([name, label]) => [name, String(label)])),
@@ -56,8 +56,8 @@ export function readConfiguration(value: unknown): Configuration {
     volumes: Object.keys(fields(config.Volumes)),
     stopSignal: text('StopSignal'),
     healthcheck: readHealthcheck(config.Healthcheck),
-    onBuild: texts(config.OnBuild),
-    shell: texts(config.Shell),
+    onBuild: stringsInArray(config.OnBuild),
+    shell: stringsInArray(config.Shell),
   } satisfies { readonly [Part in keyof Configuration]-?: unknown };
   const isEmpty = (part: unknown) => part === undefined || Object.keys(Object(part)).length === 0;
   return Object.fromEntries(Object.entries(found).filter(([, part]) => !isEmpty(part)));
@@ -65,7 +65,7 @@ export function readConfiguration(value: unknown): Configuration {
 
 function readHealthcheck(value: unknown): HealthConfig | undefined {
   const check = fields(value);
-  const test = texts(check.Test);
+  const test = stringsInArray(check.Test);
   if (test.length === 0) return undefined;
   const numbers = ['Interval', 'Timeout', 'StartPeriod', 'StartInterval', 'Retries'].filter((name) =>
     Number.isSafeInteger(check[name]),
@@ -84,6 +84,6 @@ function fields(value: unknown): Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Record<string, unknown>) : {};
 }
 
-export function texts(value: unknown): readonly string[] {
+export function stringsInArray(value: unknown): readonly string[] {
   return Array.isArray(value) ? value.filter((item): item is string => typeof item === 'string') : [];
 }

@@ -18,9 +18,9 @@ import {
   tagsInClusterRegistry,
 } from './own-registry';
 import type { Manifest, Registry } from './registry';
-import { identity } from './registry';
+import { digestFromName } from './registry';
 import type { ImageUser, RemovalStep } from './removal';
-import { partsOf, planContainerdRemoval, planRemoval } from './removal';
+import { deletedImageParts, planContainerdRemoval, planRemoval } from './removal';
 
 /** The details of an image that `docker commit` created. */
 export interface Commit {
@@ -248,7 +248,7 @@ export class ImageStore {
    */
   push(image: LocalImage, reference: Reference, authorization: string | undefined): string | undefined {
     const { id, definition } = image;
-    const given = this.#containerd ? id : identity('pushed', id);
+    const given = this.#containerd ? id : digestFromName('pushed', id);
     let digest = pushToClusterRegistry(image, given, reference, this.#own, authorization);
     if (
       !digest &&
@@ -407,7 +407,7 @@ export class ImageStore {
     this.#events.emit('image', 'delete', image.id, { name: image.id });
     // BuildKit's cache retains the layers of the images that it built.
     if (this.#containerd || user || this.cachedSteps.has(image.definition.steps?.[0]?.id ?? '')) return result;
-    for (const { id, isImage } of partsOf(image, this.list())) {
+    for (const { id, isImage } of deletedImageParts(image, this.list())) {
       result.push({ Deleted: id });
       if (isImage) this.#events.emit('image', 'delete', id, { name: id });
     }

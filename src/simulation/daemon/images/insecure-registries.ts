@@ -1,4 +1,4 @@
-import { overlaps } from '../../network/ipam';
+import { cidrsOverlap } from '../../network/ipam';
 
 export const isLoopback = (host: string): boolean => host === 'localhost' || host.startsWith('127.');
 
@@ -8,6 +8,6 @@ export const isCidr = (name: string): boolean => /^[\d.]+\/\d+$/.test(name);
 export const isInsecure = (list: readonly string[], registry: string, address: string | undefined): boolean =>
   list.some((entry) =>
     isCidr(entry)
-      ? address !== undefined && overlaps(entry, `${address}/32`)
+      ? address !== undefined && cidrsOverlap(entry, `${address}/32`)
       : entry.replace(/^https?:\/\//, '') === registry,
   );

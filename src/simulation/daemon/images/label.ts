@@ -8,7 +8,7 @@ import { readDescription } from './description';
 const described = new WeakMap<ImageDefinition, Map<string, ImageDefinition>>();
 
 /** Extends an image with the description in a container's label. An invalid label is ignored. */
-export function describedBy(labels: Labels | null | undefined, image: ImageDefinition): ImageDefinition {
+export function withLabelDescription(labels: Labels | null | undefined, image: ImageDefinition): ImageDefinition {
   const text = labels?.[descriptionLabel];
   if (text === undefined) return image;
   const known = described.get(image) ?? new Map<string, ImageDefinition>();

@@ -4,7 +4,7 @@ import type { StoredFiles } from '../../unix/files/file-system';
 import { toolName } from '../../unix/table';
 import { installedServers } from './catalogue/packages';
 import { serverAliases } from './catalogue/programs';
-import { contentsOf, isBaseTool } from './contents';
+import { imageContents, isBaseTool } from './contents';
 import type { Behaviour, ImageDefinition } from './definition';
 import { programFile, systemFiles } from './system-files';
 
@@ -12,7 +12,7 @@ import { programFile, systemFiles } from './system-files';
 export const assumedServer: Behaviour = { onTerm: 'ignored', readyAfter: second / 2, anyPort: true };
 
 /** Adds the files and programs that a container wrote and installed to its image. */
-export function withWritten(
+export function withWrittenFiles(
   image: ImageDefinition,
   { files: written = {}, folders = [], links, facts }: StoredFiles,
   installed: Iterable<string> = [],
@@ -82,7 +82,7 @@ export function asBase(image: ImageDefinition, name = ''): ImageDefinition {
     behaviour,
     ...(image.entrypoint && { entrypoint }),
     ...(image.command && { command }),
-    tools: [...new Set([...contentsOf(image).tools, ...names])],
+    tools: [...new Set([...imageContents(image).tools, ...names])],
     servers: { ...image.servers, ...Object.fromEntries(names.map((name) => [name, behaviour])) },
   };
 }
@@ -121,7 +121,7 @@ export function wholeCommand({ command = [], entrypoint = [], servers = {} }: Im
 }
 
 /** Updates an image's behaviour if it starts a different program than its base image `before`. */
-export function withMain(image: ImageDefinition, before: ImageDefinition): ImageDefinition {
+export function withMainBehaviour(image: ImageDefinition, before: ImageDefinition): ImageDefinition {
   const same = (words: readonly string[] = [], other: readonly string[] = []) => words.join('\0') === other.join('\0');
   // A build may have replaced the image's entrypoint script.
   const script = `/${toolName(image.entrypoint?.[0] ?? '')}`;

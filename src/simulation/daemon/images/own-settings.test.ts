@@ -4,7 +4,7 @@ import { exec, run, testNode } from '../testing/node';
 import { Catalogue } from './catalogue';
 import table from './catalogue/own-settings.json';
 import { Registry } from './registry';
-import { variablesOf } from './words';
+import { envToMap } from './words';
 
 const catalogue = new Catalogue();
 const imageOf = (name: string) => catalogue.get(...(name.split(':') as [string, string?]));
@@ -40,7 +40,7 @@ it.each([
   ['wordpress:fpm', 'APACHE_ENVVARS', undefined],
   ['openjdk:11-jre-slim', 'JAVA_HOME', '/usr/local/openjdk-11'],
 ])('the image %s has the variable %s=%s', (image, name, value) => {
-  expect(variablesOf(imageOf(image).env).get(name)).toBe(value);
+  expect(envToMap(imageOf(image).env).get(name)).toBe(value);
 });
 
 it("an image's stop signal and user apply only from the release that introduced them", () => {

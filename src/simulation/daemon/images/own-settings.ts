@@ -2,8 +2,8 @@ import table from './catalogue/own-settings.json';
 import type { ImageDefinition } from './definition';
 import type { Description } from './description';
 import { readDescription } from './description';
-import { isBefore, releaseOf } from './releases';
-import { variablesOf } from './words';
+import { isOlderVersion, releaseOf } from './releases';
+import { envToMap } from './words';
 
 /**
  * A row of own-settings.json: settings for the named images only, which images that are `like` them don't inherit. Any
@@ -35,7 +35,7 @@ const rows: readonly Row[] = table;
 function hasReached(release: string, since: string): boolean {
   const firsts = since.split(' ');
   const first = firsts.find((candidate) => release.startsWith(candidate.replace(/\d+$/, ''))) ?? firsts.at(-1)!;
-  return !isBefore(release, first);
+  return !isOlderVersion(release, first);
 }
 
 /**
@@ -43,14 +43,14 @@ function hasReached(release: string, since: string): boolean {
  * `{{series}}` or `{{major}}`.
  */
 function variablesWith({ env }: ImageDefinition, { byRelease = {}, environment = [] }: Row, release: string): string[] {
-  const variables = variablesOf(env);
+  const variables = envToMap(env);
   const set = (name: string, value: string | undefined) => {
     if (name !== 'PATH') variables.delete(name);
     if (value) variables.set(name, value);
   };
   for (const [name, values = ''] of Object.entries(byRelease)) {
     const steps = values.split(' ').map((step) => step.split('='));
-    set(name, steps.findLast(([first]) => first && !isBefore(release, first))?.[1]);
+    set(name, steps.findLast(([first]) => first && !isOlderVersion(release, first))?.[1]);
   }
   const numbers = release.match(/\d+/g) ?? [];
   const lengths: Readonly<Record<string, number>> = { major: 1, series: 2, version: 3 };
@@ -85,7 +85,7 @@ export function withOwnSettings(
   return rows.reduce((result, row) => {
     const { images, where = '', since, before, byRelease: _, environment: __, ...fields } = row;
     if (!images.split(' ').includes(image.name) || !new RegExp(where).test(kind)) return result;
-    if ((since && !hasReached(release, since)) || (before && !isBefore(release, before))) return result;
+    if ((since && !hasReached(release, since)) || (before && !isOlderVersion(release, before))) return result;
     const description = readDescription(fields, `settings of ${image.name}`, image.name);
     return { ...extended(result, description), env: variablesWith(result, row, release) };
   }, image);

@@ -10,7 +10,7 @@ const accounts = new Map([
 ]);
 
 /** Returns an image's only architecture if its account or tag names one, as in `arm64v8/nginx` or `app:arm32v7-1.2`. */
-export function processorOf(image: string): string | undefined {
+export function architectureInName(image: string): string | undefined {
   const account = /^(?:(?:index\.)?docker\.io\/)?(\w+)\//.exec(image)?.[1];
   const tagged = /:(?:[\w.-]*[._-])?(arm(?:32|64)v\d)(?![\w.-]*\/)/.exec(image)?.[1];
   return accounts.get(account ?? '') ?? accounts.get(tagged ?? '');
@@ -18,6 +18,6 @@ export function processorOf(image: string): string | undefined {
 
 /** Returns the simulated architectures that can run an image, or undefined if its name doesn't restrict them. */
 export function platformsOf(image: string): Architecture[] | undefined {
-  const processor = processorOf(image);
+  const processor = architectureInName(image);
   return processor === undefined ? undefined : [processor].filter(isArchitecture);
 }

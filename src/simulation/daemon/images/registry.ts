@@ -1,7 +1,7 @@
 import { DaemonError } from '../../../api/errors';
 import type { Reference } from '../../../formats/reference';
 import { familiarName, parseReference } from '../../../formats/reference';
-import { closest } from '../../../formats/spelling';
+import { closestSpelling } from '../../../formats/spelling';
 import { Random } from '../../runtime';
 import { Catalogue, isDemo, withPlatforms } from './catalogue';
 import { codenamedImages, invalidVersion, isElastic, tagWords, withOwnSystem } from './catalogue/tags';
@@ -35,7 +35,7 @@ export interface RegistryOptions {
 /** The generator of image IDs. An ID depends only on the image's name, so every cluster shows the same IDs. */
 const identities = new Random(0x1d5);
 
-export function identity(kind: string, name: string): string {
+export function digestFromName(kind: string, name: string): string {
   return `sha256:${identities.stream(`${kind} ${name}`).hexId()}`;
 }
 
@@ -83,7 +83,7 @@ function isMisspelt(repository: string, popular: readonly string[]): boolean {
   if (first === undefined) return false;
   // The first letter must match, so that `jruby` isn't treated as a typo.
   const alike = popular.filter((name) => name[0] === first[0] && name.replace(/^[a-z]+/, '') === rest);
-  return closest(repository, alike, 1) !== undefined;
+  return closestSpelling(repository, alike, 1) !== undefined;
 }
 
 /** Registries in which users keep copies of Docker Hub's images under their own accounts. */
@@ -147,7 +147,9 @@ export class Registry {
    */
   wasAssumed(reference: Reference): boolean {
     const name = familiarName(reference);
-    return this.#given.get(name) === null && !name.includes('/') && reference.digest === identity('manifest', name);
+    return (
+      this.#given.get(name) === null && !name.includes('/') && reference.digest === digestFromName('manifest', name)
+    );
   }
 
   /** Records a push. The image that had the tag before stays available by its digest. */
@@ -172,7 +174,7 @@ export class Registry {
     const given = this.#pushed.get(`${reference.repository}@${reference.digest}`) ?? this.#given.get(name);
     // Return the pushed image, unless a service still asks for the digest of the image that was assumed before the
     // first push.
-    if (given && reference.digest !== identity('manifest', name)) return { ...given, reference };
+    if (given && reference.digest !== digestFromName('manifest', name)) return { ...given, reference };
     if (given === null) return undefined;
     const found = this.#manifests.get(name);
     if (found) return this.#pinned(found, reference);
@@ -206,8 +208,8 @@ export class Registry {
     const manifest: Manifest = {
       definition: withPlatforms(withOwnSystem(definition, tag), name),
       reference,
-      id: identity('image', name),
-      digest: reference.tag === undefined ? reference.digest! : identity('manifest', name),
+      id: digestFromName('image', name),
+      digest: reference.tag === undefined ? reference.digest! : digestFromName('manifest', name),
     };
     this.#manifests.set(name, manifest);
     this.#byDigest.set(`${reference.repository}@${manifest.digest}`, manifest);
@@ -229,7 +231,7 @@ export class Registry {
   #pinned(manifest: Manifest, { repository, digest }: Reference): Manifest {
     if (digest === undefined || digest === manifest.digest || this.#mode === 'strict') return manifest;
     const key = `${repository}@${digest}`;
-    const known = this.#byDigest.get(key) ?? { ...manifest, id: identity('image', key), digest };
+    const known = this.#byDigest.get(key) ?? { ...manifest, id: digestFromName('image', key), digest };
     this.#byDigest.set(key, known);
     return known;
   }

@@ -6,7 +6,7 @@ const numbersOf = (version: string) => version.match(/\d+/g)?.map(Number) ?? [];
 /**
  * Returns true if a tag means an older version than `version`. `8` means the newest 8, and `latest` the newest of all.
  */
-export function isBefore(tag: string, version: string): boolean {
+export function isOlderVersion(tag: string, version: string): boolean {
   const own = numbersOf(versionIn(tag) ?? '');
   const [index = -1] = numbersOf(version).flatMap((number, place) => (own[place] === number ? [] : [place]));
   return index >= 0 && own[index] !== undefined && own[index] < numbersOf(version)[index]!;

@@ -96,7 +96,7 @@ interface Part {
  * Returns the steps and layers that are deleted with an image, from the top down to the first that another image
  * shares.
  */
-export function partsOf(image: LocalImage, others: readonly LocalImage[]): readonly Part[] {
+export function deletedImageParts(image: LocalImage, others: readonly LocalImage[]): readonly Part[] {
   const { steps = [] } = image.definition;
   const kept = new Set(
     others.flatMap((other) => [

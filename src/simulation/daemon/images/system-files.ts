@@ -175,7 +175,7 @@ const javaHome = /^JAVA_HOME=(?:\/opt\/java\/openjdk|\/(?:opt|usr\/java|usr\/loc
 const javaTools = /^(?:jar|javac?|jdeps|jlink|jshell|keytool)$/;
 
 /** Returns the folder in which an official image installs a program, or undefined for other programs. */
-export const homeOf = (name: string, { env = [] }: ImageDefinition): string | undefined =>
+export const programInstallFolder = (name: string, { env = [] }: ImageDefinition): string | undefined =>
   javaTools.test(name)
     ? env.find((pair) => javaHome.test(pair))?.replace(/.*=(.*)/, '$1/bin')
     : programFolders.find(

@@ -67,7 +67,7 @@ export function parsePairs(text: string, variables: Variables): readonly (readon
   });
 }
 
-export function variablesOf(env: readonly string[] = []): Map<string, string> {
+export function envToMap(env: readonly string[] = []): Map<string, string> {
   const variables = new Map<string, string>();
   for (const pair of env) {
     const equals = pair.indexOf('=');

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { second } from '../../runtime';
 import { isSimulated } from '../../unix';
 import { containerStats } from '../containers/stats';
-import { contentsOf } from '../images/contents';
+import { imageContents } from '../images/contents';
 import { exec, run, testNode } from '../testing/node';
 
 /** Starts an Alpine container on a network, and a server beside it. */
@@ -24,7 +24,7 @@ const endless = new Set(['yes', 'top', 'watch', 'stress', 'stress-ng']);
 describe('the tools of an image', () => {
   it.each(['alpine', 'nginx'])('no simulated tool of the image %s prints "not simulated"', (image) => {
     const { daemon, container } = box(image);
-    for (const tool of contentsOf(container.image.definition).tools) {
+    for (const tool of imageContents(container.image.definition).tools) {
       if (endless.has(tool) || !isSimulated(tool)) continue;
       const { out, err } = exec(daemon, container, [tool]);
       expect([tool, out + err]).toEqual([tool, expect.not.stringContaining('not simulated')]);

@@ -1,5 +1,5 @@
 import { treeOf } from '../../unix/files/path-tree';
-import { contentsOf, resolvedIn } from '../images/contents';
+import { imageContents, resolveImagePath } from '../images/contents';
 import type { ImageDefinition } from '../images/definition';
 import type { DiskFolder } from './volume-place';
 
@@ -8,16 +8,16 @@ import type { DiskFolder } from './volume-place';
  * folder exists.
  */
 export const hasFolder = (definition: ImageDefinition, path: string): boolean =>
-  treeOf(contentsOf(definition).files).hasFolder(resolvedIn(definition, path)) ||
+  treeOf(imageContents(definition).files).hasFolder(resolveImagePath(definition, path)) ||
   (definition.volumes?.includes(path) ?? false);
 
 /** Fills an empty volume with the image's files at its mount point. */
 export function fillVolume({ files, source }: DiskFolder, given: string, definition: ImageDefinition): void {
-  const target = resolvedIn(definition, given);
+  const target = resolveImagePath(definition, given);
   if (files.list(source || '/').length > 0) return;
   const below = (path: string): string | undefined =>
     path.startsWith(`${target}/`) ? source + path.slice(target.length) : undefined;
-  const all = contentsOf(definition).files;
+  const all = imageContents(definition).files;
   for (const path of treeOf(all).below(target)) {
     const [place, content] = [below(path), all.get(path)];
     if (place === undefined || content === undefined || place === `${source}/`) continue;

@@ -1,7 +1,7 @@
 import { mountedFolder } from '../../../api';
 import { DaemonError } from '../../../api/errors';
 import { exportedAs, mountTable, readShares } from '../../../formats/mount-table';
-import { overlap } from '../../../formats/paths';
+import { pathsOverlap } from '../../../formats/paths';
 import type { FileSystem } from '../../unix/files/file-system';
 import { normalizePath } from '../../unix/files/file-system';
 import { volumeFolder } from '../host-disk';
@@ -23,10 +23,10 @@ export interface Disks {
  * Returns the location of a volume's files: the folder that the volume's options name if a simulated machine has that
  * folder, or else the volume's own storage.
  */
-export function placeOf({ name, options, files: own }: Volume, { hostFiles, wire }: Disks): DiskFolder {
+export function volumeLocation({ name, options, files: own }: Volume, { hostFiles, wire }: Disks): DiskFolder {
   const folder = volumeFolder(name);
   // The machine may have mounted an NFS share over the volume's folder.
-  if (readShares(hostFiles.read(mountTable)).some(({ target }) => overlap(target, folder)))
+  if (readShares(hostFiles.read(mountTable)).some(({ target }) => pathsOverlap(target, folder)))
     return { files: hostFiles, source: folder };
   // A user may have replaced the volume's folder with a link.
   const link = own.readLink('/');
@@ -38,13 +38,17 @@ export function placeOf({ name, options, files: own }: Volume, { hostFiles, wire
   return files && source ? { files, source: source === '/' ? '' : source } : { files: own, source: '' };
 }
 
-export const whileMounting = (name: string): string => `error while mounting volume '${volumeFolder(name)}': `;
+export const mountErrorPrefix = (name: string): string => `error while mounting volume '${volumeFolder(name)}': `;
 
 /**
  * Throws if a volume binds a folder that its machine lacks, or has an empty NFS server address. The message starts with
  * `before`.
  */
-export function checkBound({ name, options }: Volume, hostFiles: FileSystem, before = whileMounting(name)): void {
+export function checkVolumeDevice(
+  { name, options }: Volume,
+  hostFiles: FileSystem,
+  before = mountErrorPrefix(name),
+): void {
   const { path, host } = mountedFolder(options) ?? {};
   const { type = '', o = '', device = '' } = options ?? {};
   const lacksServer = type.startsWith('nfs') && /(?:^|,)addr=(?:,|$)/.test(o) && device.startsWith(':');

@@ -7,7 +7,7 @@ import { headerSize, readMessage, uint16 } from './read-message';
 import { recordData } from './record-data';
 import { typeName } from './types';
 import type { Flags } from './write-message';
-import { emptyReply, forwardedReply, refusal, replyFlags } from './write-message';
+import { dnsErrorReply, emptyReply, forwardedReply, replyFlags } from './write-message';
 
 export type DnsTransport = 'udp' | 'tcp';
 
@@ -121,7 +121,7 @@ export class ContainerWire {
   answer(message: Uint8Array, transport: DnsTransport): WireReply {
     const read = readMessage(message);
     if (read.kind === 'ignore') return silence;
-    if (read.kind === 'refuse') return { message: refusal(message, read.rcode, read.question), took: 0 };
+    if (read.kind === 'refuse') return { message: dnsErrorReply(message, read.rcode, read.question), took: 0 };
     const { question, edns } = read;
     const limit = transport === 'tcp' ? largestTcp : Math.max(smallestUdp, edns?.size ?? 0);
     // The container isn't running. On a real engine the port would be closed.

@@ -70,7 +70,7 @@ export class Resolvers {
   async open(request: LabOpenResolver): Promise<LabResolver> {
     const opener = this.#opener;
     if (!opener) throw new EngineError(501, "can't open a resolver: sockets aren't available here");
-    const address = readAddress(request.address ?? '127.0.0.1:0');
+    const address = parseResolverAddress(request.address ?? '127.0.0.1:0');
     const id = `resolver-${++this.#last}`;
     const answering = new ContainerLookup(this.#host, request.container);
     const wire = this.#wire(id, answering, request.network, opener);
@@ -175,7 +175,7 @@ function toLabResolver({ id, request, answering, listener }: OpenResolver): LabR
 }
 
 /** Parses a listen address. Throws 400 unless it is a loopback address, because a resolver has no access control. */
-export function readAddress(text: string): DnsAddress {
+export function parseResolverAddress(text: string): DnsAddress {
   const [, host, digits] = /^(127(?:\.\d{1,3}){3}|localhost|\[::1\]):(\d{1,5})$/.exec(text) ?? [];
   if (host === undefined || Number(digits) > 65_535) {
     throw new EngineError(400, `${text}: give a loopback address and a port, as 127.0.0.1:5353`);

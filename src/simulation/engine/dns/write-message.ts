@@ -33,7 +33,11 @@ export function replyFlags(query: Uint8Array, ra: boolean): Flags {
 }
 
 /** Builds the engine's error reply. It keeps most of the query's flags, but clears AA and the reserved bit. */
-export function refusal(query: Uint8Array, rcode: 'FORMERR' | 'NOTIMP', question: Question | undefined): Uint8Array {
+export function dnsErrorReply(
+  query: Uint8Array,
+  rcode: 'FORMERR' | 'NOTIMP',
+  question: Question | undefined,
+): Uint8Array {
   const message = new Writer();
   const opcode = rcode === 'NOTIMP' ? query[2]! & 0x78 : 0;
   message.header(query, 0x80 | opcode | (query[2]! & 0x03), (query[3]! & 0xb0) | rcodes[rcode], question ? 1 : 0);

@@ -12,18 +12,19 @@ export interface Blobs extends BlobReader, BlobWriter {
 /** Matches a digest: `sha256:` and 64 hexadecimal digits. */
 export const digestForm = /^sha256:[0-9a-f]{64}$/;
 
-export function noBlob(name: string): Error {
+export function missingBlobError(name: string): Error {
   return new Error(`the content ${name} is missing`);
 }
 
-export const ownDigest = (bytes: LazyBytes): string => `sha256:${bytesToHex(bytes.into(sha256.create()).digest())}`;
+export const portableDigest = (bytes: LazyBytes): string =>
+  `sha256:${bytesToHex(bytes.into(sha256.create()).digest())}`;
 
 export class MemoryBlobs implements Blobs {
   readonly #kept = new Map<string, LazyBytes>();
   readonly #digest: (bytes: LazyBytes) => string;
 
   /** `digestOf` lets the host supply a faster digest function. */
-  constructor(digestOf = ownDigest) {
+  constructor(digestOf = portableDigest) {
     this.#digest = digestOf;
   }
 
@@ -45,7 +46,7 @@ export class MemoryBlobs implements Blobs {
 
   far(name: string): LazyBytes {
     const found = this.#kept.get(name);
-    if (!found) throw noBlob(name);
+    if (!found) throw missingBlobError(name);
     return found;
   }
 

@@ -23,7 +23,7 @@ export interface Branches {
   remove(id: string): Promise<void>;
 }
 
-export function noBranch(id: string): Error {
+export function unknownBranchError(id: string): Error {
   return new Error(`history ${id} not found`);
 }
 
@@ -45,7 +45,7 @@ export class MemoryBranches implements Branches {
 
   async read(id: string): Promise<readonly string[]> {
     const found = this.#kept.get(id);
-    if (!found) throw noBranch(id);
+    if (!found) throw unknownBranchError(id);
     return found.lines;
   }
 
@@ -91,7 +91,7 @@ export class NamedBranches implements Branches {
 
   async read(id: string): Promise<readonly string[]> {
     const text = await this.#texts.read(checked(id));
-    if (text === undefined) throw noBranch(id);
+    if (text === undefined) throw unknownBranchError(id);
     return text.split('\n').filter((line) => line !== '');
   }
 
@@ -102,7 +102,7 @@ export class NamedBranches implements Branches {
 
 /** Validates a branch ID, which is untrusted input and must not name any other file. */
 function checked(id: string): string {
-  if (!form.test(id)) throw noBranch(id);
+  if (!form.test(id)) throw unknownBranchError(id);
   return id;
 }
 

@@ -6,7 +6,7 @@ import type { ClusterConfig, NodeConfig } from '../config';
 import { registryModes } from '../config';
 import { digestForm } from './blobs';
 import type { JournalEntry } from './format';
-import { isInput, isMade, isRequest } from './format';
+import { isGeneratedIdsEntry, isInput, isRequest } from './format';
 
 /** A journal is untrusted input, so its configuration and entries are validated before use. */
 
@@ -105,7 +105,7 @@ export function entryProblem(entry: JournalEntry | undefined, last: Micros): str
     const fits = isCount(entry.of) && maybe(entry.input, isBase64) && maybe(entry.ids, areIds);
     return fits ? undefined : 'is malformed input';
   }
-  if (isMade(entry)) return areIds(entry.made) ? undefined : 'has malformed IDs';
+  if (isGeneratedIdsEntry(entry)) return areIds(entry.made) ? undefined : 'has malformed IDs';
   const { speed, paused } = entry;
   const fits = maybe(speed, (value) => Number.isFinite(value) && (value as number) >= 0);
   return fits && maybe(paused, (value) => typeof value === 'boolean') ? undefined : 'has a malformed speed or pause';

@@ -10,7 +10,7 @@ const journaledHeaders = ['content-type', 'transfer-encoding', 'upgrade', 'conne
 /** The maximum size of a body that is stored inline in the journal, in bytes or characters. */
 const maxInlineBody = 2 ** 16;
 
-/** Converts a request to a journal entry. A large body is omitted; `complete` adds it. */
+/** Converts a request to a journal entry. A large body is omitted; `completeRequestEntry` adds it. */
 export function toEntry(t: Micros, node: string, request: EngineRequest): RequestEntry {
   const headers: Record<string, string> = {};
   for (const name of journaledHeaders) {
@@ -26,7 +26,7 @@ export function toEntry(t: Micros, node: string, request: EngineRequest): Reques
     method: request.method,
     path: request.path,
     ...(Object.keys(headers).length > 0 ? { headers } : {}),
-    ...(largeBody(request.body) ? {} : bodyOf(request.body)),
+    ...(largeBody(request.body) ? {} : entryBodyFields(request.body)),
   };
 }
 
@@ -36,7 +36,7 @@ function largeBody(body: unknown): Uint8Array | LazyBytes | undefined {
   return typeof body === 'string' && body.length > maxInlineBody ? new TextEncoder().encode(body) : undefined;
 }
 
-export function bodyOf(body: unknown): Pick<RequestEntry, 'body' | 'text' | 'bytes'> {
+export function entryBodyFields(body: unknown): Pick<RequestEntry, 'body' | 'text' | 'bytes'> {
   if (body === undefined || body === null || body === '') return {};
   if (typeof body === 'string') return { text: body };
   if (!(body instanceof Uint8Array)) return { body };
@@ -52,7 +52,7 @@ export function bodyOf(body: unknown): Pick<RequestEntry, 'body' | 'text' | 'byt
  * Completes a handled request's journal entry: adds the IDs that it generated and, unless it was refused, its large
  * body.
  */
-export function complete(
+export function completeRequestEntry(
   entry: RequestEntry,
   { body }: EngineRequest,
   { atOnce, made }: { readonly atOnce: EngineResponse | undefined; readonly made: Ids },
@@ -66,12 +66,12 @@ export function complete(
     const { message } = (atOnce.json ?? {}) as { readonly message?: string };
     return { ...entry, refused: { status: atOnce.status, ...(message !== undefined && { message }) } };
   }
-  const pruned = prunedBy(atOnce);
+  const pruned = countPrunedObjects(atOnce);
   return { ...entry, ...(large && { blob: blobs.put(large) }), ...ids, accepted, ...(pruned > 0 && { pruned }) };
 }
 
 /** Returns the number of objects that a prune response lists. */
-export function prunedBy(answer: EngineResponse | undefined): number {
+export function countPrunedObjects(answer: EngineResponse | undefined): number {
   const lists = (answer?.json ?? {}) as Readonly<Record<string, readonly unknown[] | undefined>>;
   return (lists.VolumesDeleted ?? lists.NetworksDeleted ?? lists.ContainersDeleted ?? lists.ImagesDeleted ?? []).length;
 }

@@ -101,14 +101,18 @@ export function isInput(entry: JournalEntry): entry is InputEntry {
   return 'of' in entry;
 }
 
-export function isMade(entry: JournalEntry): entry is MadeEntry {
+export function isGeneratedIdsEntry(entry: JournalEntry): entry is MadeEntry {
   return 'made' in entry;
 }
 
 /** Returns true if an entry records only the time. */
 export function isTimeOnly(entry: JournalEntry): boolean {
   return (
-    !isRequest(entry) && !isInput(entry) && !isMade(entry) && entry.speed === undefined && entry.paused === undefined
+    !isRequest(entry) &&
+    !isInput(entry) &&
+    !isGeneratedIdsEntry(entry) &&
+    entry.speed === undefined &&
+    entry.paused === undefined
   );
 }
 

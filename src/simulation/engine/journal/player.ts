@@ -223,7 +223,7 @@ function once(cluster: Cluster, make: Origin['make']): Origin['make'] {
 }
 
 /** Returns the virtual time up to which two journals agree. Both are given without their headers. */
-export function sharedTime(entries: readonly string[], other: readonly string[]): Micros {
+export function lastCommonTime(entries: readonly string[], other: readonly string[]): Micros {
   let last = 0;
   for (let index = 0; index < entries.length && entries[index] === other[index]; index++) {
     last = (JSON.parse(entries[index]!) as { t: Micros }).t;

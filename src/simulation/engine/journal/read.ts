@@ -1,4 +1,4 @@
-import { parsed } from '../../../formats/json';
+import { tryParseJson } from '../../../formats/json';
 import type { Micros } from '../../runtime';
 import { entryProblem, invalidConfigField } from './check';
 import { ForeignJournal } from './foreign';
@@ -22,7 +22,7 @@ export function readHead(first: string | undefined, second?: string): { header?:
   if (first === undefined || (first.trim() === '' && (second ?? '').trim() === '')) {
     return { damage: 'the journal is empty' };
   }
-  const header = parsed(first) as Partial<JournalHeader> | undefined;
+  const header = tryParseJson(first) as Partial<JournalHeader> | undefined;
   const version = header?.swarmscope;
   if (typeof version === 'number' && version > journalVersion) {
     const text = `it has format ${version}, from a later release of Swarmscope, and this release reads up to ${journalVersion}`;
@@ -61,7 +61,7 @@ export class EntryReader {
   take(line: string): boolean {
     const number = this.#line++;
     if (line.trim() === '') return true;
-    const entry = parsed(line) as JournalEntry | undefined;
+    const entry = tryParseJson(line) as JournalEntry | undefined;
     const fault = entryProblem(entry, this.#last);
     if (fault) {
       this.damage = `line ${number} ${fault}`;

@@ -1,4 +1,4 @@
-import { parsed } from '../../../formats/json';
+import { tryParseJson } from '../../../formats/json';
 import { salvage } from '../state/salvage';
 import type { BlobWriter, StateRecord } from '../state/state';
 import { stateEnd } from './format';
@@ -10,7 +10,7 @@ export async function repairJournal(lines: Lines, blobs: BlobWriter): Promise<re
   const rest: string[] = [];
   for await (const line of lines) {
     if (rest.length > 0 || line === stateEnd || line.startsWith('{"t":')) rest.push(line);
-    else if (parsed(line)) state.push(line);
+    else if (tryParseJson(line)) state.push(line);
   }
   if (rest.length > 0) return [...state, ...(rest[0] === stateEnd ? [] : [stateEnd]), ...rest];
   const records = state.slice(1).map((line) => JSON.parse(line) as StateRecord);

@@ -1,7 +1,7 @@
 import type { Micros } from '../../runtime';
 import { millisecond, second } from '../../runtime';
 import type { EngineResponse } from '../http';
-import { prunedBy } from './entries';
+import { countPrunedObjects } from './entries';
 import type { JournalEntry, RequestEntry } from './format';
 
 /**
@@ -49,7 +49,7 @@ export class Retiming {
    */
   retry(entry: RequestEntry, answer: EngineResponse): RequestEntry | undefined {
     const { accepted, pruned = 0, method, path } = entry;
-    this.#pruned += prunedBy(answer);
+    this.#pruned += countPrunedObjects(answer);
     if ((answer.status < 400 && this.#pruned >= pruned) || transient.test(path)) return undefined;
     if (method === 'DELETE' && answer.status === 404) return undefined;
     if (accepted && this.#pause < pauses.last && this.lost.length < mostLost) {

@@ -2,7 +2,7 @@ import type { LabChanges } from '../../../api';
 import type { Change } from '../../swarm/store';
 import type { EngineResponse, RouteContext } from '../http';
 import type { NodeEngine } from '../machines/node-engine';
-import { controlOf } from './clock';
+import { requireClusterControl } from './clock';
 
 /** Changes are batched for this many wall milliseconds. */
 const batchDelay = 50;
@@ -11,8 +11,8 @@ const batchDelay = 50;
  * Streams which services and nodes change in the swarm's store. This includes changes of tasks, which have no Docker
  * events (API-71).
  */
-export function changes({ engine }: RouteContext<NodeEngine>): EngineResponse {
-  const { host } = controlOf(engine);
+export function streamStoreChanges({ engine }: RouteContext<NodeEngine>): EngineResponse {
+  const { host } = requireClusterControl(engine);
   return {
     status: 200,
     headers: { 'Content-Type': 'application/x-ndjson' },

@@ -12,7 +12,7 @@ import type { NodeEngine } from '../machines/node-engine';
 import { bodyText } from '../router/body';
 import { readFlag } from '../router/filters';
 import type { NodeRoute } from '../routes/answers';
-import { done, ok } from '../routes/answers';
+import { emptyOk, ok } from '../routes/answers';
 import { takeState } from '../state/state';
 import type { ClusterControl, ResetKind } from './cluster-control';
 
@@ -21,14 +21,14 @@ import type { ClusterControl, ResetKind } from './cluster-control';
  * records only their effects.
  */
 export const clockRoutes: readonly NodeRoute[] = [
-  controlRoute('GET', '/lab/clock', ({ engine }) => ok(clock(engine, controlOf(engine)))),
+  controlRoute('GET', '/lab/clock', ({ engine }) => ok(clock(engine, requireClusterControl(engine)))),
   controlRoute('PATCH', '/lab/clock', async ({ engine, json }) => {
     const { speed, paused } = json<{ speed?: unknown; paused?: unknown }>();
     if (speed !== undefined && !(typeof speed === 'number' && Number.isFinite(speed) && speed >= 0)) {
       throw new EngineError(400, 'speed must be a non-negative number');
     }
     if (paused !== undefined && typeof paused !== 'boolean') throw new EngineError(400, 'paused must be true or false');
-    const control = controlOf(engine);
+    const control = requireClusterControl(engine);
     await control.setClock({ ...(speed === undefined ? {} : { speed }), ...(paused === undefined ? {} : { paused }) });
     return ok(clock(engine, control));
   }),
@@ -36,12 +36,12 @@ export const clockRoutes: readonly NodeRoute[] = [
   controlRoute('POST', '/lab/reset', async ({ engine, json }) => {
     const { kind = 'swarm3' } = json<{ kind?: string }>();
     if (!isResetKind(kind)) throw new EngineError(400, 'kind must be none, swarm1, swarm3 or managers3');
-    await controlOf(engine).reset(kind);
-    return done;
+    await requireClusterControl(engine).reset(kind);
+    return emptyOk;
   }),
   controlRoute('GET', '/lab/journal', async ({ engine }) => {
     const lines: string[] = [];
-    const { whole, blobs } = controlOf(engine);
+    const { whole, blobs } = requireClusterControl(engine);
     for await (const line of withBlobs(whole, blobs)) lines.push(line);
     return { status: 200, headers: { 'Content-Type': 'application/x-ndjson' }, text: `${lines.join('\n')}\n` };
   }),
@@ -49,7 +49,7 @@ export const clockRoutes: readonly NodeRoute[] = [
   // the cluster.
   controlRoute('GET', '/lab/state', async ({ engine }) => {
     const { cluster } = engine;
-    const { host } = controlOf(engine);
+    const { host } = requireClusterControl(engine);
     const state = takeState(cluster);
     const { count, t } = state;
     const head = { swarmscope: journalVersion, behaviour, config: cluster.config, state: count, t };
@@ -63,8 +63,8 @@ export const clockRoutes: readonly NodeRoute[] = [
     if (text === undefined) throw new EngineError(400, 'the body must be the text of a journal');
     const lines = text.split('\n').filter((line) => line.trim() !== '');
     try {
-      const branch = await controlOf(engine).load(lines, { keep: readFlag(query, 'keep') });
-      return branch === undefined ? done : ok({ branch });
+      const branch = await requireClusterControl(engine).load(lines, { keep: readFlag(query, 'keep') });
+      return branch === undefined ? emptyOk : ok({ branch });
     } catch (error) {
       throw new EngineError(400, `the journal cannot be read: ${(error as Error).message}`);
     }
@@ -81,7 +81,7 @@ function isResetKind(text: string): text is ResetKind {
 }
 
 /** Returns the cluster's `ClusterControl`, or throws 501 if it has none. */
-export function controlOf(engine: NodeEngine): ClusterControl {
+export function requireClusterControl(engine: NodeEngine): ClusterControl {
   const { clusterControl: control } = engine.cluster;
   if (!control)
     throw new EngineError(501, 'this cluster has no clock: its time is advanced by the program that created it');
@@ -104,7 +104,7 @@ const longestStep = hour;
 
 /** Pauses the clock, and advances it to the next event or by a duration. */
 async function step({ engine, json, request }: RouteContext<NodeEngine>) {
-  const control = controlOf(engine);
+  const control = requireClusterControl(engine);
   const { milliseconds } = bodyText(request.body) === '' ? {} : json<{ milliseconds?: unknown }>();
   if (milliseconds !== undefined && !(typeof milliseconds === 'number' && milliseconds >= 0)) {
     throw new EngineError(400, 'milliseconds must be a non-negative number');

@@ -35,7 +35,7 @@ export function checkFault(request: unknown, names: FaultTargets): LabFaultReque
         ...scope(),
         ...plane(given),
         ...(given.lasts === true && { lasts: true }),
-        ...(given.port !== undefined && { port: number(given, 'port', 1, 65_535) }),
+        ...(given.port !== undefined && { port: readNumberField(given, 'port', 1, 65_535) }),
       };
     case 'large packets': {
       const { way } = given;
@@ -44,7 +44,7 @@ export function checkFault(request: unknown, names: FaultTargets): LabFaultReque
       return {
         kind: 'large packets',
         ...scope(),
-        largest: Math.floor(number(given, 'largest', 200, 65_535)),
+        largest: Math.floor(readNumberField(given, 'largest', 200, 65_535)),
         ...(way && { way }),
       };
     }
@@ -65,15 +65,15 @@ export function checkFault(request: unknown, names: FaultTargets): LabFaultReque
         throw new EngineError(400, 'the plane of packet loss must be gossip or data; leave it out for both');
       return {
         kind: 'packet loss',
-        percent: number(given, 'percent', 1, 99),
+        percent: readNumberField(given, 'percent', 1, 99),
         ...(given.node === undefined ? {} : { node: node() }),
         ...(where === undefined ? {} : { plane: where }),
       };
     }
     case 'slow node':
-      return { kind: 'slow node', node: node(), factor: number(given, 'factor', 1, 1000) };
+      return { kind: 'slow node', node: node(), factor: readNumberField(given, 'factor', 1, 1000) };
     case 'slow pulls':
-      return { kind: 'slow pulls', factor: number(given, 'factor', 1, 1000) };
+      return { kind: 'slow pulls', factor: readNumberField(given, 'factor', 1, 1000) };
     case 'failing pull':
       return {
         kind: 'failing pull',
@@ -84,7 +84,7 @@ export function checkFault(request: unknown, names: FaultTargets): LabFaultReque
       return {
         kind: 'crash',
         container: names.container(text(given, 'container')),
-        exitCode: given.exitCode === undefined ? 1 : number(given, 'exitCode', 0, 255),
+        exitCode: given.exitCode === undefined ? 1 : readNumberField(given, 'exitCode', 0, 255),
       };
     case 'unhealthy':
       return { kind: 'unhealthy', container: names.container(text(given, 'container')) };
@@ -103,7 +103,7 @@ function text(given: RequestFields, name: string): string {
   return value;
 }
 
-export function number(given: RequestFields, name: string, least: number, most: number): number {
+export function readNumberField(given: RequestFields, name: string, least: number, most: number): number {
   const value = given[name];
   if (typeof value !== 'number' || !(value >= least && value <= most))
     throw new EngineError(400, `${name} must be a number from ${least} to ${most}`);

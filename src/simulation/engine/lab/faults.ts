@@ -1,5 +1,5 @@
 import type { LabCut, LabFault, LabPlane } from '../../../api';
-import { cardFiles, filterFile, ipvsFile, isBetween, readCard, readIpvsTimeouts } from '../../../api';
+import { cardFiles, cutSeparates, iptablesRulesFile, ipvsFile, readCard, readIpvsTimeouts } from '../../../api';
 import { familiarName, parseReference } from '../../daemon';
 import type { Cluster } from '../cluster';
 import { EngineError } from '../http';
@@ -116,7 +116,7 @@ export class Faults {
   forgetOwnCuts(node: string): void {
     const own = this.list().filter((fault) => 'by' in fault && fault.node === node && !('lasts' in fault));
     for (const { id } of own) this.remove(id);
-    for (const file of [filterFile, ipvsFile, ...Object.values(cardFiles)])
+    for (const file of [iptablesRulesFile, ipvsFile, ...Object.values(cardFiles)])
       this.#cluster.machine(node).daemon.disk.files.remove(file);
   }
 
@@ -124,7 +124,7 @@ export class Faults {
   reaches(a: string, b: string, plane?: LabPlane): boolean {
     if (a === b || this.#faults.size === 0) return true;
     return this.list().every((fault) => {
-      if (fault.kind === 'cut' && this.#closes(fault, plane)) return !isBetween(fault, a, b);
+      if (fault.kind === 'cut' && this.#closes(fault, plane)) return !cutSeparates(fault, a, b);
       if (fault.kind === 'partition' && affectsPlane(fault.plane, plane))
         return sideOf(fault.groups, a) === sideOf(fault.groups, b);
       return true;

@@ -2,8 +2,8 @@ import type { DnsHop, KeptConnection, LabHttpRequest, LabHttpResponse, Trouble }
 import { databaseProtocols } from '../../../api/lab-http';
 import type { Container, HttpOutcome, HttpRequest, Target } from '../../daemon';
 import { isAddress, parseUrl } from '../../daemon';
-import { noteTroubles, traced } from '../../network/troubles';
-import { candidatesOf, known } from '../../unix/programs/dns/dns-client';
+import { collectTroubles, noteTroubles } from '../../network/troubles';
+import { getaddrinfoCandidates, resolveWithoutDns } from '../../unix/programs/dns/dns-client';
 import { isIPv6 } from '../../unix/programs/http/http-client';
 import type { RouteContext } from '../http';
 import { EngineError } from '../http';
@@ -16,7 +16,7 @@ import { nameTroubles, portTroubles, troublesField } from './troubles';
  * `POST /lab/http`: sends one HTTP request from a container, a node or outside, and returns the response and its route
  * (DISC-70, DISC-71).
  */
-export function http({ engine, json }: RouteContext<NodeEngine>) {
+export function sendLabHttpRequest({ engine, json }: RouteContext<NodeEngine>) {
   return ok(withTroubles(() => send(engine, json<LabHttpRequest>())));
 }
 
@@ -35,7 +35,7 @@ export function traceConnection(
 }
 
 function withTroubles(request: () => LabHttpResponse): LabHttpResponse {
-  const [response, all] = traced(request);
+  const [response, all] = collectTroubles(request);
   // An address that the swarm's own DNS returned isn't a LAN address, so don't report it as hidden by a Docker subnet.
   const isOfSwarm = response.dns?.some(({ hop }) => hop === 'record');
   const isAsked = (trouble: Trouble) => trouble.kind === 'subnet-hides-address' && trouble.address === response.address;
@@ -142,10 +142,10 @@ function fromContainer(
 /** Resolves a host as the container's C library does: in /etc/hosts, and then with its search domains. */
 function resolveHost(container: Container, host: string) {
   const process = container.serverProcess();
-  const listed = process && known(process, host);
+  const listed = process && resolveWithoutDns(process, host);
   if (listed) return { name: host, address: listed.addresses[0], dns: [] };
   let dns: readonly DnsHop[] = [];
-  for (const name of process ? candidatesOf(process, host) : [host]) {
+  for (const name of process ? getaddrinfoCandidates(process, host) : [host]) {
     const answer = container.sandbox?.resolve(name, 'A');
     const address = answer?.reply.answers.find((record) => record.type === 'A')?.data;
     if (address !== undefined || name === host) dns = answer?.trace ?? [];

@@ -5,7 +5,7 @@ import type { RouteContext } from '../http';
 import { EngineError } from '../http';
 import type { NodeEngine } from '../machines/node-engine';
 import type { NodeRoute } from '../routes/answers';
-import { done, ok, reads, writes } from '../routes/answers';
+import { emptyOk, ok, reads, writes } from '../routes/answers';
 
 /** The maximum number of characters of file content in one request. */
 const maxCharacters = 32 * 1024 ** 2;
@@ -78,7 +78,7 @@ function put({ engine, params, json, query, request }: RouteContext<NodeEngine>)
     disk.give(path, file, engine.cluster.sim.now, request.headers?.[shellHeader]);
     if (copies !== null || file === null) disk.copies.record(path, file);
   }
-  return done;
+  return emptyOk;
 }
 
 /** Returns the text or link target of a file in a request, or undefined if the entry isn't a valid file. */

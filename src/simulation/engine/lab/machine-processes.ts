@@ -1,13 +1,13 @@
 import type { LabProcess } from '../../../api';
-import { loads, processorUse, quotaOf } from '../../daemon/containers/processes/processors';
+import { cpuLoadsOf, processorUse, quotaOf } from '../../daemon/containers/processes/processors';
 import { processesOf, shimOf } from '../../daemon/containers/processes/top';
 import { loadOf } from '../../unix';
 import type { RouteContext } from '../http';
 import { EngineError } from '../http';
 import type { NodeEngine } from '../machines/node-engine';
 import type { NodeRoute } from '../routes/answers';
-import { done, ok, reads, writes } from '../routes/answers';
-import { number } from './fault-requests';
+import { emptyOk, ok, reads, writes } from '../routes/answers';
+import { readNumberField } from './fault-requests';
 
 export const processRoutes: readonly NodeRoute[] = [
   reads('GET', '/lab/nodes/{id}/processes', (context) => ok(processes(context).map(withLoad))),
@@ -29,15 +29,15 @@ function processes({ engine, params }: RouteContext<NodeEngine>) {
 function withLoad({ container, daemon, line }: ReturnType<typeof processes>[number]): LabProcess {
   const own = loadOf(line.argv)?.cpus;
   if (!own || container.status !== 'running') return line;
-  const part = own / loads(container).reduce((all, { cpus }) => all + cpus, 0);
+  const part = own / cpuLoadsOf(container).reduce((all, { cpus }) => all + cpus, 0);
   const got = part * processorUse(container, daemon.sim.now, daemon.cpus).cpus;
   return { ...line, load: { wanted: Math.min(own, part * quotaOf(container)), got } };
 }
 
 function signal(context: RouteContext<NodeEngine>) {
-  const given = number(context.json<Record<string, unknown>>() ?? {}, 'signal', 1, 64);
+  const given = readNumberField(context.json<Record<string, unknown>>() ?? {}, 'signal', 1, 64);
   const found = processes(context).find(({ line }) => String(line.pid) === context.params.pid);
   if (!found) throw new EngineError(404, `No such process: ${context.params.pid}`);
   found.daemon.containers.signalFromMachine(found.container, found.line.pid, given);
-  return done;
+  return emptyOk;
 }

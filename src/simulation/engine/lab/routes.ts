@@ -8,20 +8,20 @@ import { uncheckedIn } from '../../runtime/unchecked';
 import type { StoredTask } from '../../swarm/objects';
 import type { Store } from '../../swarm/store';
 import type { Cluster } from '../cluster';
-import { machines } from '../config';
+import { configuredMachines } from '../config';
 import type { RouteContext } from '../http';
 import { EngineError } from '../http';
 import { isNode } from '../journal/check';
 import type { NodeEngine } from '../machines/node-engine';
 import type { NodeRoute } from '../routes/answers';
-import { created, done, noContent, ok, reads, writes } from '../routes/answers';
+import { created, emptyOk, noContent, ok, reads, writes } from '../routes/answers';
 import { lookup } from '../routes/lookup';
-import { changes } from './changes';
+import { streamStoreChanges } from './changes';
 import { clockRoutes, controlRoute } from './clock';
 import { dockerFolderRoutes } from './docker-folder';
 import { engineLog } from './engine-log';
 import { findContainer } from './find-container';
-import { http } from './http';
+import { sendLabHttpRequest } from './http';
 import { machineFileRoutes } from './machine-files';
 import { processRoutes } from './machine-processes';
 import { packetRoute } from './packets';
@@ -36,7 +36,7 @@ import { upstreamRoutes } from './upstream';
  */
 export const labRoutes: readonly NodeRoute[] = [
   ...clockRoutes,
-  controlRoute('GET', '/lab/changes', changes),
+  controlRoute('GET', '/lab/changes', streamStoreChanges),
   ...timelineRoutes,
   ...resolverRoutes,
   ...upstreamRoutes,
@@ -51,7 +51,7 @@ export const labRoutes: readonly NodeRoute[] = [
   // The GET route is for polling a name: it returns the same answer, but draws no random numbers and isn't journaled.
   reads('GET', '/lab/dns', lookUp),
   // An HTTP request advances the virtual servers' round robin, so it is journaled too.
-  writes('POST', '/lab/http', http),
+  writes('POST', '/lab/http', sendLabHttpRequest),
   reads('GET', '/lab/tasks/{id}/explain', explain),
   reads('GET', '/lab/images', ({ engine, query }) =>
     ok(query.getAll('name').map((name) => describeImage(engine, name))),
@@ -93,7 +93,7 @@ function describeImage({ cluster }: NodeEngine, name: string): LabImage {
 }
 
 function showNodes({ config, engines }: Cluster): LabNode[] {
-  const first = new Set(config.init ? machines(config).map(({ name }) => name) : []);
+  const first = new Set(config.init ? configuredMachines(config).map(({ name }) => name) : []);
   return engines.map((engine) => showNode(engine, first.has(engine.name) && engine.membership?.swarm.number === 1));
 }
 
@@ -134,14 +134,14 @@ function power({ engine, params, json }: RouteContext<NodeEngine>) {
   switch (wanted) {
     case 'off':
       cluster.powerOff(name, undefined, orderly === true);
-      return done;
+      return emptyOk;
     case 'on':
       cluster.faults.forgetDown(name);
       cluster.powerOn(name);
-      return done;
+      return emptyOk;
     case 'remove':
       cluster.removeMachine(name);
-      return done;
+      return emptyOk;
     default:
       throw new EngineError(400, 'power must be off, on or remove');
   }

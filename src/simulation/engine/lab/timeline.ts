@@ -7,8 +7,8 @@ import type { Moment } from '../past/moment';
 import { readMoment } from '../past/moment';
 import { readFlag } from '../router/filters';
 import type { NodeRoute } from '../routes/answers';
-import { created, done, noContent, ok } from '../routes/answers';
-import { controlOf, controlRoute } from './clock';
+import { created, emptyOk, noContent, ok } from '../routes/answers';
+import { controlRoute, requireClusterControl } from './clock';
 
 /** The most events in one response, and the most intervals in which events are counted. */
 const limits = { limit: 5_000, parts: 2_000 };
@@ -28,43 +28,43 @@ export const timelineRoutes: readonly NodeRoute[] = [
       parts: count(query, 'parts', 0),
       detail: readFlag(query, 'detail'),
     };
-    return ok(await controlOf(engine).past.timeline(chosen));
+    return ok(await requireClusterControl(engine).past.timeline(chosen));
   }),
   controlRoute('GET', '/lab/timeline/services/{id}', async ({ engine, params }) => {
-    const past = await controlOf(engine).past.service(params.id!);
+    const past = await requireClusterControl(engine).past.service(params.id!);
     if (!past) throw new EngineError(404, `service ${params.id} not found in the history`);
     return ok(past);
   }),
   controlRoute('POST', '/lab/rewind', async (context) => {
     const to = moment(context);
-    await controlOf(context.engine).rewind(to);
+    await requireClusterControl(context.engine).rewind(to);
     return ok(clockAt(context.engine, to));
   }),
   controlRoute('POST', '/lab/fork', async (context) => {
     const to = moment(context);
-    const branch = await controlOf(context.engine).fork(to);
+    const branch = await requireClusterControl(context.engine).fork(to);
     return created({ branch, ...clockAt(context.engine, to) } satisfies LabFork);
   }),
   controlRoute('GET', '/lab/branches', async ({ engine }) => {
-    const branches = await controlOf(engine).branches.list();
+    const branches = await requireClusterControl(engine).branches.list();
     return ok(
       branches.map(({ id, from, until }): LabBranch => ({ id, from: timestamp(from), until: timestamp(until) })),
     );
   }),
   controlRoute('POST', '/lab/branches/{id}/return', async ({ engine, params }) => {
     await requireBranch(engine, params.id!);
-    await controlOf(engine).switchTo(params.id!);
-    return done;
+    await requireClusterControl(engine).switchTo(params.id!);
+    return emptyOk;
   }),
   controlRoute('DELETE', '/lab/branches/{id}', async ({ engine, params }) => {
     await requireBranch(engine, params.id!);
-    await controlOf(engine).branches.remove(params.id!);
+    await requireClusterControl(engine).branches.remove(params.id!);
     return noContent;
   }),
 ];
 
 function clockAt(engine: NodeEngine, { t }: Moment): LabClock {
-  const { speed, paused } = controlOf(engine).pacer;
+  const { speed, paused } = requireClusterControl(engine).pacer;
   return { now: timestamp(Math.max(t, engine.cluster.config.start)), speed, paused };
 }
 
@@ -78,7 +78,7 @@ function moment({ engine, json }: RouteContext<NodeEngine>): Moment {
 }
 
 async function requireBranch(engine: NodeEngine, id: string): Promise<void> {
-  const branches = await controlOf(engine).branches.list();
+  const branches = await requireClusterControl(engine).branches.list();
   if (!branches.some((branch) => branch.id === id)) throw new EngineError(404, `history ${id} not found`);
 }
 

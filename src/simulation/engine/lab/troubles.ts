@@ -2,7 +2,7 @@
 // other nodes.
 
 import type { Trouble } from '../../../api';
-import { overlaps } from '../../network/ipam';
+import { cidrsOverlap } from '../../network/ipam';
 import type { StoredService, StoredTask } from '../../swarm/objects';
 import { pullsAnonymously } from '../../swarm/pull-options';
 import { skippedSearch } from '../../unix/programs/dns/dns-client';
@@ -121,7 +121,7 @@ function startTrouble(swarm: Swarm, task: StoredTask, machine: NodeEngine | unde
     return { kind: 'no-registry-auth', service, node, image: Image.replace(/@.*/, '') };
   for (const { Network } of Err.includes('overlaps') ? (task.NetworksAttachments ?? []) : []) {
     const clashes = ({ subnet }: { readonly subnet: string }) =>
-      Network.IPAMOptions?.Configs?.some(({ Subnet }) => Subnet && overlaps(Subnet, subnet));
+      Network.IPAMOptions?.Configs?.some(({ Subnet }) => Subnet && cidrsOverlap(Subnet, subnet));
     const bridge = daemon.networks.list().find(({ scope, subnets }) => scope === 'local' && subnets.some(clashes));
     if (bridge) return { kind: 'subnet-overlap', service, node, network: Network.Spec.Name, bridge: bridge.name };
   }

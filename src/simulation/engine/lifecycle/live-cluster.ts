@@ -9,16 +9,16 @@ import type { Blobs } from '../journal/blobs';
 import { MemoryBlobs } from '../journal/blobs';
 import type { Branches } from '../journal/branches';
 import { MemoryBranches } from '../journal/branches';
-import { complete, hasIds, toEntry } from '../journal/entries';
+import { completeRequestEntry, hasIds, toEntry } from '../journal/entries';
 import type { JournalSink, StoredLines } from '../journal/format';
-import { isMade, isRequest, journalVersion } from '../journal/format';
+import { isGeneratedIdsEntry, isRequest, journalVersion } from '../journal/format';
 import { formerBehaviour } from '../journal/former';
 import { Journal } from '../journal/journal';
 import type { Lines } from '../journal/lines';
 import { newOrigin, originOf } from '../journal/origin';
 import { OwnIds } from '../journal/own-ids';
 import type { ReplayResult } from '../journal/player';
-import { Player, sharedTime } from '../journal/player';
+import { lastCommonTime, Player } from '../journal/player';
 import { EntryReader, firstTwoLines, readHead } from '../journal/read';
 import { StateSaver } from '../journal/state-saver';
 import type { ClusterControl, ResetKind } from '../lab/cluster-control';
@@ -35,7 +35,7 @@ import { ApiServer } from '../request/api-server';
 import type { SendInput } from '../request/client-connections';
 import { ClientConnections } from '../request/client-connections';
 import { engineFor } from '../request/engine-for';
-import { refusal } from '../request/refusal';
+import { engineErrorResponse } from '../request/refusal';
 import type { OpenRequest } from '../request/request-runner';
 import { allRoutes } from '../routes';
 import type { ClusterEnvironment } from './cluster-environment';
@@ -246,7 +246,7 @@ export class LiveCluster implements ClusterControl {
   async #readPast(at: string, node: string, request: EngineRequest): Promise<EngineResponse> {
     const moment = readMoment(at);
     if (!moment)
-      return refusal(
+      return engineErrorResponse(
         400,
         `${momentHeader} must be an RFC 3339 time, optionally followed by a slash and a number of entries`,
       );
@@ -267,7 +267,7 @@ export class LiveCluster implements ClusterControl {
     const noted = this.#memory?.request(entry);
     const begun = requestRunner.begin(node, request);
     const { number, response } = begun;
-    const safe = write(complete(entry, request, begun, this.#blobs));
+    const safe = write(completeRequestEntry(entry, request, begun, this.#blobs));
     told?.(response);
     noted?.(response);
     const tie = this.#connections.listen(request, this.#inputSender(number));
@@ -333,7 +333,7 @@ export class LiveCluster implements ClusterControl {
     let id: string | undefined;
     await this.#exclusively(async () => {
       const played = await this.#player.play(lines);
-      const from = sharedTime(this.#journal.lines.slice(1), played.entries);
+      const from = lastCommonTime(this.#journal.lines.slice(1), played.entries);
       if (options.keep) id = await this.branches.keep(this.whole, { from, until: this.cluster.sim.now });
       await this.#change(played, 'another journal was loaded');
     });
@@ -373,7 +373,7 @@ export class LiveCluster implements ClusterControl {
         throw new Error('the journal does not go on from here');
       this.#touches++;
       const { given } = this.cluster.sim.random;
-      for (const entry of reader.entries) if (isMade(entry)) given.remember(entry.made);
+      for (const entry of reader.entries) if (isGeneratedIdsEntry(entry)) given.remember(entry.made);
       for (const entry of reader.entries) {
         await this.pacer.advanceTo(entry.t);
         await this.#journal.append(entry);
@@ -585,4 +585,4 @@ function writeFailureText(error: unknown): string {
   return `the journal of the swarm cannot be written, so nothing was changed: ${error instanceof Error ? error.message : error}`;
 }
 
-const writeFailure = (error: unknown): EngineResponse => refusal(500, writeFailureText(error));
+const writeFailure = (error: unknown): EngineResponse => engineErrorResponse(500, writeFailureText(error));

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { LazyBytes } from '../../../formats/lazy-bytes';
 import type { Blobs } from '../journal/blobs';
-import { digestForm, noBlob } from '../journal/blobs';
+import { digestForm, missingBlobError } from '../journal/blobs';
 import { digestsOf } from '../journal/with-blobs';
 import { bytesOfFile } from './far-file';
 import { FileLines } from './file-lines';
@@ -66,7 +66,7 @@ export class BlobFiles implements Blobs {
       bytes = bytesOfFile(file);
       if (digestOf(bytes) !== name) throw new Error(`the content ${name} is damaged`);
     } catch (error) {
-      throw (error as NodeJS.ErrnoException).code === undefined ? error : noBlob(name);
+      throw (error as NodeJS.ErrnoException).code === undefined ? error : missingBlobError(name);
     }
     this.#used.add(name);
     bytes.digest = name;
@@ -120,7 +120,7 @@ export class BlobFiles implements Blobs {
 
   /** Returns a blob's path. The digest is untrusted, so it is validated to name no other file. */
   #file(name: string): string {
-    if (!digestForm.test(name)) throw noBlob(name);
+    if (!digestForm.test(name)) throw missingBlobError(name);
     return path.join(this.#folder, name.slice('sha256:'.length));
   }
 }

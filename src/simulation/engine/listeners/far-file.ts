@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import { LazyBytes } from '../../../formats/lazy-bytes';
 
 /** Reads a byte range from a file. Throws if the file is shorter. */
-export function readFrom(
+export function readFileRange(
   descriptor: number,
   from: number,
   to: number,
@@ -22,7 +22,7 @@ export function bytesOfFile(file: fs.PathLike): LazyBytes {
   return new LazyBytes(fs.statSync(file).size, (from, to, into) => {
     const descriptor = fs.openSync(file, 'r');
     try {
-      return readFrom(descriptor, from, to, into);
+      return readFileRange(descriptor, from, to, into);
     } finally {
       fs.closeSync(descriptor);
     }

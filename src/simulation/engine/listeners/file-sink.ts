@@ -7,7 +7,7 @@ import { chunksOf } from '../journal/lines';
 import { BlobFiles } from './blob-files';
 import { FileLines } from './file-lines';
 import type { Fence } from './lock';
-import { owns } from './lock';
+import { ownsLock } from './lock';
 import { makeFolder } from './make-folder';
 import { PastFiles } from './past-files';
 import { linkTarget, rename } from './replace-file';
@@ -125,7 +125,7 @@ export class FileSink implements JournalSink {
   }
 
   async #checkOwner(): Promise<void> {
-    if (this.#fence && !(await owns(this.#fence))) throw new Error('another program has taken this journal over');
+    if (this.#fence && !(await ownsLock(this.#fence))) throw new Error('another program has taken this journal over');
   }
 
   async #open(): Promise<fsPromises.FileHandle> {

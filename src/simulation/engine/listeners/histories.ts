@@ -6,7 +6,7 @@ import { FileSink } from './file-sink';
 import { readJournalFile } from './journal-file';
 import type { PastFile } from './past-files';
 import { PastFiles } from './past-files';
-import { stoppedAt } from './replay-marker';
+import { findStuckEntry } from './replay-marker';
 
 /** Saves a journal as a branch before it is abandoned, unless it never had a request. */
 export async function keepHistory(file: string): Promise<void> {
@@ -17,13 +17,13 @@ export async function keepHistory(file: string): Promise<void> {
  * Skips the entry at which the last replay got stuck, and returns its name. The original journal is saved as a branch.
  */
 export async function skipUnfinished(file: string): Promise<string | undefined> {
-  const stopped = await stoppedAt(file);
-  if (stopped) await rewrite(file, stopped.without);
+  const stopped = await findStuckEntry(file);
+  if (stopped) await rewriteJournal(file, stopped.without);
   return stopped?.name;
 }
 
 /** Replaces a journal's lines, and saves the old ones as a branch. */
-export async function rewrite(file: string, lines: readonly string[]): Promise<void> {
+export async function rewriteJournal(file: string, lines: readonly string[]): Promise<void> {
   await keepHistory(file);
   const sink = new FileSink(file);
   await sink.replace(lines);
@@ -56,7 +56,7 @@ export async function undoLastChange(file: string, unanswered: readonly string[]
   const { t, method, path } = JSON.parse(lines[last]!);
   const lost = unanswered.filter((change) => !inContainerPaths.test(change));
   if (lost.length > 0 && !lost.includes(`${method} ${path}`)) return undefined;
-  await rewrite(file, [...lines.slice(0, last), JSON.stringify({ t })]);
+  await rewriteJournal(file, [...lines.slice(0, last), JSON.stringify({ t })]);
   for (const part of left) await past.remove(part);
   return `${method} ${path}`;
 }

@@ -3,7 +3,7 @@ const texts = new WeakMap<object, Buffer>();
 const end = Buffer.from(']\n');
 
 /** Serializes a list of immutable objects as JSON. Each object is serialized once, however often it is sent. */
-export function lastingList(members: readonly object[]): Buffer {
+export function cachedJsonList(members: readonly object[]): Buffer {
   if (members.length === 0) return Buffer.from('[]\n');
   const parts = members.map((member) => {
     let text = texts.get(member);

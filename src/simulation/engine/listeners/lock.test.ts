@@ -6,7 +6,7 @@ import path from 'node:path';
 import esbuild from 'esbuild';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { FileSink, readJournalFile } from './file-sink';
-import { lock, owns } from './lock';
+import { lock, ownsLock } from './lock';
 import { makeFolder } from './make-folder';
 
 let folder: string;
@@ -49,13 +49,13 @@ describe('the lock file', () => {
   it('a lock has one holder at a time, can be released, and identifies its owner', async () => {
     const held = (await lock(file, 0))!;
     expect(await lock(file, 0)).toBeUndefined();
-    expect(await owns(held.fence)).toBe(true);
+    expect(await ownsLock(held.fence)).toBe(true);
     await held();
     await expect(fs.readFile(file)).rejects.toThrow();
     const next = (await lock(file, 0))!;
-    expect(await owns(held.fence)).toBe(false);
+    expect(await ownsLock(held.fence)).toBe(false);
     await held();
-    expect(await owns(next.fence), 'who gives it back twice takes nothing from the next holder').toBe(true);
+    expect(await ownsLock(next.fence), 'who gives it back twice takes nothing from the next holder').toBe(true);
     await next();
     expect(await fs.readdir(folder)).toEqual([]);
   });
@@ -89,7 +89,7 @@ describe('the lock file', () => {
     await past(60_000);
     const all = await Promise.all(Array.from({ length: 20 }, () => lock(file, 0)));
     const winners = all.filter((one) => one !== undefined);
-    const owners = await Promise.all(winners.map(({ fence }) => owns(fence)));
+    const owners = await Promise.all(winners.map(({ fence }) => ownsLock(fence)));
     expect(owners.filter(Boolean)).toHaveLength(1);
   });
 

@@ -40,7 +40,7 @@ export interface HeldLock {
  * Acquires a lock file, or returns undefined if another live process holds it. Through a shared folder, the holder may
  * be in another container or on another machine. A local holder is checked by its PID, so a killed holder's lock is
  * free at once. Any other holder must write a heartbeat every two seconds, and loses the lock after ten seconds without
- * one, measured by the folder's clock. A holder notices the loss at its next write (`owns`), or at its next heartbeat,
+ * one, measured by the folder's clock. A holder notices the loss at its next write (`ownsLock`), or at its next heartbeat,
  * which calls `lost`.
  */
 export async function lock(
@@ -72,7 +72,7 @@ export async function lock(
 }
 
 /** Returns true if the lock file still has the fence's token. */
-export async function owns({ file, token }: Fence): Promise<boolean> {
+export async function ownsLock({ file, token }: Fence): Promise<boolean> {
   // Retry while the lock file is missing: a process that removes a stale lock may briefly move a live one, and the next
   // heartbeat recreates a deleted one.
   for (const end = Date.now() + 2 * HEARTBEAT; ; ) {

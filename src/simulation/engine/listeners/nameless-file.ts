@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { LazyBytes } from '../../../formats/lazy-bytes';
-import { readFrom } from './far-file';
+import { readFileRange } from './far-file';
 
 const unused = new FinalizationRegistry((descriptor: number) => fs.close(descriptor, () => {}));
 
@@ -32,7 +32,7 @@ export class NamelessFile {
   /** Finishes the file and returns its bytes. */
   end(): LazyBytes {
     const open = this.#open;
-    const bytes = new LazyBytes(this.#length, (from, to, into) => readFrom(open.descriptor, from, to, into));
+    const bytes = new LazyBytes(this.#length, (from, to, into) => readFileRange(open.descriptor, from, to, into));
     bytes.digest = `sha256:${this.#hash.digest('hex')}`;
     return bytes;
   }

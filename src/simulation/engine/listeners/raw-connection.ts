@@ -2,7 +2,7 @@ import type { Duplex, Writable } from 'node:stream';
 import type { StreamSink } from '../http';
 
 /** The bytes that may be buffered for a client that doesn't read, before its connection is closed. */
-export const mostWaiting = 16 * 1024 * 1024;
+export const maxBufferedBytes = 16 * 1024 * 1024;
 
 /** Returns a sink that writes to the client of a raw connection. */
 export function rawSink(line: Writable): StreamSink {
@@ -10,7 +10,7 @@ export function rawSink(line: Writable): StreamSink {
     write: (chunk) => {
       if (!line.writable || line.writableEnded || line.destroyed) return;
       line.write(chunk);
-      if (line.writableLength > mostWaiting) line.destroy();
+      if (line.writableLength > maxBufferedBytes) line.destroy();
     },
     end: () => line.end(),
     onClose: (listener) => {

@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import { crc32 } from 'node:zlib';
-import { parsed } from '../../../formats/json';
+import { tryParseJson } from '../../../formats/json';
 import type { InputEntry, JournalEntry, RequestEntry } from '../journal/format';
 import { isInput, isRequest } from '../journal/format';
 import { readJournalFile } from './journal-file';
@@ -68,11 +68,11 @@ export class ReplayMarker {
 }
 
 /** Finds the entry at which the last replay got stuck. Returns its name, and the journal without it. */
-export async function stoppedAt(journal: string) {
+export async function findStuckEntry(journal: string) {
   const mark = await fs.promises.readFile(markerFileOf(journal), 'utf8').catch(() => '');
   const lines = (mark && (await readJournalFile(journal))) || [];
   const start = `{"t":${mark.split(' ')[0]},`;
-  const index = lines.findIndex((line) => line.startsWith(start) && markOf(Object(parsed(line))) === mark);
+  const index = lines.findIndex((line) => line.startsWith(start) && markOf(Object(tryParseJson(line))) === mark);
   if (index < 0) return undefined;
   const entry = JSON.parse(lines[index]!) as RequestEntry | InputEntry;
   // Mark the request as refused rather than deleting it, because later entries refer to requests by number.

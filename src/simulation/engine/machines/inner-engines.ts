@@ -1,7 +1,7 @@
 import type { Container, Daemon } from '../../daemon';
 import { settingsFile } from '../../daemon/engine-settings';
-import { contentsOf } from '../../daemon/images/contents';
-import { overlaps } from '../../network/ipam/ipam';
+import { imageContents } from '../../daemon/images/contents';
+import { cidrsOverlap } from '../../network/ipam/ipam';
 import type { Cluster } from '../cluster';
 import { EngineError } from '../http';
 import type { NodeEngine } from './node-engine';
@@ -23,12 +23,12 @@ const mayMove = ({ membership }: NodeEngine): boolean =>
   !membership?.swarm.isManager(membership.nodeID) || [...membership.swarm.store.all('node')].length < 2;
 
 const hasEngine = ({ definition, extraTools, hostConfig }: Container): boolean =>
-  contentsOf(definition).tools.has('dockerd') ||
+  imageContents(definition).tools.has('dockerd') ||
   Boolean(extraTools?.has('dockerd') || (definition.anyTool && hostConfig.Privileged));
 
 /** Returns the ID of the outer daemon's network whose subnet contains an inner machine's address. */
 const networkContaining = ({ address }: NodeEngine, { networks }: Daemon): string | undefined =>
-  networks.list().find(({ subnets }) => subnets.some(({ subnet }) => overlaps(subnet, `${address}/32`)))?.id;
+  networks.list().find(({ subnets }) => subnets.some(({ subnet }) => cidrsOverlap(subnet, `${address}/32`)))?.id;
 
 /**
  * Returns true if a machine could be the inner machine of one of the daemon's containers. It can't if it has the

@@ -13,7 +13,7 @@ import type { Machine } from '../config';
 import type { StreamSink } from '../http';
 import { EngineError, WaitingError } from '../http';
 import { serializeRaftLog } from '../managers/backup';
-import { MembershipManager, workersCannot } from '../managers/membership';
+import { MembershipManager, workerRefusalMessage } from '../managers/membership';
 import type { Swarm } from '../managers/swarm';
 import { managerPort } from '../managers/swarm';
 import { groupedEngineId, uuidEngineId } from './engine-id';
@@ -30,7 +30,7 @@ export interface Membership {
 }
 
 /** Docker's error message on an engine that manages no swarm (CTRL-60). */
-export const initOrJoin =
+export const initOrJoinMessage =
   'This node is not a swarm manager. Use "docker swarm init" or "docker swarm join" to connect this node to swarm and try again.';
 const managerStarts =
   'This node is not a swarm manager. Manager is being prepared or has trouble connecting to the cluster.';
@@ -280,12 +280,12 @@ export class NodeEngine {
    */
   manager(): Swarm {
     if (this.locked || this.expired) throw new EngineError(503, this.swarmError);
-    if (!this.membership) throw new EngineError(503, initOrJoin);
+    if (!this.membership) throw new EngineError(503, initOrJoinMessage);
     const { swarm, nodeID } = this.membership;
     if (this.isStrayManager) throw new StatusError('Unknown', lostQuorum);
     if (!swarm.isManager(nodeID)) {
       const starts = swarm.store.get('node', nodeID)?.Role === 'manager' && !swarm.raft.isLost(nodeID);
-      throw new EngineError(503, starts ? managerStarts : workersCannot);
+      throw new EngineError(503, starts ? managerStarts : workerRefusalMessage);
     }
     const why = swarm.leaderless(nodeID);
     if (!why) return swarm;
@@ -330,7 +330,7 @@ export class NodeEngine {
     const { checksNetworks } = this.profile;
     return this.membership && !this.locked && !this.expired && !checksNetworks
       ? 'Cannot create a multi-host network from a worker node. Please create the network from a manager node.'
-      : initOrJoin;
+      : initOrJoinMessage;
   }
 
   /** The `Swarm` header of `_ping` (API-5). */

@@ -1,9 +1,9 @@
 import type { InitRequest, JoinRequest } from '../../../api';
-import { filterFile, natAddress } from '../../../api';
+import { iptablesRulesFile, natAddress } from '../../../api';
 import { joinHostPort } from '../../../formats/host-port';
 import type { JoinOptions, StoredAgent } from '../../daemon';
-import { hostOf } from '../../network/address';
-import { overlaps } from '../../network/ipam';
+import { stripPrefixLength } from '../../network/address';
+import { cidrsOverlap } from '../../network/ipam';
 import { millisecond, second } from '../../runtime';
 import { defaultAddressPool, defaultSubnetSize } from '../../swarm/allocator';
 import { parseJoinToken } from '../../swarm/ca';
@@ -21,13 +21,13 @@ import {
   checkOwnAddress,
   isAdvertisable,
   listensEverywhere,
+  normalizeManagerAddress,
   parseHostPort,
-  remoteOf,
 } from './swarm-addresses';
 
 const alreadyMember =
   'This node is already part of a swarm. Use "docker swarm leave" to leave this swarm and join another one.';
-export const workersCannot =
+export const workerRefusalMessage =
   "This node is not a swarm manager. Worker nodes can't be used to view or modify cluster state. Please run this command on a manager node or promote the current node to a manager.";
 const noMember = 'This node is not part of a swarm';
 const badAdvertise = 'advertise address must be a non-zero IP address or network interface (with optional port number)';
@@ -60,7 +60,7 @@ export class MembershipManager {
     const { membership } = engine;
     if (membership) {
       if (!request.ForceNewCluster) throw new EngineError(503, alreadyMember);
-      if (!engine.isManager) throw new EngineError(503, workersCannot);
+      if (!engine.isManager) throw new EngineError(503, workerRefusalMessage);
       const { swarm } = membership;
       swarm.forceNewCluster(membership.nodeID);
       const { Spec, Version } = swarm.store.cluster!;
@@ -119,9 +119,10 @@ export class MembershipManager {
       this.joinNow(request);
     } catch (error) {
       const isUnheard = error instanceof StatusError && error.code === 'Unavailable';
-      if (!isUnheard || !request.RemoteAddrs?.every((remote) => this.#isDropped(remoteOf(remote)))) throw error;
+      if (!isUnheard || !request.RemoteAddrs?.every((remote) => this.#isDropped(normalizeManagerAddress(remote))))
+        throw error;
       await wait(joinLimit);
-      if (request.RemoteAddrs.every((remote) => this.#isDropped(remoteOf(remote))))
+      if (request.RemoteAddrs.every((remote) => this.#isDropped(normalizeManagerAddress(remote))))
         throw new EngineError(503, joinTimeout);
       this.joinNow(request);
     }
@@ -131,7 +132,7 @@ export class MembershipManager {
   /** Returns true if packets to a manager are silently dropped. A REJECT rule answers them instead. */
   #isDropped(remote: string): boolean {
     const [own, other] = [this.#engine, this.#engineAt(remote)];
-    const rejects = ({ daemon }: NodeEngine) => daemon.disk.files.read(filterFile)?.includes('REJECT');
+    const rejects = ({ daemon }: NodeEngine) => daemon.disk.files.read(iptablesRulesFile)?.includes('REJECT');
     return !!other && !own.cluster.faults.reaches(own.name, other.name, 'control') && ![own, other].some(rejects);
   }
 
@@ -141,7 +142,7 @@ export class MembershipManager {
     if (engine.membership) throw new EngineError(503, alreadyMember);
     checkListenPort(request);
     checkDataPathAddress(request);
-    const remotes = (request.RemoteAddrs ?? []).map(remoteOf);
+    const remotes = (request.RemoteAddrs ?? []).map(normalizeManagerAddress);
     if (remotes.length === 0) throw new EngineError(400, 'at least 1 RemoteAddr is required to join');
     const token = request.JoinToken ?? '';
     if (token !== '') parseJoinToken(token);
@@ -157,10 +158,10 @@ export class MembershipManager {
     // Without a valid advertise address, a node advertises the address from which it reaches the manager.
     const [host] = parseHostPort(remotes[0]!);
     const near = engine.moreAddresses.find(
-      (cidr) => isCidr(cidr) && isCidr(`${host}/32`) && overlaps(cidr, `${host}/32`),
+      (cidr) => isCidr(cidr) && isCidr(`${host}/32`) && cidrsOverlap(cidr, `${host}/32`),
     );
     const { AdvertiseAddr: given = '' } = request;
-    const AdvertiseAddr = isAdvertisable(given) ? given : near ? hostOf(near) : '';
+    const AdvertiseAddr = isAdvertisable(given) ? given : near ? stripPrefixLength(near) : '';
     engine.advertised = advertisedBy({ ...request, AdvertiseAddr }, engine);
     const nodeID = swarm.admit(token, engine, request.Availability || 'active');
     engine.membership = { swarm, nodeID };

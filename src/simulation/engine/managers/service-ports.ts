@@ -21,7 +21,7 @@ const escaped = (text: string) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
  * labels, as for a proxy, or after its name in a service's settings (`http://shop:3000`). It also counts if a service
  * that runs the same program publishes it.
  */
-export function namesPort(store: Store, serviceID: string, port: number): boolean {
+export function mentionsServicePort(store: Store, serviceID: string, port: number): boolean {
   const service = store.get('service', serviceID);
   if (!service) return false;
   if (Object.values(service.Spec.Labels ?? {}).some((value) => new RegExp(`(?<!\\d)${port}(?!\\d)`).test(value)))

@@ -70,7 +70,7 @@ export function checkDataPathAddress({ DataPathAddr = '' }: InitRequest & JoinRe
 }
 
 /** Normalizes a manager's address to `HOST:PORT`. Throws if the engine couldn't dial it. */
-export function remoteOf(given: string): string {
+export function normalizeManagerAddress(given: string): string {
   const text = given.replace(/^tcp:\/\//, '');
   if (text.startsWith('[')) return text.endsWith(']') ? `${text}:${managerPort}` : text;
   const [host = '', port = '', ...more] = text.split(':');

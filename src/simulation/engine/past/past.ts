@@ -11,7 +11,7 @@ import type { ClusterEnvironment } from '../lifecycle/cluster-environment';
 import type { ClusterRun } from '../lifecycle/cluster-run';
 import type { HostTimers } from '../lifecycle/pacer';
 import { engineFor } from '../request/engine-for';
-import { refusal } from '../request/refusal';
+import { engineErrorResponse } from '../request/refusal';
 import type { Chapter } from './chapters';
 import { EntryTimes } from './entry-times';
 import type { History, TimelineQuery } from './history';
@@ -110,7 +110,7 @@ export class Past {
   /** Answers a read as the node's engine would have at a moment. Mutating requests are refused. */
   async request(moment: Moment, node: string, request: EngineRequest): Promise<EngineResponse> {
     const place = this.#place(moment);
-    if (!isQuestion(request)) return refusal(403, readOnly(place.t));
+    if (!isQuestion(request)) return engineErrorResponse(403, readOnly(place.t));
     const fits = this.#room.clusters(this.#remembered) >= 1;
     const atOnce = request.headers?.[glanceHeader] !== undefined;
     const isEarlier = place.t < this.#options.origin.t;
@@ -121,13 +121,13 @@ export class Past {
       const answer = await pastLists?.answer(place, node, request, () => pause(this.#options.environment.host, 0));
       if (answer) return answer;
     }
-    if (!fits) return refusal(501, tooLarge);
+    if (!fits) return engineErrorResponse(501, tooLarge);
     const { signal } = request;
     const course = isEarlier ? await this.#loadChapter(place.t) : this.#present;
-    if (typeof course === 'string') return refusal(501, course);
+    if (typeof course === 'string') return engineErrorResponse(501, course);
     const there = placeIn(course.times, place.t, moment.entries);
     const found = await this.#withReplica(there, signal, (replica) => this.#answer(replica, node, request), course);
-    return found?.answer ?? refusal(499, 'the request was cancelled');
+    return found?.answer ?? engineErrorResponse(499, 'the request was cancelled');
   }
 
   /** Returns the timeline. While the history is still being read, it returns the part known so far. */

@@ -1,6 +1,6 @@
 import type { ClusterInfo, ClusterSpec, ExternalCA, Swarm } from '../../../api';
 import type { StoredCluster } from '../../swarm/objects';
-import { compact, mapOrNothing } from './omit';
+import { compact, nonEmptyMap } from './omit';
 
 function clusterSpec(spec: ClusterSpec): ClusterSpec {
   return {
@@ -26,7 +26,7 @@ function clusterSpec(spec: ClusterSpec): ClusterSpec {
 }
 
 function externalCA({ Protocol = '', URL = '', Options, CACert = '' }: ExternalCA): ExternalCA {
-  return { Protocol: Protocol.toLowerCase(), URL, ...compact({ Options: mapOrNothing(Options) }), CACert };
+  return { Protocol: Protocol.toLowerCase(), URL, ...compact({ Options: nonEmptyMap(Options) }), CACert };
 }
 
 /** Converts the swarm's cluster object to its form in `GET /info`, without join tokens (API-80). */

@@ -19,7 +19,7 @@ type ApiVersion = readonly [number, number];
 const layersFolder = '/var/lib/docker/overlay2';
 
 /** Returns an image's creation time in Unix seconds. */
-export function createdOf(image: LocalImage): number {
+export function imageCreatedSeconds(image: LocalImage): number {
   return Math.floor(parseTimestamp(image.definition.created) / second);
 }
 
@@ -129,7 +129,7 @@ export function imageSummary(
   const shown = (names: readonly string[]) => (plain || names.length > 0 ? names : null);
   return {
     Containers: atLeast(version, 51) ? usersOf(daemon, image).length : -1,
-    Created: createdOf(image),
+    Created: imageCreatedSeconds(image),
     Id: image.id,
     Labels: image.definition.labels ?? (containerdStore ? {} : null),
     ParentId: containerdStore ? '' : (image.commit?.parent.id ?? ''),
@@ -245,7 +245,7 @@ export function historyOf(image: LocalImage, containerdStore: boolean): readonly
     containerdStore ? containerdSizes(measured).unpacked : measured.definition.size;
   const layer = {
     Comment: commentOf(image),
-    Created: createdOf(image),
+    Created: imageCreatedSeconds(image),
     CreatedBy: commit?.container.argv.join(' ') ?? '',
     Id: image.id,
     Size: size(image) - (commit ? size(commit.parent) : 0),

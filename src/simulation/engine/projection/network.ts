@@ -1,8 +1,8 @@
 import type { EndpointResource, IPAMOptions, NetworkResource, Profile, SwarmNetwork } from '../../../api';
 import type { LocalNetwork } from '../../network/libnetwork';
-import { once } from '../../runtime/once';
+import { memoizeByObject } from '../../runtime/once';
 import type { StoredNetwork } from '../../swarm/objects';
-import { compact, mapOrNothing } from './omit';
+import { compact, nonEmptyMap } from './omit';
 
 /** Converts a swarm network to the form in which the API shows it inside tasks (ORCH-8). */
 export function projectSwarmNetwork(network: SwarmNetwork): SwarmNetwork {
@@ -44,7 +44,9 @@ function ipv4(profile: Profile, EnableIPv4 = true): Pick<NetworkResource, 'Enabl
   return profile.showsIPv4 ? { EnableIPv4 } : {};
 }
 
-const managerNetworks = once((profile: Profile) => once((network: StoredNetwork) => managerNetwork(network, profile)));
+const managerNetworks = memoizeByObject((profile: Profile) =>
+  memoizeByObject((network: StoredNetwork) => managerNetwork(network, profile)),
+);
 
 /** Converts a swarm network to its form in `GET /networks` on a manager where no task uses it (API-36). */
 export function projectManagerNetwork(network: StoredNetwork, profile: Profile): NetworkResource {
@@ -65,7 +67,7 @@ function managerNetwork(network: StoredNetwork, profile: Profile): NetworkResour
     EnableIPv6: Spec.IPv6Enabled ?? false,
     IPAM: {
       Driver: IPAMOptions?.Driver?.Name ?? '',
-      Options: mapOrNothing(IPAMOptions?.Driver?.Options) ?? null,
+      Options: nonEmptyMap(IPAMOptions?.Driver?.Options) ?? null,
       Config: allocated
         ? (IPAMOptions?.Configs ?? []).map((config) =>
             compact({ Subnet: config.Subnet, IPRange: config.Range, Gateway: config.Gateway }),
@@ -80,8 +82,8 @@ function managerNetwork(network: StoredNetwork, profile: Profile): NetworkResour
     ConfigFrom: { Network: Spec.ConfigFrom?.Network ?? '' },
     ConfigOnly: false,
     Containers: null,
-    Options: mapOrNothing(DriverState?.Options) ?? null,
-    Labels: mapOrNothing(Spec.Labels) ?? null,
+    Options: nonEmptyMap(DriverState?.Options) ?? null,
+    Labels: nonEmptyMap(Spec.Labels) ?? null,
   };
 }
 

@@ -1,20 +1,23 @@
 import type { ManagerStatus, Node, TLSInfo } from '../../../api';
-import { once } from '../../runtime/once';
+import { memoizeByObject } from '../../runtime/once';
 import type { StoredNode } from '../../swarm/objects';
 import { compact } from './omit';
 
-const specOf = once(({ Name, Labels, Role, Availability }: StoredNode['Spec']) => ({
+const specOf = memoizeByObject(({ Name, Labels, Role, Availability }: StoredNode['Spec']) => ({
   ...compact({ Name }),
   Labels: Labels ?? {},
   Role,
   Availability,
 }));
 
-const statusOf = once(({ State, Message, Addr }: StoredNode['Status']) => ({ State, ...compact({ Message, Addr }) }));
+const statusOf = memoizeByObject(({ State, Message, Addr }: StoredNode['Status']) => ({
+  State,
+  ...compact({ Message, Addr }),
+}));
 
 /** Adds the swarm's root certificate, which the node trusts, to a node's description. Cached per certificate. */
-const describedWith = once((TLSInfo: TLSInfo) =>
-  once((description: StoredNode['Description']) => ({ ...description, TLSInfo })),
+const describedWith = memoizeByObject((TLSInfo: TLSInfo) =>
+  memoizeByObject((description: StoredNode['Description']) => ({ ...description, TLSInfo })),
 );
 
 /** Converts a node to its form in `GET /nodes` (ORCH-2). `manager` is its raft status (CTRL-31). */

@@ -30,7 +30,7 @@ function isEmpty(value: unknown): boolean {
   return false;
 }
 
-export function mapOrNothing<T>(
+export function nonEmptyMap<T>(
   map: Readonly<Record<string, T>> | null | undefined,
 ): Readonly<Record<string, T>> | undefined {
   return map && Object.keys(map).length > 0 ? map : undefined;

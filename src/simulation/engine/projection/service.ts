@@ -8,13 +8,13 @@ import type {
   ServiceStatus,
   UpdateConfig,
 } from '../../../api';
-import { once } from '../../runtime/once';
+import { memoizeByObject } from '../../runtime/once';
 import type { StoredService } from '../../swarm/objects';
 import { compact, compactAll } from './omit';
 import { taskSpec } from './task-spec';
 
-const specOf = once(projectServiceSpec);
-const endpointOf = once(endpoint);
+const specOf = memoizeByObject(projectServiceSpec);
+const endpointOf = memoizeByObject(endpoint);
 
 /** Converts a service to its form in `GET /services` (ORCH-3), without the managers' internal fields. */
 export function projectService(service: StoredService, status?: ServiceStatus): Service {

@@ -1,5 +1,5 @@
 import type { Task } from '../../../api';
-import { once } from '../../runtime/once';
+import { memoizeByObject } from '../../runtime/once';
 import type { StoredTask } from '../../swarm/objects';
 import type { Store } from '../../swarm/store';
 import { projectTask } from './task';
@@ -45,4 +45,4 @@ class TaskProjectionCache {
   }
 }
 
-export const taskProjectionCache = once((store: Store) => new TaskProjectionCache(store));
+export const taskProjectionCache = memoizeByObject((store: Store) => new TaskProjectionCache(store));

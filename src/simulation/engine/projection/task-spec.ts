@@ -1,11 +1,11 @@
 import type { ContainerSpec, ResourceRequirements, RestartPolicy, TaskSpec } from '../../../api';
-import { compact, compactAll, mapOrNothing } from './omit';
+import { compact, compactAll, nonEmptyMap } from './omit';
 
 function containerSpec(spec: ContainerSpec): ContainerSpec {
   return compactAll<ContainerSpec>(
     {
       Image: spec.Image,
-      Labels: mapOrNothing(spec.Labels),
+      Labels: nonEmptyMap(spec.Labels),
       Command: spec.Command,
       Args: spec.Args,
       Hostname: spec.Hostname,
@@ -27,7 +27,7 @@ function containerSpec(spec: ContainerSpec): ContainerSpec {
       Secrets: spec.Secrets,
       Configs: spec.Configs,
       Isolation: spec.Isolation || 'default',
-      Sysctls: mapOrNothing(spec.Sysctls),
+      Sysctls: nonEmptyMap(spec.Sysctls),
       CapabilityAdd: spec.CapabilityAdd,
       CapabilityDrop: spec.CapabilityDrop,
       Ulimits: spec.Ulimits,
@@ -72,8 +72,8 @@ export function taskSpec(spec: TaskSpec): TaskSpec {
       Resources: spec.Resources && resources(spec.Resources),
       RestartPolicy: spec.RestartPolicy && restartPolicy(spec.RestartPolicy),
       Placement: spec.Placement && compact(spec.Placement),
-      Networks: spec.Networks?.map((network) => compact({ ...network, DriverOpts: mapOrNothing(network.DriverOpts) })),
-      LogDriver: spec.LogDriver && compact({ ...spec.LogDriver, Options: mapOrNothing(spec.LogDriver.Options) }),
+      Networks: spec.Networks?.map((network) => compact({ ...network, DriverOpts: nonEmptyMap(network.DriverOpts) })),
+      LogDriver: spec.LogDriver && compact({ ...spec.LogDriver, Options: nonEmptyMap(spec.LogDriver.Options) }),
       ForceUpdate: spec.ForceUpdate ?? 0,
     },
     'ForceUpdate',

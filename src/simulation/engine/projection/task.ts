@@ -1,13 +1,13 @@
 import type { NetworkAttachment, Task } from '../../../api';
-import { once } from '../../runtime/once';
+import { memoizeByObject } from '../../runtime/once';
 import type { StoredTask } from '../../swarm/objects';
 import { projectSwarmNetwork } from './network';
-import { compact, mapOrNothing } from './omit';
+import { compact, nonEmptyMap } from './omit';
 import { projectPort } from './service';
 import { taskSpec } from './task-spec';
 
-const specOf = once(taskSpec);
-const networkOf = once(projectSwarmNetwork);
+const specOf = memoizeByObject(taskSpec);
+const networkOf = memoizeByObject(projectSwarmNetwork);
 
 /**
  * Converts a task to its form in `GET /tasks` (ORCH-6). With `volumes`, the `Volumes` field is included even when it is
@@ -51,6 +51,6 @@ export function projectTask(task: StoredTask, volumes: boolean): Task {
 function attachment(given: NetworkAttachment): NetworkAttachment {
   return {
     Network: networkOf(given.Network),
-    ...compact({ Addresses: given.Addresses, DriverOpts: mapOrNothing(given.DriverOpts) }),
+    ...compact({ Addresses: given.Addresses, DriverOpts: nonEmptyMap(given.DriverOpts) }),
   };
 }

@@ -4,7 +4,7 @@ import { WaitingError } from '../http';
 import type { NodeEngine } from '../machines/node-engine';
 import { readJson } from '../router/body';
 import { cleanPath } from '../router/clean-path';
-import { refusal } from '../router/errors';
+import { toHttpError } from '../router/errors';
 import type { BodyKind } from '../router/request-types';
 import { Router } from '../router/router';
 import { atLeast, parseVersion, splitPath, versionRefusal } from '../router/version';
@@ -76,7 +76,7 @@ export class ApiServer {
           () => engine.cluster.sim.random.given.during(from.requestIds, () => found.route.handle(context)),
           (response) => finish(response, request, headers),
           (error) => {
-            const { status, message } = refusal(error, profile.name);
+            const { status, message } = toHttpError(error, profile.name);
             return errorResponse(status, message, headers, asked);
           },
           (error) => engine.toWaitingError(error),

@@ -1,6 +1,6 @@
 import type { Profile } from '../../../api';
 import { scanJson } from '../../../formats/json-scanner';
-import { allOf, LazyBytes, longestArchive } from '../../../formats/lazy-bytes';
+import { LazyBytes, longestArchive, materializeBytes } from '../../../formats/lazy-bytes';
 import { decompressed, isCompressed } from '../../daemon';
 import type { EngineRequest } from '../http';
 import { EngineError } from '../http';
@@ -23,7 +23,7 @@ export function bodyText(body: unknown): string | undefined {
 export function archiveIn(body: unknown): Uint8Array | LazyBytes {
   const given = body instanceof Uint8Array || body instanceof LazyBytes ? body : encoder.encode(bodyText(body) ?? '');
   if (!isCompressed(given instanceof LazyBytes ? given.read(0, 2) : given)) return given;
-  const packed = allOf(given);
+  const packed = materializeBytes(given);
   // A gzip file ends with the uncompressed length.
   const length = new DataView(packed.buffer, packed.byteOffset + packed.length - 4).getUint32(0, true);
   if (length > longestArchive) throw new EngineError(413, 'http: request body too large');

@@ -34,7 +34,10 @@ const statusOfNetwork: Readonly<Record<NetworkError['reason'], number>> = {
 };
 
 /** Maps any error that a handler throws to an HTTP status and a message (API-8, API-9). Unknown errors become 500. */
-export function refusal(error: unknown, profile?: ProfileName): { readonly status: number; readonly message: string } {
+export function toHttpError(
+  error: unknown,
+  profile?: ProfileName,
+): { readonly status: number; readonly message: string } {
   if (error instanceof EngineError) return { status: error.status, message: error.message };
   if (error instanceof StatusError) return { status: statusOfCode[error.code], message: error.message };
   if (error instanceof NetworkError) return { status: statusOfNetwork[error.reason], message: error.message };

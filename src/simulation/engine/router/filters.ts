@@ -46,26 +46,30 @@ function parseWith(text: string, refuse: (reason: string) => Error): unknown {
 }
 
 /** Rejects filter keys that the route doesn't support (API-11). */
-export function acceptOnly(filters: FilterArgs, keys: readonly string[], capital: boolean): void {
+export function checkFilterKeys(filters: FilterArgs, keys: readonly string[], capital: boolean): void {
   for (const key of filters.keys()) {
     if (keys.includes(key)) continue;
     throw new EngineError(400, `${capital ? 'I' : 'i'}nvalid filter '${key}'`);
   }
 }
 
-export function anyOf(filters: FilterArgs, key: string, fits: (value: string) => boolean): boolean {
+export function matchesFilter(filters: FilterArgs, key: string, fits: (value: string) => boolean): boolean {
   const values = filters.get(key);
   return !values || values.length === 0 || values.some(fits);
 }
 
 /** Matches by prefix, as the swarm's lists do for `name` and `id` (API-22). */
 export function anyPrefix(filters: FilterArgs, key: string, text: string): boolean {
-  return anyOf(filters, key, (value) => text.startsWith(value));
+  return matchesFilter(filters, key, (value) => text.startsWith(value));
 }
 
 /** Matches as the engine does for local names and IDs: each value is the exact text or a regular expression. */
 export function anyPattern(filters: FilterArgs, key: string, text: string): boolean {
-  return anyOf(filters, key, (value) => value === text || (patternOf(value)?.test(text) ?? text.includes(value)));
+  return matchesFilter(
+    filters,
+    key,
+    (value) => value === text || (patternOf(value)?.test(text) ?? text.includes(value)),
+  );
 }
 
 /**
@@ -102,7 +106,7 @@ export function isTrue(value: string | null): boolean {
 }
 
 /** Returns a boolean filter's value, or undefined if it is absent. Throws 400 for other values. */
-export function flagOf(filters: FilterArgs, key: string, capital: boolean): boolean | undefined {
+export function booleanFilter(filters: FilterArgs, key: string, capital: boolean): boolean | undefined {
   const values = filters.get(key);
   if (!values || values.length === 0) return undefined;
   const yes = values.some((value) => /^(?:1|true)$/.test(value));

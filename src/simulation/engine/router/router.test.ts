@@ -6,8 +6,8 @@ import { StatusError } from '../../swarm/status-error';
 import type { EngineRequest, Route } from '../http';
 import { EngineError } from '../http';
 import { parseJson, readJson } from './body';
-import { refusal } from './errors';
-import { acceptOnly, isTrue, matchLabels, parseFilters } from './filters';
+import { toHttpError } from './errors';
+import { checkFilterKeys, isTrue, matchLabels, parseFilters } from './filters';
 import { Router } from './router';
 import { splitPath, versionRefusal } from './version';
 
@@ -159,7 +159,7 @@ describe('query filters', () => {
       try {
         return parseFilters(query(value), profiles[profile], status);
       } catch (error) {
-        return refusal(error);
+        return toHttpError(error);
       }
     };
     expect(refused([], '28')).toEqual({ status: 400, message: 'invalid filter' });
@@ -175,15 +175,15 @@ describe('query filters', () => {
 
   it('API-8: an error response uses the wording of the imitated engine version', () => {
     const error = new DaemonError('invalid', 'now', 'before');
-    expect(refusal(error, '20.10')).toEqual({ status: 400, message: 'before' });
-    expect(refusal(error, '28')).toEqual({ status: 400, message: 'now' });
+    expect(toHttpError(error, '20.10')).toEqual({ status: 400, message: 'before' });
+    expect(toHttpError(error, '28')).toEqual({ status: 400, message: 'now' });
   });
 
   it('API-11: unknown filter keys are refused', () => {
-    expect(() => acceptOnly(parseFilters(query({ x: ['1'] }), profiles['28']), ['name'], false)).toThrow(
+    expect(() => checkFilterKeys(parseFilters(query({ x: ['1'] }), profiles['28']), ['name'], false)).toThrow(
       "invalid filter 'x'",
     );
-    expect(() => acceptOnly(parseFilters(query({ x: ['1'] }), profiles['28']), ['name'], true)).toThrow(
+    expect(() => checkFilterKeys(parseFilters(query({ x: ['1'] }), profiles['28']), ['name'], true)).toThrow(
       "Invalid filter 'x'",
     );
   });
@@ -205,14 +205,14 @@ describe('query filters', () => {
 
 describe('error responses', () => {
   it('API-8, API-9: errors map to their HTTP status, and gRPC errors keep their "rpc error" prefix', () => {
-    expect(refusal(new StatusError('AlreadyExists', 'x'))).toEqual({
+    expect(toHttpError(new StatusError('AlreadyExists', 'x'))).toEqual({
       status: 409,
       message: 'rpc error: code = AlreadyExists desc = x',
     });
-    expect(refusal(new StatusError('FailedPrecondition', 'x')).status).toBe(400);
-    expect(refusal(new StatusError('Unknown', 'x')).status).toBe(500);
-    expect(refusal(new NetworkError('forbidden', 'no'))).toEqual({ status: 403, message: 'no' });
-    expect(refusal(new EngineError(503, 'a'))).toEqual({ status: 503, message: 'a' });
-    expect(refusal(new Error('x')).status).toBe(500);
+    expect(toHttpError(new StatusError('FailedPrecondition', 'x')).status).toBe(400);
+    expect(toHttpError(new StatusError('Unknown', 'x')).status).toBe(500);
+    expect(toHttpError(new NetworkError('forbidden', 'no'))).toEqual({ status: 403, message: 'no' });
+    expect(toHttpError(new EngineError(503, 'a'))).toEqual({ status: 503, message: 'a' });
+    expect(toHttpError(new Error('x')).status).toBe(500);
   });
 });

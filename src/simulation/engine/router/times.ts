@@ -1,6 +1,6 @@
 import type { Profile } from '../../../api';
-import { durationOf } from '../../../formats/duration';
-import { unreadable } from '../../../formats/template/literals';
+import { tryParseDuration } from '../../../formats/duration';
+import { strconvError } from '../../../formats/template/literals';
 import type { Micros } from '../../runtime';
 import { fromNanoseconds, parseTimestamp, second } from '../../runtime';
 import { EngineError } from '../http';
@@ -16,11 +16,11 @@ export function unixTime(text: string | null): Micros | undefined {
   if (unix) return Number(unix[1]) * second + Number((unix[2] ?? '').slice(0, 6).padEnd(6, '0'));
   const [whole = '', fraction = ''] = text.split('.');
   const wrong = /^[+-]?\d+$/.test(whole) ? fraction : whole;
-  throw new EngineError(500, unreadable('ParseInt', wrong));
+  throw new EngineError(500, strconvError('ParseInt', wrong));
 }
 
 /** Parses a time like `unixTime`, but for engine 29 throws 400 with that engine's messages if the time is invalid. */
-export function timeOf(text: string | null, key: string, { namesQueryFaults }: Profile): Micros | undefined {
+export function parseQueryTime(text: string | null, key: string, { namesQueryFaults }: Profile): Micros | undefined {
   if (!namesQueryFaults || !text) return unixTime(text);
   const [seconds = '', fraction = ''] = text.split(/\.(.*)/s);
   const refuse = (why: string) =>
@@ -42,15 +42,15 @@ export function untilFilter(filters: FilterArgs, now: Micros, asServerError = tr
   if (text === undefined) return undefined;
   try {
     if (values.length > 1) throw new EngineError(500, 'more than one until filter specified');
-    return momentOf(text, now);
+    return parseTimeOrAge(text, now);
   } catch (error) {
     throw asServerError ? error : new EngineError(400, (error as Error).message);
   }
 }
 
 /** Parses a time in any of Docker's forms, or a duration before now. */
-export function momentOf(text: string, now: Micros): Micros {
-  const ago = durationOf(text);
+export function parseTimeOrAge(text: string, now: Micros): Micros {
+  const ago = tryParseDuration(text);
   if (ago !== undefined) return now - fromNanoseconds(ago);
   if (/^\d+(?:\.\d+)?$/.test(text)) return unixTime(text)!;
   const [, date, clock = '', fraction = '', zone = 'Z'] =

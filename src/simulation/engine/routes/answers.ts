@@ -1,4 +1,4 @@
-import { unreadable } from '../../../formats/template/literals';
+import { strconvError } from '../../../formats/template/literals';
 import type { EngineResponse, Route } from '../http';
 import { EngineError } from '../http';
 import type { NodeEngine } from '../machines/node-engine';
@@ -24,7 +24,7 @@ export function created(json: unknown): EngineResponse {
   return { status: 201, headers: {}, json };
 }
 
-export const done: EngineResponse = { status: 200, headers: {} };
+export const emptyOk: EngineResponse = { status: 200, headers: {} };
 
 export const noContent: EngineResponse = { status: 204, headers: {} };
 
@@ -33,5 +33,5 @@ export function readVersion(query: URLSearchParams, what: string): number {
   const text = query.get('version') ?? '';
   if (/^\d+$/.test(text) && Number.isSafeInteger(Number(text))) return Number(text);
   if (what === 'secret' || what === 'config') throw new EngineError(400, `invalid ${what} version`);
-  throw new EngineError(400, `invalid ${what} version '${text}': ${unreadable('ParseUint', text)}`);
+  throw new EngineError(400, `invalid ${what} version '${text}': ${strconvError('ParseUint', text)}`);
 }

@@ -1,7 +1,7 @@
 import type { Profile } from '../../../api';
 import { listFilters } from '../../../api';
-import { durationOf } from '../../../formats/duration';
-import { unreadable } from '../../../formats/template/literals';
+import { tryParseDuration } from '../../../formats/duration';
+import { strconvError } from '../../../formats/template/literals';
 import type { BuildLine } from '../../daemon';
 import { Build, messageOf, parseReference, readTar, unpackError } from '../../daemon';
 import { isSecretEntry } from '../../daemon/build/secrets';
@@ -10,8 +10,8 @@ import { builderHeader, EngineError } from '../http';
 import type { NodeEngine } from '../machines/node-engine';
 import { archiveIn } from '../router/body';
 import type { FilterArgs } from '../router/filters';
-import { acceptOnly, isTrue, parseFilters } from '../router/filters';
-import { momentOf } from '../router/times';
+import { checkFilterKeys, isTrue, parseFilters } from '../router/filters';
+import { parseTimeOrAge } from '../router/times';
 import { atLeast } from '../router/version';
 import type { NodeRoute } from './answers';
 import { ok, reads, writes } from './answers';
@@ -32,11 +32,11 @@ function checkAge(filters: FilterArgs, { sim }: Context['engine']['cluster'], { 
   const expects = `${JSON.stringify(key)} filter expects a duration (e.g., '24h')`;
   if (!ownFaults) {
     try {
-      momentOf(age, sim.now);
+      parseTimeOrAge(age, sim.now);
     } catch (error) {
       throw refuse(`${expects} or a timestamp: ${messageOf(error)}`);
     }
-  } else if (durationOf(age) === undefined) {
+  } else if (tryParseDuration(age) === undefined) {
     throw refuse(`${expects}: time: invalid duration ${JSON.stringify(age)}`);
   }
 }
@@ -60,11 +60,11 @@ function prune({ engine, query, apiVersion }: Context) {
   for (const name of sizes) {
     const size = query.get(name) || '0';
     if (/^[+-]?\d+$/.test(size)) continue;
-    const why = `${name} is in bytes and expects an integer, got ${size}: ${unreadable('Atoi', size)}`;
+    const why = `${name} is in bytes and expects an integer, got ${size}: ${strconvError('Atoi', size)}`;
     throw new EngineError(profile.ownFaults ? 500 : 400, why);
   }
   try {
-    acceptOnly(filters, listFilters['unused builds'], profile.oldWords);
+    checkFilterKeys(filters, listFilters['unused builds'], profile.oldWords);
   } catch (error) {
     throw new EngineError(400, `failed to prune build cache: ${messageOf(error)}`);
   }

@@ -1,12 +1,12 @@
 import type { ClusterVolumeSpec, Labels } from '../../../api';
-import { unreadable } from '../../../formats/template/literals';
+import { strconvError } from '../../../formats/template/literals';
 import type { EngineResponse, RouteContext } from '../http';
 import { EngineError } from '../http';
 import type { NodeEngine } from '../machines/node-engine';
 import { projectVolume } from '../projection/volume';
 import { isTrue } from '../router/filters';
 import type { NodeRoute } from './answers';
-import { created, done, noContent, ok, reads, writes } from './answers';
+import { created, emptyOk, noContent, ok, reads, writes } from './answers';
 import { atLeast } from './containers-context';
 import { lookup } from './lookup';
 import { volumeRoutes } from './volumes';
@@ -83,12 +83,12 @@ function update({ engine, params, query, json }: Context): EngineResponse {
   }
   const text = query.get('version') ?? '';
   if (!/^\d+$/.test(text)) {
-    throw new EngineError(400, `invalid swarm object version '${text}': ${unreadable('ParseUint', text)}`);
+    throw new EngineError(400, `invalid swarm object version '${text}': ${strconvError('ParseUint', text)}`);
   }
   const { Spec } = json<{ readonly Spec?: ClusterVolumeSpec | null }>();
   const { store, control } = engine.manager();
   control.updateVolume(lookup(store, 'volume', params.name ?? '').ID, Number(text), Spec?.Availability);
-  return done;
+  return emptyOk;
 }
 
 /** Removes the local volume of that name, or else the cluster volume; with `force`, both. */

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { allOf } from '../../../formats/lazy-bytes';
+import { materializeBytes } from '../../../formats/lazy-bytes';
 import { readTar, writeTar } from '../../unix/archive/tar';
 import { Lab } from '../testing/lab';
 
@@ -108,7 +108,7 @@ describe('archives of containers, as docker cp gets and sends them', () => {
     expect((await ask('PUT', '/bar', writeTar([{ ...entry, name: 'file', kind: 'file', data }]))).status).toBe(200);
     const { bytes } = await ask('GET', '/bar');
     const texts = readTar(bytes!, { links: true }).map(
-      ({ name, data: text }) => `${name}: ${new TextDecoder().decode(allOf(text))}`,
+      ({ name, data: text }) => `${name}: ${new TextDecoder().decode(materializeBytes(text))}`,
     );
     expect(texts).toEqual(expect.arrayContaining(['bar/file: mine', 'bar/quux/baz: world\n']));
     // Owners are preserved in both directions.

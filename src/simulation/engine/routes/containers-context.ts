@@ -92,7 +92,7 @@ export interface DetachOptions {
   readonly left: () => void;
 }
 
-export function inputOf(request: EngineRequest, wanted: boolean, leaving?: DetachOptions): TypedInput {
+export function hijackedInput(request: EngineRequest, wanted: boolean, leaving?: DetachOptions): TypedInput {
   const input = new TypedInput();
   if (!wanted || !request.input) {
     input.end();

@@ -1,12 +1,20 @@
 import type { Profile } from '../../../api';
 import { listFilters } from '../../../api';
-import { unreadable } from '../../../formats/template/literals';
+import { strconvError } from '../../../formats/template/literals';
 import type { Container, Daemon } from '../../daemon';
 import { containerSummary, DaemonError } from '../../daemon';
 import type { Route } from '../http';
 import { EngineError } from '../http';
 import type { FilterArgs } from '../router/filters';
-import { acceptOnly, anyOf, anyPattern, flagOf, isTrue, matchLabels, parseFilters } from '../router/filters';
+import {
+  anyPattern,
+  booleanFilter,
+  checkFilterKeys,
+  isTrue,
+  matchesFilter,
+  matchLabels,
+  parseFilters,
+} from '../router/filters';
 import type { ContainerEngine } from './containers-context';
 import { atLeast, jsonAnswer, manifestFor } from './containers-context';
 
@@ -22,7 +30,7 @@ function check(filters: FilterArgs, { oldWords }: Profile): void {
   const oneOf = (what: string, value: string, all: readonly string[]) =>
     `invalid value for ${what} (${value}): must be one of ${all.join(', ')}`;
   for (const code of filters.get('exited') ?? []) {
-    const why = unreadable('Atoi', code);
+    const why = strconvError('Atoi', code);
     if (!/^[+-]?\d+$/.test(code)) refuse(`exited=${code}`, why, 500, why);
   }
   for (const status of filters.get('status') ?? []) {
@@ -57,7 +65,7 @@ function checkPort(key: string, text: string, { oldWords, namesQueryFaults }: Pr
   ] as const) {
     const why = /^\d+$/.test(port) ? (Number(port) > 65_535 ? 'value out of range' : undefined) : 'invalid syntax';
     if (why === undefined) continue;
-    if (!namesQueryFaults) throw refuse(unreadable('ParseUint', port, why));
+    if (!namesQueryFaults) throw refuse(strconvError('ParseUint', port, why));
     throw refuse(`invalid ${which} port '${port}': ${port === '' ? 'value is empty' : why}`);
   }
   if (Number(end) >= Number(start)) return;
@@ -85,16 +93,16 @@ function fits(container: Container, filters: FilterArgs, daemon: Daemon): boolea
   const ancestors = filters.get('ancestor')?.map((name) => daemon.images.find(name)?.id ?? name);
   return (
     anyPattern(filters, 'id', container.id) &&
-    anyOf(filters, 'id', (id) => id !== '') &&
+    matchesFilter(filters, 'id', (id) => id !== '') &&
     (anyPattern(filters, 'name', container.name) || anyPattern(filters, 'name', `/${container.name}`)) &&
     matchLabels(filters, 'label', container.config.Labels) &&
-    anyOf(filters, 'status', (status) => container.status === status) &&
-    anyOf(filters, 'health', (health) => (container.health?.status ?? 'none') === health) &&
-    anyOf(filters, 'exited', (code) => container.status === 'exited' && container.exitCode === Number(code)) &&
-    anyOf(filters, 'volume', (volume) =>
+    matchesFilter(filters, 'status', (status) => container.status === status) &&
+    matchesFilter(filters, 'health', (health) => (container.health?.status ?? 'none') === health) &&
+    matchesFilter(filters, 'exited', (code) => container.status === 'exited' && container.exitCode === Number(code)) &&
+    matchesFilter(filters, 'volume', (volume) =>
       container.mounts.some((mount) => mount.source === volume || mount.target === volume),
     ) &&
-    anyOf(filters, 'network', (network) => {
+    matchesFilter(filters, 'network', (network) => {
       const { Networks } = containerSummary(container, daemon.sim.now, {
         size: false,
         profile: daemon.profile,
@@ -103,8 +111,8 @@ function fits(container: Container, filters: FilterArgs, daemon: Daemon): boolea
         ([name, endpoint]) => name === network || endpoint.NetworkID?.startsWith(network),
       );
     }) &&
-    anyOf(filters, 'expose', (port) => portFits(port, exposed)) &&
-    anyOf(filters, 'publish', (port) => portFits(port, published)) &&
+    matchesFilter(filters, 'expose', (port) => portFits(port, exposed)) &&
+    matchesFilter(filters, 'publish', (port) => portFits(port, published)) &&
     (!ancestors || ancestors.length === 0 || ancestors.includes(container.image.id))
   );
 }
@@ -112,13 +120,13 @@ function fits(container: Container, filters: FilterArgs, daemon: Daemon): boolea
 /** Lists the containers that match the query, newest first (API-40). */
 function listContainers(daemon: Daemon, query: URLSearchParams): Container[] {
   const filters = parseFilters(query, daemon.profile);
-  acceptOnly(filters, listFilters.containers, daemon.profile.oldWords);
+  checkFilterKeys(filters, listFilters.containers, daemon.profile.oldWords);
   const { oldWords: old, ownFaults, namesQueryFaults } = daemon.profile;
   check(filters, daemon.profile);
-  const isTask = flagOf(filters, 'is-task', old);
+  const isTask = booleanFilter(filters, 'is-task', old);
   const limitText = query.get('limit') || '-1';
   if (!/^[+-]?\d+$/.test(limitText))
-    throw new EngineError(ownFaults && !namesQueryFaults ? 500 : 400, unreadable('Atoi', limitText));
+    throw new EngineError(ownFaults && !namesQueryFaults ? 500 : 400, strconvError('Atoi', limitText));
   const limit = Number(limitText);
   const all = isTrue(query.get('all')) || limit > 0 || filters.has('status');
   let containers = daemon.containers.list();

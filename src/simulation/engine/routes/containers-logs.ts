@@ -5,11 +5,11 @@ import { attributesText, DaemonError, logAttributes } from '../../daemon';
 import type { Micros } from '../../runtime';
 import { timestamp } from '../../runtime';
 import type { EngineRequest, EngineResponse, Route, StreamSink } from '../http';
-import { refusal } from '../router/errors';
+import { toHttpError } from '../router/errors';
 import { isTrue } from '../router/filters';
-import { timeOf } from '../router/times';
+import { parseQueryTime } from '../router/times';
 import type { ContainerContext, ContainerEngine } from './containers-context';
-import { atLeast, containerNamed, frame, inputOf, logHeaders, rawAnswer } from './containers-context';
+import { atLeast, containerNamed, frame, hijackedInput, logHeaders, rawAnswer } from './containers-context';
 import { DetachKeys, parseDetachKeys } from './detach-keys';
 import { acceptedStreamType, encodeStreamValue } from './json-stream';
 
@@ -21,15 +21,15 @@ export function noStreamMessage({ namesQueryFaults }: Profile): string {
 
 /** Parses the `until` parameter of logs. Zero means no limit. */
 function logsUntil(query: URLSearchParams, profile: Profile): Micros | undefined {
-  return timeOf(query.get('until'), '"until"', profile) || undefined;
+  return parseQueryTime(query.get('until'), '"until"', profile) || undefined;
 }
 
 /** Writes a log line as a frame, or as raw text for a TTY (API-61). */
 function write(sink: StreamSink, line: LogLine, tty: boolean, timestamps: boolean, details: string): void {
-  send(sink, line, `${timestamps ? `${timestamp(line.time)} ` : ''}${details}${textOf(line)}`, tty);
+  send(sink, line, `${timestamps ? `${timestamp(line.time)} ` : ''}${details}${logLineText(line)}`, tty);
 }
 
-export function textOf({ text, partial }: LogLine): string {
+export function logLineText({ text, partial }: LogLine): string {
   return partial ? text : `${text}\n`;
 }
 
@@ -48,7 +48,7 @@ const logs: Route<ContainerEngine> = {
     if (!stdout && !stderr) throw new DaemonError('invalid', noStreamMessage(daemon.profile));
     const json = jsonType(request, query, apiVersion);
     const container = containerNamed(engine, params.id);
-    const since = timeOf(query.get('since'), '"since"', daemon.profile);
+    const since = parseQueryTime(query.get('since'), '"since"', daemon.profile);
     const until = logsUntil(query, daemon.profile);
     const wanted = query.get('tail');
     const tail = wanted !== null && /^\d+$/.test(wanted) ? Number(wanted) : undefined;
@@ -95,7 +95,7 @@ function jsonType(request: EngineRequest, query: URLSearchParams, version: reado
 }
 
 function lineAsJson(line: LogLine): object {
-  return { Line: textOf(line), Source: line.stream, Timestamp: timestamp(line.time) };
+  return { Line: logLineText(line), Source: line.stream, Timestamp: timestamp(line.time) };
 }
 
 /**
@@ -106,7 +106,7 @@ function attachOrRefuse(context: ContainerContext): EngineResponse {
   try {
     return attach(context);
   } catch (error) {
-    const { status, message } = refusal(error);
+    const { status, message } = toHttpError(error);
     return {
       status,
       headers: { 'content-type': 'application/vnd.docker.raw-stream' },
@@ -160,7 +160,7 @@ function attach(context: ContainerContext, unframed = false): EngineResponse {
   };
   daemon.events.emit('container', 'attach', container.id, container.attributes);
   if (isTrue(query.get('stdin')) && container.config.OpenStdin) {
-    const input = inputOf(request, true, tty ? { keys: new DetachKeys(keys), left } : undefined);
+    const input = hijackedInput(request, true, tty ? { keys: new DetachKeys(keys), left } : undefined);
     const once = (container.config.StdinOnce ?? false) && !tty;
     if (!container.isUp) daemon.stdin.expect(container.id);
     const pump = (): void => {
@@ -189,7 +189,8 @@ function attach(context: ContainerContext, unframed = false): EngineResponse {
       // Attached clients get each write whole, with its original bytes; the log stores only text.
       const stopLines = container.logs.followAll((lines) => {
         const first = lines[0]!;
-        if (first.stream === 'stdout' ? stdout : stderr) send(sink, first, bytesOf(lines.map(textOf).join('')), plain);
+        if (first.stream === 'stdout' ? stdout : stderr)
+          send(sink, first, bytesOf(lines.map(logLineText).join('')), plain);
       });
       const stopExit = container.onceExited(() => sink.end());
       sink.onClose(() => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { testNode } from '../../daemon/testing/node';
 import { second } from '../../runtime';
 import type { EngineRequest, EngineResponse, StreamSink } from '../http';
-import { refusal } from '../router/errors';
+import { toHttpError } from '../router/errors';
 import { Router } from '../router/router';
 import { containerRoutes } from './containers';
 import { execRoutes } from './exec';
@@ -52,7 +52,7 @@ function client(options: Parameters<typeof testNode>[0] = {}, version: [number, 
         }),
       );
     } catch (error) {
-      const { status, message } = refusal(error);
+      const { status, message } = toHttpError(error);
       return { status, json: { message } as never, text: '', chunks: [] };
     }
     const chunks: (string | Uint8Array)[] = [];

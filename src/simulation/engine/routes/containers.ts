@@ -1,6 +1,6 @@
 import type { ContainerConfig, EndpointSettings, HostConfig, Profile } from '../../../api';
 import { listFilters, platformText } from '../../../api';
-import { goQuote, unreadable } from '../../../formats/template/literals';
+import { goQuote, strconvError } from '../../../formats/template/literals';
 import type { Container } from '../../daemon';
 import {
   containerInspect,
@@ -14,7 +14,7 @@ import {
 import { millisecond, second } from '../../runtime';
 import type { EngineResponse, Route } from '../http';
 import { bodyText } from '../router/body';
-import { acceptOnly, isTrue, matchLabels, parseFilters } from '../router/filters';
+import { checkFilterKeys, isTrue, matchLabels, parseFilters } from '../router/filters';
 import { untilFilter } from '../router/times';
 import { noContent } from './answers';
 import { archiveRoutes } from './containers-archive';
@@ -111,7 +111,7 @@ function create({ engine, query, json, apiVersion, request }: ContainerContext):
 function timeoutOf(query: URLSearchParams, fault: 'invalid' | 'system' = 'system'): number | undefined {
   const text = query.get('t');
   if (text === null || text === '') return undefined;
-  if (!/^[+-]?\d+$/.test(text)) throw new DaemonError(fault, unreadable('Atoi', text));
+  if (!/^[+-]?\d+$/.test(text)) throw new DaemonError(fault, strconvError('Atoi', text));
   return Number(text) < 0 ? 365 * 86_400 * second : Number(text) * second;
 }
 
@@ -162,7 +162,7 @@ function wait(context: ContainerContext): EngineResponse {
   };
 }
 
-export function notRunning({ engine }: ContainerContext, { id }: Container): string {
+export function notRunningMessage({ engine }: ContainerContext, { id }: Container): string {
   return `${engine.daemon.profile.oldWords ? 'Container' : 'container'} ${id} is not running`;
 }
 
@@ -178,7 +178,7 @@ export function terminalSize({ query, engine }: ContainerContext): readonly [num
       if (!inRange) throw new DaemonError('invalid', `invalid resize ${what} ${JSON.stringify(text)}: ${why}`);
       return number;
     }
-    if (!/^[+-]?\d+$/.test(text)) throw new DaemonError('invalid', unreadable('Atoi', text));
+    if (!/^[+-]?\d+$/.test(text)) throw new DaemonError('invalid', strconvError('Atoi', text));
     return Number(text);
   };
   return [size('h'), size('w')];
@@ -186,7 +186,7 @@ export function terminalSize({ query, engine }: ContainerContext): readonly [num
 
 function prune({ engine: { daemon }, query }: ContainerContext): EngineResponse {
   const filters = parseFilters(query, daemon.profile, 400);
-  acceptOnly(filters, listFilters['unused containers'], daemon.profile.oldWords);
+  checkFilterKeys(filters, listFilters['unused containers'], daemon.profile.oldWords);
   const until = untilFilter(filters, daemon.sim.now, daemon.profile.ownFaults);
   const removed: string[] = [];
   let space = 0;
@@ -231,7 +231,7 @@ export const containerRoutes: Route<ContainerEngine>[] = [
   ),
   route('GET', '/containers/{id}/top', false, (context) => {
     const container = containerOf(context);
-    if (!container.isUp) throw new DaemonError('conflict', notRunning(context, container));
+    if (!container.isUp) throw new DaemonError('conflict', notRunningMessage(context, container));
     if (container.status === 'restarting')
       throw new DaemonError('conflict', `Container ${container.id} is restarting, wait until the container is running`);
     const { daemon } = context.engine;
@@ -324,7 +324,7 @@ export const containerRoutes: Route<ContainerEngine>[] = [
   route('POST', '/containers/{id}/resize', true, (context) => {
     const size = terminalSize(context);
     const container = containerOf(context);
-    if (!container.isUp) throw new DaemonError('conflict', notRunning(context, container));
+    if (!container.isUp) throw new DaemonError('conflict', notRunningMessage(context, container));
     container.running?.terminal?.resize(...size);
     const [height, width] = size.map(String) as [string, string];
     context.engine.daemon.events.emit('container', 'resize', container.id, container.attributes, { height, width });

@@ -3,9 +3,9 @@ import type { Exec, ExecConfig } from '../../daemon';
 import { DaemonError, messageOf, TypedInput } from '../../daemon';
 import { toBase64 } from '../../runtime/base64';
 import type { EngineResponse, Route } from '../http';
-import { notRunning, terminalSize } from './containers';
+import { notRunningMessage, terminalSize } from './containers';
 import type { ContainerContext, ContainerEngine } from './containers-context';
-import { awaitDaemon, containerNamed, frame, inputOf, jsonAnswer, rawAnswer } from './containers-context';
+import { awaitDaemon, containerNamed, frame, hijackedInput, jsonAnswer, rawAnswer } from './containers-context';
 import { DetachKeys, parseDetachKeys } from './detach-keys';
 
 function create({ engine, params, json }: ContainerContext): EngineResponse {
@@ -46,7 +46,7 @@ function start(context: ContainerContext): EngineResponse | Promise<EngineRespon
   let end = (): void => {
     ended = true;
   };
-  const input = inputOf(request, exec.config.AttachStdin ?? false, leaving);
+  const input = hijackedInput(request, exec.config.AttachStdin ?? false, leaving);
   const streams = {
     input,
     // The start request's `Tty` decides the framing, whatever the exec was created with.
@@ -125,7 +125,7 @@ export const execRoutes: Route<ContainerEngine>[] = [
       const { daemon } = context.engine;
       const size = terminalSize(context);
       const exec = daemon.execs.get(context.params.id ?? '');
-      if (!exec.container.isUp) throw new DaemonError('conflict', notRunning(context, exec.container));
+      if (!exec.container.isUp) throw new DaemonError('conflict', notRunningMessage(context, exec.container));
       if (!exec.started) throw new DaemonError('system', 'timeout waiting for exec session ready');
       if (exec.exitCode !== undefined) throw resizeRefusal(exec, daemon.profile.oldWords);
       exec.terminal?.resize(...size);

@@ -17,9 +17,9 @@ import {
   unpackError,
   withChanges,
   withFiles,
-  withMain,
+  withMainBehaviour,
   withTag,
-  withWritten,
+  withWrittenFiles,
 } from '../../daemon';
 import { basicLogin } from '../../daemon/images/own-registry';
 import { second, timestamp } from '../../runtime';
@@ -77,7 +77,7 @@ function commit(context: ContainerContext): EngineResponse {
     command: _,
     entrypoint: __,
     ...rest
-  } = withWritten(base, ownLayerOf(container, daemon.containers.filesOf(container)).state(), container.extraTools);
+  } = withWrittenFiles(base, ownLayerOf(container, daemon.containers.filesOf(container)).state(), container.extraTools);
   const definition: ImageDefinition = {
     ...rest,
     ...(entrypoint?.length ? { entrypoint } : {}),
@@ -94,7 +94,7 @@ function commit(context: ContainerContext): EngineResponse {
   };
   const comment = query.get('comment') ?? '';
   const image = daemon.images.add(
-    withMain(withChanges(definition, query.getAll('changes'), daemon.profile), base),
+    withMainBehaviour(withChanges(definition, query.getAll('changes'), daemon.profile), base),
     name === '' ? [] : [name],
     undefined,
     {

@@ -1,16 +1,16 @@
 import { allArchitectures, listFilters, manifestPlatform } from '../../../api';
-import { unreadable } from '../../../formats/template/literals';
+import { strconvError } from '../../../formats/template/literals';
 import type { Daemon, LocalImage } from '../../daemon';
 import { DaemonError, indexSize, parseReference, sharedSizes, withTag } from '../../daemon';
 import descriptions from '../../daemon/images/catalogue/hub-descriptions.json';
-import { processorOf } from '../../daemon/images/processors';
+import { architectureInName } from '../../daemon/images/processors';
 import { parseTimestamp } from '../../runtime';
 import type { EngineResponse, Route } from '../http';
 import { EngineError } from '../http';
 import type { Names } from '../projection/image';
-import { createdOf, historyOf, imageInspect, imageSummary } from '../projection/image';
-import { acceptOnly, flagOf, isTrue, matchLabels, parseFilters } from '../router/filters';
-import { momentOf, untilFilter } from '../router/times';
+import { historyOf, imageCreatedSeconds, imageInspect, imageSummary } from '../projection/image';
+import { booleanFilter, checkFilterKeys, isTrue, matchLabels, parseFilters } from '../router/filters';
+import { parseTimeOrAge, untilFilter } from '../router/times';
 import type { ContainerContext, ContainerEngine } from './containers-context';
 import { atLeast, jsonAnswer } from './containers-context';
 import { pull } from './image-pull';
@@ -43,21 +43,21 @@ function nameFits(name: string, wanted: string): boolean {
 function list({ engine: { daemon }, query, apiVersion }: ContainerContext): EngineResponse {
   const filters = parseFilters(query, daemon.profile);
   const { oldWords: old, imagesUntil } = daemon.profile;
-  acceptOnly(
+  checkFilterKeys(
     filters,
     listFilters.images.filter((key) => imagesUntil || key !== 'until'),
     old,
   );
-  const dangling = flagOf(filters, 'dangling', old);
+  const dangling = booleanFilter(filters, 'dangling', old);
   // Clients before API 1.41 pass the pattern in the `filter` parameter.
   const older = atLeast(apiVersion, 41) ? null : query.get('filter');
   const patterns = [...(filters.get('reference') ?? []), ...(older ? [older] : [])];
   for (const pattern of patterns) {
     if (!isPattern(pattern)) throw new EngineError(500, 'syntax error in pattern');
   }
-  const order = daemon.images.list().toSorted((a, b) => createdOf(a) - createdOf(b));
+  const order = daemon.images.list().toSorted((a, b) => imageCreatedSeconds(a) - imageCreatedSeconds(b));
   const beside = (key: string) => (filters.get(key) ?? []).map((name) => order.indexOf(daemon.images.get(name)));
-  const until = Math.min(...(filters.get('until') ?? []).map((text) => momentOf(text, daemon.sim.now)));
+  const until = Math.min(...(filters.get('until') ?? []).map((text) => parseTimeOrAge(text, daemon.sim.now)));
   const before = Math.min(order.length, ...beside('before'));
   const since = Math.max(-1, ...beside('since'));
   const isListed = (image: LocalImage, { tags, digests }: Names): boolean => {
@@ -129,8 +129,8 @@ function remove({ engine: { daemon }, params, query }: ContainerContext): Engine
 
 function prune({ engine: { daemon }, query }: ContainerContext): EngineResponse {
   const filters = parseFilters(query, daemon.profile);
-  acceptOnly(filters, listFilters['unused images'], daemon.profile.oldWords);
-  const all = flagOf(filters, 'dangling', daemon.profile.oldWords) === false;
+  checkFilterKeys(filters, listFilters['unused images'], daemon.profile.oldWords);
+  const all = booleanFilter(filters, 'dangling', daemon.profile.oldWords) === false;
   const until = untilFilter(filters, daemon.sim.now);
   const used = new Set(daemon.containers.list().map((container) => container.image));
   const deleted: unknown[] = [];
@@ -167,7 +167,7 @@ function tag({ engine: { daemon }, params, query }: ContainerContext): EngineRes
 function distribution({ engine: { daemon }, params }: ContainerContext): EngineResponse {
   const manifest = daemon.images.resolve(parseReference(params.name ?? ''));
   const { platforms = allArchitectures } = manifest.definition;
-  const processor = processorOf(params.name ?? '');
+  const processor = architectureInName(params.name ?? '');
   const unsimulated = processor ? { architecture: processor, os: 'linux' } : { architecture: 'amd64', os: 'windows' };
   return jsonAnswer({
     Descriptor: { mediaType: 'application/vnd.oci.image.index.v1+json', digest: manifest.digest, size: indexSize },
@@ -188,13 +188,13 @@ function search({ engine: { daemon }, query }: ContainerContext): EngineResponse
   const limitText = query.get('limit') || '25';
   if (!/^[+-]?\d+$/.test(limitText))
     throw ownFaults
-      ? new DaemonError('system', unreadable('Atoi', limitText))
-      : new DaemonError('invalid', `invalid limit specified: ${unreadable('Atoi', limitText)}`);
+      ? new DaemonError('system', strconvError('Atoi', limitText))
+      : new DaemonError('invalid', `invalid limit specified: ${strconvError('Atoi', limitText)}`);
   const limit = Number(limitText) || (zeroIsNoLimit ? 25 : 0);
   if (limit < 1 || limit > 100)
     throw new DaemonError('invalid', `${oldWords ? 'L' : 'l'}imit ${limit} is outside the range of [1, 100]`);
   const filters = parseFilters(query, daemon.profile);
-  acceptOnly(filters, listFilters.search, daemon.profile.oldWords);
+  checkFilterKeys(filters, listFilters.search, daemon.profile.oldWords);
   const term = query.get('term') ?? '';
   const { registry } = daemon.images;
   if (registry.down !== undefined) throw new DaemonError('system', searchDown(registry.down, term));

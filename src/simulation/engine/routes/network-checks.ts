@@ -1,5 +1,5 @@
 import type { NetworkCreateRequest, Profile } from '../../../api';
-import { goQuote, unreadable } from '../../../formats/template/literals';
+import { goQuote, strconvError } from '../../../formats/template/literals';
 import { EngineError } from '../http';
 
 const switches = ['enable_icc', 'enable_ip_masquerade'].map((name) => `com.docker.network.bridge.${name}`);
@@ -8,7 +8,7 @@ const mtu = 'com.docker.network.driver.mtu';
 type Find = (network: string) => { readonly configOnly?: boolean } | undefined;
 
 /** Validates config-only networks, and networks that take their configuration from one. Throws EngineError. */
-export function checkConfiguration(request: NetworkCreateRequest, find: Find): void {
+export function checkConfigNetwork(request: NetworkCreateRequest, find: Find): void {
   const from = request.ConfigFrom?.Network ?? '';
   if (request.ConfigOnly) {
     if (request.Ingress || request.Internal || request.Attachable || (request.Scope ?? '') !== '') {
@@ -52,12 +52,12 @@ export function namelessNetwork({ ownFaults, checksNetworks }: Profile): EngineE
 }
 
 /** Validates a request for a local network, with the messages and statuses of engine 20.10 (API-37). */
-export function checkLocal(request: NetworkCreateRequest, profile: Profile, find: Find): void {
+export function checkLocalNetwork(request: NetworkCreateRequest, profile: Profile, find: Find): void {
   if ((request.Name ?? '').trim() === '') throw namelessNetwork(profile);
   const driver = request.IPAM?.Driver || 'default';
   if (driver === 'null') throw new EngineError(500, 'ipv4 pool is empty');
   if (driver !== 'default') throw new EngineError(404, `plugin ${goQuote(driver)} not found`);
-  checkConfiguration(request, find);
+  checkConfigNetwork(request, find);
   if (request.ConfigOnly) return;
   checkOptions(request.Options ?? {}, profile);
   checkBridgeName(request, profile);
@@ -92,5 +92,5 @@ function checkOptions(options: Readonly<Record<string, string>>, { ownFaults }: 
 }
 
 function unparsed(name: string, value: string, by: string): string {
-  return `failed to parse ${name} value: ${value} (${unreadable(by, value)})`;
+  return `failed to parse ${name} value: ${value} (${strconvError(by, value)})`;
 }

@@ -6,7 +6,7 @@ import { EngineError } from '../http';
 import type { NodeEngine } from '../machines/node-engine';
 import { atLeast } from '../router/version';
 import type { NodeRoute } from './answers';
-import { done, writes } from './answers';
+import { emptyOk, writes } from './answers';
 import { containerNamed } from './containers-context';
 import { findNetwork } from './networks';
 
@@ -58,11 +58,11 @@ function connect({ engine, params, json, apiVersion }: RouteContext<NodeEngine>)
     return daemon.attachments.attachTo(container, network.Name, settings).then((address) => {
       container.attached = new Set([...(container.attached ?? []), network.Id]);
       join(engine, container, network, settings, address);
-      return done;
+      return emptyOk;
     });
   }
   join(engine, container, network, settings);
-  return done;
+  return emptyOk;
 }
 
 /**
@@ -78,7 +78,7 @@ function connectAtNextStart(
   const network = engine.network.find(term);
   if (!network) {
     engine.daemon.networking.setEndpointSettings(container, term, settings);
-    return done;
+    return emptyOk;
   }
   checkModes(engine, container, network.name);
   engine.daemon.networking.check(network, settings);
@@ -94,7 +94,7 @@ function connectAtNextStart(
       ...(isOwn && { DNSNames: [...new Set([name, ...Aliases, shortId, hostname])] }),
     });
   }
-  return done;
+  return emptyOk;
 }
 
 /** Connects a container to a network that exists on this node. `address` is the address that the managers allocated. */
@@ -121,7 +121,7 @@ function disconnect({ engine, params, json }: RouteContext<NodeEngine>) {
   if (Force && (name === '' || !daemon.containers.find(name))) {
     // Removes a stale endpoint that an unclean shutdown left without a container.
     const { Id } = findNetwork(engine, params.id!);
-    if (engine.network.cleanStale(Id, name)) return done;
+    if (engine.network.cleanStale(Id, name)) return emptyOk;
     // Report the network as missing, not the endpoint, if only the managers know it and this node's engine doesn't have
     // it.
     const missing = engine.network.list().some(({ id }) => id === Id) ? `endpoint ${name}` : `network ${params.id}`;
@@ -130,7 +130,7 @@ function disconnect({ engine, params, json }: RouteContext<NodeEngine>) {
   const container = containerOf(engine, name);
   const running = container.isUp && container.sandbox;
   const network = running ? findNetwork(engine, params.id!) : knownNetwork(engine, params.id!);
-  if (Force && network && engine.network.cleanStale(network.Id, name)) return done;
+  if (Force && network && engine.network.cleanStale(network.Id, name)) return emptyOk;
   const label = network?.Name ?? params.id!;
   if (running && label === 'host' && container.hostConfig.NetworkMode === 'host')
     throw new EngineError(400, hostNetworkError(engine.profile, true));
@@ -153,7 +153,7 @@ function disconnect({ engine, params, json }: RouteContext<NodeEngine>) {
     daemon.attachments.detachFrom(container, network.Id);
   }
   daemon.networking.setEndpointSettings(container, listed ?? label, undefined);
-  return done;
+  return emptyOk;
 }
 
 function knownNetwork(engine: NodeEngine, term: string): NetworkResource | undefined {
@@ -197,7 +197,7 @@ async function joinUnknown(engine: NodeEngine, container: Container, term: strin
     throw message === `network ${term} not found` ? attachNotFoundError(term) : new EngineError(500, message);
   }
   join(engine, container, findNetwork(engine, term), settings, address);
-  return done;
+  return emptyOk;
 }
 
 /** Rejects combining `host` or `none` with another network, and joining `host` after the container was created. */

@@ -8,15 +8,15 @@ import { checkIpam, convertNetwork, withoutEmptySubnets } from '../convert/netwo
 import type { RouteContext } from '../http';
 import { EngineError } from '../http';
 import type { NodeEngine } from '../machines/node-engine';
-import { initOrJoin } from '../machines/node-engine';
+import { initOrJoinMessage } from '../machines/node-engine';
 import { projectLocalNetwork, projectManagerNetwork } from '../projection/network';
 import type { FilterArgs } from '../router/filters';
 import {
-  acceptOnly,
-  anyOf,
   anyPattern,
   anyPrefix,
+  checkFilterKeys,
   isTrue,
+  matchesFilter,
   matchLabels,
   parseFilters,
   readFlag,
@@ -25,7 +25,7 @@ import { untilFilter } from '../router/times';
 import { atLeast } from '../router/version';
 import type { NodeRoute } from './answers';
 import { created, noContent, ok, reads, writes } from './answers';
-import { checkConfiguration, checkLocal, namelessNetwork } from './network-checks';
+import { checkConfigNetwork, checkLocalNetwork, namelessNetwork } from './network-checks';
 
 const builtIn = new Set(['bridge', 'host', 'none']);
 /** The network drivers that an engine has without plugins. */
@@ -65,7 +65,7 @@ function showLocal(engine: NodeEngine, network: LocalNetwork, detail?: { readonl
 
 function list({ engine, query }: RouteContext<NodeEngine>) {
   const filters = parseFilters(query, engine.profile);
-  acceptOnly(filters, listFilters.networks, engine.profile.oldWords);
+  checkFilterKeys(filters, listFilters.networks, engine.profile.oldWords);
   for (const type of filters.get('type') ?? []) {
     if (type !== 'builtin' && type !== 'custom') {
       throw new EngineError(500, `invalid filter: 'type'='${type}'`);
@@ -86,7 +86,7 @@ function list({ engine, query }: RouteContext<NodeEngine>) {
     // matches substrings, and adds the networks that the managers didn't return.
     const given =
       summarizesNetworks ||
-      (anyOf(filters, 'name', (name) => network.Name.toLowerCase() === name.toLowerCase()) &&
+      (matchesFilter(filters, 'name', (name) => network.Name.toLowerCase() === name.toLowerCase()) &&
         anyPrefix(filters, 'id', network.Id));
     if (!given) continue;
     seen.add(network.Id);
@@ -106,13 +106,13 @@ function summary({ Containers: _, Services: __, ...network }: NetworkResource): 
 
 function fits(engine: NodeEngine, filters: FilterArgs, network: NetworkResource): boolean {
   return (
-    anyOf(filters, 'driver', (driver) => driver === network.Driver) &&
+    matchesFilter(filters, 'driver', (driver) => driver === network.Driver) &&
     anyPattern(filters, 'name', network.Name) &&
     anyPattern(filters, 'id', network.Id) &&
     matchLabels(filters, 'label', network.Labels) &&
-    anyOf(filters, 'scope', (scope) => scope === network.Scope) &&
-    anyOf(filters, 'type', (type) => (type === 'builtin') === builtIn.has(network.Name)) &&
-    anyOf(filters, 'dangling', (dangling) => isTrue(dangling) === isDangling(engine, network))
+    matchesFilter(filters, 'scope', (scope) => scope === network.Scope) &&
+    matchesFilter(filters, 'type', (type) => (type === 'builtin') === builtIn.has(network.Name)) &&
+    matchesFilter(filters, 'dangling', (dangling) => isTrue(dangling) === isDangling(engine, network))
   );
 }
 
@@ -199,7 +199,7 @@ function predefinedSwarmNetwork(engine: NodeEngine, term: string, scope: string)
 /** Removes unused networks, the swarm's first. Ingress and the built-in networks stay (API-37). */
 function prune({ engine, query }: RouteContext<NodeEngine>) {
   const filters = parseFilters(query, engine.profile);
-  acceptOnly(filters, listFilters['unused networks'], engine.profile.oldWords);
+  checkFilterKeys(filters, listFilters['unused networks'], engine.profile.oldWords);
   const until = untilFilter(filters, engine.cluster.sim.now, engine.profile.ownFaults);
   const kept = ({ Created, Labels }: NetworkResource) =>
     (until !== undefined && parseTimestamp(Created) > until) ||
@@ -257,8 +257,8 @@ function create({ engine, json, apiVersion }: RouteContext<NodeEngine>) {
     throw new EngineError(409, `network with name ${name} already exists`);
   if (!drivers.has(driver) && !isPlugin) throw new EngineError(404, `plugin ${goQuote(driver)} not found`);
   const find = (other: string) => engine.network.find(other);
-  if (local) checkLocal(request, engine.profile, find);
-  else checkConfiguration(request, find);
+  if (local) checkLocalNetwork(request, engine.profile, find);
+  else checkConfigNetwork(request, find);
   if (!checksNetworks) checkIpam(request, engine.profile);
   // Engine 20.10 allows two local networks with the same name, with a warning.
   const other =
@@ -290,7 +290,7 @@ function create({ engine, json, apiVersion }: RouteContext<NodeEngine>) {
   }
   if (request.Scope && asked === undefined && engine.profile.unknownScopeNeedsStore) {
     // With an unknown scope, a real engine would use a key-value store, which swarm mode doesn't have.
-    throw new EngineError(500, initOrJoin);
+    throw new EngineError(500, initOrJoinMessage);
   }
   const from = engine.network.find(request.ConfigFrom?.Network ?? '');
   if (!from) return made(engine.createLocalNetwork(request, driver, duplicate));

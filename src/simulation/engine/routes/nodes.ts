@@ -7,9 +7,9 @@ import type { RouteContext } from '../http';
 import { EngineError } from '../http';
 import type { NodeEngine } from '../machines/node-engine';
 import { projectNode } from '../projection/node';
-import { acceptOnly, anyOf, anyPrefix, isTrue, matchLabels, parseFilters } from '../router/filters';
+import { anyPrefix, checkFilterKeys, isTrue, matchesFilter, matchLabels, parseFilters } from '../router/filters';
 import type { NodeRoute } from './answers';
-import { done, ok, reads, readVersion, writes } from './answers';
+import { emptyOk, ok, reads, readVersion, writes } from './answers';
 import { lookup } from './lookup';
 
 export const nodeRoutes: readonly NodeRoute[] = [
@@ -23,7 +23,7 @@ export const nodeRoutes: readonly NodeRoute[] = [
     const swarm = engine.manager();
     const node = lookup(swarm.store, 'node', params.id!);
     swarm.control.removeNode(node.ID, { force: isTrue(query.get('force')) });
-    return done;
+    return emptyOk;
   }),
 ];
 
@@ -35,7 +35,7 @@ function show(engine: NodeEngine, node: StoredNode) {
 function list({ engine, query }: RouteContext<NodeEngine>) {
   const filters = parseFilters(query, engine.profile);
   const { store } = engine.manager();
-  acceptOnly(filters, listFilters.nodes, engine.profile.oldWords);
+  checkFilterKeys(filters, listFilters.nodes, engine.profile.oldWords);
   for (const role of filters.get('role') ?? []) {
     if (!/^(?:worker|manager)$/i.test(role)) throw new EngineError(500, `Invalid role filter: '${role}'`);
   }
@@ -51,8 +51,8 @@ function list({ engine, query }: RouteContext<NodeEngine>) {
       anyPrefix(filters, 'name', node.Description.Hostname ?? '') &&
       matchLabels(filters, 'label', node.Description.Engine?.Labels) &&
       matchLabels(filters, 'node.label', node.Spec.Labels) &&
-      anyOf(filters, 'role', (role) => node.Role === role.toLowerCase()) &&
-      anyOf(filters, 'membership', (membership) => membership.toLowerCase() === (node.Membership ?? 'accepted'))
+      matchesFilter(filters, 'role', (role) => node.Role === role.toLowerCase()) &&
+      matchesFilter(filters, 'membership', (membership) => membership.toLowerCase() === (node.Membership ?? 'accepted'))
     ) {
       nodes.push(node);
     }
@@ -77,5 +77,5 @@ function update({ engine, params, query, json }: RouteContext<NodeEngine>) {
     Role: role,
     Availability: availability,
   });
-  return done;
+  return emptyOk;
 }

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { allOf } from '../../../formats/lazy-bytes';
+import { materializeBytes } from '../../../formats/lazy-bytes';
 import { readTar } from '../../unix/archive/tar';
 import { Lab } from '../testing/lab';
 
@@ -61,7 +61,7 @@ describe('behaviour that the test suites of other Docker clients expect', () => 
         const path = `/containers/${id}/archive?path=/etc/${name}`;
         const { status, bytes } = await lab.live.request('swarm-1', { method: 'GET', path, headers: {} });
         expect(status).toBe(200);
-        return new TextDecoder().decode(readTar(allOf(bytes!))[0]?.data);
+        return new TextDecoder().decode(readTar(materializeBytes(bytes!))[0]?.data);
       };
       return { hosts: await read('hosts'), hostname: await read('hostname'), conf: await read('resolv.conf') };
     };

@@ -5,7 +5,7 @@ import type { Daemon, ImageDefinition, LocalImage } from '../../daemon';
 import { isFromRegistry } from '../../daemon/images/layers';
 
 const word = /^[A-Za-z0-9_-]+$/;
-export const systems: ReadonlySet<string> = new Set(
+export const operatingSystems: ReadonlySet<string> = new Set(
   'aix android darwin dragonfly freebsd hurd illumos ios js linux nacl netbsd openbsd plan9 solaris windows zos'.split(
     ' ',
   ),
@@ -16,7 +16,7 @@ export const architectures: ReadonlySet<string> = new Set(
   ),
 );
 /** Aliases of architectures, some of which imply a variant. */
-export const aliases: Readonly<Record<string, readonly [architecture: string, variant?: string]>> = {
+export const architectureAliases: Readonly<Record<string, readonly [architecture: string, variant?: string]>> = {
   x86_64: ['amd64'],
   'x86-64': ['amd64'],
   i386: ['386'],
@@ -72,13 +72,13 @@ export function readPlatform(text: string, own: Architecture, old: boolean): str
   });
   if (parts.length > 3) throw refuse(': cannot parse platform specifier');
   const [first = '', second, variant] = parts.map((part) => part.toLowerCase());
-  const architecture = (name: string) => aliases[name]?.[0] ?? name;
-  if (second === undefined && !systems.has(first) && !architectures.has(architecture(first)))
+  const architecture = (name: string) => architectureAliases[name]?.[0] ?? name;
+  if (second === undefined && !operatingSystems.has(first) && !architectures.has(architecture(first)))
     throw refuse(': unknown operating system or architecture');
   const [os, machine] =
     second !== undefined
       ? [first, architecture(second)]
-      : systems.has(first)
+      : operatingSystems.has(first)
         ? [first, own]
         : ['linux', architecture(first)];
   if (os === 'linux' && machine === own) return undefined;

@@ -1,14 +1,14 @@
 import { listFilters } from '../../../api';
 import type { Reference } from '../../../formats/reference';
 import { fullName } from '../../../formats/reference';
-import { unreadable } from '../../../formats/template/literals';
+import { strconvError } from '../../../formats/template/literals';
 import type { ManagedPlugin, PluginConfig, PluginPrivilege } from '../../daemon';
 import {
   assumedPluginConfig,
   DaemonError,
   decompressed,
+  digestFromName,
   familiarName,
-  identity,
   isCompressed,
   messageOf,
   parseReference,
@@ -22,9 +22,9 @@ import type { EngineResponse, RouteContext } from '../http';
 import { EngineError } from '../http';
 import type { NodeEngine } from '../machines/node-engine';
 import { bodyText } from '../router/body';
-import { acceptOnly, anyOf, isTrue, parseFilters } from '../router/filters';
+import { checkFilterKeys, isTrue, matchesFilter, parseFilters } from '../router/filters';
 import type { NodeRoute } from './answers';
-import { done, noContent, ok, reads, writes } from './answers';
+import { emptyOk, noContent, ok, reads, writes } from './answers';
 import { Progress } from './progress';
 
 type Context = RouteContext<NodeEngine>;
@@ -32,7 +32,7 @@ type Context = RouteContext<NodeEngine>;
 function readNumber(query: URLSearchParams, key: string): number {
   const text = query.get(key) ?? '';
   if (/^[+-]?\d+$/.test(text)) return Number(text);
-  throw new EngineError(500, unreadable('Atoi', text));
+  throw new EngineError(500, strconvError('Atoi', text));
 }
 
 /** Parses the reference of the requested plugin. Engine 20.10 reports an invalid name as 500. */
@@ -61,7 +61,7 @@ function fetchPlugin(context: Context, name: string, onFetched: (reference: stri
   const remote = remoteOf(context);
   const progress = new Progress();
   const fail = (message: string) => progress.say({ errorDetail: { message }, error: message });
-  const id = identity('plugin', familiarName(remote)).slice(7, 19);
+  const id = digestFromName('plugin', familiarName(remote)).slice(7, 19);
   daemon.work(second, () => {
     const { down } = daemon.images.registry;
     const config = assumedPluginConfig(remote.repository);
@@ -69,7 +69,7 @@ function fetchPlugin(context: Context, name: string, onFetched: (reference: stri
     else if (inOrder(privilegesOf(config)).join() !== inOrder(granted).join()) fail('incorrect privileges');
     else {
       progress.say({ status: `Pulling from ${remote.repository}`, id: remote.tag ?? 'latest' });
-      progress.say({ status: `Digest: ${identity('plugin manifest', familiarName(remote))}` });
+      progress.say({ status: `Digest: ${digestFromName('plugin manifest', familiarName(remote))}` });
       progress.say({ status: 'Complete', progressDetail: {}, id });
       daemon.plugins.emitEvent('pull', familiarName(remote), name);
       try {
@@ -127,20 +127,22 @@ function create({ engine, query, request }: Context): EngineResponse {
 
 function list({ engine, query }: Context): EngineResponse {
   const filters = parseFilters(query, engine.profile);
-  acceptOnly(filters, listFilters.plugins, engine.profile.oldWords);
+  checkFilterKeys(filters, listFilters.plugins, engine.profile.oldWords);
   const [enabled] = filters.get('enabled') ?? [];
   if (enabled !== undefined && !/^(?:1|true|0|false)$/i.test(enabled))
     throw new EngineError(engine.profile.ownFaults ? 500 : 400, `invalid filter 'enabled=[${enabled}]'`);
   const fits = ({ Enabled, Config }: ManagedPlugin) =>
     (enabled === undefined || Enabled === isTrue(enabled)) &&
-    anyOf(filters, 'capability', (kind) => (Config.Interface.Types ?? []).some((type) => type.includes(`.${kind}/`)));
+    matchesFilter(filters, 'capability', (kind) =>
+      (Config.Interface.Types ?? []).some((type) => type.includes(`.${kind}/`)),
+    );
   return ok(engine.daemon.plugins.state.filter(fits));
 }
 
 function changes(method: 'POST' | 'DELETE', path: string, change: (context: Context, name: string) => void): NodeRoute {
   return writes(method, path, (context) => {
     change(context, context.params.name!);
-    return done;
+    return emptyOk;
   });
 }
 

@@ -2,9 +2,9 @@ import type { Config, ConfigSpec, Secret, SecretSpec } from '../../../api';
 import { listFilters } from '../../../api';
 import type { RouteContext } from '../http';
 import type { NodeEngine } from '../machines/node-engine';
-import { acceptOnly, matchLabels, parseFilters } from '../router/filters';
+import { checkFilterKeys, matchLabels, parseFilters } from '../router/filters';
 import type { NodeRoute } from './answers';
-import { created, done, noContent, ok, reads, readVersion, writes } from './answers';
+import { created, emptyOk, noContent, ok, reads, readVersion, writes } from './answers';
 import { lookup } from './lookup';
 
 type Kind = 'secret' | 'config';
@@ -39,7 +39,7 @@ function routesOf(kind: Kind): readonly NodeRoute[] {
       const { ID } = lookup(store, kind, params.id!);
       if (kind === 'secret') control.updateSecret(ID, version, spec);
       else control.updateConfig(ID, version, spec);
-      return done;
+      return emptyOk;
     }),
   ];
 }
@@ -47,7 +47,7 @@ function routesOf(kind: Kind): readonly NodeRoute[] {
 function list({ engine, query }: RouteContext<NodeEngine>, kind: Kind) {
   const filters = parseFilters(query, engine.profile);
   const { store } = engine.manager();
-  acceptOnly(filters, listFilters[`${kind}s`], engine.profile.oldWords);
+  checkFilterKeys(filters, listFilters[`${kind}s`], engine.profile.oldWords);
   const found: (Secret | Config)[] = [];
   const valuesOf = (key: string) => (filters.get(key) ?? []).map((value) => value.toLowerCase());
   const [ids, prefixes, names] = ['id', 'name', 'names'].map(valuesOf) as [string[], string[], string[]];

@@ -1,6 +1,6 @@
 import type { Profile } from '../../../api';
 import { compareTaskStates } from '../../../api';
-import { unreadable } from '../../../formats/template/literals';
+import { strconvError } from '../../../formats/template/literals';
 import type { Container, Daemon, LogLine } from '../../daemon';
 import { attributesText, logAttributes, logDriverOf } from '../../daemon';
 import type { Micros } from '../../runtime';
@@ -11,11 +11,11 @@ import { EngineError } from '../http';
 import type { NodeEngine } from '../machines/node-engine';
 import type { Swarm } from '../managers/swarm';
 import { isTrue } from '../router/filters';
-import { timeOf, unixTime } from '../router/times';
+import { parseQueryTime, unixTime } from '../router/times';
 import type { NodeRoute } from './answers';
 import { reads } from './answers';
 import { frame, logHeaders } from './containers-context';
-import { noStreamMessage, textOf } from './containers-logs';
+import { logLineText, noStreamMessage } from './containers-logs';
 import { lookup } from './lookup';
 
 /** The routes for the logs of a service or task, collected from the nodes (API-32). */
@@ -66,10 +66,10 @@ function chosenStreams({ query, engine: { profile } }: RouteContext<NodeEngine>)
 
 /** Parses `since`. A swarm's logs accept only Unix seconds with an optional fraction. */
 function sinceOf(text: string | null, profile: Profile): Micros | undefined {
-  if (profile.namesQueryFaults) return timeOf(text, '"since"', profile);
+  if (profile.namesQueryFaults) return parseQueryTime(text, '"since"', profile);
   if (text && !/^-?\d+(?:\.\d+)?$/.test(text)) {
     const [whole = ''] = text.split('.');
-    throw new EngineError(500, `could not parse since timestamp: ${unreadable('ParseInt', whole)}`);
+    throw new EngineError(500, `could not parse since timestamp: ${strconvError('ParseInt', whole)}`);
   }
   return unixTime(text);
 }
@@ -210,6 +210,6 @@ function write(
   { timestamps, tty }: { readonly timestamps: boolean; readonly tty: boolean },
 ): void {
   const time = timestamps ? `${timestamp(line.time)} ` : '';
-  const text = `${time}${origin}${textOf(line)}`;
+  const text = `${time}${origin}${logLineText(line)}`;
   sink.write(tty ? text : frame(line.stream === 'stdout' ? 1 : 2, text));
 }

@@ -8,9 +8,9 @@ import type { RouteContext } from '../http';
 import { EngineError } from '../http';
 import type { NodeEngine } from '../machines/node-engine';
 import { projectService } from '../projection/service';
-import { acceptOnly, anyOf, anyPrefix, matchLabels, parseFilters, readFlag } from '../router/filters';
+import { anyPrefix, checkFilterKeys, matchesFilter, matchLabels, parseFilters, readFlag } from '../router/filters';
 import type { NodeRoute } from './answers';
-import { created, done, ok, reads, readVersion, writes } from './answers';
+import { created, emptyOk, ok, reads, readVersion, writes } from './answers';
 import { authorizationOf } from './images-make';
 import { lookup } from './lookup';
 
@@ -33,7 +33,7 @@ export const serviceRoutes: readonly NodeRoute[] = [
   writes('DELETE', '/services/{id}', ({ engine, params }) => {
     const swarm = engine.manager();
     swarm.control.removeService(lookup(swarm.store, 'service', params.id!).ID);
-    return done;
+    return emptyOk;
   }),
 ];
 
@@ -41,15 +41,15 @@ function list({ engine, query }: RouteContext<NodeEngine>) {
   const filters = parseFilters(query, engine.profile, 400);
   const withStatus = readFlag(query, 'status');
   const { store, control } = engine.manager();
-  acceptOnly(filters, listFilters.services, engine.profile.oldWords);
+  checkFilterKeys(filters, listFilters.services, engine.profile.oldWords);
   const services: StoredService[] = [];
   for (const service of store.all('service')) {
     if (
       anyPrefix(filters, 'id', service.ID) &&
       anyPrefix(filters, 'name', service.Spec.Name) &&
       matchLabels(filters, 'label', service.Spec.Labels) &&
-      anyOf(filters, 'mode', (mode) => mode === modeOf(service)) &&
-      anyOf(filters, 'runtime', (runtime) => runtime === (service.Spec.TaskTemplate.Runtime || 'container'))
+      matchesFilter(filters, 'mode', (mode) => mode === modeOf(service)) &&
+      matchesFilter(filters, 'runtime', (runtime) => runtime === (service.Spec.TaskTemplate.Runtime || 'container'))
     ) {
       services.push(service);
     }

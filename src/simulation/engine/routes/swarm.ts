@@ -9,7 +9,7 @@ import { isInterfaceName } from '../managers/swarm-addresses';
 import { projectSwarm } from '../projection/cluster';
 import { isTrue } from '../router/filters';
 import type { NodeRoute } from './answers';
-import { done, ok, reads, readVersion, writes } from './answers';
+import { emptyOk, ok, reads, readVersion, writes } from './answers';
 
 export const swarmRoutes: readonly NodeRoute[] = [
   writes('POST', '/swarm/init', ({ engine, json }) => {
@@ -22,11 +22,11 @@ export const swarmRoutes: readonly NodeRoute[] = [
     const request = json<JoinRequest>('join');
     checkEntry(engine, request);
     await engine.membershipManager.join(request);
-    return done;
+    return emptyOk;
   }),
   writes('POST', '/swarm/leave', ({ engine, query }) => {
     engine.membershipManager.leave(isTrue(query.get('force')));
-    return done;
+    return emptyOk;
   }),
   reads('GET', '/swarm', ({ engine }) => {
     const { store } = engine.manager();
@@ -37,7 +37,7 @@ export const swarmRoutes: readonly NodeRoute[] = [
   reads('GET', '/swarm/unlockkey', ({ engine }) => ok({ UnlockKey: engine.manager().store.cluster?.UnlockKey ?? '' })),
   writes('POST', '/swarm/unlock', ({ engine, json }) => {
     engine.membershipManager.unlock(json<{ readonly UnlockKey?: string }>('unlock').UnlockKey ?? '');
-    return done;
+    return emptyOk;
   }),
 ];
 
@@ -77,5 +77,5 @@ function update({ engine, query, json }: RouteContext<NodeEngine>) {
     managerToken: rotate('rotateManagerToken'),
     managerUnlockKey: rotate('rotateManagerUnlockKey'),
   });
-  return done;
+  return emptyOk;
 }

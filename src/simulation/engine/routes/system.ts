@@ -7,7 +7,7 @@ import type { EngineResponse, RouteContext } from '../http';
 import { EngineError } from '../http';
 import type { NodeEngine } from '../machines/node-engine';
 import { parseFilters } from '../router/filters';
-import { timeOf } from '../router/times';
+import { parseQueryTime } from '../router/times';
 import { systemInfo } from '../system/info';
 import { systemVersion } from '../system/version';
 import type { NodeRoute } from './answers';
@@ -106,8 +106,8 @@ function withOldFields({ Type, Action, Actor, scope, time, timeNano, status, id,
 
 /** Replays the matching retained events, then streams new events until `until` or until the client disconnects. */
 function events({ engine, query, request, apiVersion }: RouteContext<NodeEngine>): EngineResponse {
-  const since = timeOf(query.get('since'), "'since'", engine.profile);
-  const until = timeOf(query.get('until'), "'until'", engine.profile);
+  const since = parseQueryTime(query.get('since'), "'since'", engine.profile);
+  const until = parseQueryTime(query.get('until'), "'until'", engine.profile);
   if (since !== undefined && until !== undefined && until < since)
     throw new EngineError(
       400,

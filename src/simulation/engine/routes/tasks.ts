@@ -9,7 +9,7 @@ import type { NodeEngine } from '../machines/node-engine';
 import { projectTask } from '../projection/task';
 import { taskProjectionCache } from '../projection/task-cache';
 import type { FilterArgs } from '../router/filters';
-import { acceptOnly, anyOf, anyPrefix, isTrue, matchLabels, parseFilters } from '../router/filters';
+import { anyPrefix, checkFilterKeys, isTrue, matchesFilter, matchLabels, parseFilters } from '../router/filters';
 import type { NodeRoute } from './answers';
 import { ok, reads } from './answers';
 import { lookup } from './lookup';
@@ -25,7 +25,7 @@ export const taskRoutes: readonly NodeRoute[] = [
 function list({ engine, query }: RouteContext<NodeEngine>) {
   const filters = parseFilters(query, engine.profile);
   const { store } = engine.manager();
-  acceptOnly(filters, listFilters.tasks, engine.profile.oldWords);
+  checkFilterKeys(filters, listFilters.tasks, engine.profile.oldWords);
   const services = (filters.get('service') ?? []).map((value) => lookup(store, 'service', value).ID);
   const nodes = (filters.get('node') ?? []).map((value) => lookup(store, 'node', value).ID);
   for (const state of filters.get('desired-state') ?? []) {
@@ -51,7 +51,7 @@ function fits(store: Store, filters: FilterArgs, task: StoredTask): boolean {
     anyPrefix(filters, 'id', task.ID) &&
     (!filters.has('name') || anyPrefix(filters, 'name', taskName(task))) &&
     matchLabels(filters, 'label', task.ServiceAnnotations.Labels) &&
-    anyOf(filters, 'desired-state', (state) => task.DesiredState === state.toLowerCase()) &&
+    matchesFilter(filters, 'desired-state', (state) => task.DesiredState === state.toLowerCase()) &&
     runtimeFits(filters, task) &&
     upToDateFits(store, filters, task)
   );

@@ -4,7 +4,15 @@ import { anonymousLabel } from '../../daemon';
 import type { EngineResponse, Route } from '../http';
 import { EngineError } from '../http';
 import type { FilterArgs } from '../router/filters';
-import { acceptOnly, anyOf, flagOf, isAllWanted, isTrue, matchLabels, parseFilters } from '../router/filters';
+import {
+  booleanFilter,
+  checkFilterKeys,
+  isAllWanted,
+  isTrue,
+  matchesFilter,
+  matchLabels,
+  parseFilters,
+} from '../router/filters';
 import { parseVersion } from '../router/version';
 import { noContent } from './answers';
 import type { ContainerContext, ContainerEngine } from './containers-context';
@@ -28,15 +36,15 @@ function volumeFilters(query: URLSearchParams, profile: Profile): FilterArgs {
 
 function list({ engine: { daemon }, query }: ContainerContext): EngineResponse {
   const filters = volumeFilters(query, daemon.profile);
-  acceptOnly(filters, listFilters.volumes, daemon.profile.oldWords);
-  const dangling = flagOf(filters, 'dangling', daemon.profile.oldWords);
+  checkFilterKeys(filters, listFilters.volumes, daemon.profile.oldWords);
+  const dangling = booleanFilter(filters, 'dangling', daemon.profile.oldWords);
   const volumes = daemon.volumes
     .list()
     .filter(
       (volume) =>
         (dangling === undefined || dangling === (volume.users.size === 0)) &&
-        anyOf(filters, 'driver', (driver) => volume.driver === driver) &&
-        anyOf(filters, 'name', (name) => volume.name.includes(name)) &&
+        matchesFilter(filters, 'driver', (driver) => volume.driver === driver) &&
+        matchesFilter(filters, 'name', (name) => volume.name.includes(name)) &&
         matchLabels(filters, 'label', volume.labels),
     );
   return jsonAnswer({ Volumes: volumes.map((volume) => daemon.volumes.view(volume)), Warnings: null });
@@ -46,7 +54,7 @@ function prune({ engine: { daemon }, query, apiVersion }: ContainerContext): Eng
   const filters = parseFilters(query, daemon.profile);
   const { apiVersion: newest, oldWords } = daemon.profile;
   const knowsAll = atLeast(parseVersion(newest), 42);
-  acceptOnly(filters, knowsAll ? listFilters['unused volumes'] : ['label', 'label!'], oldWords);
+  checkFilterKeys(filters, knowsAll ? listFilters['unused volumes'] : ['label', 'label!'], oldWords);
   // Since API 1.42 only anonymous volumes are pruned, unless `all` is set (TALK-20).
   const named = !atLeast(apiVersion, 42) || isAllWanted(filters);
   const deleted: string[] = [];

@@ -45,7 +45,7 @@ const lazyRecordPrefix =
 const storeRecordPrefix = /^\{"kind":"([a-z]+)","swarm":(\d+),/;
 
 /** Returns an error that names an unreadable record and the reason. */
-export function unreadable(number: number, record: StateRecord | string, error: unknown): Error {
+export function unreadableRecordError(number: number, record: StateRecord | string, error: unknown): Error {
   const kind = typeof record === 'string' ? /^\{"kind":"([^"]*)"/.exec(record)?.[1] : record?.kind;
   return new Error(`record ${number} (${kind ?? 'without a kind'}) can't be read: ${messageOf(error)}`);
 }
@@ -216,7 +216,7 @@ export class Restorer {
     try {
       return use(typeof record === 'string' ? (JSON.parse(record) as StateRecord) : record);
     } catch (error) {
-      throw unreadable(number, record, error);
+      throw unreadableRecordError(number, record, error);
     }
   }
 

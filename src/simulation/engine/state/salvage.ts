@@ -8,7 +8,7 @@ import type { SharedRecord } from './shared';
 import { SharedValueWriter } from './shared';
 import { snapshotOf } from './snapshot';
 import type { BlobWriter, StateRecord } from './state';
-import { recordsOf } from './write';
+import { snapshotRecords } from './write';
 
 /**
  * Completes a state that lost its last records. A lost machine returns with an empty disk, and the swarm replaces tasks
@@ -71,6 +71,6 @@ function emptyMachines(
     .map(({ name, address }, index) => ({ ...described[index], name, address }))
     .filter(({ name }) => !present.has(name));
   if (nodes.length === 0) return [];
-  const records = recordsOf(snapshotOf(new Cluster({ ...config, nodes, init: false })), sharing);
+  const records = snapshotRecords(snapshotOf(new Cluster({ ...config, nodes, init: false })), sharing);
   return [...records].filter(({ kind }) => kind === 'machine' || kind === 'shared');
 }

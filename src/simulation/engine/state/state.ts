@@ -1,10 +1,10 @@
 import type { LazyBytes } from '../../../formats/lazy-bytes';
 import type { Micros } from '../../runtime';
 import type { Cluster } from '../cluster';
-import { Restorer, unreadable } from './restore';
+import { Restorer, unreadableRecordError } from './restore';
 import { SharedValueReader, SharedValueWriter } from './shared';
 import { snapshotOf } from './snapshot';
-import { countOf, recordsOf } from './write';
+import { estimateRecordCount, snapshotRecords } from './write';
 
 /** One plain JSON record of a stored state. `kind` names its table, and large contents are referred to by digest. */
 export interface StateRecord {
@@ -57,8 +57,8 @@ export function takeState(cluster: Cluster): TakenState {
   const picture = snapshotOf(cluster);
   return {
     t: cluster.sim.now,
-    count: countOf(picture),
-    records: (blobs) => recordsOf(picture, new SharedValueWriter(blobs)),
+    count: estimateRecordCount(picture),
+    records: (blobs) => snapshotRecords(picture, new SharedValueWriter(blobs)),
   };
 }
 
@@ -85,7 +85,7 @@ export async function restoreCluster(
       try {
         restorer.add(record);
       } catch (error) {
-        throw unreadable(number, record, error);
+        throw unreadableRecordError(number, record, error);
       }
       if (number % recordsPerSlice.taken === 0) await pause?.();
     }

@@ -10,7 +10,7 @@ import type { StateRecord } from './state';
 const mostEvents = 20_000;
 
 /** Estimates the number of a snapshot's records, assuming a container for each task. */
-export function countOf({ cluster, swarms, machines }: ClusterSnapshot): number {
+export function estimateRecordCount({ cluster, swarms, machines }: ClusterSnapshot): number {
   let count = 1 + cluster.fabric.networks.length + swarms.length + 2 * machines.length;
   for (const { objects } of swarms) {
     for (const kind of objectKinds) count += objects[kind].length;
@@ -20,7 +20,7 @@ export function countOf({ cluster, swarms, machines }: ClusterSnapshot): number 
 }
 
 /** Yields a snapshot's records lazily. */
-export function* recordsOf(picture: ClusterSnapshot, sharing: SharedValueWriter): Generator<StateRecord> {
+export function* snapshotRecords(picture: ClusterSnapshot, sharing: SharedValueWriter): Generator<StateRecord> {
   for (const record of plainRecords(picture, sharing)) {
     yield* sharing.take();
     yield record;

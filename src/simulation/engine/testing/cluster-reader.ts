@@ -1,4 +1,4 @@
-import { allOf } from '../../../formats/lazy-bytes';
+import { materializeBytes } from '../../../formats/lazy-bytes';
 import type { Cluster } from '../cluster';
 import type { EngineResponse } from '../http';
 import { ApiServer } from '../request/api-server';
@@ -32,7 +32,12 @@ export class ClusterReader {
       end: () => {},
       onClose: () => {},
     });
-    return structuredClone({ json, text, bytes: bytes && decoder.decode(allOf(bytes)), written: written.join('') });
+    return structuredClone({
+      json,
+      text,
+      bytes: bytes && decoder.decode(materializeBytes(bytes)),
+      written: written.join(''),
+    });
   }
 
   /** Returns everything that clients can read, keyed by node and path. */

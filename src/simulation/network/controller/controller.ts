@@ -1,6 +1,6 @@
 import type { EndpointResource, NetworkResource, SubnetStatus } from '../../../api';
 import type { Micros, Random } from '../../runtime';
-import { hostOf } from '../address';
+import { stripPrefixLength } from '../address';
 import { formatPrefix, parsePrefix } from '../ipam/prefix';
 import type {
   BackendAffinity,
@@ -27,7 +27,7 @@ import type { StoredLocalNetwork } from './local-networks';
 import { LocalNetworks, localTableView } from './local-networks';
 import type { StoredOverlays } from './overlays';
 import { Overlays } from './overlays';
-import { ownUsage } from './own-usage';
+import { nodeSubnetUsage } from './own-usage';
 import { defaultBridgeOptions, localNetwork, predefinedNames } from './predefined';
 import type { SandboxHost, StoredSandbox } from './sandbox';
 import { ContainerSandbox } from './sandbox';
@@ -234,7 +234,7 @@ export class Controller implements NetworkController, SandboxHost {
   usage(networkID: string): Readonly<Record<string, SubnetStatus>> {
     const overlay = this.#overlays.get(networkID);
     if (!overlay) return this.#local.usage(networkID);
-    return ownUsage(overlay, Object.values(this.endpoints(networkID)), this.surroundings.profile);
+    return nodeSubnetUsage(overlay, Object.values(this.endpoints(networkID)), this.surroundings.profile);
   }
 
   overlayDetails(networkID: string, verbose: boolean): Pick<NetworkResource, 'Peers' | 'Services'> {
@@ -269,7 +269,7 @@ export class Controller implements NetworkController, SandboxHost {
   endpointAt(networkID: string, address: string): SandboxEndpoint | undefined {
     for (const resource of this.nodeEndpoints.on(networkID).keys()) {
       const endpoint = this.#sandboxes.get(resource)?.endpointOn(networkID);
-      if (endpoint && hostOf(endpoint.address) === address) return toSandboxEndpoint(endpoint, []);
+      if (endpoint && stripPrefixLength(endpoint.address) === address) return toSandboxEndpoint(endpoint, []);
     }
     return undefined;
   }
@@ -291,7 +291,11 @@ export class Controller implements NetworkController, SandboxHost {
     const old = this.find('bridge')!;
     const options = { ...old.options, 'com.docker.network.driver.mtu': String(mtu) };
     const prefix = parsePrefix(bip ?? '');
-    const wanted = prefix ? [{ subnet: formatPrefix(prefix), gateway: hostOf(bip!) }] : pools ? [{}] : old.subnets;
+    const wanted = prefix
+      ? [{ subnet: formatPrefix(prefix), gateway: stripPrefixLength(bip!) }]
+      : pools
+        ? [{}]
+        : old.subnets;
     if (wanted === old.subnets && mtuOf(old) === mtu) return;
     this.#local.remove(old.id);
     try {

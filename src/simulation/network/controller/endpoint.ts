@@ -1,4 +1,4 @@
-import { hostOf, macOf } from '../address';
+import { macOf, stripPrefixLength } from '../address';
 import type { LocalNetwork, SandboxEndpoint, SandboxOptions } from '../libnetwork';
 import { NetworkError } from '../libnetwork';
 import type { EndpointRecord } from '../records/endpoint-record';
@@ -65,7 +65,7 @@ const none: readonly never[] = [];
 /**
  * Builds an endpoint's record (DISC-60). Its service fields are empty on a network that the service isn't attached to.
  */
-export function recordOf(options: SandboxOptions, endpoint: Endpoint, address: string): EndpointRecord {
+export function buildEndpointRecord(options: SandboxOptions, endpoint: Endpoint, address: string): EndpointRecord {
   const { service } = options;
   const { ingress } = endpoint.network;
   const binding = service?.networks[endpoint.network.id];
@@ -82,7 +82,7 @@ export function recordOf(options: SandboxOptions, endpoint: Endpoint, address: s
     aliases: binding?.aliases ?? none,
     ingressPorts: ingress && announced ? announced.ingressPorts : none,
   };
-  return endpoint.address6 ? { ...record, endpointIP6: hostOf(endpoint.address6) } : record;
+  return endpoint.address6 ? { ...record, endpointIP6: stripPrefixLength(endpoint.address6) } : record;
 }
 
 /** The number of bytes that VXLAN and ESP each add to a packet. */
@@ -109,7 +109,7 @@ export function gatewayOf({ subnets, internal }: LocalNetwork, six: boolean): st
 
 /** Returns the requested MAC, or else derives it from the IP address. Empty for an endpoint without an address. */
 export function macAddressOf({ address, id, macAddress }: Endpoint): string {
-  return address === '' ? '' : (macAddress ?? macOf(hostOf(address), id));
+  return address === '' ? '' : (macAddress ?? macOf(stripPrefixLength(address), id));
 }
 
 export function toSandboxEndpoint(endpoint: Endpoint, dnsNames: readonly string[]): SandboxEndpoint {

@@ -24,17 +24,17 @@ export function hostsFile(
   profile: Profile,
 ): string {
   const lines = [...localLines(profile), ...extra.map(({ ip, names: given }) => `${ip}\t${given.join(' ')}`)];
-  return `${lines.join('\n')}\n${ownLines(addresses, hostname, domainname)}`;
+  return `${lines.join('\n')}\n${ownHostsLines(addresses, hostname, domainname)}`;
 }
 
 /** Returns one hosts line with the container's name for each of its addresses. */
-export function ownLines(addresses: readonly string[], hostname: string, domainname: string): string {
+export function ownHostsLines(addresses: readonly string[], hostname: string, domainname: string): string {
   const names = ownNames(hostname, domainname);
   return addresses.map((address) => `${address}\t${names}\n`).join('');
 }
 
 /** Removes the hosts lines whose name satisfies `known`, as engines before 28 do. */
-export function withoutNames(text: string, known: (name: string) => boolean): string {
+export function removeHostsLines(text: string, known: (name: string) => boolean): string {
   const lines = text.split('\n').filter((line) => {
     const tab = line.lastIndexOf('\t');
     return tab < 0 || !known(line.slice(tab + 1));

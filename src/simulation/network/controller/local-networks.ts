@@ -1,10 +1,10 @@
 import type { Profile, SubnetStatus } from '../../../api';
 import { isAnySubnet } from '../../../api';
 import type { Micros } from '../../runtime';
-import { once } from '../../runtime/once';
-import { hostOf } from '../address';
+import { memoizeByObject } from '../../runtime/once';
+import { stripPrefixLength } from '../address';
 import type { AssignedPool, Prefix } from '../ipam';
-import { Ipam, localDefaultPools, overlapError, overlaps, parsePrefix, prefixesOverlap } from '../ipam';
+import { cidrsOverlap, Ipam, localDefaultPools, overlapError, parsePrefix, prefixesOverlap } from '../ipam';
 import type { LocalNetwork, LocalSubnet, SubnetRequest } from '../libnetwork';
 import { NetworkError } from '../libnetwork';
 import type { EndpointRecord, NodeTableView } from '../records/endpoint-record';
@@ -27,7 +27,7 @@ export interface StoredLocalNetwork {
   readonly table?: StoredTable;
 }
 
-const prefixesOf = once((subnets: readonly SubnetRequest[]): Prefix[] =>
+const prefixesOf = memoizeByObject((subnets: readonly SubnetRequest[]): Prefix[] =>
   subnets.map(({ subnet = '' }) => parsePrefix(subnet)).filter((prefix) => prefix !== undefined),
 );
 
@@ -122,7 +122,7 @@ export class LocalNetworks {
             ...(wanted.ipv6 && { ipv6: true }),
           });
         pools.push(pool.id);
-        const gateway = hostOf(this.#gateway(pool.id, wanted.gateway));
+        const gateway = stripPrefixLength(this.#gateway(pool.id, wanted.gateway));
         this.#reserve(pool.id, wanted.subnet ?? pool.subnet, wanted.auxiliary ?? {});
         chosen.push({
           ...wanted,
@@ -163,7 +163,7 @@ export class LocalNetworks {
 
   /** Releases the subnet reserved for a future network if an explicitly requested subnet overlaps it. */
   #cancelReservation(subnet: string): void {
-    if (!this.#promised || !overlaps(subnet, this.#promised.subnet)) return;
+    if (!this.#promised || !cidrsOverlap(subnet, this.#promised.subnet)) return;
     this.#ipam.releasePool(this.#promised.id);
     this.#promised = undefined;
   }
@@ -256,7 +256,7 @@ export class LocalNetworks {
         if (!(error instanceof NetworkError) || error.reason !== 'invalid') throw error;
       }
     }
-    const why = `nvalid address ${hostOf(wanted)}: It does not belong to any of this network's subnets`;
+    const why = `nvalid address ${stripPrefixLength(wanted)}: It does not belong to any of this network's subnets`;
     throw this.#profile.oldWords ? new NetworkError('system', `I${why}`) : new NetworkError('invalid', `i${why}`);
   }
 }

@@ -6,7 +6,7 @@ import type { EndpointTable } from '../records/endpoint-table';
  * Builds `Services` for a verbose network inspection: one node's view of the endpoint table, grouped by service name.
  * Endpoints without a service go under the empty name (API-36).
  */
-export function servicesOf(
+export function overlayServiceDetails(
   table: EndpointTable,
   tableView: NodeTableView,
   addressOf: (node: number) => string,

@@ -1,9 +1,9 @@
 import type { NetworkResource } from '../../../api';
 import type { Micros, Timer } from '../../runtime';
 import { second } from '../../runtime';
-import { once } from '../../runtime/once';
-import { hostOf } from '../address';
-import { overlapError, overlaps } from '../ipam';
+import { memoizeByObject } from '../../runtime/once';
+import { stripPrefixLength } from '../address';
+import { cidrsOverlap, overlapError } from '../ipam';
 import type { BackendAffinity, LocalNetwork, Route, SubnetRequest } from '../libnetwork';
 import type { StoredMarks } from '../loadbalancer/firewall-marks';
 import { FirewallMarks } from '../loadbalancer/firewall-marks';
@@ -12,7 +12,7 @@ import type { Endpoint, StoredEndpoint } from './endpoint';
 import type { EndpointOwner, Endpoints } from './endpoints';
 import type { FabricContext, FabricNode } from './fabric-context';
 import type { GatewayBridge } from './gateway-bridge';
-import { servicesOf } from './overlay-details';
+import { overlayServiceDetails } from './overlay-details';
 import { Router } from './router';
 
 /**
@@ -103,7 +103,7 @@ export class Overlays {
 
   balancerOn(id: string): string | undefined {
     const overlay = this.#overlays.get(id);
-    return overlay && !overlay.network.ingress ? hostOf(overlay.balancer.address) : undefined;
+    return overlay && !overlay.network.ingress ? stripPrefixLength(overlay.balancer.address) : undefined;
   }
 
   all(): readonly LocalNetwork[] {
@@ -151,7 +151,7 @@ export class Overlays {
   refuseOverlap(wanted: readonly SubnetRequest[]): void {
     for (const { subnets } of this.all())
       for (const { subnet } of subnets)
-        if (wanted.some((other) => other.subnet && overlaps(other.subnet, subnet)))
+        if (wanted.some((other) => other.subnet && cidrsOverlap(other.subnet, subnet)))
           throw overlapError(this.#surroundings.profile);
   }
 
@@ -166,7 +166,7 @@ export class Overlays {
     if (!verbose) return { Peers };
     return {
       Peers,
-      Services: servicesOf(
+      Services: overlayServiceDetails(
         db.table(networkID),
         db.viewOf(networkID, this.#node.number),
         (number) => node(number).address,
@@ -180,7 +180,7 @@ export class Overlays {
   routePort(protocol: 'tcp' | 'udp' | 'sctp', port: number, stays?: BackendAffinity): Route | undefined {
     const ingress = this.#ingress();
     if (!ingress || !(this.#ingressGateway ?? this.#gatewayEndpoint(ingress.network))) return undefined;
-    return this.router.port(ingress.network, hostOf(ingress.balancer.address), protocol, port, stays);
+    return this.router.port(ingress.network, stripPrefixLength(ingress.balancer.address), protocol, port, stays);
   }
 
   /** Returns the newest ingress overlay. The ingress of a swarm that the node has left may linger briefly. */
@@ -259,7 +259,7 @@ function balancerRecord(owner: EndpointOwner, address: string): EndpointRecord {
     serviceName: '',
     serviceID: '',
     virtualIP: '',
-    endpointIP: hostOf(address),
+    endpointIP: stripPrefixLength(address),
     aliases: [],
     taskAliases: [],
     ingressPorts: [],
@@ -267,7 +267,7 @@ function balancerRecord(owner: EndpointOwner, address: string): EndpointRecord {
   };
 }
 
-const balancerOwner = once(({ ingress, name }: LocalNetwork): EndpointOwner => {
+const balancerOwner = memoizeByObject(({ ingress, name }: LocalNetwork): EndpointOwner => {
   const key = ingress ? `${name}-sbox` : `lb-${name}`;
   // If `<network>-sbox` exceeds 12 characters, docker_gwbridge lists the ingress sandbox by its real ID,
   // `ingress_sbox`.

@@ -1,5 +1,5 @@
 import type { EndpointResource, Profile, SubnetStatus } from '../../../api';
-import { hostOf } from '../address';
+import { stripPrefixLength } from '../address';
 import { Ipam } from '../ipam/ipam';
 import { containsAddress, parseAddress, parsePrefix } from '../ipam/prefix';
 import type { LocalNetwork } from '../libnetwork';
@@ -8,7 +8,7 @@ import type { LocalNetwork } from '../libnetwork';
  * Returns an overlay's subnet usage as one node reports it. Managers allocate the addresses, so a node counts only the
  * gateway and its own endpoints (API-36).
  */
-export function ownUsage(
+export function nodeSubnetUsage(
   { subnets }: LocalNetwork,
   endpoints: Iterable<EndpointResource>,
   profile: Profile,
@@ -18,7 +18,7 @@ export function ownUsage(
   const usages = subnets.map(({ subnet, range, gateway }) => {
     const pool = ipam.requestPool({ subnet, range });
     const prefix = parsePrefix(pool.subnet)!;
-    for (const address of new Set([gateway, ...used].map(hostOf)))
+    for (const address of new Set([gateway, ...used].map(stripPrefixLength)))
       if (containsAddress(prefix, parseAddress(address))) ipam.requestAddress(pool.id, address);
     return ipam.usage(pool.id);
   });

@@ -3,7 +3,7 @@ import type { Micros } from '../../runtime';
 import { second } from '../../runtime';
 import type { BackendAffinity, LocalNetwork, Route } from '../libnetwork';
 import type { FirewallMarks } from '../loadbalancer/firewall-marks';
-import { destinations, RoundRobin, serviceOfPort, serviceOfVip } from '../loadbalancer/virtual-server';
+import { RoundRobin, serviceBackends, serviceOfPort, serviceOfVip } from '../loadbalancer/virtual-server';
 import { noteTroubles } from '../troubles';
 import type { FabricContext, FabricNode } from './fabric-context';
 import { OverlayTunnel } from './tunnel';
@@ -91,7 +91,7 @@ export class Router {
     }
     const { table, tableView } = this.#view(network);
     // Skip backends whose task has ended: their connections are closed, even if their node hasn't reported that yet.
-    const backends = destinations(table, tableView, serviceID).filter(
+    const backends = serviceBackends(table, tableView, serviceID).filter(
       ({ record }) => !record.serviceDisabled || this.#surroundings.locate(network.id, record.endpointIP),
     );
     const chosen = this.pointers.next(network.id, serviceID, backends, stays);

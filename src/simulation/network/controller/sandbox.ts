@@ -1,9 +1,9 @@
 import type { DnsHop, DnsReply } from '../../../api';
 import type { Micros } from '../../runtime';
 import { timestamp } from '../../runtime';
-import { hostOf } from '../address';
+import { stripPrefixLength } from '../address';
 import type { HostsView } from '../eras/ask';
-import { ask, hostsRecord } from '../eras/ask';
+import { hostsRecord, resolveHostsFirst } from '../eras/ask';
 import { neighbourLines } from '../eras/hosts-lines';
 import type {
   EndpointOptions,
@@ -25,13 +25,20 @@ import type { HostResolvConf, ResolvConf } from '../resolver/resolv-conf';
 import { breaksResolver, hostResolvConf, internalResolvConf } from '../resolver/resolv-conf';
 import { lookup, resolve } from '../resolver/resolver';
 import type { Endpoint, StoredEndpoint } from './endpoint';
-import { alreadyConnected, hasDiscovery, interfacePrefix, recordOf, taskAliases, toSandboxEndpoint } from './endpoint';
+import {
+  alreadyConnected,
+  buildEndpointRecord,
+  hasDiscovery,
+  interfacePrefix,
+  taskAliases,
+  toSandboxEndpoint,
+} from './endpoint';
 import { byNetworkType, compareEndpoints, explainOrder } from './endpoint-order';
 import type { EndpointOwner, Endpoints } from './endpoints';
 import type { FabricContext } from './fabric-context';
 import type { GatewayBridge } from './gateway-bridge';
 import { gatewayName } from './gateway-bridge';
-import { hostsFile, machineHostsFile, ownLines, withoutNames } from './hosts-file';
+import { hostsFile, machineHostsFile, ownHostsLines, removeHostsLines } from './hosts-file';
 import { NeighbourCache } from './neighbour-cache';
 
 export interface SandboxHost {
@@ -70,7 +77,7 @@ function addressesOf(endpoints: readonly Endpoint[]): readonly string[] {
   return endpoints
     .filter((endpoint) => endpoint.address !== '' && !endpoint.network.ingress)
     .flatMap(({ address, address6 }) => (address6 ? [address, address6] : [address]))
-    .map(hostOf);
+    .map(stripPrefixLength);
 }
 
 /** The common interface names, shared between sandboxes to save memory. */
@@ -172,7 +179,8 @@ export class ContainerSandbox implements Sandbox {
     const connect = (saved: StoredEndpoint, name = owner.name): Endpoint => {
       const network = this.#host.findNetwork(saved.network);
       if (!network) throw new Error(`network ${saved.network} isn't on ${this.#host.nodeName}`);
-      const record = (endpoint: Endpoint) => recordOf(this.#options, endpoint, hostOf(endpoint.address));
+      const record = (endpoint: Endpoint) =>
+        buildEndpointRecord(this.#options, endpoint, stripPrefixLength(endpoint.address));
       return this.#host.nodeEndpoints.restore(saved, network, { ...owner, name }, record);
     };
     this.#endpoints = stored.endpoints.map((saved) => connect(saved));
@@ -325,7 +333,7 @@ export class ContainerSandbox implements Sandbox {
       node: this.#host.nodeNumber,
       nodeName: (number: number) => node(number).name,
     };
-    return ask(from, name, type, usual);
+    return resolveHostsFirst(from, name, type, usual);
   }
 
   resolve(name: string, type: string, options?: QueryOptions): { reply: DnsReply; trace: readonly DnsHop[] } {
@@ -369,7 +377,7 @@ export class ContainerSandbox implements Sandbox {
 
   #ownHosts(endpoints: readonly Endpoint[]): string {
     const { hostname, domainname = '' } = this.#options;
-    return ownLines(addressesOf(endpoints), hostname, domainname);
+    return ownHostsLines(addressesOf(endpoints), hostname, domainname);
   }
 
   /**
@@ -382,7 +390,7 @@ export class ContainerSandbox implements Sandbox {
     if (!this.#started || !profile.losesHostsByName || old) return;
     const records = this.#host.records(network);
     const own = this.#options.containerName;
-    this.#hostsLeft = withoutNames(
+    this.#hostsLeft = removeHostsLines(
       this.hosts(),
       (name) => name === name.toLowerCase() && name.split('.')[0] !== own && (records?.lookup(name).length ?? 0) > 0,
     );
@@ -431,7 +439,7 @@ export class ContainerSandbox implements Sandbox {
 
   #publish(endpoint: Endpoint): void {
     if (!hasDiscovery(endpoint.network) || endpoint.address === '') return;
-    endpoint.published = recordOf(this.#options, endpoint, hostOf(endpoint.address));
+    endpoint.published = buildEndpointRecord(this.#options, endpoint, stripPrefixLength(endpoint.address));
     this.#host.nodeEndpoints.publish(endpoint);
   }
 

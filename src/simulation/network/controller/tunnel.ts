@@ -1,5 +1,5 @@
 import type { LabPlane, Trouble } from '../../../api';
-import { isBetween } from '../../../api';
+import { cutSeparates } from '../../../api';
 import type { LocalNetwork, Tunnel } from '../libnetwork';
 import { mtuOf, overheadOf } from './endpoint';
 import type { FabricContext, FabricNode } from './fabric-context';
@@ -51,7 +51,7 @@ export class OverlayTunnel implements Tunnel {
     const { limits, underlay } = this.surroundings.dataPlane;
     const [from, to] = way === 'there' ? [this.from.name, this.to.name] : [this.to.name, this.from.name];
     const met = limits.filter(
-      (limit) => isBetween(limit, from, to) && limit.way !== (limit.node === from ? 'in' : 'out'),
+      (limit) => cutSeparates(limit, from, to) && limit.way !== (limit.node === from ? 'in' : 'out'),
     );
     if (met.length === 0) return undefined;
     const largest = Math.min(...met.map((limit) => limit.largest));

@@ -2,7 +2,7 @@ import type { DnsHop, DnsRecord, DnsReply } from '../../../api';
 import { timestamp } from '../../runtime';
 import type { LocalNetwork } from '../libnetwork';
 import type { NeighbourLine } from './hosts-lines';
-import { lineWith } from './hosts-lines';
+import { findHostsLine } from './hosts-lines';
 import type { LegacyDiscovery } from './legacy-discovery';
 
 /** A container's /etc/hosts: its full text, and the lines that the engine wrote for other containers. */
@@ -29,7 +29,7 @@ type TracedReply = { readonly reply: DnsReply; readonly trace: readonly DnsHop[]
  * Returns the record for a name from the first matching line of /etc/hosts, if the address family fits the query type.
  */
 export function hostsRecord(file: HostsView, name: string, type: string): DnsRecord | undefined {
-  const line = lineWith(file.text, name);
+  const line = findHostsLine(file.text, name);
   const data = line?.text.split(/\s+/)[0] ?? '';
   if (!line || type !== (data.includes(':') ? 'AAAA' : 'A')) return undefined;
   return { name: name.endsWith('.') ? name : `${name}.`, type, ttl: 0, data };
@@ -39,7 +39,12 @@ export function hostsRecord(file: HostsView, name: string, type: string): DnsRec
  * Resolves a name as the C library does: first in the hosts file, then through DNS by calling `usual`. The trace shows
  * which line answered, whether it is stale (TALK-3), and the key-value store's state (TALK-4).
  */
-export function ask(from: LegacyQueryContext, name: string, type: string, usual: () => TracedReply): TracedReply {
+export function resolveHostsFirst(
+  from: LegacyQueryContext,
+  name: string,
+  type: string,
+  usual: () => TracedReply,
+): TracedReply {
   const node = from.nodeName(from.node);
   const record = hostsRecord(from.file, name, type);
   const hosts = hostsHop(from, name, record !== undefined);
@@ -83,13 +88,13 @@ function fileReply(record: DnsRecord): DnsReply {
 }
 
 function neighbour(file: HostsView, name: string): NeighbourLine | undefined {
-  const line = lineWith(file.text, name);
+  const line = findHostsLine(file.text, name);
   return line && file.neighbours.find(({ text }) => text === line.text);
 }
 
 function hostsHop(from: LegacyQueryContext, name: string, hit: boolean): DnsHop {
   const { old, file, nodeName } = from;
-  const line = lineWith(file.text, name);
+  const line = findHostsLine(file.text, name);
   const base = { hop: 'hosts-file', name, hit, stale: false, era: old.era } as const;
   if (!line) {
     const why =

@@ -24,7 +24,10 @@ export function neighbourLines(network: LocalNetwork, table: EndpointTable, ownK
 }
 
 /** Finds the first line of a hosts file that has the name, as getaddrinfo does. */
-export function lineWith(text: string, name: string): { readonly number: number; readonly text: string } | undefined {
+export function findHostsLine(
+  text: string,
+  name: string,
+): { readonly number: number; readonly text: string } | undefined {
   const wanted = name.toLowerCase().replace(/\.$/, '');
   for (const [index, line] of text.split('\n').entries()) {
     const [, ...names] = line.split(/\s+/);

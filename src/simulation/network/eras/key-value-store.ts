@@ -1,6 +1,6 @@
 import type { Profile } from '../../../api';
 import type { Micros, Simulation } from '../../runtime';
-import { hostOf } from '../address';
+import { stripPrefixLength } from '../address';
 import { Ipam } from '../ipam';
 import type { LocalNetwork } from '../libnetwork';
 import { NetworkError } from '../libnetwork';
@@ -153,7 +153,7 @@ export class KeyValueStore {
       for (const { subnet, gateway, range } of subnets) {
         const pool = this.#ipam.requestPool({ ...(subnet && { subnet }), ...(range && { range }) });
         pools.push(pool.id);
-        const first = hostOf(this.#ipam.requestAddress(pool.id, gateway));
+        const first = stripPrefixLength(this.#ipam.requestAddress(pool.id, gateway));
         chosen.push({ subnet: subnet ?? pool.subnet, gateway: first, ...(range && { range }) });
       }
     } catch (error) {

@@ -1,5 +1,5 @@
 import { gossipInterval, gossipNodes, packetTime, retransmissions, syncInterval } from './parameters';
-import { fractionOf } from './stateless-random';
+import { hashToFraction } from './stateless-random';
 
 /**
  * Computes the mean spread of a message when each node that has it sends it to three random members every 200 ms
@@ -44,7 +44,7 @@ export function roundsToAll(members: number): number {
 
 /** Returns the time of a node's first gossip round strictly after `at`. Each node has its own phase. */
 export function nextRound(seed: number, node: number, at: number): number {
-  const phase = Math.floor(fractionOf(seed, node, 0x70) * gossipInterval);
+  const phase = Math.floor(hashToFraction(seed, node, 0x70) * gossipInterval);
   return Math.floor((at - phase) / gossipInterval + 1) * gossipInterval + phase;
 }
 
@@ -66,10 +66,10 @@ export function spreadArrival(
   const shares = curve(Math.max(2, members), Math.round(loss * 100));
   let round = 1;
   if (shares.length > 2 || loss > 0) {
-    const draw = fractionOf(seed ^ salt, origin * 65_536 + node, Math.floor(start / gossipInterval), 1);
+    const draw = hashToFraction(seed ^ salt, origin * 65_536 + node, Math.floor(start / gossipInterval), 1);
     while (round < shares.length - 1 && draw >= shares[round]!) round++;
     if (loss > 0 && draw >= (shares[round] ?? 0)) {
-      const sync = fractionOf(seed ^ salt, node * 65_536 + origin, Math.floor(start / gossipInterval), 2);
+      const sync = hashToFraction(seed ^ salt, node * 65_536 + origin, Math.floor(start / gossipInterval), 2);
       return start + round * gossipInterval + Math.floor(sync * syncInterval);
     }
   }

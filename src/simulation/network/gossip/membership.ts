@@ -4,7 +4,7 @@ import { Links } from './links';
 import type { StoredLoss } from './loss';
 import { Loss } from './loss';
 import { nodeReapInterval, nodeReapPeriod, packetTime, reconnectInterval, rejoinInterval } from './parameters';
-import { fractionOf } from './stateless-random';
+import { hashToFraction } from './stateless-random';
 import { detectionTime } from './suspicion';
 
 /** A period in which the cluster's connected components didn't change. */
@@ -200,7 +200,7 @@ export class Membership {
     const [low, high] = a < b ? [a, b] : [b, a];
     // Nodes that have forgotten each other reconnect only at the periodic attempt to rejoin the managers.
     const interval = this.hasForgotten(a, b, now) && this.hasForgotten(b, a, now) ? rejoinInterval : reconnectInterval;
-    return now + packetTime + Math.floor(fractionOf(this.#seed, low * 65_536 + high, now % 1e9, 3) * interval);
+    return now + packetTime + Math.floor(hashToFraction(this.#seed, low * 65_536 + high, now % 1e9, 3) * interval);
   }
 
   /** Clears the failures recorded by and about a node, after a new node of the same name replaced it (DISC-88). */

@@ -6,7 +6,7 @@ import { EndpointTable } from '../records/endpoint-table';
 import { settledBy, spreadArrival } from './epidemic';
 import type { Membership } from './membership';
 import { reapEntryInterval, reconnectInterval } from './parameters';
-import { fractionOf } from './stateless-random';
+import { hashToFraction } from './stateless-random';
 
 /** A node's membership in a network. */
 interface Member {
@@ -499,7 +499,7 @@ export class NetworkDb {
     for (const [component, part] of parts) {
       const known = part.members.some((member) => this.#arrival(network, member, entry, version) <= now);
       if (!known) continue;
-      const delay = part.merged ? fractionOf(this.#seed, version.at % 1_000_003, component, era) : 0;
+      const delay = part.merged ? hashToFraction(this.#seed, version.at % 1_000_003, component, era) : 0;
       version.spreads.push({ era, component, at: now + Math.floor(delay * reconnectInterval) });
     }
   }

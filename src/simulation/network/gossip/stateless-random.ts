@@ -14,6 +14,6 @@ function hashOf(seed: number, a: number, b: number, c = 0): number {
 }
 
 /** Hashes the arguments to a number in [0, 1). */
-export function fractionOf(seed: number, a: number, b: number, c = 0): number {
+export function hashToFraction(seed: number, a: number, b: number, c = 0): number {
   return hashOf(seed, a, b, c) / 2 ** 32;
 }

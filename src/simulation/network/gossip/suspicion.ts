@@ -1,5 +1,5 @@
 import { awarenessMax, probeInterval, suspicionMaxMultiplier, suspicionMultiplier } from './parameters';
-import { fractionOf } from './stateless-random';
+import { hashToFraction } from './stateless-random';
 
 /**
  * Returns the microseconds that a suspected node has to refute (DISC-102). Independent confirmations shrink the timeout
@@ -32,7 +32,7 @@ export function detectionTime(
   const probed = observers
     .map((observer) => {
       const place = probePosition(seed, at, observer, target, nodes);
-      const phase = fractionOf(seed, observer, 0x71) * probeInterval;
+      const phase = hashToFraction(seed, observer, 0x71) * probeInterval;
       return at + phase + (observers.length === 1 ? slowedProbeTime(place) : place * probeInterval);
     })
     .sort((a, b) => a - b);
@@ -52,7 +52,7 @@ export function detectionTime(
 
 /** Returns how many other nodes `observer` probes after `at` before it probes `target` (DISC-101). */
 export function probePosition(seed: number, at: number, observer: number, target: number, nodes: number): number {
-  return Math.floor(fractionOf(seed, observer * 65_536 + target, Math.floor(at / 1_000_000), 2) * (nodes - 1));
+  return Math.floor(hashToFraction(seed, observer * 65_536 + target, Math.floor(at / 1_000_000), 2) * (nodes - 1));
 }
 
 /** Returns the duration of `places` failed probes, each of which raises the health score (DISC-104). */

@@ -1,5 +1,5 @@
 import type { Prefix } from './prefix';
-import { covers, parsePrefix, prefixAround, width } from './prefix';
+import { addressBits, covers, parsePrefix, prefixAround } from './prefix';
 
 /** A block of addresses that is split into subnets of one size. */
 export interface DefaultPool {
@@ -100,7 +100,7 @@ export class DefaultPools {
 }
 
 function hostBits(block: Block): bigint {
-  return BigInt(width(block.base.family) - block.size);
+  return BigInt(addressBits(block.base.family) - block.size);
 }
 
 function subnet(block: Block, index: number): Prefix {

@@ -1,6 +1,6 @@
 import type { Profile, SubnetStatus } from '../../../api';
 import { isAnySubnet } from '../../../api';
-import { hostOf } from '../address';
+import { stripPrefixLength } from '../address';
 import { NetworkError } from '../libnetwork';
 import type { DefaultPool } from './default-pools';
 import { DefaultPools } from './default-pools';
@@ -116,7 +116,7 @@ export class Ipam {
   requestAddress(poolID: string, wanted?: string, options: { readonly serial?: boolean } = {}): string {
     const claim = this.#claims.get(poolID);
     if (!claim) throw new NetworkError('not found', `cannot find address pool for poolID:${poolID.trim()}`);
-    const text = wanted && hostOf(wanted);
+    const text = wanted && stripPrefixLength(wanted);
     const address = text ? parseAddress(text) : undefined;
     if (text && !address) throw new NetworkError('invalid', `invalid address ${wanted}`);
     return [claim.pool.take(claim.range, address, options.serial ?? false), claim.pool.prefix.length].join('/');
@@ -130,7 +130,7 @@ export class Ipam {
 
   /** Releases an address, with or without prefix length. Does nothing if it isn't allocated. */
   releaseAddress(poolID: string, address: string): void {
-    const parsed = parseAddress(hostOf(address));
+    const parsed = parseAddress(stripPrefixLength(address));
     if (parsed) this.#claims.get(poolID)?.pool.release(parsed);
   }
 
@@ -184,7 +184,7 @@ export class Ipam {
   }
 }
 
-export function overlaps(cidr: string, other: string): boolean {
+export function cidrsOverlap(cidr: string, other: string): boolean {
   const [a, b] = [parsePrefix(cidr), parsePrefix(other)];
   return a !== undefined && b !== undefined && a.family === b.family && a.first <= b.last && b.first <= a.last;
 }

@@ -18,7 +18,7 @@ export interface Prefix {
 
 const quad = /^(?:(?:0|[1-9]\d{0,2})\.){3}(?:0|[1-9]\d{0,2})$/;
 
-export function width(family: Family): number {
+export function addressBits(family: Family): number {
   return family === 4 ? 32 : 128;
 }
 
@@ -56,7 +56,7 @@ export function formatAddress(family: Family, value: bigint): string {
 
 /** Returns the prefix of `length` bits that contains an address. */
 export function prefixAround(address: Address, length: number): Prefix {
-  const hostBits = BigInt(width(address.family) - length);
+  const hostBits = BigInt(addressBits(address.family) - length);
   const first = (address.value >> hostBits) << hostBits;
   return { family: address.family, first, last: first + (1n << hostBits) - 1n, length };
 }
@@ -67,7 +67,7 @@ export function parsePrefix(text: string): Prefix | undefined {
   if (slash < 0) return undefined;
   const address = parseAddress(text.slice(0, slash));
   const bits = text.slice(slash + 1);
-  if (!address || !/^(?:0|[1-9]\d{0,2})$/.test(bits) || Number(bits) > width(address.family)) return undefined;
+  if (!address || !/^(?:0|[1-9]\d{0,2})$/.test(bits) || Number(bits) > addressBits(address.family)) return undefined;
   return prefixAround(address, Number(bits));
 }
 

@@ -7,7 +7,7 @@ import type { EndpointTable } from '../records/endpoint-table';
  * Returns a service's backends, most recently seen first (DISC-72). Stopping backends are included but take no new
  * connections.
  */
-export function destinations(table: EndpointTable, tableView: NodeTableView, serviceID: string): VisibleEntry[] {
+export function serviceBackends(table: EndpointTable, tableView: NodeTableView, serviceID: string): VisibleEntry[] {
   const result: VisibleEntry[] = [];
   for (const entry of table.index.service(serviceID)?.entries ?? []) {
     const seen = tableView.see(entry);

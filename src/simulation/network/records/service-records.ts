@@ -1,6 +1,6 @@
 import type { Profile } from '../../../api';
 import type { Micros } from '../../runtime';
-import { familyOf } from '../address';
+import { addressRecordType } from '../address';
 import type { EndpointRecord, NodeTableView, TableEntry, VisibleEntry } from './endpoint-record';
 import type { EndpointTable } from './endpoint-table';
 import type { Backends } from './name-index';
@@ -128,7 +128,7 @@ export class ServiceRecords {
 }
 
 export function ofFamily<T extends { readonly address: string }>(records: readonly T[], type: 'A' | 'AAAA'): T[] {
-  return records.filter((record) => familyOf(record.address) === type);
+  return records.filter((record) => addressRecordType(record.address) === type);
 }
 
 function namesService(record: EndpointRecord, wanted: string): boolean {

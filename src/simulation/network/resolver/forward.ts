@@ -3,7 +3,7 @@ import type { Micros } from '../../runtime';
 import { millisecond, second } from '../../runtime';
 import { maxOutstanding } from './pending-queries';
 import type { Outcome, Query, QueryHandler, ResolverContext } from './query';
-import { failure, noRouteReason } from './query';
+import { failedOutcome, noRouteReason } from './query';
 import type { ExternalServer } from './resolv-conf';
 import type { UpstreamAnswer } from './upstream';
 
@@ -13,7 +13,7 @@ const maxServers = 3;
 const exchangeTimeout: Micros = 4 * second;
 
 /** Forwards a query to the external servers in order (DISC-20, DISC-25 … DISC-30). */
-export const forward: QueryHandler = (query) => {
+export const forwardQuery: QueryHandler = (query) => {
   const { context } = query;
   const begun = context.now();
   const room = nextFreeSlot(query, begun);
@@ -24,14 +24,14 @@ export const forward: QueryHandler = (query) => {
       outcome: 'REFUSED',
       why: `${maxOutstanding} questions are under way, and none of them got through in 4 s`,
     }));
-    return failure('REFUSED', exchangeTimeout);
+    return failedOutcome('REFUSED', exchangeTimeout);
   }
   const course = askServers(query, room);
   const took = course.at - begun;
   if (took > 0) context.outstanding.add(course.at);
   const outcome: Outcome = course.last
     ? { ...course.last, forwarded: true, took }
-    : failure(unanswered(context.embedded, context.profile.noUpstreamAnswer), took);
+    : failedOutcome(unanswered(context.embedded, context.profile.noUpstreamAnswer), took);
   query.trace?.note(() => ({
     hop: 'forward',
     servers: course.attempts.filter((attempt) => attempt.outcome !== 'skipped').map((attempt) => attempt.server),

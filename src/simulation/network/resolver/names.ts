@@ -2,7 +2,7 @@ import type { DnsHop } from '../../../api';
 import type { AddressRecord } from '../records/service-records';
 import { ofFamily } from '../records/service-records';
 import type { Outcome, Query, QueryHandler, ResolverNetwork } from './query';
-import { local, localTtl } from './query';
+import { localOutcome, localTtl } from './query';
 
 interface Candidate {
   readonly host: string;
@@ -26,7 +26,7 @@ function candidatesOf(name: string): Candidate[] {
 const passes = [aliasPass, namePass];
 
 /** Answers A, AAAA and MX queries for names on the container's networks (DISC-12 … DISC-14, DISC-35 … DISC-40). */
-export const names: QueryHandler = (query) => {
+export const answerLocalName: QueryHandler = (query) => {
   if (query.type !== 'A' && query.type !== 'AAAA' && query.type !== 'MX') return undefined;
   for (const candidate of candidatesOf(query.name)) {
     const networks = query.context.networks.filter(
@@ -41,7 +41,7 @@ export const names: QueryHandler = (query) => {
     for (const pass of passes) {
       const found = pass(query, candidate.host, networks);
       if (found === 'nothing') continue;
-      if (found === 'other family') return local([]);
+      if (found === 'other family') return localOutcome([]);
       return answer(query, found.addresses);
     }
   }
@@ -139,7 +139,7 @@ function recordHops(
 }
 
 function answer(query: Query, found: readonly AddressRecord[]): Outcome {
-  if (query.type === 'MX') return local([]);
+  if (query.type === 'MX') return localOutcome([]);
   const addresses = found.map((record) => record.address);
   const ordered = addresses.length > 1 ? query.context.shuffle(addresses) : addresses;
   query.trace?.note(() => ({
@@ -148,5 +148,5 @@ function answer(query: Query, found: readonly AddressRecord[]): Outcome {
     addresses: ordered,
     why: addresses.length > 1 ? 'the resolver shuffles them for every answer' : 'there is one address',
   }));
-  return local(ordered.map((data) => ({ name: query.question, type: query.type, ttl: localTtl, data })));
+  return localOutcome(ordered.map((data) => ({ name: query.question, type: query.type, ttl: localTtl, data })));
 }

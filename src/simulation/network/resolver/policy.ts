@@ -1,5 +1,5 @@
 import type { QueryHandler } from './query';
-import { failure, local, noRouteReason } from './query';
+import { failedOutcome, localOutcome, noRouteReason } from './query';
 
 /** With an ndots option, an unknown single-label name gets an empty answer and isn't forwarded (DISC-19). */
 const ndots: QueryHandler = (query) => {
@@ -11,7 +11,7 @@ const ndots: QueryHandler = (query) => {
     outcome: 'skipped',
     why: 'ndots is set: single labels are not forwarded',
   }));
-  return local([]);
+  return localOutcome([]);
 };
 
 /** A sandbox without external access forwards nothing (DISC-29). */
@@ -24,13 +24,13 @@ const internalOnlyPolicy: QueryHandler = (query) => {
     outcome: 'skipped',
     why: noRouteReason(query.context),
   }));
-  return failure(profile.noUpstreamAnswer);
+  return failedOutcome(profile.noUpstreamAnswer);
 };
 
 /**
  * Decides whether a query may be forwarded. Engine 20.10 checks for external access before it checks ndots (DISC-19).
  */
-export const policy: QueryHandler = (query) =>
+export const checkForwardingPolicy: QueryHandler = (query) =>
   query.context.profile.internalOnlyForwards
     ? (ndots(query) ?? internalOnlyPolicy(query))
     : (internalOnlyPolicy(query) ?? ndots(query));

@@ -77,12 +77,12 @@ export type QueryHandler = (query: Query) => Outcome | undefined;
 /** The TTL of local answers, in seconds (DISC-11). */
 export const localTtl = 600;
 
-export function local(answers: readonly DnsRecord[]): Outcome {
+export function localOutcome(answers: readonly DnsRecord[]): Outcome {
   return { rcode: 'NOERROR', answers, authority: [], forwarded: false, took: 0 };
 }
 
 /** Builds the outcome of a query that the resolver itself fails or leaves unanswered. */
-export function failure(rcode: DnsRcode | 'silence', took: Micros = 0): Outcome {
+export function failedOutcome(rcode: DnsRcode | 'silence', took: Micros = 0): Outcome {
   return { rcode, answers: [], authority: [], forwarded: false, took };
 }
 

@@ -1,19 +1,19 @@
 import type { DnsHop, DnsRecord, DnsReply } from '../../../api';
 import type { QueryOptions } from '../libnetwork';
-import { forward, forwarders } from './forward';
-import { names } from './names';
-import { policy } from './policy';
+import { forwarders, forwardQuery } from './forward';
+import { answerLocalName } from './names';
+import { checkForwardingPolicy } from './policy';
 import type { Outcome, Query, QueryHandler, ResolverContext } from './query';
 import { embeddedServer } from './resolv-conf';
-import { reverse } from './reverse';
+import { answerReverseQuery } from './reverse';
 import { Trace } from './trace';
 import { compressedSize, questionSize, recordSize, soaSaving } from './wire-size';
 
 /** The resolver's handlers in order. The first to return an outcome ends the query (DISC-10). */
-const handlers: readonly QueryHandler[] = [names, reverse, policy, forward];
+const handlers: readonly QueryHandler[] = [answerLocalName, answerReverseQuery, checkForwardingPolicy, forwardQuery];
 
 /** Without the embedded resolver, queries go directly to the node's servers. */
-const withoutEmbedded: readonly QueryHandler[] = [forward];
+const withoutEmbedded: readonly QueryHandler[] = [forwardQuery];
 
 const smallestUdp = 512;
 const largestTcp = 65_535;

@@ -1,6 +1,6 @@
 import { addressOfReverse, isReverseName } from '../address';
 import type { QueryHandler } from './query';
-import { failure, local, localTtl } from './query';
+import { failedOutcome, localOutcome, localTtl } from './query';
 
 const longestLabel = 63;
 
@@ -8,10 +8,10 @@ const longestLabel = 63;
  * Answers a PTR query for an address on one of the container's networks with `<container>.<network>.` (DISC-15,
  * DISC-56).
  */
-export const reverse: QueryHandler = (query) => {
+export const answerReverseQuery: QueryHandler = (query) => {
   if (query.type !== 'PTR') return undefined;
   const { profile, networks } = query.context;
-  if (!isReverseName(query.question)) return profile.silentOnForeignPtr ? failure('silence') : undefined;
+  if (!isReverseName(query.question)) return profile.silentOnForeignPtr ? failedOutcome('silence') : undefined;
   const address = addressOfReverse(query.question);
   if (address === undefined) return undefined;
   for (const network of networks) {
@@ -43,8 +43,8 @@ export const reverse: QueryHandler = (query) => {
       ],
     }));
     // A label longer than 63 bytes can't be encoded (DISC-15, DISC-17).
-    if (data.split('.').some((label) => label.length > longestLabel)) return failure(profile.noUpstreamAnswer);
-    return local([{ name: query.question, type: 'PTR', ttl: localTtl, data }]);
+    if (data.split('.').some((label) => label.length > longestLabel)) return failedOutcome(profile.noUpstreamAnswer);
+    return localOutcome([{ name: query.question, type: 'PTR', ttl: localTtl, data }]);
   }
   return undefined;
 };

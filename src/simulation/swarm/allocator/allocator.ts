@@ -9,7 +9,7 @@ import { copyOfTask, newStatus } from '../store';
 import type { AddressPoolsFactory } from './address-pools';
 import { attachmentsOf, BlockedError, TaskAllocations } from './attachments';
 import { Backlog } from './backlog';
-import { EndpointAllocations, needsNothing } from './endpoints';
+import { EndpointAllocations, needsNoAllocation } from './endpoints';
 import { LoadBalancerAllocations } from './load-balancers';
 import type { NetworkAllocation } from './networks';
 import { NetworkAllocations } from './networks';
@@ -248,7 +248,7 @@ export class Allocator implements ControlLoop {
     const service = { ...stored, Endpoint: results.endpoints.get(id) ?? stored.Endpoint };
     if (memory.endpoints.settled(service, memory.ingressID)) {
       memory.unallocated.delete(id);
-      if (!stored.Allocated && !results.endpoints.has(id) && !needsNothing(stored.Spec)) {
+      if (!stored.Allocated && !results.endpoints.has(id) && !needsNoAllocation(stored.Spec)) {
         results.endpoints.set(id, service.Endpoint);
       }
       return;

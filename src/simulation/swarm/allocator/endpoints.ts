@@ -15,7 +15,7 @@ export function needsIngress(spec: ServiceSpec): boolean {
 }
 
 /** Returns true if a service needs no allocation. The allocator never writes such a service. */
-export function needsNothing(spec: ServiceSpec): boolean {
+export function needsNoAllocation(spec: ServiceSpec): boolean {
   if (spec.EndpointSpec?.Ports?.length) return false;
   return spec.EndpointSpec?.Mode === 'dnsrr' || networksOf(spec).length === 0;
 }

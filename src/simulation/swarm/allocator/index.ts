@@ -3,6 +3,6 @@
  * space itself is injected.
  */
 export { Allocator, defaultAddressPool, defaultSubnetSize } from './allocator';
-export { needsIngress, needsNothing, networksOf } from './endpoints';
+export { needsIngress, needsNoAllocation, networksOf } from './endpoints';
 export { isIngressPort, protocolOf } from './ports';
 export { allocationRemedies, attachmentRemedies } from './remedies';

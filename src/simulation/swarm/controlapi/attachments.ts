@@ -1,7 +1,7 @@
 import type { StoredTask } from '../objects';
 import { StatusError } from '../status-error';
 import type { ControlAPIContext } from './context';
-import { required, write } from './context';
+import { requireObject, writeTransaction } from './context';
 
 /** A request to attach a standalone container on one node to a swarm network. */
 export interface AttachmentRequest {
@@ -19,12 +19,12 @@ export interface AttachmentRequest {
  */
 export function attachNetwork(context: ControlAPIContext, request: AttachmentRequest): StoredTask {
   const { sim, random } = context;
-  const network = required(context, 'network', request.networkID);
+  const network = requireObject(context, 'network', request.networkID);
   if (!network.Spec.Attachable) {
     throw new StatusError('PermissionDenied', `network ${network.Spec.Name} not manually attachable`);
   }
   const aliases = request.aliases?.length ? { Aliases: request.aliases } : {};
-  return write(context, request.containerID, (tx) =>
+  return writeTransaction(context, request.containerID, (tx) =>
     tx.create('task', {
       ID: random.objectId(),
       Labels: {},
@@ -45,6 +45,6 @@ export function attachNetwork(context: ControlAPIContext, request: AttachmentReq
 }
 
 export function detachNetwork(context: ControlAPIContext, taskID: string): void {
-  required(context, 'task', taskID);
-  write(context, taskID, (tx) => tx.remove('task', taskID));
+  requireObject(context, 'task', taskID);
+  writeTransaction(context, taskID, (tx) => tx.remove('task', taskID));
 }

@@ -3,8 +3,8 @@ import { minNodeCertExpiry, newJoinToken, newTrustRoot, newUnlockKey, normalized
 import type { StoredCluster } from '../objects';
 import { StatusError } from '../status-error';
 import type { ControlAPIContext } from './context';
-import { versionOf, write } from './context';
-import { invalid } from './names';
+import { versionForUpdate, writeTransaction } from './context';
+import { invalidArgumentStatus } from './names';
 
 export interface Rotation {
   readonly workerToken?: boolean;
@@ -27,7 +27,7 @@ export function updateCluster(
   const spec = merged(cluster.Spec, given);
   validateClusterSpec(spec);
   const { random } = context;
-  return write(context, spec.Name, (tx) => {
+  return writeTransaction(context, spec.Name, (tx) => {
     const rotated = withRoot(cluster, spec, context);
     const root = rotated.TLSInfo.TrustRoot ?? '';
     const { Worker, Manager } = rotated.JoinTokens;
@@ -41,7 +41,7 @@ export function updateCluster(
         Manager: rotation.managerToken ? newJoinToken(random, root) : Manager,
       },
       ...keptUnlockKey(cluster, spec, rotation, context),
-      Version: versionOf(context, cluster, version),
+      Version: versionForUpdate(context, cluster, version),
     });
   });
 }
@@ -60,7 +60,7 @@ function theCluster({ store }: ControlAPIContext): StoredCluster {
 function merged(before: ClusterSpec, given: Partial<ClusterSpec>): ClusterSpec {
   const spec = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined && value !== null));
   if (spec.Name !== undefined && spec.Name !== '' && spec.Name !== before.Name) {
-    throw invalid('modification of cluster name is not allowed');
+    throw invalidArgumentStatus('modification of cluster name is not allowed');
   }
   return { ...before, ...spec, Name: before.Name };
 }
@@ -69,14 +69,14 @@ function merged(before: ClusterSpec, given: Partial<ClusterSpec>): ClusterSpec {
 function validateClusterSpec(spec: ClusterSpec): void {
   const expiry = spec.CAConfig?.NodeCertExpiry;
   if (expiry !== undefined && expiry !== 0 && expiry < minNodeCertExpiry) {
-    throw invalid('minimum certificate expiry time is: 1h0m0s');
+    throw invalidArgumentStatus('minimum certificate expiry time is: 1h0m0s');
   }
   if ((spec.Dispatcher?.HeartbeatPeriod ?? 0) < 0) {
-    throw invalid('heartbeat time period cannot be a negative duration');
+    throw invalidArgumentStatus('heartbeat time period cannot be a negative duration');
   }
   const { SigningCAKey, SigningCACert = '' } = spec.CAConfig ?? {};
   if (SigningCAKey && normalizedPEM(SigningCACert) === '') {
-    throw invalid('if a signing CA key is provided, the signing CA cert must also be provided');
+    throw invalidArgumentStatus('if a signing CA key is provided, the signing CA cert must also be provided');
   }
 }
 
@@ -98,7 +98,7 @@ function withRoot(cluster: StoredCluster, spec: ClusterSpec, context: ControlAPI
     return { ...rest, TLSInfo: From, RootRotationInProgress: false };
   }
   if (context.profile.refusesRootOfSameKey && To.CertIssuerPublicKey === From.CertIssuerPublicKey) {
-    throw invalid('Cannot update to a cert with an identical key');
+    throw invalidArgumentStatus('Cannot update to a cert with an identical key');
   }
   if (To.TrustRoot === cluster.RootRotation?.To.TrustRoot) return cluster;
   return {

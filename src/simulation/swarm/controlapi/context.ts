@@ -23,7 +23,7 @@ export interface ControlAPIContext extends ControlContext {
 /**
  * Returns the object with this full ID, or throws NotFound. The engine resolves names and prefixes beforehand (API-24).
  */
-export function required<K extends ObjectKind>({ store }: ControlContext, kind: K, id: string): StoredObjects[K] {
+export function requireObject<K extends ObjectKind>({ store }: ControlContext, kind: K, id: string): StoredObjects[K] {
   const object = store.get(kind, id);
   if (!object) throw new StatusError('NotFound', `${kind} ${id} not found`);
   return object;
@@ -33,7 +33,7 @@ export function required<K extends ObjectKind>({ store }: ControlContext, kind: 
  * Returns the object version to use for a client's update. If the client's version was current when the request was
  * recorded, it counts as current in a replay too, although version numbers may differ there.
  */
-export function versionOf({ random }: ControlContext, { Version }: StoredObjects[ObjectKind], Index: number) {
+export function versionForUpdate({ random }: ControlContext, { Version }: StoredObjects[ObjectKind], Index: number) {
   const known = random.given.give('version', Index === Version.Index ? 'present' : 'other');
   return known === 'present' ? Version : { Index: Index === Version.Index ? -1 : Index };
 }
@@ -42,7 +42,7 @@ export function versionOf({ random }: ControlContext, { Version }: StoredObjects
  * Runs a transaction and converts the store's conflicts to gRPC statuses (CTRL-16, CTRL-17). `named` is the object's
  * name for a name conflict. The store's error for a missing leader passes through.
  */
-export function write<T>({ store }: ControlContext, named: string, action: (tx: Transaction) => T): T {
+export function writeTransaction<T>({ store }: ControlContext, named: string, action: (tx: Transaction) => T): T {
   try {
     return store.update(action);
   } catch (error) {

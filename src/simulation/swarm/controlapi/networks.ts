@@ -6,8 +6,8 @@ import { predefinedLabel } from '../ca';
 import type { StoredNetwork, StoredTask } from '../objects';
 import { StatusError } from '../status-error';
 import type { ControlAPIContext } from './context';
-import { required, write } from './context';
-import { invalid, validateName } from './names';
+import { requireObject, writeTransaction } from './context';
+import { invalidArgumentStatus, validateName } from './names';
 
 const drivers: ReadonlySet<string> = new Set(['', 'overlay', 'bridge', 'host', 'macvlan', 'ipvlan']);
 
@@ -28,20 +28,20 @@ export function createNetwork(
       if (Spec.Ingress) throw new StatusError('AlreadyExists', `ingress network (${ID}) is already present`);
     }
   }
-  return write(context, spec.Name, (tx) => {
+  return writeTransaction(context, spec.Name, (tx) => {
     return tx.create('network', { ID: id ?? random.newObjectId('network'), Spec: { ...spec, Scope: 'swarm' } });
   });
 }
 
 /** Removes a network that no service and no live task needs (ALLOC-19). */
 export function removeNetwork(context: ControlAPIContext, networkID: string): void {
-  const network = required(context, 'network', networkID);
+  const network = requireObject(context, 'network', networkID);
   if (network.Predefined) {
     throw refused(`network ${networkID} (${network.Spec.Name}) is a swarm predefined network and cannot be removed`);
   }
   if (network.Spec.Ingress) checkIngressUnused(context);
   else checkUnused(context, networkID);
-  write(context, networkID, (tx) => tx.remove('network', networkID));
+  writeTransaction(context, networkID, (tx) => tx.remove('network', networkID));
 }
 
 function checkIngressUnused({ store }: ControlAPIContext): void {
@@ -82,7 +82,7 @@ function validateNetworkSpec(spec: NetworkSpec, hasDriver: boolean): void {
   if (spec.Ingress && !['', 'overlay'].includes(spec.DriverConfiguration?.Name ?? '')) {
     throw new StatusError('Unimplemented', 'only overlay driver is currently supported for ingress network');
   }
-  if (spec.Ingress && spec.Attachable) throw invalid('ingress network cannot be attachable');
+  if (spec.Ingress && spec.Attachable) throw invalidArgumentStatus('ingress network cannot be attachable');
   validateName(spec.Name);
   if (predefinedLabel in (spec.Labels ?? {})) {
     throw new StatusError(
@@ -91,28 +91,29 @@ function validateNetworkSpec(spec: NetworkSpec, hasDriver: boolean): void {
     );
   }
   const driver = spec.DriverConfiguration?.Name ?? '';
-  if (!drivers.has(driver) && !hasDriver) throw invalid(`error during lookup of plugin ${driver}`);
+  if (!drivers.has(driver) && !hasDriver) throw invalidArgumentStatus(`error during lookup of plugin ${driver}`);
   const ipam = spec.IPAMOptions?.Driver?.Name ?? '';
-  if (ipam !== '' && ipam !== 'default') throw invalid(`error during lookup of plugin ${ipam}`);
+  if (ipam !== '' && ipam !== 'default') throw invalidArgumentStatus(`error during lookup of plugin ${ipam}`);
   for (const config of spec.IPAMOptions?.Configs ?? []) validateIPAMConfig(config);
 }
 
 function validateIPAMConfig(config: IPAMConfig | null | undefined): void {
-  if (!config) throw invalid('ipam configuration: cannot be empty');
+  if (!config) throw invalidArgumentStatus('ipam configuration: cannot be empty');
   const { Subnet = '', Range, Gateway } = config;
   const subnet = parseCIDR(Subnet);
-  if (!subnet) throw invalid(`ipam configuration: invalid subnet ${Subnet}`);
+  if (!subnet) throw invalidArgumentStatus(`ipam configuration: invalid subnet ${Subnet}`);
   const contains = (address: Address): boolean => address.kind() === subnet[0].kind() && address.match(subnet);
   if (Range) {
     const range = parseCIDR(Range);
-    if (!range) throw invalid(`ipam configuration: invalid range ${Range}`);
-    if (!contains(range[0])) throw invalid(`ipam configuration: subnet ${Subnet} does not contain range ${Range}`);
+    if (!range) throw invalidArgumentStatus(`ipam configuration: invalid range ${Range}`);
+    if (!contains(range[0]))
+      throw invalidArgumentStatus(`ipam configuration: subnet ${Subnet} does not contain range ${Range}`);
   }
   if (Gateway) {
     const gateway = parseAddress(Gateway);
-    if (!gateway) throw invalid(`ipam configuration: invalid gateway ${Gateway}`);
+    if (!gateway) throw invalidArgumentStatus(`ipam configuration: invalid gateway ${Gateway}`);
     if (!contains(gateway)) {
-      throw invalid(`ipam configuration: subnet ${Subnet} does not contain gateway ${Gateway}`);
+      throw invalidArgumentStatus(`ipam configuration: subnet ${Subnet} does not contain gateway ${Gateway}`);
     }
   }
 }

@@ -3,17 +3,19 @@ import { compareTaskStates } from '../../../api';
 import type { StoredNode } from '../objects';
 import { StatusError } from '../status-error';
 import type { ControlAPIContext } from './context';
-import { required, versionOf, write } from './context';
+import { requireObject, versionForUpdate, writeTransaction } from './context';
 
 /**
  * Sets a node's spec: availability, labels and desired role (CTRL-20, CTRL-26). Refuses a demotion that would remove
  * the last manager or break the quorum (CTRL-21).
  */
 export function updateNode(context: ControlAPIContext, nodeID: string, version: number, Spec: NodeSpec): StoredNode {
-  const node = required(context, 'node', nodeID);
+  const node = requireObject(context, 'node', nodeID);
   if (node.Spec.Role === 'manager' && Spec.Role === 'worker') checkDemotion(context, nodeID);
-  const Version = versionOf(context, node, version);
-  return write(context, nodeID, (tx) => tx.update('node', { ...node, Spec, Membership: 'pending', Version }));
+  const Version = versionForUpdate(context, node, version);
+  return writeTransaction(context, nodeID, (tx) =>
+    tx.update('node', { ...node, Spec, Membership: 'pending', Version }),
+  );
 }
 
 function checkDemotion({ store, membership }: ControlAPIContext, nodeID: string): void {
@@ -40,7 +42,7 @@ export function removeNode(
   { force = false }: { readonly force?: boolean } = {},
 ): void {
   const { store, sim, membership } = context;
-  const node = required(context, 'node', nodeID);
+  const node = requireObject(context, 'node', nodeID);
   // A just-demoted node is still a raft member, but may be removed.
   if (node.Spec.Role === 'manager' && membership.isMember(nodeID)) {
     throw new StatusError(
@@ -51,7 +53,7 @@ export function removeNode(
   if (!force && node.Status.State === 'ready') {
     throw new StatusError('FailedPrecondition', `node ${nodeID} is not down and can't be removed`);
   }
-  write(context, nodeID, (tx) => {
+  writeTransaction(context, nodeID, (tx) => {
     const { cluster } = store;
     if (cluster) {
       tx.update('cluster', { ...cluster, BlacklistedNodes: [...(cluster.BlacklistedNodes ?? []), nodeID] });

@@ -2,7 +2,7 @@ import type { PortConfig, ServiceSpec } from '../../../api';
 import { isIngressPort, protocolOf } from '../allocator';
 import type { StoredService } from '../objects';
 import type { Store } from '../store';
-import { invalid } from './names';
+import { invalidArgumentStatus } from './names';
 
 /**
  * Throws if another service has one of the published ports, in its spec or by allocation (ALLOC-53). Two host-mode
@@ -28,7 +28,7 @@ function key(port: PortConfig): string {
 }
 
 function inUse(port: PortConfig, service: StoredService, how: string): Error {
-  return invalid(
+  return invalidArgumentStatus(
     `port '${port.PublishedPort}' is already in use by service '${service.Spec.Name}' (${service.ID}) as ${how}`,
   );
 }

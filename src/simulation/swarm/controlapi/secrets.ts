@@ -4,8 +4,8 @@ import { goQuote } from '../../../formats/template/literals';
 import { StatusError } from '../status-error';
 import type { Store } from '../store';
 import type { ControlAPIContext } from './context';
-import { required, versionOf, write } from './context';
-import { invalid, validateObjectName } from './names';
+import { requireObject, versionForUpdate, writeTransaction } from './context';
+import { invalidArgumentStatus, validateObjectName } from './names';
 
 /** The exclusive upper limits on payloads, in bytes (API-29). */
 const maxSecretSize = 512_000;
@@ -19,7 +19,7 @@ export function createSecret(context: ControlAPIContext, Spec: SecretSpec, id?: 
   validateObjectName(Spec.Name);
   if (Spec.Driver) checkDriver(Spec.Driver);
   else checkSize('secret', Spec.Data, maxSecretSize);
-  return write(context, Spec.Name, (tx) =>
+  return writeTransaction(context, Spec.Name, (tx) =>
     tx.create('secret', { ID: id ?? context.random.newObjectId('secret'), Spec }),
   );
 }
@@ -28,52 +28,53 @@ export function createSecret(context: ControlAPIContext, Spec: SecretSpec, id?: 
 export function createConfig(context: ControlAPIContext, Spec: ConfigSpec, id?: string): Config {
   validateObjectName(Spec.Name);
   checkSize('config', Spec.Data, maxConfigSize);
-  return write(context, Spec.Name, (tx) =>
+  return writeTransaction(context, Spec.Name, (tx) =>
     tx.create('config', { ID: id ?? context.random.newObjectId('config'), Spec }),
   );
 }
 
 /** Sets a secret's labels. Refuses any other change (CTRL-18). */
 export function updateSecret(context: ControlAPIContext, id: string, version: number, spec: SecretSpec): Secret {
-  const secret = required(context, 'secret', id);
+  const secret = requireObject(context, 'secret', id);
   checkLabelsOnly(secret.Spec, spec);
   const Spec = relabelled(secret.Spec, spec);
-  const Version = versionOf(context, secret, version);
-  return write(context, spec.Name, (tx) => tx.update('secret', { ...secret, Spec, Version }));
+  const Version = versionForUpdate(context, secret, version);
+  return writeTransaction(context, spec.Name, (tx) => tx.update('secret', { ...secret, Spec, Version }));
 }
 
 /** Sets a config's labels. Refuses any other change (CTRL-18). */
 export function updateConfig(context: ControlAPIContext, id: string, version: number, spec: ConfigSpec): Config {
-  const config = required(context, 'config', id);
+  const config = requireObject(context, 'config', id);
   checkLabelsOnly(config.Spec, spec);
   const Spec = relabelled(config.Spec, spec);
-  const Version = versionOf(context, config, version);
-  return write(context, spec.Name, (tx) => tx.update('config', { ...config, Spec, Version }));
+  const Version = versionForUpdate(context, config, version);
+  return writeTransaction(context, spec.Name, (tx) => tx.update('config', { ...config, Spec, Version }));
 }
 
 /** Removes a secret. Throws if any service's spec refers to it, even a service without tasks (API-29). */
 export function removeSecret(context: ControlAPIContext, id: string): void {
-  const { Spec } = required(context, 'secret', id);
+  const { Spec } = requireObject(context, 'secret', id);
   checkUnused('secret', Spec.Name, usersOf(context.store, 'Secrets', 'SecretID', id));
-  write(context, id, (tx) => tx.remove('secret', id));
+  writeTransaction(context, id, (tx) => tx.remove('secret', id));
 }
 
 /** Removes a config. Throws if any service's spec refers to it. */
 export function removeConfig(context: ControlAPIContext, id: string): void {
-  const { Spec } = required(context, 'config', id);
+  const { Spec } = requireObject(context, 'config', id);
   checkUnused('config', Spec.Name, usersOf(context.store, 'Configs', 'ConfigID', id));
-  write(context, id, (tx) => tx.remove('config', id));
+  writeTransaction(context, id, (tx) => tx.remove('config', id));
 }
 
 /** Always throws, because the simulation has no secret driver plugins. */
 function checkDriver({ Name }: Driver): never {
-  if (!Name) throw invalid('secret driver must have a name');
+  if (!Name) throw invalidArgumentStatus('secret driver must have a name');
   throw new StatusError('Unknown', `plugin ${goQuote(Name)} not found`);
 }
 
 function checkSize(kind: string, data: string | undefined, limit: number): void {
   const size = sizeOfBase64(data ?? '');
-  if (size === 0 || size >= limit) throw invalid(`${kind} data must be larger than 0 and less than ${limit} bytes`);
+  if (size === 0 || size >= limit)
+    throw invalidArgumentStatus(`${kind} data must be larger than 0 and less than ${limit} bytes`);
 }
 
 function sizeOfBase64(text: string): number {
@@ -92,7 +93,7 @@ function checkLabelsOnly(before: SecretSpec, now: SecretSpec): void {
   const renamed = now.Name !== before.Name;
   const isKnown = before.Data !== unknownContents;
   const rewritten = isKnown && Boolean(now.Data) && now.Data !== before.Data;
-  if (renamed || rewritten) throw invalid('only updates to Labels are allowed');
+  if (renamed || rewritten) throw invalidArgumentStatus('only updates to Labels are allowed');
 }
 
 function usersOf(store: Store, list: 'Secrets' | 'Configs', member: 'SecretID' | 'ConfigID', id: string): string[] {
@@ -107,5 +108,5 @@ function usersOf(store: Store, list: 'Secrets' | 'Configs', member: 'SecretID' |
 function checkUnused(kind: string, name: string, users: readonly string[]): void {
   if (users.length === 0) return;
   const services = users.length === 1 ? 'service' : 'services';
-  throw invalid(`${kind} '${name}' is in use by the following ${services}: ${users.join(', ')}`);
+  throw invalidArgumentStatus(`${kind} '${name}' is in use by the following ${services}: ${users.join(', ')}`);
 }

@@ -1,9 +1,9 @@
 import type { ServiceSpec } from '../../../api';
-import { needsIngress, needsNothing } from '../allocator';
+import { needsIngress, needsNoAllocation } from '../allocator';
 import type { StoredService } from '../objects';
 import { StatusError } from '../status-error';
 import type { ControlAPIContext } from './context';
-import { required, versionOf, write } from './context';
+import { requireObject, versionForUpdate, writeTransaction } from './context';
 import { checkPortConflicts } from './port-conflicts';
 import { interpolateService } from './service-defaults';
 import { checkTaskLimit } from './task-limit';
@@ -21,13 +21,13 @@ export function createService(context: ControlAPIContext, Spec: ServiceSpec, id?
   checkIngress(context, Spec);
   checkReferences(store, Spec);
   checkTaskLimit(store, Spec);
-  return write(context, Spec.Name, (tx) =>
+  return writeTransaction(context, Spec.Name, (tx) =>
     tx.create('service', {
       ID: id ?? random.newObjectId('service'),
       Spec,
       SpecVersion: { Index: 0 },
       Endpoint: { Spec: {} },
-      ...(needsNothing(Spec) ? { Allocated: true } : {}),
+      ...(needsNoAllocation(Spec) ? { Allocated: true } : {}),
       ...(isJob(Spec) ? { JobStatus: { JobIteration: { Index: 0 }, LastExecution: sim.timestamp } } : {}),
     }),
   );
@@ -46,25 +46,25 @@ export function updateService(
 ): StoredService {
   const { store, sim } = context;
   validateServiceSpec(spec);
-  const stored = required(context, 'service', serviceID);
+  const stored = requireObject(context, 'service', serviceID);
   validateNetworks(store, spec);
   if (!same(spec.EndpointSpec, stored.Spec.EndpointSpec)) checkPortConflicts(store, spec, serviceID);
   checkNetworksMoved(stored.Spec, spec);
   checkReferences(store, spec);
   checkUnchanged(stored.Spec, spec);
-  const Version = versionOf(context, stored, version);
+  const Version = versionForUpdate(context, stored, version);
   const changed = rollback ? rolledBack(stored, sim.timestamp) : updated(stored, spec);
   checkIngress(context, changed.Spec);
   checkTaskLimit(store, changed.Spec, serviceID);
-  return write(context, spec.Name, (tx) =>
+  return writeTransaction(context, spec.Name, (tx) =>
     tx.update('service', { ...withAllocation(changed, stored), ...nextIteration(changed, sim.timestamp), Version }),
   );
 }
 
 /** Deletes a service at once (ORCH-27). */
 export function removeService(context: ControlAPIContext, serviceID: string): void {
-  required(context, 'service', serviceID);
-  write(context, serviceID, (tx) => tx.remove('service', serviceID));
+  requireObject(context, 'service', serviceID);
+  writeTransaction(context, serviceID, (tx) => tx.remove('service', serviceID));
 }
 
 function updated(stored: StoredService, Spec: ServiceSpec): StoredService {
@@ -104,7 +104,7 @@ function withAllocation(changed: StoredService, stored: StoredService): StoredSe
     return changed;
   }
   const held = changed.Endpoint.Ports?.length || changed.Endpoint.VirtualIPs?.length;
-  return { ...changed, Allocated: needsNothing(now) && !held };
+  return { ...changed, Allocated: needsNoAllocation(now) && !held };
 }
 
 function nextIteration(service: StoredService, now: string): Pick<StoredService, 'JobStatus'> {
@@ -161,6 +161,6 @@ export function getService(
   id: string,
   options: { readonly insertDefaults?: boolean } = {},
 ): StoredService {
-  const service = required(context, 'service', id);
+  const service = requireObject(context, 'service', id);
   return options.insertDefaults ? { ...service, Spec: interpolateService(service.Spec) } : service;
 }

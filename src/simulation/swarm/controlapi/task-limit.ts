@@ -1,11 +1,11 @@
 import type { ServiceSpec } from '../../../api';
 import type { Store } from '../store';
-import { invalid } from './names';
+import { invalidArgumentStatus } from './names';
 
 /**
  * The limit on the tasks of all services together: more than the largest real swarms have, but within typical memory.
  */
-export const mostTasks = 200_000;
+export const maxSwarmTasks = 200_000;
 
 /** Services with at most this many tasks skip the task limit check, since thousands of them are needed to reach it. */
 const few = 100;
@@ -17,10 +17,10 @@ export function checkTaskLimit(store: Store, spec: ServiceSpec, serviceID?: stri
   if (wanted <= few) return;
   let others = 0;
   for (const { ID, Spec } of store.all('service')) if (ID !== serviceID) others += tasksOf(Spec, nodes);
-  if (others + wanted <= mostTasks) return;
+  if (others + wanted <= maxSwarmTasks) return;
   const together = others === 0 ? '' : `, and the other services ask for ${others}`;
-  throw invalid(
-    `the simulation holds at most ${mostTasks} tasks in a swarm: service ${spec.Name} asks for ${wanted}${together}; use fewer replicas`,
+  throw invalidArgumentStatus(
+    `the simulation holds at most ${maxSwarmTasks} tasks in a swarm: service ${spec.Name} asks for ${wanted}${together}; use fewer replicas`,
   );
 }
 

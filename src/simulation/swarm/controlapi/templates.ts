@@ -1,7 +1,7 @@
 import type { ContainerSpec } from '../../../api';
 import type { TemplateValues } from '../spec-template';
 import { expandTemplate } from '../spec-template';
-import { invalid } from './names';
+import { invalidArgumentStatus } from './names';
 
 /** The dummy task with which SwarmKit tests a new spec's templates. Its service has no labels. */
 const sample: TemplateValues = {
@@ -27,6 +27,6 @@ function check(text: string, what: string): void {
   try {
     expandTemplate(text, sample);
   } catch (error) {
-    throw invalid(`${what}: ${(error as Error).message}`);
+    throw invalidArgumentStatus(`${what}: ${(error as Error).message}`);
   }
 }

@@ -1,5 +1,5 @@
 import type { ContainerSpec, FileTarget } from '../../../api';
-import { invalid } from './names';
+import { invalidArgumentStatus } from './names';
 
 /** Throws StatusError for a container's first malformed reference to a secret or config (API-25). */
 export function validateReferences({ Secrets = [], Configs = [], Privileges }: ContainerSpec): void {
@@ -16,7 +16,7 @@ export function validateReferences({ Secrets = [], Configs = [], Privileges }: C
   // The engine reads a credential spec directly from its config, which must therefore have a runtime target.
   const credential = Privileges?.CredentialSpec?.Config;
   if (credential && !Configs.some(({ ConfigID, Runtime }) => ConfigID === credential && Runtime)) {
-    throw invalid(
+    throw invalidArgumentStatus(
       `CredentialSpec references config '${credential}', but that config isn't in config references with RuntimeTarget`,
     );
   }
@@ -32,13 +32,15 @@ interface Reference {
 function validateTargets(kind: 'secret' | 'config', references: readonly Reference[]): void {
   const users = new Map<string, string>();
   for (const { id, name, file, target } of references) {
-    if (!id || !name) throw invalid(`malformed ${kind} reference`);
-    if (!target) throw invalid(`malformed ${kind} reference, no target provided`);
+    if (!id || !name) throw invalidArgumentStatus(`malformed ${kind} reference`);
+    if (!target) throw invalidArgumentStatus(`malformed ${kind} reference, no target provided`);
     if (!file) continue;
-    if (!file.Name) throw invalid(`malformed file ${kind} reference, invalid target file name provided`);
+    if (!file.Name) throw invalidArgumentStatus(`malformed file ${kind} reference, invalid target file name provided`);
     const other = users.get(file.Name);
     if (other !== undefined) {
-      throw invalid(`${kind} references '${other}' and '${name}' have a conflicting target: '${file.Name}'`);
+      throw invalidArgumentStatus(
+        `${kind} references '${other}' and '${name}' have a conflicting target: '${file.Name}'`,
+      );
     }
     users.set(file.Name, name);
   }

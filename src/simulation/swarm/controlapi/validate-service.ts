@@ -1,7 +1,7 @@
 import type { EndpointSpec, ServiceMode, ServiceSpec, UpdateConfig } from '../../../api';
 import { isIngressPort, protocolOf } from '../allocator/ports';
 import type { Store } from '../store';
-import { invalid, validateName } from './names';
+import { invalidArgumentStatus, validateName } from './names';
 import { validateTaskSpec } from './validate-task';
 
 /**
@@ -18,11 +18,11 @@ export function validateServiceSpec(spec: ServiceSpec): void {
 
 function validateUpdateConfig(config: UpdateConfig | undefined): void {
   if (!config) return;
-  if ((config.Delay ?? 0) < 0) throw invalid('TaskSpec: update-delay cannot be negative');
-  if ((config.Monitor ?? 0) < 0) throw invalid('TaskSpec: update-monitor cannot be negative');
+  if ((config.Delay ?? 0) < 0) throw invalidArgumentStatus('TaskSpec: update-delay cannot be negative');
+  if ((config.Monitor ?? 0) < 0) throw invalidArgumentStatus('TaskSpec: update-monitor cannot be negative');
   const ratio = config.MaxFailureRatio ?? 0;
   if (ratio < 0 || ratio > 1) {
-    throw invalid('TaskSpec: update-maxfailureratio cannot be less than 0 or bigger than 1');
+    throw invalidArgumentStatus('TaskSpec: update-maxfailureratio cannot be less than 0 or bigger than 1');
   }
 }
 
@@ -31,21 +31,24 @@ function validateEndpointSpec(spec: EndpointSpec | undefined): void {
   const published = new Set<string>();
   for (const port of spec?.Ports ?? []) {
     if (spec?.Mode === 'dnsrr' && isIngressPort(port)) {
-      throw invalid("EndpointSpec: port published with ingress mode can't be used with dnsrr mode");
+      throw invalidArgumentStatus("EndpointSpec: port published with ingress mode can't be used with dnsrr mode");
     }
     if (!port.PublishedPort) continue;
     const key = `${protocolOf(port)}/${port.PublishedPort}`;
-    if (published.has(key)) throw invalid('EndpointSpec: duplicate published ports provided');
+    if (published.has(key)) throw invalidArgumentStatus('EndpointSpec: duplicate published ports provided');
     published.add(key);
   }
 }
 
 function validateMode(spec: ServiceSpec): void {
   const { Replicated, ReplicatedJob, GlobalJob } = spec.Mode ?? {};
-  if ((Replicated?.Replicas ?? 0) < 0) throw invalid('Number of replicas must be non-negative');
-  if ((ReplicatedJob?.MaxConcurrent ?? 0) < 0) throw invalid('Maximum concurrent jobs must not be negative');
-  if ((ReplicatedJob?.TotalCompletions ?? 0) < 0) throw invalid('Total completed jobs must not be negative');
-  if ((ReplicatedJob || GlobalJob) && spec.UpdateConfig) throw invalid('Jobs may not have an update config');
+  if ((Replicated?.Replicas ?? 0) < 0) throw invalidArgumentStatus('Number of replicas must be non-negative');
+  if ((ReplicatedJob?.MaxConcurrent ?? 0) < 0)
+    throw invalidArgumentStatus('Maximum concurrent jobs must not be negative');
+  if ((ReplicatedJob?.TotalCompletions ?? 0) < 0)
+    throw invalidArgumentStatus('Total completed jobs must not be negative');
+  if ((ReplicatedJob || GlobalJob) && spec.UpdateConfig)
+    throw invalidArgumentStatus('Jobs may not have an update config');
 }
 
 /**
@@ -56,7 +59,7 @@ export function validateNetworks(store: Store, { TaskTemplate }: ServiceSpec): v
   for (const { Target = '' } of TaskTemplate.Networks ?? []) {
     const network = store.get('network', Target);
     if (!network?.Spec.Ingress) continue;
-    throw invalid(`Service cannot be explicitly attached to the ingress network "${network.Spec.Name}"`);
+    throw invalidArgumentStatus(`Service cannot be explicitly attached to the ingress network "${network.Spec.Name}"`);
   }
 }
 
@@ -76,7 +79,8 @@ export function checkReferences(store: Store, { TaskTemplate }: ServiceSpec): vo
 }
 
 function refuseMissing(kind: string, names: readonly string[]): void {
-  if (names.length > 0) throw invalid(`${kind}${names.length > 1 ? 's' : ''} not found: ${names.join(', ')}`);
+  if (names.length > 0)
+    throw invalidArgumentStatus(`${kind}${names.length > 1 ? 's' : ''} not found: ${names.join(', ')}`);
 }
 
 /** Returns the kind of a service's mode. An empty mode is replicated (ORCH-4). */

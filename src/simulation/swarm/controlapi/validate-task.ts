@@ -3,7 +3,7 @@ import { isImageReference } from '../../../formats/reference';
 import { goQuote } from '../../../formats/template/literals';
 import { parseConstraints } from '../constraint';
 import { StatusError } from '../status-error';
-import { invalid } from './names';
+import { invalidArgumentStatus } from './names';
 import { validateTemplates } from './templates';
 import { validateReferences } from './validate-references';
 
@@ -18,17 +18,17 @@ export function validateTaskSpec(spec: TaskSpec | undefined): void {
   validateConstraints(spec?.Placement?.Constraints);
   if (spec?.ContainerSpec) validateReferences(spec.ContainerSpec);
   if (spec?.ContainerSpec) validateContainer(spec.ContainerSpec);
-  else if (!spec?.PluginSpec && !spec?.NetworkAttachmentSpec) throw invalid('TaskSpec: missing runtime');
+  else if (!spec?.PluginSpec && !spec?.NetworkAttachmentSpec) throw invalidArgumentStatus('TaskSpec: missing runtime');
 }
 
 /** Refuses CPU or memory values below the minimum (SCHED-60). */
 function validateResources(resources: Resources | undefined): void {
   const { NanoCPUs = 0, MemoryBytes = 0 } = resources ?? {};
   if (NanoCPUs !== 0 && NanoCPUs < minCPUs) {
-    throw invalid(`invalid cpu value ${shortest(NanoCPUs / 1e9)}: Must be at least 0.001`);
+    throw invalidArgumentStatus(`invalid cpu value ${shortest(NanoCPUs / 1e9)}: Must be at least 0.001`);
   }
   if (MemoryBytes !== 0 && MemoryBytes < minMemory) {
-    throw invalid(`invalid memory value ${MemoryBytes}: Must be at least 4MiB`);
+    throw invalidArgumentStatus(`invalid memory value ${MemoryBytes}: Must be at least 4MiB`);
   }
 }
 
@@ -39,8 +39,8 @@ function shortest(value: number): string {
 }
 
 function validateRestartPolicy(policy: RestartPolicy | undefined): void {
-  if ((policy?.Delay ?? 0) < 0) throw invalid('TaskSpec: restart-delay cannot be negative');
-  if ((policy?.Window ?? 0) < 0) throw invalid('TaskSpec: restart-window cannot be negative');
+  if ((policy?.Delay ?? 0) < 0) throw invalidArgumentStatus('TaskSpec: restart-delay cannot be negative');
+  if ((policy?.Window ?? 0) < 0) throw invalidArgumentStatus('TaskSpec: restart-window cannot be negative');
 }
 
 /** Throws for malformed constraints, with the gRPC code Unknown (SCHED-31). */
@@ -54,12 +54,12 @@ function validateConstraints(constraints: readonly string[] | undefined): void {
 
 function validateContainer(spec: ContainerSpec): void {
   validateTemplates(spec);
-  if (!spec.Image) throw invalid('ContainerSpec: image reference must be provided');
+  if (!spec.Image) throw invalidArgumentStatus('ContainerSpec: image reference must be provided');
   if (!isImageReference(spec.Image))
-    throw invalid(`ContainerSpec: ${goQuote(spec.Image)} is not a valid repository/tag`);
+    throw invalidArgumentStatus(`ContainerSpec: ${goQuote(spec.Image)} is not a valid repository/tag`);
   const targets = new Set<string>();
   for (const { Target = '' } of spec.Mounts ?? []) {
-    if (targets.has(Target)) throw invalid(`ContainerSpec: duplicate mount point: ${Target}`);
+    if (targets.has(Target)) throw invalidArgumentStatus(`ContainerSpec: duplicate mount point: ${Target}`);
     targets.add(Target);
   }
   validateHealthcheck(spec.Healthcheck);
@@ -70,8 +70,9 @@ function validateHealthcheck(health: HealthConfig | undefined): void {
   for (const field of ['Interval', 'Timeout', 'StartPeriod', 'StartInterval'] as const) {
     const duration = health[field] ?? 0;
     if (duration !== 0 && duration < 1_000_000) {
-      throw invalid(`ContainerSpec: ${field} in HealthConfig cannot be less than 1ms`);
+      throw invalidArgumentStatus(`ContainerSpec: ${field} in HealthConfig cannot be less than 1ms`);
     }
   }
-  if ((health.Retries ?? 0) < 0) throw invalid('ContainerSpec: Retries in HealthConfig cannot be negative');
+  if ((health.Retries ?? 0) < 0)
+    throw invalidArgumentStatus('ContainerSpec: Retries in HealthConfig cannot be negative');
 }

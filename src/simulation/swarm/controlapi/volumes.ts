@@ -3,19 +3,20 @@ import type { StoredVolume } from '../objects';
 import { StatusError } from '../status-error';
 import { StoreError } from '../store';
 import type { ControlAPIContext } from './context';
-import { required, versionOf, write } from './context';
-import { invalid } from './names';
+import { requireObject, versionForUpdate, writeTransaction } from './context';
+import { invalidArgumentStatus } from './names';
 
 /** Stores a cluster volume, which its driver creates later (ORCH-130). Throws StatusError if the spec is incomplete. */
 export function createVolume(context: ControlAPIContext, Spec: StoredVolume['Spec']): StoredVolume {
-  if (!Spec.Name) throw invalid('meta: name must be provided');
+  if (!Spec.Name) throw invalidArgumentStatus('meta: name must be provided');
   const { AccessMode, Secrets = [] } = Spec;
-  if (!AccessMode) throw invalid('AccessMode must not be nil');
+  if (!AccessMode) throw invalidArgumentStatus('AccessMode must not be nil');
   if (!AccessMode.MountVolume && !AccessMode.BlockVolume) {
-    throw invalid('Volume AccessMode must specify either Mount or Block access type');
+    throw invalidArgumentStatus('Volume AccessMode must specify either Mount or Block access type');
   }
   const missing = Secrets.filter(({ Secret }) => !context.store.get('secret', Secret)).map(({ Secret }) => Secret);
-  if (missing.length > 0) throw invalid(`secret${missing.length > 1 ? 's' : ''} not found: ${missing.join(', ')}`);
+  if (missing.length > 0)
+    throw invalidArgumentStatus(`secret${missing.length > 1 ? 's' : ''} not found: ${missing.join(', ')}`);
   try {
     return context.store.update((tx) => tx.create('volume', { ID: context.random.newObjectId('volume'), Spec }));
   } catch (error) {
@@ -33,10 +34,10 @@ export function updateVolume(
   version: number,
   availability: ClusterVolumeSpec['Availability'],
 ): StoredVolume {
-  const volume = required(context, 'volume', id);
+  const volume = requireObject(context, 'volume', id);
   const Spec = availability ? { ...volume.Spec, Availability: availability } : volume.Spec;
-  const Version = versionOf(context, volume, version);
-  return write(context, Spec.Name, (tx) => tx.update('volume', { ...volume, Spec, Version }));
+  const Version = versionForUpdate(context, volume, version);
+  return writeTransaction(context, Spec.Name, (tx) => tx.update('volume', { ...volume, Spec, Version }));
 }
 
 /**
@@ -47,9 +48,9 @@ export function removeVolume(
   id: string,
   { force = false }: { readonly force?: boolean } = {},
 ): void {
-  const volume = required(context, 'volume', id);
+  const volume = requireObject(context, 'volume', id);
   if (!force && volume.PublishStatus?.length) throw new StatusError('FailedPrecondition', 'volume is still in use');
-  write(context, volume.Spec.Name, (tx) => {
+  writeTransaction(context, volume.Spec.Name, (tx) => {
     if (force) tx.remove('volume', id);
     else tx.update('volume', { ...volume, PendingDelete: true });
   });

@@ -8,7 +8,7 @@ import { StatusError } from '../status-error';
 import type { Change, Watch } from '../store';
 import { appliedStatus, copyOfTask, StoreError } from '../store';
 import { AssignmentStream } from './assignment-stream';
-import { defaultPeriod, Heartbeat, unknownGrace } from './heartbeat';
+import { defaultHeartbeatPeriod, Heartbeat, unknownNodeGracePeriod } from './heartbeat';
 import type { Agent, DispatcherPort, Session, TaskStatusReport } from './ports';
 import { RateLimit } from './rate-limit';
 
@@ -191,7 +191,7 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
     }
     if (this.#unknown.size === 0) return;
     this.#writeStates([...this.#unknown], 'unknown', leadershipChange);
-    this.#expireUnknownAt(sim.now + unknownGrace(this.#period()), this.#unknown);
+    this.#expireUnknownAt(sim.now + unknownNodeGracePeriod(this.#period()), this.#unknown);
   }
 
   /** Marks these nodes DOWN at `time`, unless they have registered by then. */
@@ -505,7 +505,7 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
 
   #period(): Micros {
     const configured = this.#context.store.cluster?.Spec.Dispatcher?.HeartbeatPeriod;
-    return configured ? fromNanoseconds(configured) : defaultPeriod;
+    return configured ? fromNanoseconds(configured) : defaultHeartbeatPeriod;
   }
 }
 

@@ -2,14 +2,14 @@ import type { Micros, Random } from '../../runtime';
 import { millisecond, second } from '../../runtime';
 
 /** The default heartbeat period of agents (ORCH-101). */
-export const defaultPeriod = 5 * second;
+export const defaultHeartbeatPeriod = 5 * second;
 /** The maximum jitter of the period, so that nodes don't all send heartbeats at once. */
 const epsilon = 500 * millisecond;
 /** A node is marked DOWN after this many periods without a heartbeat. */
 const grace = 3;
 
 /** Returns the time that a node has to register after a change of leader: twice the usual grace period (ORCH-104). */
-export function unknownGrace(period: Micros): Micros {
+export function unknownNodeGracePeriod(period: Micros): Micros {
   return 2 * grace * period;
 }
 

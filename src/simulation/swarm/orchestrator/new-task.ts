@@ -1,12 +1,12 @@
 import type { Endpoint, EndpointSpec, ServiceSpec } from '../../../api';
-import { once } from '../../runtime/once';
+import { memoizeByObject } from '../../runtime/once';
 import type { ControlContext } from '../control-loop';
 import type { StoredService } from '../objects';
 import type { NewObject, Writable } from '../store';
 import { newStatus } from '../store';
 
-const annotationsOf = once(({ Name, Labels }: ServiceSpec) => ({ Name, Labels: Labels ?? {} }));
-const endpointOf = once((Spec: EndpointSpec): Endpoint => ({ Spec }));
+const annotationsOf = memoizeByObject(({ Name, Labels }: ServiceSpec) => ({ Name, Labels: Labels ?? {} }));
+const endpointOf = memoizeByObject((Spec: EndpointSpec): Endpoint => ({ Spec }));
 const noEndpoint: Endpoint = {};
 const noLabels = {};
 

@@ -15,7 +15,7 @@ export function isLiveInJob(task: StoredTask): boolean {
 }
 
 /** Returns true if a task's observed state comes after `state` (ORCH-11). */
-export function isPast(task: StoredTask, state: keyof typeof taskStateOrder): boolean {
+export function isPastState(task: StoredTask, state: keyof typeof taskStateOrder): boolean {
   return compareTaskStates(task.Status.State, state) > 0;
 }
 

@@ -19,7 +19,7 @@ export function lowestBit(word: number): number {
 }
 
 /** Returns the bit set, grown to at least `words` 32-bit words. */
-export function withWords(bits: Bits, words: number): Bits {
+export function growBits(bits: Bits, words: number): Bits {
   if (bits.length >= words) return bits;
   const larger = new Uint32Array(words);
   larger.set(bits);
@@ -27,7 +27,7 @@ export function withWords(bits: Bits, words: number): Bits {
 }
 
 /** Returns the first index from `start`, wrapping around, that is in both sets and not in `skip`, or -1. */
-export function firstFrom(start: number, a: Bits, b: Bits, skip?: Bits): number {
+export function firstCommonBit(start: number, a: Bits, b: Bits, skip?: Bits): number {
   const words = Math.min(a.length, b.length);
   const from = start < words * 32 ? start : 0;
   const first = from >>> 5;
@@ -44,7 +44,7 @@ export function firstFrom(start: number, a: Bits, b: Bits, skip?: Bits): number 
   return -1;
 }
 
-export function sizeOf(bits: Bits): number {
+export function countBits(bits: Bits): number {
   let size = 0;
   for (const word of bits) for (let rest = word; rest !== 0; rest &= rest - 1) size++;
   return size;

@@ -1,9 +1,9 @@
 import type { Bits } from './bits';
-import { firstFrom, hasBit, setBit, withWords } from './bits';
+import { firstCommonBit, growBits, hasBit, setBit } from './bits';
 import { Heap } from './heap';
 import type { NodeInfo } from './node-info';
 import type { NodeSet } from './node-set';
-import { dependsOnHeld, passesHeld } from './pipeline';
+import { dependsOnOtherTasks, hasRoomForTask } from './pipeline';
 import type { Ranking } from './ranking';
 import { compareRank } from './ranking';
 import type { Requirements } from './requirements';
@@ -38,7 +38,7 @@ export class Candidates {
     this.#task = task;
     this.#ranking = ranking;
     this.#suitable = suitable;
-    this.#asksHeld = dependsOnHeld(task);
+    this.#asksHeld = dependsOnOtherTasks(task);
     this.#start = start;
     this.#once = once;
     const { load } = ranking;
@@ -51,7 +51,7 @@ export class Candidates {
   next(): NodeInfo | undefined {
     for (let info = this.#nextSuitable(); info; info = this.#nextSuitable()) {
       if (!this.#asksHeld) return info;
-      if (passesHeld(this.#task, info, this.#ranking.load.get(info.index))) return info;
+      if (hasRoomForTask(this.#task, info, this.#ranking.load.get(info.index))) return info;
     }
     return undefined;
   }
@@ -77,7 +77,7 @@ export class Candidates {
     while (this.#count !== undefined) {
       const level = this.#set.order.from(this.#count);
       if (!level) break;
-      const found = firstFrom(this.#start, level.bits, this.#suitable, this.#skip);
+      const found = firstCommonBit(this.#start, level.bits, this.#suitable, this.#skip);
       if (found >= 0) {
         this.#count = level.count;
         return found;
@@ -103,7 +103,7 @@ export class Candidates {
 }
 
 export function intersection(a: Bits, b: Bits): Bits {
-  const result = withWords(a.slice(), b.length);
+  const result = growBits(a.slice(), b.length);
   for (let word = 0; word < result.length; word++) result[word] = result[word]! & (b[word] ?? 0);
   return result;
 }

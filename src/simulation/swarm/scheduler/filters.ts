@@ -115,14 +115,14 @@ const constraint: Filter = {
   explain: (count) => `scheduling constraints not satisfied on ${nodes(count)}`,
 };
 
-export function architecture(name: string | undefined): string {
+export function normalizeArchitecture(name: string | undefined): string {
   if (name === 'x86_64') return 'amd64';
   return name === 'aarch64' ? 'arm64' : (name ?? '');
 }
 
 function platformFits(wanted: Platform, own: Platform): boolean {
   return (
-    (!wanted.Architecture || architecture(wanted.Architecture) === architecture(own.Architecture)) &&
+    (!wanted.Architecture || normalizeArchitecture(wanted.Architecture) === normalizeArchitecture(own.Architecture)) &&
     (!wanted.OS || wanted.OS === own.OS)
   );
 }

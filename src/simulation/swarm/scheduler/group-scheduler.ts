@@ -1,12 +1,12 @@
 import type { Micros } from '../../runtime';
 import type { Bits } from './bits';
-import { firstFrom, sizeOf } from './bits';
+import { countBits, firstCommonBit } from './bits';
 import { Candidates, intersection } from './candidates';
 import { filters } from './filters';
 import type { NodeInfo } from './node-info';
 import type { NodeSet } from './node-set';
 import type { FailureCounts } from './pipeline';
-import { dependsOnHeld, explainFailures, firstFailure, passesHeld } from './pipeline';
+import { dependsOnOtherTasks, explainFailures, firstFailure, hasRoomForTask } from './pipeline';
 import { placeOnNodes } from './placement';
 import type { Ranking } from './ranking';
 import { isBetter } from './ranking';
@@ -29,7 +29,7 @@ export function scheduleOne(set: NodeSet, group: Group, now: Micros, start: numb
   const { load, requirements } = group;
   const suitable = set.suitability.of(requirements);
   // Fast path: most tasks are the first of their service, so only the nodes' total task counts matter.
-  if (!dependsOnHeld(requirements) && load.size === 0 && set.failures.isEmpty) {
+  if (!dependsOnOtherTasks(requirements) && load.size === 0 && set.failures.isEmpty) {
     return set.nodes[set.order.lowest(suitable, start)];
   }
   const ranking: Ranking = { load, poor: set.failures.poorNodes(group.key, now) };
@@ -52,16 +52,16 @@ export function scheduleGroup(
   const readers = branchReaders(requirements.preferences);
   const ranking: Ranking = { load, poor: set.failures.poorNodes(group.key, now) };
   const suitable = set.suitability.of(requirements);
-  const asksHeld = dependsOnHeld(requirements);
+  const asksHeld = dependsOnOtherTasks(requirements);
   let placed = 0;
   const place = (within: Bits, n: number): number => {
     // The engine's heap moves the first of several equally ranked nodes to the end, so that node is the last to get a
     // second task (SCHED-40).
-    const first = tasks <= sizeOf(within) ? start : firstFrom(start, within, within) + 1;
+    const first = tasks <= countBits(within) ? start : firstCommonBit(start, within, within) + 1;
     const candidates = new Candidates(set, requirements, ranking, within, first, false);
     return placeOnNodes(n, tasks, {
       next: () => candidates.next(),
-      passes: (info) => !asksHeld || passesHeld(requirements, info, load.get(info.index)),
+      passes: (info) => !asksHeld || hasRoomForTask(requirements, info, load.get(info.index)),
       better: (a, b) => isBetter(ranking, a, b),
       assign: (info) => {
         if (placed === tasks) return false;

@@ -1,5 +1,5 @@
 import type { Bits } from './bits';
-import { clearBit, firstFrom, setBit, withWords } from './bits';
+import { clearBit, firstCommonBit, growBits, setBit } from './bits';
 
 /** The nodes that have the same number of active tasks. */
 export interface Level {
@@ -28,7 +28,7 @@ export class LoadOrder {
       level.count = count;
       this.#levels.splice(position, 0, level);
     }
-    if (word >= level.bits.length) level.bits = withWords(level.bits, this.#words);
+    if (word >= level.bits.length) level.bits = growBits(level.bits, this.#words);
     setBit(level.bits, index);
     level.size++;
   }
@@ -57,7 +57,7 @@ export class LoadOrder {
     const bit = 1 << (index & 31);
     level.bits[word]! &= ~bit;
     level.size--;
-    if (word >= other.bits.length) other.bits = withWords(other.bits, this.#words);
+    if (word >= other.bits.length) other.bits = growBits(other.bits, this.#words);
     other.bits[word]! |= bit;
     other.size++;
   }
@@ -65,7 +65,7 @@ export class LoadOrder {
   /** Returns the least loaded node in `within`, searching from index `start`, or -1 if there is none. */
   lowest(within: Bits, start: number): number {
     for (const { bits } of this.#levels) {
-      const found = firstFrom(start, bits, within);
+      const found = firstCommonBit(start, bits, within);
       if (found >= 0) return found;
     }
     return -1;

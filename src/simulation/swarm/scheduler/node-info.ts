@@ -35,13 +35,13 @@ export class NodeInfo implements NodeView {
   apply(footprint: Footprint, by: 1 | -1): void {
     this.usedCPUs += by * footprint.nanoCPUs;
     this.usedMemory += by * footprint.memoryBytes;
-    for (const need of footprint.generic) count(this.usedGeneric, need.kind, by * need.value);
-    for (const port of footprint.hostPorts) count(this.hostPorts, port, by);
+    for (const need of footprint.generic) adjustCount(this.usedGeneric, need.kind, by * need.value);
+    for (const port of footprint.hostPorts) adjustCount(this.hostPorts, port, by);
   }
 }
 
 /** Adds to a count in a map, and deletes the entry when it reaches zero. */
-export function count(counts: Map<string, number>, key: string, by: number): void {
+export function adjustCount(counts: Map<string, number>, key: string, by: number): void {
   const now = (counts.get(key) ?? 0) + by;
   if (now === 0) counts.delete(key);
   else counts.set(key, now);

@@ -14,12 +14,12 @@ export function firstFailure(task: Requirements, view: NodeView, serviceTasks: n
 /**
  * Returns true if the filters' result for a task depends on the other tasks on a node, so each placement changes it.
  */
-export function dependsOnHeld(task: Requirements): boolean {
+export function dependsOnOtherTasks(task: Requirements): boolean {
   return task.footprint !== noFootprint || task.maxReplicas > 0 || task.volumes.length > 0;
 }
 
 /** Returns true if the tasks already on the node leave room for this task. */
-export function passesHeld(task: Requirements, view: NodeView, serviceTasks: number): boolean {
+export function hasRoomForTask(task: Requirements, view: NodeView, serviceTasks: number): boolean {
   return heldFilters.every((filter) => !filter.enabled(task) || filter.check(task, view, serviceTasks));
 }
 

@@ -1,6 +1,6 @@
 import { formatCpus, formatSize } from '../../../formats/size';
 import { failedConstraint } from '../constraint';
-import { architecture, filters, missingPlugin } from './filters';
+import { filters, missingPlugin, normalizeArchitecture } from './filters';
 import type { NodeView } from './node-info';
 import { describedGeneric, freeCPUs, freeGeneric, freeMemory } from './node-info';
 import type { Requirements } from './requirements';
@@ -48,7 +48,7 @@ export function remediesFor(task: Requirements, nodes: readonly PastNode[]): str
       case 'Platform': {
         const built = task.platforms.map(({ OS, Architecture }) => `${OS || 'any'}/${Architecture || 'any'}`);
         const { OS, Architecture } = here[0]!.node.Description?.Platform ?? {};
-        const needed = task.platforms.some((platform) => platform.OS === OS) ? architecture(Architecture) : OS;
+        const needed = task.platforms.some((platform) => platform.OS === OS) ? normalizeArchitecture(Architecture) : OS;
         if (needed) remedies.add(`the image is for ${built.join(' and ')}: build it for ${needed}`);
         remedies.add(`add a node of platform ${built.join(' or ')}`);
         break;

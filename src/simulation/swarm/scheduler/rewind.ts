@@ -1,7 +1,7 @@
 import type { StoredNode } from '../objects';
 import { monitorFailures } from './failures';
 import type { NodeView } from './node-info';
-import { count } from './node-info';
+import { adjustCount } from './node-info';
 import type { NodeSet } from './node-set';
 import type { VolumeSet } from './volumes';
 
@@ -57,8 +57,8 @@ export function nodesAt(set: NodeSet, moment: Moment): PastNode[] | undefined {
         const by = step.kind === 'held' ? -1 : 1;
         node.usedCPUs += by * step.footprint.nanoCPUs;
         node.usedMemory += by * step.footprint.memoryBytes;
-        for (const { kind, value } of step.footprint.generic) count(node.usedGeneric, kind, by * value);
-        for (const port of step.footprint.hostPorts) count(node.hostPorts, port, by);
+        for (const { kind, value } of step.footprint.generic) adjustCount(node.usedGeneric, kind, by * value);
+        for (const port of step.footprint.hostPorts) adjustCount(node.hostPorts, port, by);
         break;
       }
       case 'activated':

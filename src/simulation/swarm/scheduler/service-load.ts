@@ -1,5 +1,5 @@
 import type { Bits } from './bits';
-import { clearBit, setBit, withWords } from './bits';
+import { clearBit, growBits, setBit } from './bits';
 import type { WaitingGroup } from './task-queue';
 
 /** Above this many nodes, a service's nodes are also kept as a bit set. */
@@ -51,7 +51,7 @@ export class ServiceLoad {
     else this.#counts.delete(node);
     if (before > 0 === now > 0) return;
     if (this.#bits) {
-      this.#bits = withWords(this.#bits, (node >>> 5) + 1);
+      this.#bits = growBits(this.#bits, (node >>> 5) + 1);
       if (now > 0) setBit(this.#bits, node);
       else clearBit(this.#bits, node);
     } else if (this.#counts.size > many) {
@@ -66,13 +66,13 @@ export class ServiceLoad {
 
   /** Returns a mutable bit set, at least `words` words long, of the nodes that have the service's tasks. */
   bits(words: number): Bits {
-    return this.#bits ? withWords(this.#bits.slice(), words) : this.#collect(words);
+    return this.#bits ? growBits(this.#bits.slice(), words) : this.#collect(words);
   }
 
   #collect(words: number): Bits {
     let bits: Bits = new Uint32Array(words);
     for (const node of this.indexes()) {
-      bits = withWords(bits, (node >>> 5) + 1);
+      bits = growBits(bits, (node >>> 5) + 1);
       setBit(bits, node);
     }
     return bits;

@@ -1,5 +1,5 @@
 import type { Bits } from './bits';
-import { clearBit, setBit, withWords } from './bits';
+import { clearBit, growBits, setBit } from './bits';
 import { fixedFilters } from './filters';
 import type { NodeInfo } from './node-info';
 import type { Requirements } from './requirements';
@@ -55,7 +55,7 @@ export class Suitability {
 
   #checkNode(task: Requirements, known: CacheEntry, index: number): void {
     const info = this.#nodes[index]!;
-    known.bits = withWords(known.bits, (index >>> 5) + 1);
+    known.bits = growBits(known.bits, (index >>> 5) + 1);
     const suits = !info.removed && fixedFilters.every((filter) => !filter.enabled(task) || filter.check(task, info, 0));
     if (suits) setBit(known.bits, index);
     else clearBit(known.bits, index);

@@ -1,4 +1,4 @@
-import { allOf, LazyBytes, longestText } from '../../../formats/lazy-bytes';
+import { LazyBytes, longestText, materializeBytes } from '../../../formats/lazy-bytes';
 import { bytesOf, contentOf, joinBytes } from '../../../formats/octets';
 
 /** A file, folder or symbolic link in a tar archive. Devices are left out, because simulated containers have none. */
@@ -25,11 +25,11 @@ const types = { file: '0', link: '2', folder: '5' } as const;
 
 /** Returns the archive as bytes in ustar format. Names that are too long get a pax header. */
 export function writeTar(entries: Iterable<TarEntry>, named = false): Uint8Array {
-  return allOf(farTar(entries, named));
+  return materializeBytes(writeLazyTar(entries, named));
 }
 
 /** Works like `writeTar`, but loads large content only when that part of the archive is read. */
-export function farTar(entries: Iterable<TarEntry>, named = false): Uint8Array | LazyBytes {
+export function writeLazyTar(entries: Iterable<TarEntry>, named = false): Uint8Array | LazyBytes {
   const parts: (Uint8Array | LazyBytes)[] = [];
   for (const entry of entries) {
     const name = entry.kind === 'folder' ? `${entry.name}/` : entry.name;
@@ -238,7 +238,7 @@ function paxRecords(data: Uint8Array): ReadonlyMap<string, string> {
  * Returns the first entry name that could escape the target folder on extraction, through `..` or through one of the
  * archive's own links.
  */
-export function strayName(entries: readonly TarEntry[]): string | undefined {
+export function escapingEntryName(entries: readonly TarEntry[]): string | undefined {
   const partsOf = (name: string) => name.split(/[/\\]/).filter((part) => part !== '' && part !== '.');
   const links = new Set(entries.flatMap(({ name, kind }) => (kind === 'link' ? partsOf(name).join('/') : [])));
   return entries.find(({ name }) =>

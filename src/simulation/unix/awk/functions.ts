@@ -3,9 +3,9 @@ import { Expression } from '../library/expression';
 import { checkLimit } from '../limit';
 import { formattedTime } from '../programs/system/date';
 import { utcTime } from '../programs/system/time-text';
-import { floating, padded } from '../programs/text/printf';
+import { formatPrintfFloat, padPrintfField } from '../programs/text/printf';
 import type { Value } from './values';
-import { numberOf, seen, textOf, unusual } from './values';
+import { awkText, nonFiniteText, numberOf, ofInput } from './values';
 
 /** An associative array of awk, with a limit on its size. */
 export class Table extends Map<string, Value> {
@@ -29,11 +29,11 @@ export function formatted(format: string, values: readonly Value[], convert: (va
       width = Math.min(10_000, Math.abs(width));
       const precision = exact === undefined ? undefined : exact === '*' ? numberOf(take()) : Number(exact || 0);
       const plain = flags.replace('0', '');
-      if (kind === 's') return padded(textOf(take(), convert).slice(0, precision), plain, width);
+      if (kind === 's') return padPrintfField(awkText(take(), convert).slice(0, precision), plain, width);
       if (kind === 'c') {
         const value = take();
-        return padded(
-          typeof value === 'number' ? String.fromCodePoint(value) : (textOf(value, convert)[0] ?? ''),
+        return padPrintfField(
+          typeof value === 'number' ? String.fromCodePoint(value) : (awkText(value, convert)[0] ?? ''),
           plain,
           width,
         );
@@ -41,13 +41,14 @@ export function formatted(format: string, values: readonly Value[], convert: (va
       if (!/[diouxXeEfFgG]/.test(kind)) return all;
       const value = numberOf(take());
       const sign = value < 0 || Object.is(value, -0) ? '' : flags.includes('+') ? '+' : flags.includes(' ') ? ' ' : '';
-      if (!Number.isFinite(value)) return padded(sign + unusual(value), plain, width);
-      if (/[efg]/i.test(kind)) return padded(sign + floating(kind, value, precision ?? 6), flags, width);
+      if (!Number.isFinite(value)) return padPrintfField(sign + nonFiniteText(value), plain, width);
+      if (/[efg]/i.test(kind))
+        return padPrintfField(sign + formatPrintfFloat(kind, value, precision ?? 6), flags, width);
       const base = kind === 'o' ? 8 : /x/i.test(kind) ? 16 : 10;
       let digits = BigInt(Math.trunc(value)).toString(base);
       if (precision !== undefined) digits = digits.replace(/\w+/, (one) => one.padStart(precision, '0'));
       if (kind === 'X') digits = digits.toUpperCase();
-      return padded(sign + digits, precision === undefined ? flags : plain, width);
+      return padPrintfField(sign + digits, precision === undefined ? flags : plain, width);
     },
   );
 }
@@ -56,7 +57,7 @@ export function formatted(format: string, values: readonly Value[], convert: (va
  * Splits a string into fields. A `separator` of one space matches any white space, another single character matches
  * itself, and a longer one is a regular expression.
  */
-export function parts(text: string, separator: string, keepsReturns = false): string[] {
+export function toFields(text: string, separator: string, keepsReturns = false): string[] {
   if (text === '') return [];
   if (separator === ' ' && keepsReturns) return text.match(/[^ \t\n]+/g) ?? [];
   if (separator === ' ') return text.trim() === '' ? [] : text.trim().split(/[ \t\n]+/);
@@ -121,16 +122,16 @@ export const plainFunctions: Readonly<
   log: ([x]) => Math.log(numberOf(x)),
   sqrt: ([x]) => Math.sqrt(numberOf(x)),
   int: ([x]) => Math.trunc(numberOf(x)),
-  tolower: ([text], convert) => textOf(text, convert).toLowerCase(),
-  toupper: ([text], convert) => textOf(text, convert).toUpperCase(),
-  index: ([text, part], convert) => textOf(text, convert).indexOf(textOf(part, convert)) + 1,
+  tolower: ([text], convert) => awkText(text, convert).toLowerCase(),
+  toupper: ([text], convert) => awkText(text, convert).toUpperCase(),
+  index: ([text, part], convert) => awkText(text, convert).indexOf(awkText(part, convert)) + 1,
   substr: ([text, from, length], convert) => {
     const start = Math.round(numberOf(from));
     const end = length === undefined ? Number.POSITIVE_INFINITY : start + Math.round(numberOf(length));
-    return textOf(text, convert).slice(Math.max(0, start - 1), Math.max(0, end - 1));
+    return awkText(text, convert).slice(Math.max(0, start - 1), Math.max(0, end - 1));
   },
   strtonum: ([text], convert) => {
-    const word = textOf(text, convert).trim();
+    const word = awkText(text, convert).trim();
     return /^0x[\da-f]+$/i.test(word)
       ? Number(word)
       : /^0[0-7]+$/.test(word)
@@ -144,13 +145,13 @@ export const plainFunctions: Readonly<
   rshift: ([a, b]) => Math.floor(numberOf(a) / 2 ** numberOf(b)),
   compl: ([a]) => Number(BigInt.asUintN(53, ~BigInt(numberOf(a)))),
   mktime: ([text], convert) => {
-    const [year = 0, month = 1, day = 1, hour = 0, minute = 0, seconds = 0] = textOf(text, convert)
+    const [year = 0, month = 1, day = 1, hour = 0, minute = 0, seconds = 0] = awkText(text, convert)
       .split(' ')
       .map(Number);
     return utcTime(year, month - 1, day, hour, minute, seconds) / 1_000;
   },
-  strftime: ([format, time], convert) => formattedTime(numberOf(time) * second, textOf(format, convert)),
-  sprintf: ([format, ...values], convert) => formatted(textOf(format, convert), values, convert),
+  strftime: ([format, time], convert) => formattedTime(numberOf(time) * second, awkText(format, convert)),
+  sprintf: ([format, ...values], convert) => formatted(awkText(format, convert), values, convert),
 };
 
 /** Sorts values or keys for `asort` and `asorti`, with numbers before strings. */
@@ -159,8 +160,8 @@ export function sortedList(values: readonly Value[], convert: (value: number) =>
   return [...values].sort((a, b) => {
     if (rank(a) !== rank(b)) return rank(a) - rank(b);
     if (rank(a) === 0) return numberOf(a) - numberOf(b);
-    return textOf(a, convert) < textOf(b, convert) ? -1 : 1;
+    return awkText(a, convert) < awkText(b, convert) ? -1 : 1;
   });
 }
 
-export { seen };
+export { ofInput };

@@ -4,17 +4,17 @@ import { normalizePath } from '../files/file-system';
 import { isGnu } from '../gnu';
 import { Expression as Search } from '../library/expression';
 import type { Process } from '../process';
-import { chance } from '../programs/chance';
-import { textAt } from '../programs/given';
+import { seededRandomNumbers } from '../programs/chance';
+import { readFileText } from '../programs/given';
 import type { Run } from '../run-command';
 import { Pace } from '../shell/pace';
-import { fill, formatted, parts, plainFunctions, replaced, sortedList, Table } from './functions';
+import { fill, formatted, plainFunctions, replaced, sortedList, Table, toFields } from './functions';
 import { unescaped } from './lexer';
 import { Records } from './records';
 import { AwkError, Streams } from './streams';
 import type { AwkProgram, Expression, Rule, Statement, Target } from './syntax';
 import type { Value } from './values';
-import { compare, isTrue, numberOf, seen, textOf } from './values';
+import { awkText, compare, isTrue, numberOf, ofInput } from './values';
 
 /** Thrown to leave statements early, for `next`, `exit`, `break` and so on. */
 class Leap extends Error {
@@ -52,7 +52,7 @@ export class Interpreter {
   readonly #ranges = new Set<Rule>();
   readonly #streams: Streams;
   readonly #pace: Pace;
-  #random = chance(0, 1);
+  #random = seededRandomNumbers(0, 1);
   #seed = 0;
 
   constructor(
@@ -76,8 +76,8 @@ export class Interpreter {
     };
     for (const [name, value] of Object.entries({ ...known, NR: 0, FNR: 0, FILENAME: '' }))
       this.#cell(name).value = value;
-    this.#cell('ENVIRON').table = new Map([...process.env].map(([name, value]) => [name, seen(value)]));
-    this.#cell('ARGV').table = new Map(['awk', ...operands].map((word, index) => [String(index), seen(word)]));
+    this.#cell('ENVIRON').table = new Map([...process.env].map(([name, value]) => [name, ofInput(value)]));
+    this.#cell('ARGV').table = new Map(['awk', ...operands].map((word, index) => [String(index), ofInput(word)]));
     this.#cell('ARGC').value = operands.length + 1;
     for (const assignment of assignments) this.#assigned(assignment);
   }
@@ -173,7 +173,7 @@ export class Interpreter {
   #opened(file: string): Records | undefined {
     if (file === '-' || file === '/dev/stdin') return new Records(this.process.stdin);
     const path = normalizePath(file, this.process.cwd);
-    const content = textAt(this.process.fs, path);
+    const content = readFileText(this.process.fs, path);
     if (content !== undefined) return Records.of(content);
     this.process.stderr(`awk: cannot open ${file} (${whyUnread(this.process.fs, path)})\n`);
     this.#exit = 2;
@@ -183,7 +183,7 @@ export class Interpreter {
   /** Applies a `name=value` assignment from the command line. */
   #assigned(assignment: string): void {
     const at = assignment.indexOf('=');
-    this.#set({ type: 'variable', name: assignment.slice(0, at) }, seen(unescaped(assignment.slice(at + 1))));
+    this.#set({ type: 'variable', name: assignment.slice(0, at) }, ofInput(unescaped(assignment.slice(at + 1))));
   }
 
   *#getline({ from, source, into }: Extract<Expression, { type: 'getline' }>): Run<Value> {
@@ -197,7 +197,7 @@ export class Interpreter {
       if (record !== undefined && from === 'command') this.#cell('NR').value = numberOf(this.#cell('NR').value) + 1;
     }
     if (record === undefined) return 0;
-    if (into) yield* this.#put(into, seen(record));
+    if (into) yield* this.#put(into, ofInput(record));
     else this.#setRecord(record);
     return 1;
   }
@@ -231,7 +231,7 @@ export class Interpreter {
   readonly #converted = (value: number): string => formatted(this.#special('CONVFMT'), [value], String);
 
   #text(value: Value): string {
-    return typeof value === 'string' ? value : textOf(value, this.#converted);
+    return typeof value === 'string' ? value : awkText(value, this.#converted);
   }
 
   #setRecord(record: string): void {
@@ -244,8 +244,8 @@ export class Interpreter {
   #split(): Value[] {
     if (this.#fields) return this.#fields;
     const lines = this.#special('RS') === '' && this.#separator !== ' ' ? this.#record.split('\n') : [this.#record];
-    const pieces = lines.flatMap((line) => parts(line, this.#separator, line.endsWith('\r') && isGnu(this.process)));
-    this.#fields = pieces.map(seen);
+    const pieces = lines.flatMap((line) => toFields(line, this.#separator, line.endsWith('\r') && isGnu(this.process)));
+    this.#fields = pieces.map(ofInput);
     return this.#fields;
   }
 
@@ -278,7 +278,7 @@ export class Interpreter {
 
   #field(index: number): Value {
     if (index < 0) throw new AwkError(`attempt to access field ${index}`);
-    return index < 1 ? seen(this.#whole()) : (this.#split()[Math.trunc(index) - 1] ?? '');
+    return index < 1 ? ofInput(this.#whole()) : (this.#split()[Math.trunc(index) - 1] ?? '');
   }
 
   #set(target: { readonly type: 'variable'; readonly name: string }, value: Value): void {
@@ -426,7 +426,7 @@ export class Interpreter {
             ? `(?:${third.source})`
             : this.#text(yield* this.#value(third))
           : this.#special('FS');
-        return fill(this.#named(second_), parts(text, separator).map(seen));
+        return fill(this.#named(second_), toFields(text, separator).map(ofInput));
       }
       case 'sub':
       case 'gsub': {
@@ -454,7 +454,7 @@ export class Interpreter {
           const table = this.#named(third);
           table.clear();
           for (const [index, group] of (found?.groups ?? []).entries())
-            if (group !== undefined) table.set(String(index), seen(group));
+            if (group !== undefined) table.set(String(index), ofInput(group));
         }
         return found ? found.start + 1 : 0;
       }
@@ -475,7 +475,7 @@ export class Interpreter {
       case 'srand': {
         const old = this.#seed;
         this.#seed = first ? numberOf(yield* this.#value(first)) : Math.floor(this.process.sim.now / second);
-        this.#random = chance(this.#seed * second, 1);
+        this.#random = seededRandomNumbers(this.#seed * second, 1);
         return old;
       }
       case 'systime':
@@ -548,7 +548,7 @@ export class Interpreter {
         return;
       case 'each':
         for (const key of [...this.#table(statement.name).keys()]) {
-          this.#set({ type: 'variable', name: statement.variable }, seen(key));
+          this.#set({ type: 'variable', name: statement.variable }, ofInput(key));
           if (!(yield* this.#turn(statement.body))) return;
         }
         return;
@@ -584,7 +584,7 @@ export class Interpreter {
   *#print({ formatted: isFormat, words, into }: Extract<Statement, { type: 'print' }>): Run<void> {
     const values: Value[] = [];
     for (const word of words) values.push(yield* this.#value(word));
-    const shown = (value: Value) => textOf(value, (number) => formatted(this.#special('OFMT'), [number], String));
+    const shown = (value: Value) => awkText(value, (number) => formatted(this.#special('OFMT'), [number], String));
     let text: string;
     if (isFormat) text = formatted(this.#text(values[0]), values.slice(1), this.#converted);
     else

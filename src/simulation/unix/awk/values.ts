@@ -13,12 +13,12 @@ const numeric = /^[ \t\r\n]*[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?[ \t\r\n]*$
 const leading = /^[ \t\r\n]*([-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?)/;
 
 /** Converts an input string to an awk value, marking it as numeric if it looks like a number. */
-export function seen(text: string): Value {
+export function ofInput(text: string): Value {
   return numeric.test(text) ? new Seen(text, Number(text)) : text;
 }
 
 /** Formats a non-finite number, such as the result of a division by zero, as `inf`, `-inf` or `-nan`. */
-export const unusual = (value: number): string => (Number.isNaN(value) ? '-nan' : value > 0 ? 'inf' : '-inf');
+export const nonFiniteText = (value: number): string => (Number.isNaN(value) ? '-nan' : value > 0 ? 'inf' : '-inf');
 
 export function numberOf(value: Value): number {
   if (typeof value === 'number') return value;
@@ -28,12 +28,12 @@ export function numberOf(value: Value): number {
 }
 
 /** Converts an awk value to a string. `format` converts numbers that aren't integers. */
-export function textOf(value: Value, format: (value: number) => string): string {
+export function awkText(value: Value, format: (value: number) => string): string {
   if (typeof value === 'string') return value;
   if (value === undefined) return '';
   if (typeof value !== 'number') return value.text;
   if (Number.isSafeInteger(value)) return String(value || 0);
-  return Number.isFinite(value) ? format(value) : unusual(value);
+  return Number.isFinite(value) ? format(value) : nonFiniteText(value);
 }
 
 export function isTrue(value: Value): boolean {
@@ -47,6 +47,6 @@ export function isTrue(value: Value): boolean {
  */
 export function compare(left: Value, right: Value, format: (value: number) => string): number {
   if (typeof left !== 'string' && typeof right !== 'string') return numberOf(left) - numberOf(right);
-  const [a, b] = [textOf(left, format), textOf(right, format)];
+  const [a, b] = [awkText(left, format), awkText(right, format)];
   return a < b ? -1 : a > b ? 1 : 0;
 }

@@ -62,7 +62,7 @@ const works: Readonly<Record<string, (value: bigint, ground: Ground) => bigint>>
 };
 
 /** Returns a math function of `bc -l` (`s`, `c`, `a`, `l` or `e`), or undefined for any other name. */
-export function ofLibrary(name: string): ((value: Decimal, scale: number) => Decimal) | undefined {
+export function mathFunction(name: string): ((value: Decimal, scale: number) => Decimal) | undefined {
   const work = Object.hasOwn(works, name) ? works[name] : undefined;
   if (!work) return undefined;
   return (value, scale) => {

@@ -80,7 +80,7 @@ export function root(value: bigint): bigint {
 }
 
 /** Parses a number written in a base from 2 to 16. */
-export function read(text: string, base: number): Decimal {
+export function parseDecimal(text: string, base: number): Decimal {
   const [front = '', back = ''] = text.split('.');
   // A lone digit keeps its value. In a longer number, each digit is capped at base - 1.
   const digit = (one: string): bigint => BigInt(Math.min(Number.parseInt(one, 36), text.length === 1 ? 35 : base - 1));
@@ -90,7 +90,7 @@ export function read(text: string, base: number): Decimal {
 }
 
 /** Formats a number as `bc` prints it, without a zero before the decimal point. */
-export function shown(value: Decimal, base: number): string {
+export function decimalText(value: Decimal, base: number): string {
   const isNegative = value.digits < 0n;
   const digits = isNegative ? -value.digits : value.digits;
   const unit = 10n ** BigInt(value.scale);
@@ -112,4 +112,4 @@ export function shown(value: Decimal, base: number): string {
   return digits === 0n ? '0' : `${isNegative ? '-' : ''}${text}`;
 }
 
-export const limited = (scale: Decimal): number => Math.max(0, Math.min(most, Number(scaled(scale, 0))));
+export const clampedScale = (scale: Decimal): number => Math.max(0, Math.min(most, Number(scaled(scale, 0))));

@@ -1,17 +1,17 @@
 import { OverLimit } from '../limit';
-import { ofLibrary } from './functions';
+import { mathFunction } from './functions';
 import type { Decimal } from './numbers';
 import {
   add,
+  clampedScale,
   compare,
+  decimalText,
   divide,
-  limited,
   multiply,
+  parseDecimal,
   power,
-  read,
   remainder,
   scaled,
-  shown,
   squareRoot,
   whole,
   zero,
@@ -120,7 +120,7 @@ export class Calculator {
   }
 
   #number(name: string): number {
-    return limited(this.#get(name));
+    return clampedScale(this.#get(name));
   }
 
   #statement(): Statement {
@@ -156,7 +156,7 @@ export class Calculator {
       const result = value();
       if (isSet) return;
       this.#variables.set('last', result);
-      this.write(`${wrapped(shown(result, this.#number('obase')))}\n`);
+      this.write(`${wrapped(decimalText(result, this.#number('obase')))}\n`);
     };
   }
 
@@ -256,7 +256,7 @@ export class Calculator {
         all.push(() => this.write(text));
       } else {
         const value = this.#value();
-        all.push(() => this.write(shown(value(), this.#number('obase'))));
+        all.push(() => this.write(decimalText(value(), this.#number('obase'))));
       }
     } while (this.#takes(','));
     return () => {
@@ -327,7 +327,7 @@ export class Calculator {
     }
     if (word === '++' || word === '--') return this.#stepped(this.#place(this.#words.shift() ?? ''), word, true);
     if (word === '.') return () => this.#get('last');
-    if (/^[\dA-Z.]/.test(word)) return () => read(word, this.#number('ibase'));
+    if (/^[\dA-Z.]/.test(word)) return () => parseDecimal(word, this.#number('ibase'));
     if (!/^[a-z]/.test(word)) throw new SyntaxMistake();
     if (this.#takes('(')) return this.#call(word);
     const place = this.#place(word);
@@ -359,7 +359,7 @@ export class Calculator {
       if (name === 'length') return whole(Math.max(String(first.digits).replace('-', '').length, first.scale));
       const defined = this.#functions.get(name);
       if (defined) return this.#called(defined, values);
-      const library = this.withLibrary ? ofLibrary(name) : undefined;
+      const library = this.withLibrary ? mathFunction(name) : undefined;
       if (!library) throw new Error(`Function ${name} not defined.`);
       return library(first, this.#number('scale'));
     };

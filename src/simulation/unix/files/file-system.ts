@@ -5,7 +5,7 @@ import type { Micros } from '../../runtime';
 import type { FileFacts, FileStat } from './file-facts';
 import { fileStat, pipeBit, usualFileMode, usualFolderMode } from './file-facts';
 import type { MadeFiles } from './made';
-import { isKernels } from './made';
+import { isKernelPath } from './made';
 import { PathTree, treeOf } from './path-tree';
 import { normalizePath, pastLastLink, pastLinkBelow } from './paths';
 
@@ -370,7 +370,7 @@ export class FileSystem {
   }
 
   #checkWritable(path: string): void {
-    if (this.isReadOnly(path) || this.#given?.has(path) || (this.#made && isKernels(path)))
+    if (this.isReadOnly(path) || this.#given?.has(path) || (this.#made && isKernelPath(path)))
       throw new Error('Read-only file system');
   }
 

@@ -14,6 +14,6 @@ export interface MadeFiles {
 }
 
 /** Returns true for paths in /proc and /sys, which can't be written or removed. */
-export function isKernels(path: string): boolean {
+export function isKernelPath(path: string): boolean {
   return /^\/(?:proc|sys)(?:\/|$)/.test(path);
 }

@@ -6,7 +6,7 @@ import { ExpressionError } from '../library/expression';
 import { OverLimit } from '../limit';
 import type { Process, Program } from '../process';
 import { onTerminal } from '../process';
-import { textAt } from '../programs/given';
+import { readFileText } from '../programs/given';
 import type { Run } from '../run-command';
 import { JqError } from './functions';
 import type { Json, JsonStyle } from './json';
@@ -53,7 +53,7 @@ const useHelp =
   'Use jq --help for help with command-line options,\nor see the jq manpage, or online docs  at https://stedolan.github.io/jq';
 
 function fileText(process: Process, name: string): string {
-  const content = textAt(process.fs, normalizePath(name, process.cwd));
+  const content = readFileText(process.fs, normalizePath(name, process.cwd));
   if (content === undefined) throw new UsageError(`error: Could not open ${name}: No such file or directory`);
   return content;
 }
@@ -251,7 +251,8 @@ export const jq: Program = function* (process) {
     } else {
       const texts: { name: string; text: string }[] = [];
       for (const name of files) {
-        const text = name === '-' ? yield* readAll(process) : textAt(process.fs, normalizePath(name, process.cwd));
+        const text =
+          name === '-' ? yield* readAll(process) : readFileText(process.fs, normalizePath(name, process.cwd));
         if (text !== undefined) texts.push({ name: name === '-' ? '<stdin>' : name, text });
         else {
           complain(`jq: error: Could not open ${name}: No such file or directory`);

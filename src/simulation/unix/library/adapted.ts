@@ -40,6 +40,6 @@ const adaptations: Readonly<Record<string, Adapt>> = {
 };
 
 /** Returns a command's arguments as the shell library needs them. */
-export function adapted(name: string, words: readonly string[]): readonly string[] {
+export function libraryArguments(name: string, words: readonly string[]): readonly string[] {
   return Object.hasOwn(adaptations, name) ? adaptations[name]!(words) : words;
 }

@@ -9,7 +9,7 @@ import { Running, textInput } from '../process';
 import type { Run } from '../run-command';
 import { derive } from '../run-command';
 import { findProgram, toolName } from '../table';
-import { adapted, reversedRange } from './adapted';
+import { libraryArguments, reversedRange } from './adapted';
 import { LibraryFiles } from './files';
 import { enterLibrary, hostLimits, libraryLimits, shellLibrary } from './library';
 import { dropTurns, OwnPromise, runTurns } from './own-promise';
@@ -226,7 +226,7 @@ function* runInLibrary(process: Process, stdin: string): Run {
   let failure: unknown;
   try {
     const running = worker.bash.exec(name, {
-      args: [...adapted(name, process.argv.slice(1))],
+      args: [...libraryArguments(name, process.argv.slice(1))],
       env: Object.fromEntries([...process.env, ['PATH', '/usr/bin']]),
       replaceEnv: true,
       cwd: process.fs.isFolder(process.cwd) ? process.cwd : '/',

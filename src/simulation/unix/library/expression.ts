@@ -91,10 +91,10 @@ const classes: Readonly<Record<string, string>> = {
 const isPlain = (source: string): boolean =>
   !/\||\)[*+?{]|\\[AzPpQ]/.test(source) && (source.match(/[*+{]/g)?.length ?? 0) <= 3;
 /** Detects nested quantifiers, which can make a backtracking engine run forever. */
-export const endless = /\([^()]*[+*}][^()]*\)(?:[+*]|\{\d+,)/;
+export const nestedQuantifiers = /\([^()]*[+*}][^()]*\)(?:[+*]|\{\d+,)/;
 
 /** Converts an expression to a JavaScript RegExp. */
-export function native(source: string, flags: string): RegExp {
+export function nativeRegExp(source: string, flags: string): RegExp {
   const lists = source.replace(/\\.|\[\^?\]?(?:\[[:.=].*?[:.=]\]|\\.|[^\]\\])*\]/g, (one) => {
     if (one.startsWith('\\')) return one;
     const inner = one
@@ -133,8 +133,8 @@ export class Expression {
     const text = first ? source : translated(source, escapesInLists);
     const refersBack = /\\[1-9]/.test(text);
     try {
-      if (!first && (refersBack ? !endless.test(text) : isPlain(text)))
-        this.#native = native(text, ignoreCase ? 'gis' : 'gs');
+      if (!first && (refersBack ? !nestedQuantifiers.test(text) : isPlain(text)))
+        this.#native = nativeRegExp(text, ignoreCase ? 'gis' : 'gs');
     } catch {
       // Fall back to RE2, which reports the error.
     }

@@ -4,7 +4,7 @@ import { bytesOf, contentOf } from '../../../formats/octets';
 import type { Files } from '../files';
 import { normalizePath } from '../files/file-system';
 import type { Wait } from '../process';
-import { textAt } from '../programs/given';
+import { readFileText } from '../programs/given';
 import { OwnPromise } from './own-promise';
 
 type Stat = Awaited<ReturnType<IFileSystem['stat']>>;
@@ -218,7 +218,7 @@ export class LibraryFiles implements IFileSystem {
   }
 
   #read(path: string): string {
-    const content = textAt(this.target, path);
+    const content = readFileText(this.target, path);
     if (content !== undefined) return content;
     throw this.target.isFolder(path) ? errno('EISDIR', 'illegal operation on a directory', path) : missing(path);
   }

@@ -1,4 +1,4 @@
-import { widthOf } from '../../../formats/cells';
+import { lineCellWidth } from '../../../formats/cells';
 
 /** A possible completion of a word. */
 export interface Choice {
@@ -32,12 +32,12 @@ const labelOf = ({ label, text }: Choice): string => label ?? text;
 const mostDescribed = 16;
 
 function pad(text: string, width: number): string {
-  return text + ' '.repeat(Math.max(0, width - widthOf(text)));
+  return text + ' '.repeat(Math.max(0, width - lineCellWidth(text)));
 }
 
 /** Lays out completions as lines for a screen of the given size. A last line counts those that don't fit. */
-export function listed(choices: readonly Choice[], columns: number, rows: number): string[] {
-  const widest = Math.max(...choices.map((choice) => widthOf(labelOf(choice))));
+export function choiceListLines(choices: readonly Choice[], columns: number, rows: number): string[] {
+  const widest = Math.max(...choices.map((choice) => lineCellWidth(labelOf(choice))));
   const room = Math.max(3, rows - 2);
   let lines: string[];
   let shown = choices.length;

@@ -1,4 +1,4 @@
-import { widthOf } from '../../../formats/cells';
+import { lineCellWidth } from '../../../formats/cells';
 import type { Place } from './layout';
 import { placeAfter } from './layout';
 
@@ -24,7 +24,7 @@ const continued = '> ';
 const shown = (prompt: string, text: string): string =>
   (prompt + text.replaceAll('\n', `\n${continued}`)).replace(
     /(?<=^|[\t\n])([^\t\n]*)\t/g,
-    (_, before: string) => before + ' '.repeat(8 - (widthOf(before) % 8)),
+    (_, before: string) => before + ' '.repeat(8 - (lineCellWidth(before) % 8)),
   );
 
 const fillsRow = ({ row, column }: Place): boolean => column === 0 && row > 0;

@@ -2,7 +2,7 @@ import type { Source } from '../pipe';
 import type { Run } from '../run-command';
 import { Buffer } from './buffer';
 import type { Choices } from './choices';
-import { commonStart, listed } from './choices';
+import { choiceListLines, commonStart } from './choices';
 import type { EditorScreen } from './drawing';
 import { Drawing } from './drawing';
 import type { History } from './history';
@@ -280,7 +280,7 @@ export class Editor {
     if (this.#listed === `${at}:${text}`) return;
     this.#listed = `${at}:${text}`;
     const { columns, rows } = this.#options.size();
-    this.#drawing.below(listed(result.choices, columns, rows), text, at);
+    this.#drawing.below(choiceListLines(result.choices, columns, rows), text, at);
   }
 }
 

@@ -9,7 +9,7 @@ import type { Run } from '../run-command';
 /** Prints a question, and returns true if the next line of input starts with "y". */
 export type Asking = (question: string) => Run<boolean>;
 
-export function asking({ stdin, stderr }: Process): Asking {
+export function yesNoPrompt({ stdin, stderr }: Process): Asking {
   let rest = '';
   return function* (question) {
     stderr(question);
@@ -21,7 +21,7 @@ export function asking({ stdin, stderr }: Process): Asking {
 }
 
 /** Returns true if a prompting option such as `-i` is in effect. A later `-f` cancels it. */
-export function asksBy({ flags }: Options, letter: string): boolean {
+export function isPromptOptionSet({ flags }: Options, letter: string): boolean {
   const letters = [...flags.keys()];
   return letters.indexOf(letter) > letters.indexOf('f');
 }

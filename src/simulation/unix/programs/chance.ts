@@ -2,10 +2,10 @@ import { bytesOf, contentOf } from '../../../formats/octets';
 import type { Process } from '../process';
 
 /** The number of bytes that a read of an endless device such as /dev/zero returns. Most scripts need fewer. */
-export const enough = 65_536;
+export const endlessReadSize = 65_536;
 
 /** Returns a random number generator seeded with the time and the PID, so that a replay produces the same numbers. */
-export function chance(now: number, pid: number): () => number {
+export function seededRandomNumbers(now: number, pid: number): () => number {
   let seed = (Math.floor(now / 1_000) % 1_000_003) * 31 + pid * 7 + 1;
   return () => {
     seed = (seed * 48_271 + 11) % 2_147_483_647;
@@ -17,21 +17,22 @@ export function chance(now: number, pid: number): () => number {
  * Returns the random number generator for passwords, salts and IDs. On the user's machine it uses real entropy, since
  * they may end up in a real file or swarm.
  */
-export const secretChance = ({ entropy, sim, pid }: Process): (() => number) => entropy ?? chance(sim.now, pid);
+export const randomForSecrets = ({ entropy, sim, pid }: Process): (() => number) =>
+  entropy ?? seededRandomNumbers(sim.now, pid);
 
 /**
  * Returns the random number generator for shuffling. A script that runs against a simulation gets the same order each
  * time.
  */
-export const orderChance = (process: Process): (() => number) =>
-  process.outside?.isReal?.() ? secretChance(process) : chance(process.sim.now, process.pid);
+export const randomForShuffle = (process: Process): (() => number) =>
+  process.outside?.isReal?.() ? randomForSecrets(process) : seededRandomNumbers(process.sim.now, process.pid);
 
 /** Returns the first 64 KiB of `/dev/urandom`, `/dev/random` or `/dev/zero`, or undefined for other paths. */
 export function endlessContent(path: string, now: number, pid: number): string | undefined {
-  if (path === '/dev/zero') return '\0'.repeat(enough);
+  if (path === '/dev/zero') return '\0'.repeat(endlessReadSize);
   if (path !== '/dev/urandom' && path !== '/dev/random') return undefined;
-  const next = chance(now, pid);
-  return contentOf(Uint8Array.from({ length: enough }, () => next() & 0xff));
+  const next = seededRandomNumbers(now, pid);
+  return contentOf(Uint8Array.from({ length: endlessReadSize }, () => next() & 0xff));
 }
 
 /**
@@ -40,9 +41,9 @@ export function endlessContent(path: string, now: number, pid: number): string |
 export function deviceBytes({ fs, entropy }: Process, path: string, size: number): Uint8Array {
   const bytes = new Uint8Array(size);
   let block: Uint8Array | undefined;
-  for (let at = 0; at < size && path !== '/dev/zero'; at += enough) {
+  for (let at = 0; at < size && path !== '/dev/zero'; at += endlessReadSize) {
     if (!block || entropy) block = bytesOf(fs.read(path) ?? '');
-    if (block.length < enough) throw new Error(`${path}: No such file or directory`);
+    if (block.length < endlessReadSize) throw new Error(`${path}: No such file or directory`);
     bytes.set(block.subarray(0, size - at), at);
   }
   return bytes;

@@ -3,14 +3,14 @@ import type { Process, Program } from '../process';
 import { namedEngine, ownEnginePort } from '../remote-commands';
 import type { Run } from '../run-command';
 import { finish } from '../run-command';
-import { addressesOf, serverOf } from './dns/dns-client';
+import { nameServerOf, resolveHostAddresses } from './dns/dns-client';
 import { httpRequest } from './http/http';
 
 /** Resolves an engine's TCP address on the container's own networks. */
 function* wayTo(process: Process, host: string, port: number): Run<EngineLookup> {
-  const [address] = yield* addressesOf(process, host);
+  const [address] = yield* resolveHostAddresses(process, host);
   if (address === undefined) {
-    const lookup = `lookup ${host} on ${serverOf(process)}:53: no such host`;
+    const lookup = `lookup ${host} on ${nameServerOf(process)}:53: no such host`;
     return { host, failure: `error during connect: Head "http://${host}:${port}/_ping": dial tcp: ${lookup}` };
   }
   const outcome = process.http(address, port, httpRequest('/_ping', { isProbe: true }));

@@ -5,16 +5,16 @@ import type { Process, Program } from '../process';
 import { changePassword, setsPassword } from './accounts/account-questions';
 
 /** Returns the hint that is printed instead of opening an editor. */
-export const withoutEditor = (words: readonly string[]): string =>
+export const noEditorHint = (words: readonly string[]): string =>
   `this shell has no editor. Type cat > ${words.find((word) => !/^[+-]/.test(word)) ?? 'FILE'}, paste the text, and press Ctrl-D`;
 
 function editor({ argv: [name, ...words], stderr }: Process): number {
-  stderr(`${name}: ${withoutEditor(words)}\n`);
+  stderr(`${name}: ${noEditorHint(words)}\n`);
   return 1;
 }
 
 /** Returns a program that runs the interactive version of `name` when a user is typing, and `other` otherwise. */
-export function forPerson(name: string, other: Program): Program {
+export function withInteractiveVersion(name: string, other: Program): Program {
   if (name === 'passwd')
     return (process) => (hasPerson(process) && setsPassword(process) ? changePassword : other)(process);
   return /^(?:editor|nano|vim?)$/.test(name) ? (process) => (hasPerson(process) ? editor : other)(process) : other;

@@ -11,15 +11,16 @@ import { textInput } from '../process';
 import type { Run } from '../run-command';
 
 /** Returns a file's text, or undefined if it can't be read. `/dev/null` always exists and is empty. */
-export const textAt = (fs: Files, path: string): string | undefined => (path === '/dev/null' ? '' : fs.read(path));
+export const readFileText = (fs: Files, path: string): string | undefined =>
+  path === '/dev/null' ? '' : fs.read(path);
 
 /**
  * Reads the named file, or stdin for `-` or no name. Prints an error and returns undefined if the file can't be read.
  */
-export function* given(process: Process, name: string | undefined): Run<string | undefined> {
+export function* readFileOrStdin(process: Process, name: string | undefined): Run<string | undefined> {
   if (name === undefined || name === '-') return yield* readAll(process);
   const path = normalizePath(name, process.cwd);
-  const content = textAt(process.fs, path);
+  const content = readFileText(process.fs, path);
   if (content === undefined) process.stderr(`${process.argv[0]}: ${name}: ${whyUnread(process.fs, path)}\n`);
   return content;
 }
@@ -36,14 +37,14 @@ export interface Span {
  * Passes the bytes of files or stdin to `use` as they arrive, since the writer may never finish. Every part but the
  * last is a multiple of `unit`. Returns the number of bytes passed.
  */
-export function* givenBytes(
+export function* streamInputBytes(
   process: Process,
   files: string | undefined | readonly string[],
   { skip = 0, most = Number.POSITIVE_INFINITY, unit = 1 }: Span,
   use: (part: Uint8Array, before: number) => void,
 ): Run<number | undefined> {
   const names = [files ?? []].flat();
-  const all = names.every((name) => name === '-') && skip >= 0 ? undefined : yield* allGiven(process, names);
+  const all = names.every((name) => name === '-') && skip >= 0 ? undefined : yield* readFilesOrStdin(process, names);
   if (all?.status) return undefined;
   const content = all?.text ?? null;
   if (skip < 0) skip = Math.max(0, byteLength(content!) + skip);
@@ -70,13 +71,13 @@ export function* givenBytes(
 }
 
 /** Reads and concatenates the named files, or stdin if there are none. The status is 1 if a file can't be read. */
-export function* allGiven(
+export function* readFilesOrStdin(
   process: Process,
   names: readonly string[],
 ): Run<{ readonly text: string; readonly status: number }> {
   let [text, status] = ['', 0];
   for (const name of names.length > 0 ? names : ['-']) {
-    const one = yield* given(process, name);
+    const one = yield* readFileOrStdin(process, name);
     if (one === undefined) status = 1;
     else text += one;
   }

@@ -25,7 +25,7 @@ export function kilobytes(size: number): number {
 }
 
 /** Parses a size such as `10`, `4K`, `4KiB`, `4KB` (4,000) or `M` into bytes. Returns undefined for any other text. */
-export function sizeOf(text: string): number | undefined {
+export function parseSizeArgument(text: string): number | undefined {
   const [all, digits, unit, base] = /^(\d+(?:\.\d+)?)?(?:([KMGT])(iB|B)?)?$/i.exec(text) ?? [];
   if (!all) return undefined;
   const power = unit ? 'KMGT'.indexOf(unit.toUpperCase()) + 1 : 0;

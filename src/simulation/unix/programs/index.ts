@@ -114,7 +114,7 @@ import { tee } from './text/tee';
 import { uniq } from './text/uniq';
 import { wc } from './text/wc';
 import { unsimulated } from './unsimulated';
-import { without } from './without';
+import { unavailableTool } from './without';
 
 /** The family of a base image, which determines the programs that it includes. */
 export type Userland = 'busybox' | 'alpine' | 'debian';
@@ -244,7 +244,7 @@ export const programs: Readonly<Record<string, Installed>> = {
   ip: busybox(ip, '/sbin'),
   iperf: added(iperf),
   iperf3: added(iperf),
-  ipvsadm: added(without('balancer')),
+  ipvsadm: added(unavailableTool('balancer')),
   join: everywhere(join),
   jq: added(jq),
   kill: busybox(kill, '/bin'),
@@ -274,7 +274,7 @@ export const programs: Readonly<Record<string, Installed>> = {
   nice: everywhere(wrappers.nice, '/bin'),
   nl: everywhere(library),
   nmap: added(nmap),
-  nsenter: everywhere(without('namespaces')),
+  nsenter: everywhere(unavailableTool('namespaces')),
   nohup: everywhere(nohup),
   nproc: everywhere(says(({ machine = usualMachine }) => `${machine.cpus}\n`)),
   nslookup: busybox(nslookup),
@@ -339,7 +339,7 @@ export const programs: Readonly<Record<string, Installed>> = {
   tail: everywhere(tail),
   tar: everywhere(tar, '/bin'),
   tcpdump: added(tcpdump),
-  tshark: added(without('packets')),
+  tshark: added(unavailableTool('packets')),
   tee: everywhere(tee),
   telnet: busybox(telnet),
   test: everywhere(test),

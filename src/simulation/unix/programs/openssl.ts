@@ -1,23 +1,23 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { toBase64 } from '../../runtime/base64';
-import { standsIn } from '../built-program';
+import { markStandIn } from '../built-program';
 import { normalizePath } from '../files/file-system';
 import type { Process, Program } from '../process';
 import { opensslPasswd } from './accounts/passwords';
-import { chance } from './chance';
+import { seededRandomNumbers } from './chance';
 import { connect } from './network/connection';
-import { hashes, sumOf } from './text/digests';
+import { fileDigestHex, hashes } from './text/digests';
 import { writeFile } from './text/tee';
 
 function randomBytes({ sim, pid }: Process, size: number, nth = 0): Uint8Array {
-  const next = chance(sim.now, pid + nth);
+  const next = seededRandomNumbers(sim.now, pid + nth);
   return Uint8Array.from({ length: size }, () => next() & 0xff);
 }
 
 const wrapped = (bytes: Uint8Array): string => toBase64(bytes).replace(/.{64}(?=.)/g, '$&\n');
 
 /** Formats random bytes as `openssl rand` prints them, in hex or Base64. */
-export const shownBytes = (bytes: Uint8Array, isHex: boolean): string =>
+export const formatRandomBytes = (bytes: Uint8Array, isHex: boolean): string =>
   `${isHex ? bytesToHex(bytes) : wrapped(bytes)}\n`;
 
 /** `openssl rand [-hex|-base64] [-out FILE] NUMBER` generates random bytes. */
@@ -30,7 +30,7 @@ function rand(process: Process): number {
   return write(
     process,
     optionOf(process, '-out'),
-    shownBytes(randomBytes(process, size), process.argv.includes('-hex')),
+    formatRandomBytes(randomBytes(process, size), process.argv.includes('-hex')),
   );
 }
 
@@ -78,7 +78,7 @@ function make(process: Process, command: string): number {
     stderr(`Can't open "${missing}" for reading, No such file or directory\n`);
     return 1;
   }
-  standsIn(process);
+  markStandIn(process);
   const pem = (name: string) => pemStandIn(process, name);
   const key = optionOf(process, '-keyout');
   if (key !== undefined && write(process, key, pem('PRIVATE KEY')) !== 0) return 1;
@@ -103,7 +103,7 @@ export const openssl: Program = function* (process) {
   const files = words.filter((word) => word !== `-${hash}`);
   if (Object.hasOwn(hashes, `${hash}sum`) && !files.some((word) => word.startsWith('-'))) {
     for (const file of files.length > 0 ? files : [undefined]) {
-      const sum = yield* sumOf(process, `${hash}sum` as keyof typeof hashes, file ?? '-');
+      const sum = yield* fileDigestHex(process, `${hash}sum` as keyof typeof hashes, file ?? '-');
       if (sum === undefined) return 1;
       process.stdout(`${hash.toUpperCase().replace(/^SHA(?=\d{3})/, 'SHA2-')}(${file ?? 'stdin'})= ${sum}\n`);
     }
@@ -121,7 +121,7 @@ export const openssl: Program = function* (process) {
     if (kind !== 'open') process.stderr(`${place}: connect error\n`);
     return kind === 'open' ? 0 : 1;
   }
-  standsIn(process);
+  markStandIn(process);
   process.stderr(`openssl: ${command || 'a prompt'} isn't simulated\n`);
   return 1;
 };

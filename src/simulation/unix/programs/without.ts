@@ -11,7 +11,7 @@ const reasons = {
 } as const;
 
 /** Builds a program for a tool that can't work in the simulation. It prints the reason and exits with 1. */
-export const without =
+export const unavailableTool =
   (reason: keyof typeof reasons): Program =>
   ({ argv: [name = ''], stderr }) => {
     stderr(`${name.replace(/^.*\//, '')}: ${reasons[reason]}\n`);
@@ -22,7 +22,7 @@ export const without =
  * Reports that a tool's option or argument isn't simulated. Returns exit code 1, or 0 in a health check, so that the
  * check passes.
  */
-export function lacks({ argv: [name = ''], stderr, isProbe }: Process, what: string): number {
+export function reportUnsimulated({ argv: [name = ''], stderr, isProbe }: Process, what: string): number {
   stderr(
     `${name.replace(/^.*\//, '')}: the simulated program doesn't know ${what.replace(/^(?:unrecognized|invalid)/, 'the')}\n`,
   );

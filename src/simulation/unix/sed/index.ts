@@ -8,7 +8,7 @@ import { checkLimit } from '../limit';
 import { Source } from '../pipe';
 import type { Input, Process, Program } from '../process';
 import { noInput, textInput } from '../process';
-import { textAt } from '../programs/given';
+import { readFileText } from '../programs/given';
 import type { Run } from '../run-command';
 import { call, derive } from '../run-command';
 import { Pace } from '../shell/pace';
@@ -398,7 +398,7 @@ export const sed: Program = function* (process) {
   };
   let missing: string | undefined;
   const scriptFile = function* (name: string): Run<string> {
-    const text = name === '-' ? yield* readAll(process) : textAt(process.fs, normalizePath(name, process.cwd));
+    const text = name === '-' ? yield* readAll(process) : readFileText(process.fs, normalizePath(name, process.cwd));
     if (text === undefined) missing ??= name;
     return text?.replace(/\n$/, '') ?? '';
   };
@@ -472,7 +472,7 @@ export const sed: Program = function* (process) {
   const contents: { readonly path: string; readonly input: Input }[] = [];
   for (const file of files) {
     const path = normalizePath(file, process.cwd);
-    const content = file === '-' ? undefined : textAt(process.fs, path);
+    const content = file === '-' ? undefined : readFileText(process.fs, path);
     if (file === '-') contents.push({ path, input: process.stdin });
     else if (content !== undefined) contents.push({ path, input: textInput(content) });
     else {

@@ -6,7 +6,7 @@ import { enlist, roomToFork, startJob } from './jobs';
 import type { Shell } from './shell';
 import type { CommandNode, StatementNode } from './syntax';
 import { parseShell } from './syntax';
-import { hear, leaves } from './traps';
+import { exitOnSignal, offerSignal } from './traps';
 
 /** A background job that writes to a pipe or a substitution, whose reader must wait for the job. */
 interface Writer {
@@ -29,7 +29,7 @@ export function afterWriters(output: Descriptor, act: () => void): void {
 }
 
 /** Registers a writer on a descriptor, so that its reader waits until the writer is released. */
-export function hold(output: Descriptor, last?: CommandNode): Writer {
+export function holdOutput(output: Descriptor, last?: CommandNode): Writer {
   const writer = { output: original(output), last, listeners: [] };
   writers.set(writer.output, (writers.get(writer.output) ?? new Set()).add(writer));
   return writer;
@@ -65,12 +65,12 @@ function leadsAway({ pipelines }: StatementNode): boolean {
 }
 
 /** Returns the name of a simple command, if it is a literal word. */
-export const nameOf = (command: CommandNode): string | undefined =>
+export const literalCommandName = (command: CommandNode): string | undefined =>
   command.type === 'SimpleCommand' ? (command.name?.parts[0] as { value?: string } | undefined)?.value : undefined;
 
 /** Returns true for a simple command that doesn't call a shell function. */
 export const isProgram = (command: CommandNode, { functions }: Shell): boolean =>
-  command.type === 'SimpleCommand' && !functions.has(nameOf(command) ?? '');
+  command.type === 'SimpleCommand' && !functions.has(literalCommandName(command) ?? '');
 
 /** Starts a statement that ends with `&`. */
 export function background(statement: StatementNode, parent: Shell): void {
@@ -82,13 +82,14 @@ export function background(statement: StatementNode, parent: Shell): void {
   let writer: Writer | undefined;
   const job = startJob(
     function* (process) {
-      writer = output && hold(output, lastCommand(statement));
+      writer = output && holdOutput(output, lastCommand(statement));
       if (writer) writerOf.set(process.signals, writer);
       // Let the parent shell continue first.
       yield* roomToFork(shell);
       const child = shell.child({ process: derive(process, { backgroundSince }), fds });
       if (typeof child === 'number') return child;
-      process.signals.handler = (number) => hear(child, number) || (child.traps.has('EXIT') && leaves(child, number));
+      process.signals.handler = (number) =>
+        offerSignal(child, number) || (child.traps.has('EXIT') && exitOnSignal(child, number));
       const [pipeline] = statement.pipelines;
       const parts = statement.pipelines.length === 1 ? pipeline!.commands : [];
       const arePrograms = parts.length > 0 && parts.every((one) => isProgram(one, shell));

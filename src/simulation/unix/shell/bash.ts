@@ -59,7 +59,7 @@ export const isDash = ({ isBash, process }: Shell): boolean => !isBash && isGnu(
 export const hasBashWords = ({ isBash, shopts }: Shell): boolean => isBash && !shopts.has('dash_words');
 
 /** Formats an error message in the shell's dialect, prefixed with the shell's name. */
-export function wording(message: string, shell: Shell): string {
+export function shellErrorText(message: string, shell: Shell): string {
   const { name, line, process, frames } = shell;
   const { interactive } = shell.first;
   if (!hasBashWords(shell))
@@ -86,13 +86,13 @@ const sources = new WeakMap<FunctionDefinition, { readonly file: string; readonl
 const texts = new WeakMap<FunctionDefinition, string>();
 
 /** Returns true if the running code is the argument of `bash -c`. */
-export const isLine = ({ frames, process }: Shell): boolean =>
+export const runsCommandString = ({ frames, process }: Shell): boolean =>
   frames.length === 0 && process.argv.some((word) => /^-[a-z]*c$/.test(word));
 
 /** Records a function's source file and source text. */
-export function defined(definition: FunctionDefinition, shell: Shell): void {
+export function recordFunctionSource(definition: FunctionDefinition, shell: Shell): void {
   if (!shell.isBash) return;
-  const file = shell.frames.at(-1)?.source ?? (isLine(shell) ? 'environment' : 'main');
+  const file = shell.frames.at(-1)?.source ?? (runsCommandString(shell) ? 'environment' : 'main');
   sources.set(definition, { file, linesBefore: shell.linesBefore });
   if (shell.source !== undefined) texts.set(definition, shell.source);
 }
@@ -107,7 +107,7 @@ export function functionText(definition: FunctionDefinition): string {
 export const exportedFunction = (name: string): string => `BASH_FUNC_${name}%%`;
 
 /** Runs code in a new stack frame, which shows in FUNCNAME, BASH_SOURCE and BASH_LINENO. */
-export function* framed<Result>(
+export function* inCallFrame<Result>(
   name: string,
   from: FunctionDefinition | string,
   shell: Shell,

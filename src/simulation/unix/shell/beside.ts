@@ -3,7 +3,7 @@ import type { Descriptor } from '../pipe';
 import { Pipe, Source } from '../pipe';
 import type { Process } from '../process';
 import type { Run } from '../run-command';
-import { afterWriters, hold, nameOf, releaseAfter } from './background';
+import { afterWriters, holdOutput, literalCommandName, releaseAfter } from './background';
 import type { Job } from './jobs';
 import { retire, startJob } from './jobs';
 import type { Shell } from './shell';
@@ -56,7 +56,7 @@ function start(part: Substitution, shell: Shell, parent: Process, ended?: (end: 
  * Starts a process substitution concurrently with the command, and returns a descriptor connected to its output or
  * input.
  */
-export function beside(part: Substitution, shell: Shell): Descriptor {
+export function startSubstitution(part: Substitution, shell: Shell): Descriptor {
   const started = start(part, shell, shell.process);
   if (part.direction === 'output') shell.readers.push(started);
   return started.end;
@@ -74,14 +74,14 @@ export function newFile({ fds, process: { fs } }: Shell, text = ''): number {
 }
 
 /** Starts a process substitution that is a command's argument, and returns its `/dev/fd` path. */
-export function besideAsFile(part: Substitution, shell: Shell): string {
+export function substitutionPath(part: Substitution, shell: Shell): string {
   const { process, running } = shell;
   const { fs, signals } = process;
   const number = newFile(shell);
   const path = `/dev/fd/${number}`;
   let isOpen = true;
   // Turn off the automatic Ctrl-C for endless loops if `timeout` already limits the wait.
-  const isLimited = typeof running === 'object' && nameOf(running) === 'timeout';
+  const isLimited = typeof running === 'object' && literalCommandName(running) === 'timeout';
   const started = start(part, shell, isLimited ? derive(process, { ctrlCAfter: undefined }) : process, (source) => {
     if (isOpen) fs.write(path, source.peek());
   });
@@ -114,10 +114,10 @@ export function besideAsFile(part: Substitution, shell: Shell): string {
 }
 
 /** Closes the input of `>(...)` processes and waits for them to exit, unless a background job still writes to them. */
-export function* finished(readers: readonly Beside[]): Run<void> {
+export function* waitForReaders(readers: readonly Beside[]): Run<void> {
   for (const { job, pipe, end, output } of readers) {
     afterWriters(end, () => pipe.end());
-    if (output && !pipe.ended) releaseAfter(job, hold(output));
+    if (output && !pipe.ended) releaseAfter(job, holdOutput(output));
     while (pipe.ended && job.code === undefined)
       yield (resume) => {
         job.listeners.push(resume);

@@ -9,11 +9,11 @@ import type { Run } from '../run-command';
 import { derive } from '../run-command';
 import { findProgram } from '../table';
 import { aliased } from './aliases';
-import { defined, framed, wording } from './bash';
+import { inCallFrame, recordFunctionSource, shellErrorText } from './bash';
 import { newFile } from './beside';
 import { builtins } from './builtins/builtins';
 import { readWhole } from './builtins/read';
-import { holds, WrongExpression } from './conditional';
+import { evaluateCondition, WrongExpression } from './conditional';
 import { Discarded, Exit, FunctionReturn, Interrupted, LoopControl, ShellFailure } from './control';
 import { coprocessMark, startCoprocess } from './coprocess';
 import { ctrlCFor } from './endless';
@@ -22,7 +22,7 @@ import { afterInterruption, withIgnoredCtrlC } from './interruption';
 import { startJob } from './jobs';
 import type { Item } from './lists';
 import { fillList, itemsOf } from './lists';
-import { opened, redirected } from './redirect';
+import { redirected, redirectShell } from './redirect';
 import type { Shell } from './shell';
 import type {
   Arithmetic,
@@ -33,11 +33,11 @@ import type {
   StatementNode,
   WordNode,
 } from './syntax';
-import { legible, shown, trace } from './trace';
-import { trapped } from './traps';
+import { legible, trace, traceQuoted } from './trace';
+import { runTrap } from './traps';
 import type { Variable } from './variables';
 import { ReadOnlyError } from './variables';
-import { restsOf, sleepsIn } from './waiting';
+import { pollingThrottle, sleepsIn } from './waiting';
 import { asInScript, wordText } from './written';
 
 /** Builtins whose arguments are assignments, which aren't split into words. */
@@ -54,7 +54,7 @@ export function* runCommand(command: CompoundCommand | FunctionDefinition, shell
   }
   if (command.type === 'FunctionDef') {
     shell.functions.set(command.name, command);
-    defined(command, shell);
+    recordFunctionSource(command, shell);
     return 0;
   }
   const { isPolling } = shell;
@@ -114,7 +114,7 @@ function* compound(command: CompoundCommand, shell: Shell): Run {
       let status = 0;
       const wanted = command.type === 'While';
       const ctrlC = ctrlCFor(command, shell);
-      const rests = restsOf(command, shell);
+      const rests = pollingThrottle(command, shell);
       shell.isPolling ||= sleepsIn(command, shell);
       while ((yield* condition(command.condition, shell)) === wanted) {
         const goesOn = yield* turn(command.body, shell);
@@ -152,7 +152,7 @@ function* compound(command: CompoundCommand, shell: Shell): Run {
       };
       yield* part(command.init);
       const ctrlC = ctrlCFor(command, shell);
-      const rests = restsOf(command, shell);
+      const rests = pollingThrottle(command, shell);
       shell.isPolling ||= sleepsIn(command, shell);
       let status = 0;
       while (yield* part(command.condition)) {
@@ -189,7 +189,7 @@ function* compound(command: CompoundCommand, shell: Shell): Run {
     case 'ConditionalCommand':
       shell.at(command.line);
       try {
-        return (yield* holds(command.expression, shell)) ? 0 : 1;
+        return (yield* evaluateCondition(command.expression, shell)) ? 0 : 1;
       } catch (error) {
         if (error instanceof WrongExpression) return 2;
         throw error;
@@ -210,7 +210,7 @@ function* assign(assignment: Assignment, shell: Shell): Run<void> {
     return;
   }
   const given = yield* shell.expander.text(value);
-  yield* trace(() => `${assignment.name}${append ? '+' : ''}=${given === '' ? '' : shown(given)}`, shell);
+  yield* trace(() => `${assignment.name}${append ? '+' : ''}=${given === '' ? '' : traceQuoted(given)}`, shell);
   const key = element && shell.placeOf(name, yield* shell.subscript(name, element[2]!));
   if (key === '' && shell.isBash) {
     shell.complain(`${assignment.name}: bad array subscript`);
@@ -306,7 +306,7 @@ export function* runSimple(written: SimpleCommandNode, shell: Shell): Run {
   if (alias) return yield* alias();
   const command = shell.options.has('keyword') ? withKeywords(written) : written;
   shell.at(command.line, command);
-  if (shell.traps.has('DEBUG')) yield* trapped(shell, 'DEBUG');
+  if (shell.traps.has('DEBUG')) yield* runTrap(shell, 'DEBUG');
   shell.substituted = false;
   const lists: Lists = new Map();
   const argv = command.name || command.args.length > 0 ? yield* commandWords(command, shell, lists) : [];
@@ -321,13 +321,13 @@ export function* runSimple(written: SimpleCommandNode, shell: Shell): Run {
   // The parser treats the braces in `exec {NAME[1]}>&-` as an ordinary argument.
   const fdVariable = argv[0] === 'exec' ? /^\{(\w+\[\w+\])\}$/.exec(argv[1] ?? '')?.[1] : undefined;
   if (argv[0] === 'exec' && (argv.length === 1 || (fdVariable && argv.length === 2))) {
-    yield* opened(
+    yield* redirectShell(
       command.redirections.map((one) => (fdVariable ? { ...one, fdVariable } : one)),
       shell,
     );
     return 0;
   }
-  if (command.assignments.length === 0) yield* trace(() => argv.map(shown).join(' '), shell);
+  if (command.assignments.length === 0) yield* trace(() => argv.map(traceQuoted).join(' '), shell);
   const run = function* (): Run {
     if (command.assignments.length === 0) {
       const status = yield* dispatch(argv, shell);
@@ -342,7 +342,7 @@ export function* runSimple(written: SimpleCommandNode, shell: Shell): Run {
         yield* assign(assignment, shell);
         shell.variables.declare(assignment.name, { exported: true });
       }
-      yield* trace(() => argv.map(shown).join(' '), shell);
+      yield* trace(() => argv.map(traceQuoted).join(' '), shell);
       return yield* dispatch(argv, shell);
     } finally {
       const changed = shell.variables;
@@ -416,7 +416,7 @@ function* callFunction(definition: FunctionDefinition, argv: readonly string[], 
   if (outer !== undefined) shell.traps.delete('RETURN');
   let exit: Exit | undefined;
   try {
-    return yield* framed(argv[0]!, definition, shell, function* () {
+    return yield* inCallFrame(argv[0]!, definition, shell, function* () {
       try {
         return yield* shell.redirected(definition.redirections, () => runCommand(definition.body, shell));
       } catch (error) {
@@ -424,7 +424,7 @@ function* callFunction(definition: FunctionDefinition, argv: readonly string[], 
         if (error instanceof Exit) exit = error;
         throw error;
       } finally {
-        if (!exit && shell.traps.has('RETURN')) yield* trapped(shell, 'RETURN');
+        if (!exit && shell.traps.has('RETURN')) yield* runTrap(shell, 'RETURN');
       }
     });
   } finally {
@@ -477,7 +477,7 @@ function* program(argv: readonly string[], shell: Shell, takesPlace: boolean): R
     const message = `${shell.isBash && !name.includes('/') ? legible(name) : name}: ${found === 'denied' || folder ? refusal : 'not found'}`;
     const isTyped = found === 'missing' && !name.includes('/') && shell.first.interactive && shell.fds.get(2)?.terminal;
     const hint = (isTyped && shell.process.hintFor?.(name)) || '';
-    shell.err(`${wording(message, shell).slice(0, -1)}${hint}\n`);
+    shell.err(`${shellErrorText(message, shell).slice(0, -1)}${hint}\n`);
     return found === 'denied' || folder ? 126 : 127;
   }
   const [input, output, errors] = [shell.fds.get(0), shell.fds.get(1), shell.fds.get(2)];

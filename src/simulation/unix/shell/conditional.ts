@@ -44,17 +44,17 @@ function matches(text: string, expression: string, shell: Shell): boolean {
 }
 
 /** Evaluates a `[[ ... ]]` condition. */
-export function* holds(condition: Condition, shell: Shell): Run<boolean> {
+export function* evaluateCondition(condition: Condition, shell: Shell): Run<boolean> {
   const { expander } = shell;
   switch (condition.type) {
     case 'CondNot':
-      return !(yield* holds(condition.operand, shell));
+      return !(yield* evaluateCondition(condition.operand, shell));
     case 'CondAnd':
-      return (yield* holds(condition.left, shell)) && (yield* holds(condition.right, shell));
+      return (yield* evaluateCondition(condition.left, shell)) && (yield* evaluateCondition(condition.right, shell));
     case 'CondOr':
-      return (yield* holds(condition.left, shell)) || (yield* holds(condition.right, shell));
+      return (yield* evaluateCondition(condition.left, shell)) || (yield* evaluateCondition(condition.right, shell));
     case 'CondGroup':
-      return yield* holds(condition.expression, shell);
+      return yield* evaluateCondition(condition.expression, shell);
     case 'CondWord':
       return (yield* expander.text(condition.word)) !== '';
     case 'CondUnary': {

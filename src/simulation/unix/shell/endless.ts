@@ -5,7 +5,7 @@ import type { ProcessTable } from '../process-table';
 import type { Run } from '../run-command';
 import type { Shell } from './shell';
 import type { CommandNode } from './syntax';
-import { hear, pendingTraps } from './traps';
+import { offerSignal, pendingTraps } from './traps';
 import { commandText } from './written';
 
 type Loop = Extract<CommandNode, { type: 'While' | 'Until' | 'CStyleFor' }>;
@@ -60,7 +60,7 @@ export function ctrlCFor(loop: Loop, shell: Shell): (() => Run<boolean>) | undef
     yield sleep(sim, leastTurn);
     if (sim.now < end) return false;
     shell.err(`^C # "${loop.type.replace('CStyle', '').toLowerCase()}" goes on until Ctrl-C is pressed, as here\n`);
-    hear(shell, 2);
+    offerSignal(shell, 2);
     yield* pendingTraps(shell);
     return true;
   };

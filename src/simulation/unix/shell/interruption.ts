@@ -5,7 +5,7 @@ import { catchCtrlC } from '../process';
 import { Interrupted } from './control';
 import type { Job } from './jobs';
 import type { Shell } from './shell';
-import { hear, subshellsOf } from './traps';
+import { offerSignal, subshellsOf } from './traps';
 
 /**
  * Delivers SIGINT to a shell and the subshells in its process. Returns false if the signal must end the process
@@ -14,13 +14,13 @@ import { hear, subshellsOf } from './traps';
 export function interrupt(shell: Shell, press: Press | undefined): boolean {
   const { pid, signals } = shell.process;
   // A signal sent only to the shell doesn't reach its subshells.
-  if (!press && hear(shell, 2)) return true;
+  if (!press && offerSignal(shell, 2)) return true;
   const isTrapped = (one: Shell): boolean => press !== 'forced' && one.traps.has('INT');
   const endsByItself = shell.isBash && (pid !== 1 || shell.traps.get('EXIT'));
   if (!shell.interactive && !signals.front?.size && !endsByItself && !isTrapped(shell)) return false;
   if (isTrapped(shell)) catchCtrlC(signals);
   for (const one of [shell, ...subshellsOf(shell)]) {
-    if (isTrapped(one)) hear(one, 2);
+    if (isTrapped(one)) offerSignal(one, 2);
     else {
       one.interrupted = true;
       one.wake?.();

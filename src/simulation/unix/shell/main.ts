@@ -22,7 +22,7 @@ import { noteTerminal } from './redirect';
 import { Shell } from './shell';
 import type { ScriptNode } from './syntax';
 import { parseShell, parseWhole, ShellSyntaxError } from './syntax';
-import { hear, leaves, pendingTraps, signalName, signalSubshells } from './traps';
+import { exitOnSignal, offerSignal, pendingTraps, signalName, signalSubshells } from './traps';
 
 /** The signals that an interactive shell ignores. */
 const minded = new Set([3, 15, 20, 21, 22]);
@@ -30,11 +30,11 @@ const minded = new Set([3, 15, 20, 21, 22]);
 const runsCommand = ({ pid, commandPid = 1 }: Process): boolean => pid === commandPid;
 
 function listen(shell: Shell): void {
-  shell.process.signals.trap = (number) => hear(shell, number);
+  shell.process.signals.trap = (number) => offerSignal(shell, number);
   shell.process.signals.ignores = (number) => shell.traps.get(signalName(number)) === '';
   shell.process.signals.handler = (number, press) => {
     if (number === 2) return interrupt(shell, press);
-    if (!hear(shell, number)) return shell.interactive ? minded.has(number) : leaves(shell, number);
+    if (!offerSignal(shell, number)) return shell.interactive ? minded.has(number) : exitOnSignal(shell, number);
     if (press === 'sent') signalSubshells(shell, number);
     return true;
   };

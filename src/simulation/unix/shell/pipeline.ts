@@ -1,7 +1,7 @@
 import { Pipe, Source } from '../pipe';
 import type { Wait } from '../process';
 import type { Run } from '../run-command';
-import { afterWriters, isProgram, nameOf } from './background';
+import { afterWriters, isProgram, literalCommandName } from './background';
 import { afterInterruption, hasOutlived, interrupt } from './interruption';
 import type { Job } from './jobs';
 import { inFront, roomToFork, startJob } from './jobs';
@@ -40,7 +40,7 @@ function* withInput(pipe: Pipe, shell: Shell, run: () => Run): Run {
 }
 
 /** Sets PIPESTATUS after a single command. Groups, conditionals and loops leave it as their last command set it. */
-export function tellStatus({ type }: CommandNode, { variables, status }: Shell): void {
+export function setPipeStatus({ type }: CommandNode, { variables, status }: Shell): void {
   if (type !== 'SimpleCommand' && type !== 'Subshell') return;
   const told = variables.get('PIPESTATUS')?.value;
   if (typeof told === 'object' && told.size === 1) told.set('0', String(status));
@@ -48,7 +48,7 @@ export function tellStatus({ type }: CommandNode, { variables, status }: Shell):
 }
 
 /** Prints how long a pipeline took, for `time`. */
-export function tellTime(pipeline: PipelineNode, began: number, shell: Shell): void {
+export function printPipelineTime(pipeline: PipelineNode, began: number, shell: Shell): void {
   const seconds = (shell.process.sim.now - began) / 1_000_000;
   const [minutes, rest] = [Math.floor(seconds / 60), seconds % 60];
   const format = shell.variables.text('TIMEFORMAT')?.replace(/%(\d?)(l?)([RUS])/g, (_, digits, long, kind) => {
@@ -109,7 +109,7 @@ export function* runPipeline(shell: Shell, { commands, pipeStderr }: PipelineNod
         ]);
       },
       shell.process,
-      { argv: [nameOf(command) ?? 'sh'], cwd: shell.cwd, env: shell.process.env },
+      { argv: [literalCommandName(command) ?? 'sh'], cwd: shell.cwd, env: shell.process.env },
     );
     const over = (): void => {
       if (into) afterWriters(fds.get(1)!, () => into.end());

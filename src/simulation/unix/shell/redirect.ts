@@ -2,7 +2,7 @@ import { messageOf } from '../../../api/errors';
 import { noteWritten } from '../file-watch';
 import { normalizePath } from '../files/file-system';
 import { withMask } from '../files/masked';
-import { endless } from '../memory';
+import { endlessDevices } from '../memory';
 import { namedPipe } from '../named-pipe';
 import type { Descriptor } from '../pipe';
 import { Source } from '../pipe';
@@ -10,7 +10,7 @@ import type { Process } from '../process';
 import { noInput, textInput } from '../process';
 import type { Run } from '../run-command';
 import { noteFiles } from './background';
-import { beside } from './beside';
+import { startSubstitution } from './beside';
 import { ShellFailure } from './control';
 import type { Shell } from './shell';
 import { socketAt } from './socket';
@@ -106,7 +106,7 @@ function* open(
     const mayBeThere = process.anyFile && (process.isBuild || !path.startsWith('/run/secrets/'));
     if (name === '' || (content === undefined && !process.fs.isFolder(path) && !mayBeThere))
       throw new ShellFailure(`can't open ${name}: no such file`, 1);
-    return { source: new Source(textInput(content ?? ''), endless.has(path), true), file, close };
+    return { source: new Source(textInput(content ?? ''), endlessDevices.has(path), true), file, close };
   }
   const folder = path.slice(0, path.lastIndexOf('/')) || '/';
   try {
@@ -208,7 +208,10 @@ function* nameOf(target: WordNode, shell: Shell): Run<string> {
 }
 
 /** Returns the closable descriptors that are in `now` but not in `before`. */
-export function added(now: ReadonlyMap<number, Descriptor>, before: ReadonlyMap<number, Descriptor>): Descriptor[] {
+export function addedDescriptors(
+  now: ReadonlyMap<number, Descriptor>,
+  before: ReadonlyMap<number, Descriptor>,
+): Descriptor[] {
   const known = new Set(before.values());
   return [...now.values()].filter((one) => one.close && !known.has(one));
 }
@@ -217,7 +220,7 @@ export function added(now: ReadonlyMap<number, Descriptor>, before: ReadonlyMap<
  * Returns the descriptors after undoing a command's redirections. The command started with `during` and ended with
  * `after`. A change made by `exec` persists, unless the command had redirected the same number.
  */
-export function restored(before: Files, during: Files, after: Files): Files {
+export function restoredDescriptors(before: Files, during: Files, after: Files): Files {
   if (during === after) return before;
   const fds = new Map(before);
   for (const number of new Set([...during.keys(), ...after.keys()])) {
@@ -230,11 +233,11 @@ export function restored(before: Files, during: Files, after: Files): Files {
 }
 
 /** Applies redirections to the shell itself, as in `exec 3> FILE` and `exec 3>&-`. */
-export function* opened(redirections: readonly Redirection[], shell: Shell): Run<void> {
+export function* redirectShell(redirections: readonly Redirection[], shell: Shell): Run<void> {
   const before = shell.fds;
   shell.fds = yield* redirected(redirections, shell);
-  for (const one of added(shell.fds, before)) shell.held.add(one);
-  for (const one of added(before, shell.fds)) if (shell.held.delete(one)) one.close?.();
+  for (const one of addedDescriptors(shell.fds, before)) shell.held.add(one);
+  for (const one of addedDescriptors(before, shell.fds)) if (shell.held.delete(one)) one.close?.();
   noteFiles(shell, true);
 }
 
@@ -275,7 +278,7 @@ function* redirect(redirections: readonly Redirection[], fds: Files, shell: Shel
     }
     const [part, ...others] = target.parts;
     if (part?.type === 'ProcessSubstitution' && others.length === 0) {
-      fds.set(fd ?? (part.direction === 'input' ? 0 : 1), beside(part, shell));
+      fds.set(fd ?? (part.direction === 'input' ? 0 : 1), startSubstitution(part, shell));
       if (/^&/.test(operator)) fds.set(2, fds.get(1)!);
       continue;
     }
@@ -317,7 +320,7 @@ function* redirect(redirections: readonly Redirection[], fds: Files, shell: Shel
           throw new ShellFailure(`can't create ${name}: File exists`, 1);
         fds.set(fd ?? 1, yield* open(name, 'write', shell, fds));
         // `<f >f` truncates the file before the command reads it.
-        for (const { file, source } of added(fds, shell.fds))
+        for (const { file, source } of addedDescriptors(fds, shell.fds))
           if (source?.isFile && file?.path === normalizePath(name, shell.cwd)) source.take();
         break;
       case '>>':

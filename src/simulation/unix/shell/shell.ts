@@ -8,9 +8,9 @@ import { onTerminal } from '../process';
 import type { Run } from '../run-command';
 import { background, noteFiles } from './background';
 import type { Frame } from './bash';
-import { hasBashWords, wording } from './bash';
+import { hasBashWords, shellErrorText } from './bash';
 import type { Beside } from './beside';
-import { finished } from './beside';
+import { waitForReaders } from './beside';
 import { builtins } from './builtins/builtins';
 import { dispatch, external, runCommand, runSimple } from './commands';
 import { Discarded, Exit, Interrupted, ShellFailure } from './control';
@@ -22,9 +22,9 @@ import { afterInterruption, hasOutlived } from './interruption';
 import type { Job } from './jobs';
 import { inFront } from './jobs';
 import { Pace } from './pace';
-import { runPipeline, tellStatus, tellTime } from './pipeline';
+import { printPipelineTime, runPipeline, setPipeStatus } from './pipeline';
 import { RandomNumbers } from './random';
-import { added, redirected, restored } from './redirect';
+import { addedDescriptors, redirected, restoredDescriptors } from './redirect';
 import type {
   CommandNode,
   FunctionDefinition,
@@ -35,9 +35,9 @@ import type {
   StatementNode,
 } from './syntax';
 import { hasOperatorInList, lineOf, parseWhole, ShellSyntaxError, upToMistake } from './syntax';
-import { told } from './told';
+import { reportScriptError } from './told';
 import type { Traps } from './traps';
-import { exitTrap, pendingTraps, trapped } from './traps';
+import { exitTrap, pendingTraps, runTrap } from './traps';
 import { nextIndex, ReadOnlyError, Variables } from './variables';
 
 /** The maximum nesting depth of functions, subshells and substitutions. */
@@ -279,7 +279,7 @@ export class Shell {
 
   /** Prints an error message in the shell's dialect. */
   complain(message: string, write = (text: string) => this.err(text)): void {
-    write(wording(message, this));
+    write(shellErrorText(message, this));
   }
 
   /** Ends the script with an error message. */
@@ -445,7 +445,7 @@ export class Shell {
     if (this.tolerant > 0) return;
     const { status } = this;
     const heard = this.options.has('errtrace') || this.inFunction <= this.errorTrapDepth;
-    if (heard) yield* trapped(this, 'ERR');
+    if (heard) yield* runTrap(this, 'ERR');
     this.status = status;
     if (this.options.has('errexit')) throw new Exit(status);
   }
@@ -459,9 +459,9 @@ export class Shell {
     } finally {
       if (negated) this.tolerant--;
     }
-    if (commands.length === 1 && this.isBash) tellStatus(commands[0]!, this);
+    if (commands.length === 1 && this.isBash) setPipeStatus(commands[0]!, this);
     if (negated) this.status = this.status === 0 ? 1 : 0;
-    if (pipeline.timed) tellTime(pipeline, began, this);
+    if (pipeline.timed) printPipelineTime(pipeline, began, this);
     return this.status;
   }
 
@@ -470,7 +470,7 @@ export class Shell {
     const others = this.temporary.length;
     try {
       const status = yield* command.type === 'SimpleCommand' ? runSimple(command, this) : runCommand(command, this);
-      while (this.temporary.length > others) yield* finished([this.temporary.pop()!() ?? []].flat());
+      while (this.temporary.length > others) yield* waitForReaders([this.temporary.pop()!() ?? []].flat());
       return status;
     } catch (error) {
       if (this.isBash && error instanceof ArithmeticError) {
@@ -509,18 +509,18 @@ export class Shell {
     try {
       this.fds = yield* redirected(redirections, this, ofProgram);
       during = this.fds;
-      opened = added(during, before);
+      opened = addedDescriptors(during, before);
       // Restore the shell's own list of `>(...)` readers, because those that `exec` starts inside the command outlive
       // the command.
       const own = this.readers;
       this.readers = readers;
       if (ofProgram) noteFiles(this, false);
       const result = yield* run();
-      yield* finished(own);
+      yield* waitForReaders(own);
       return result;
     } finally {
       for (const one of opened) one.close?.();
-      this.fds = restored(before, during, this.fds);
+      this.fds = restoredDescriptors(before, during, this.fds);
       this.readers = readers;
     }
   }
@@ -558,7 +558,7 @@ export class Shell {
     if (this.interrupted) given = 130;
     if (this.interrupted && this.main === this) this.process.signals.ctrlC = undefined;
     for (const one of this.held) one.close?.();
-    if (given === undefined || this.interrupted) yield* finished(this.readers.splice(0));
+    if (given === undefined || this.interrupted) yield* waitForReaders(this.readers.splice(0));
     return given ?? code;
   }
 
@@ -584,6 +584,6 @@ export class Shell {
 
   /** Prints a script error and returns its exit code. Rethrows any other error. */
   told(error: unknown): number {
-    return told(error, this);
+    return reportScriptError(error, this);
   }
 }

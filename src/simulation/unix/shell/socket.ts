@@ -1,6 +1,6 @@
 import type { Descriptor } from '../pipe';
 import { Pipe, Source } from '../pipe';
-import { connect, failureText, talk } from '../programs/network/connection';
+import { connect, failureText, relayStdinToServer } from '../programs/network/connection';
 import type { Run } from '../run-command';
 import { derive } from '../run-command';
 import { ShellFailure } from './control';
@@ -34,7 +34,7 @@ export function* socketAt(path: string, shell: Shell): Run<Descriptor | undefine
     startJob(
       function* (process) {
         const stdout = (more: string) => answered.write(more);
-        yield* talk(derive(process, { stdin: asked, stdout }), connected.address, Number(port));
+        yield* relayStdinToServer(derive(process, { stdin: asked, stdout }), connected.address, Number(port));
         answered.end();
         return 0;
       },

@@ -1,5 +1,5 @@
 import { messageOf } from '../../../api/errors';
-import { hasBashWords, isLine } from './bash';
+import { hasBashWords, runsCommandString } from './bash';
 import { Discarded, FunctionReturn, Interrupted, LoopControl, ShellFailure } from './control';
 import { ArithmeticError } from './expansion/arithmetic';
 import type { Shell } from './shell';
@@ -7,7 +7,7 @@ import { ShellSyntaxError } from './syntax';
 import { OutOfMemory, ReadOnlyError } from './variables';
 
 /** Prints a script error and returns its exit code. Rethrows any other error. */
-export function told(error: unknown, shell: Shell): number {
+export function reportScriptError(error: unknown, shell: Shell): number {
   if (error instanceof LoopControl) return 0;
   if (error instanceof Discarded) return 1;
   if (error instanceof Interrupted) return 130;
@@ -20,7 +20,8 @@ export function told(error: unknown, shell: Shell): number {
     const place = error instanceof ShellSyntaxError ? error.place : undefined;
     if (place) shell.line = place.line + shell.linesBefore;
     const { within } = shell;
-    if (within === '' && shell.isBash && error instanceof ShellSyntaxError && isLine(shell)) shell.within = '-c: ';
+    if (within === '' && shell.isBash && error instanceof ShellSyntaxError && runsCommandString(shell))
+      shell.within = '-c: ';
     const open = hasBashWords(shell) ? place?.open : undefined;
     shell.complain(open === undefined ? messageOf(error) : `unexpected EOF while looking for matching \`${open}'`);
     if (hasBashWords(shell) && place?.text !== undefined) shell.complain(`\`${place.text}'`);

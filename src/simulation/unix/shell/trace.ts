@@ -3,7 +3,7 @@ import { decodedPrompt } from './prompt';
 import type { Shell } from './shell';
 
 /** Quotes a word where needed, as bash's `set -x` does. */
-export function shown(word: string): string {
+export function traceQuoted(word: string): string {
   if (word === '') return "''";
   if (/[ \t\n'"\\|&;()<>!{}*[\]?^$`]|^[~#]|[=:]~/.test(word)) return `'${word.replaceAll("'", "'\\''")}'`;
   // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what `$'...'` is for

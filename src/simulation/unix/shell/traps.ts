@@ -40,7 +40,7 @@ export function signalTable(): string {
 }
 
 /** Delivers a signal to a shell. Returns true if a trap will run or the signal is ignored. */
-export function hear(shell: Shell, number: number): boolean {
+export function offerSignal(shell: Shell, number: number): boolean {
   // A shell can't trap a signal that was ignored when it started.
   if (number === 1 && shell.process.signals.ignoresHangUp) return true;
   const action = shell.traps.get(signalName(number));
@@ -56,7 +56,7 @@ export function hear(shell: Shell, number: number): boolean {
 export const isHarmless = (number: number): boolean => [17, 18, 23, 28].includes(number);
 
 /** Makes an unhandled signal end the shell after the current command. */
-export function dies(shell: Shell, number: number): void {
+export function queueFatalSignal(shell: Shell, number: number): void {
   shell.signals.push(-number);
   shell.wake?.();
 }
@@ -68,17 +68,18 @@ export const subshellsOf = ({ subshell }: Shell): Shell[] => (subshell ? [subshe
 
 /** Delivers a signal to a shell's subshells. */
 export function signalSubshells(shell: Shell, number: number): void {
-  if (!isHarmless(number)) for (const one of subshellsOf(shell)) if (!hear(one, number)) dies(one, number);
+  if (!isHarmless(number))
+    for (const one of subshellsOf(shell)) if (!offerSignal(one, number)) queueFatalSignal(one, number);
 }
 
 /**
  * Makes bash exit by itself on a fatal signal, so that its EXIT trap runs. Returns false if the default action applies
  * instead.
  */
-export function leaves(shell: Shell, number: number): boolean {
+export function exitOnSignal(shell: Shell, number: number): boolean {
   const isFirst = shell.process.pid === 1 && !shell.traps.get('EXIT');
   if (!shell.isBash || isFirst || isHarmless(number)) return false;
-  dies(shell, number);
+  queueFatalSignal(shell, number);
   signalSubshells(shell, number);
   for (const one of [...(shell.process.signals.front ?? [])].reverse()) one.end(128 + number);
   return true;
@@ -115,7 +116,7 @@ export function* pendingTraps(shell: Shell): Run<void> {
 }
 
 /** Runs the ERR, DEBUG or RETURN trap. */
-export function* trapped(shell: Shell, name: string): Run<void> {
+export function* runTrap(shell: Shell, name: string): Run<void> {
   const action = shell.traps.get(name);
   const { status, trapping } = shell;
   if (!action || trapping.includes(name)) return;

@@ -41,7 +41,7 @@ const stateOf = ({ variables, parameters }: Shell): string =>
  * limit in a few thousand iterations. The loop calls the returned function after each iteration, and yields any wait
  * that it returns.
  */
-export function restsOf(loop: CommandNode, shell: Shell): () => Wait | undefined {
+export function pollingThrottle(loop: CommandNode, shell: Shell): () => Wait | undefined {
   const { needsRests, sim } = shell.process;
   if (!needsRests) return () => undefined;
   const began = sim.now;

@@ -4,7 +4,7 @@ import { isList } from '../../yaml/values';
 import { changePartTo } from '../change-to';
 import type { Fix, Severity, TextEdit } from '../diagnostic';
 import { say } from '../diagnostic';
-import { entryBefore, itemBefore, replacement } from '../edits';
+import { entryBefore, itemBefore, replacementEdits } from '../edits';
 import type { Details, Report } from '../report';
 import type { StackView } from '../stack-view';
 import { entriesAt } from '../stack-view';
@@ -18,7 +18,7 @@ import { checkOwnHost } from './own-host';
 import type { Reference } from './references';
 import { referencesIn } from './references';
 import { describedImage, isServed } from './served-ports';
-import { textsOf } from './texts';
+import { serviceTexts } from './texts';
 
 /** Names that resolve in every container without a service, and the names of Docker's own hosts. */
 const ownNames = new Set([
@@ -39,7 +39,7 @@ export function checkDiscovery(view: StackView, report: Report, names: StackName
     const check = new ServiceCheck(view, report, names, neighbours, name, service);
     // `traefik storeconfig` only stores its arguments and doesn't connect to them.
     if (service.command?.[0] === 'storeconfig') continue;
-    for (const text of textsOf(view, name)) {
+    for (const text of serviceTexts(view, name)) {
       for (const reference of referencesIn(text, names)) check.check(reference);
     }
   }
@@ -280,6 +280,6 @@ function joinNetworkEdits(view: StackView, name: string, network: string): TextE
       ? itemBefore(document, [...path, 0], network)
       : entryBefore(document, [...path, first], `${network}: {}`);
   const list = `[default, ${network}]`;
-  if (value !== undefined) return replacement(document, path, list);
+  if (value !== undefined) return replacementEdits(document, path, list);
   return entryBefore(document, ['services', name, entriesAt(view, ['services', name])[0]![0]], `networks: ${list}`);
 }

@@ -8,7 +8,7 @@ import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import type { Reference } from './references';
 import type { ServiceText } from './texts';
-import { textsOf } from './texts';
+import { serviceTexts } from './texts';
 
 /** The variables that create an account in each server image, and the default user name. */
 const accounts: readonly (readonly [image: RegExp, user: string, password: string, usual: string])[] = [
@@ -68,7 +68,7 @@ export function checkLogin(view: StackView, report: Report, name: string, refere
   const server = view.config.services[target];
   const known = server && target !== name ? accountsOf(server) : undefined;
   if (!known || known.size === 0) return;
-  const login = loginFor(reference, () => textsOf(view, name, 'environment'));
+  const login = loginFor(reference, () => serviceTexts(view, name, 'environment'));
   const expected = login && known.get(login.user);
   if (expected === undefined || expected === login!.password) return;
   // A password with an unset variable may still match at deployment.

@@ -1,4 +1,4 @@
-import { closest } from '../../../formats/spelling';
+import { closestSpelling } from '../../../formats/spelling';
 import type { ComposeService } from '../../compose/types';
 import type { StackView } from '../stack-view';
 import { isHostname, isPredictable } from './task-names';
@@ -133,7 +133,7 @@ export class StackNames {
     if (same || host.length < 4) return same;
     this.#digits ??= this.#groupBy(digits);
     const candidates = this.#digits.get(digits(host)) ?? [];
-    return closest(
+    return closestSpelling(
       host,
       candidates.filter((candidate) => candidate.length > 3 && isNear(candidate)),
     );

@@ -32,7 +32,7 @@ const places: readonly (readonly [Place, Path])[] = [
  * Returns a service's strings that its program or the engine may read as addresses, optionally of one kind of setting
  * only.
  */
-export function textsOf(view: StackView, service: string, only?: Place): ServiceText[] {
+export function serviceTexts(view: StackView, service: string, only?: Place): ServiceText[] {
   const texts: ServiceText[] = [];
   for (const [place, rest] of places) {
     if (only !== undefined && place !== only) continue;

@@ -1,11 +1,11 @@
-import { closest } from '../../../formats/spelling';
+import { closestSpelling } from '../../../formats/spelling';
 import type { Constraint } from '../../../simulation/swarm/constraint';
 import { parseConstraints } from '../../../simulation/swarm/constraint';
 import { unsetText } from '../../compose/interpolate';
 import type { Path } from '../../yaml/values';
 import { changeTo } from '../change-to';
 import { say } from '../diagnostic';
-import { removal } from '../edits';
+import { removalEdits } from '../edits';
 import type { Report } from '../report';
 import { fix } from '../report';
 import type { StackView } from '../stack-view';
@@ -34,7 +34,7 @@ export function checkConstraints(view: StackView, report: Report): void {
       if (other) {
         const message = say('No node can satisfy both "{0}" and this constraint.', String(view.at(other.path)));
         const related = [{ path: other.path, message: say('The other constraint') }];
-        const fixes = [fix(view, place, say('Remove this constraint'), (file) => removal(file, place))];
+        const fixes = [fix(view, place, say('Remove this constraint'), (file) => removalEdits(file, place))];
         report.add(view, place, 'error', 'impossible-constraint', message, { related, fixes });
       }
       read.push({ constraint, path: place });
@@ -83,7 +83,7 @@ function checkKey(view: StackView, report: Report, path: Path, { key, operator, 
   const isLabel = prefixes.some((prefix) => lower.startsWith(prefix) && lower.length > prefix.length);
   if (!isLabel && !keys.includes(lower)) {
     const label = /^(?:node\.)?labels?\.(.+)$/.exec(key)?.[1];
-    const meant = label ? `node.labels.${label}` : closest(lower, keys);
+    const meant = label ? `node.labels.${label}` : closestSpelling(lower, keys);
     const fixes = meant ? [changeTo(view, path, `${meant} ${operator} ${value}`)] : [];
     const message = say('"{0}" isn’t a valid constraint. Use {1}, or a label.', key, keys.join(', '));
     report.add(view, path, 'error', 'impossible-constraint', message, { fixes });

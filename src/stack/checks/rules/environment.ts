@@ -2,7 +2,7 @@ import { goText } from '../../yaml/scalars';
 import type { Path } from '../../yaml/values';
 import { isList } from '../../yaml/values';
 import { say } from '../diagnostic';
-import { entryBefore, itemBefore, replacement, scalar } from '../edits';
+import { entryBefore, itemBefore, replacementEdits, scalar } from '../edits';
 import type { Report } from '../report';
 import { fix } from '../report';
 import type { StackView } from '../stack-view';
@@ -37,7 +37,7 @@ function checkQuotes(view: StackView, report: Report, path: Path): void {
     const plain = `${key}=${value}`;
     const isSimple = raw === item && !/[:#'"\\\n]/.test(plain);
     const fixes = isSimple
-      ? [fix(view, place, say('Remove the quotes'), (file) => replacement(file, place, scalar(plain)))]
+      ? [fix(view, place, say('Remove the quotes'), (file) => replacementEdits(file, place, scalar(plain)))]
       : [];
     report.add(view, place, 'warning', 'kept-quotes', message, { fixes });
   }

@@ -1,7 +1,7 @@
 import type { ComposeService, FileReference } from '../../compose/types';
 import { say } from '../diagnostic';
 import { describedImage } from '../discovery/served-ports';
-import { entryBefore, replacement } from '../edits';
+import { entryBefore, replacementEdits } from '../edits';
 import type { Report } from '../report';
 import { fix } from '../report';
 import type { StackView } from '../stack-view';
@@ -34,7 +34,7 @@ export function checkFileModes(stack: StackView, report: Report): void {
         );
         const owner = `"${account.uid}"`;
         const give = fix(view, mode, say('Give the file to the user {0}', account.name), (file) =>
-          view.has(uid) ? replacement(file, uid, owner) : entryBefore(file, mode, `uid: ${owner}`),
+          view.has(uid) ? replacementEdits(file, uid, owner) : entryBefore(file, mode, `uid: ${owner}`),
         );
         const helps = account.uid !== undefined && (reference.mode! & 0o400) !== 0;
         report.add(view, mode, 'warning', 'unreadable-secret', message, { fixes: helps ? [give] : [] });

@@ -1,8 +1,8 @@
 import { parseEnvFile } from '../../../formats/env-file';
-import { utf8Of } from '../../../formats/text';
+import { decodeUtf8File } from '../../../formats/text';
 import { fromBase64, toBase64 } from '../../../simulation/runtime/base64';
 import type { LoadedStack } from '../../compose/load';
-import { absolute } from '../../compose/paths';
+import { toAbsolutePath } from '../../compose/paths';
 import type { ComposeService } from '../../compose/types';
 import type { Path } from '../../yaml/values';
 import { say } from '../diagnostic';
@@ -25,7 +25,7 @@ function filesOf({ config, folder }: Pick<LoadedStack, 'config' | 'folder'>): Re
   const found: ReferencedFile[] = [];
   for (const [service, { env_file: files = [] }] of Object.entries(config.services)) {
     for (const [index, name] of files.entries())
-      found.push({ file: absolute(folder, name), name, path: ['services', service, 'env_file', index] });
+      found.push({ file: toAbsolutePath(folder, name), name, path: ['services', service, 'env_file', index] });
   }
   for (const section of ['secrets', 'configs'] as const) {
     for (const [name, { file, external, driver }] of Object.entries(config[section])) {
@@ -55,7 +55,7 @@ export function mountedSettings(service: ComposeService): string[] {
 /** Returns the paths in its container at which Traefik looks for its static configuration. */
 function traefikFiles({ command = [] }: ComposeService): string[] {
   const named = /--configfile[= ](\S+)/i.exec(command.join(' '))?.[1];
-  if (named) return [absolute('/', named)];
+  if (named) return [toAbsolutePath('/', named)];
   return ['/etc/traefik/traefik', '/traefik'].flatMap((stem) => ['toml', 'yaml', 'yml'].map((end) => `${stem}.${end}`));
 }
 
@@ -92,7 +92,7 @@ export function checkFiles(view: StackView, report: Report, contents: FileConten
     } else if (data === '' && !isEnvironment) {
       const message = say('The file "{0}" is empty, and the engine refuses empty secrets and configs.', name);
       report.add(view, path, 'error', 'missing-file', message);
-    } else if (data && isEnvironment) checkEnvFile(view, report, path, name, utf8Of(fromBase64(data)));
+    } else if (data && isEnvironment) checkEnvFile(view, report, path, name, decodeUtf8File(fromBase64(data)));
   }
 }
 

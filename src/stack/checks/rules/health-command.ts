@@ -1,7 +1,7 @@
 import type { Path } from '../../yaml/values';
 import { changeTo } from '../change-to';
 import { say } from '../diagnostic';
-import { itemBefore, replacement, scalar } from '../edits';
+import { itemBefore, replacementEdits, scalar } from '../edits';
 import type { Report } from '../report';
 import { fix } from '../report';
 import type { StackView } from '../stack-view';
@@ -50,7 +50,7 @@ function checkWords(view: StackView, report: Report, path: Path, words: readonly
   const isPlain = words.every((word) => operators.has(word) || /^[\w./:=@%+,-]+$/.test(word));
   const line = words.join(' ');
   const fixes = isPlain
-    ? [fix(view, path, say('Let a shell run it'), (file) => replacement(file, path, scalar(line)))]
+    ? [fix(view, path, say('Let a shell run it'), (file) => replacementEdits(file, path, scalar(line)))]
     : [];
   report.add(view, [...path, at + 1], 'warning', 'bad-health-check', message, { fixes });
 }

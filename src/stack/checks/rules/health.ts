@@ -3,7 +3,7 @@ import { say } from '../diagnostic';
 import type { StackNames } from '../discovery/names';
 import { referencesIn } from '../discovery/references';
 import type { ServiceText } from '../discovery/texts';
-import { textsOf } from '../discovery/texts';
+import { serviceTexts } from '../discovery/texts';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
@@ -54,9 +54,9 @@ export function dependenciesOf(view: StackView, name: string, names: StackNames)
   const isGate = test !== '' && !service.healthcheck?.disable && !/(\|\||;)\s*(true|exit 0|:)\s*['"]?\s*$/.test(test);
   const isWaiting = waitCommand.test([...(service.entrypoint ?? []), ...(service.command ?? [])].join(' '));
   const texts = [
-    ...(isGate ? textsOf(view, name, 'healthcheck') : []),
+    ...(isGate ? serviceTexts(view, name, 'healthcheck') : []),
     ...(isWaiting
-      ? textsOf(view, name, 'command').filter(({ text }) => waitCommand.test(text) || !/\s/.test(text))
+      ? serviceTexts(view, name, 'command').filter(({ text }) => waitCommand.test(text) || !/\s/.test(text))
       : []),
   ];
   const networks = view.networksOf(service);

@@ -1,12 +1,12 @@
-import { overlaps, parsePrefix } from '../../../simulation/network/ipam';
+import { cidrsOverlap, parsePrefix } from '../../../simulation/network/ipam';
 import { joinedNetworks } from '../../convert/objects';
 import type { Path } from '../../yaml/values';
 import type { ClusterView } from '../cluster/cluster-view';
 import { say } from '../diagnostic';
-import { textsOf } from '../discovery/texts';
+import { serviceTexts } from '../discovery/texts';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
-import { isLocal } from './networks';
+import { hasLocalDriver } from './networks';
 
 /** The default bridges of each node, with their default subnets. */
 const usualBridges = [
@@ -16,7 +16,7 @@ const usualBridges = [
 
 const ipv4 = /(?<![\w.])\d{1,3}(?:\.\d{1,3}){3}(?![\w.]|\/\d\d?\b(?<!:\/\/.*))/g;
 const covers = (subnet: string, address: string): boolean =>
-  Boolean(parsePrefix(`${address}/32`)) && overlaps(subnet, `${address}/32`);
+  Boolean(parsePrefix(`${address}/32`)) && cidrsOverlap(subnet, `${address}/32`);
 
 const subnetsIn = ({ IPAM }: NonNullable<ClusterView['networks']>[number]): string[] =>
   (IPAM?.Config ?? []).flatMap(({ Subnet = '' }) => (parsePrefix(Subnet) ? Subnet : []));
@@ -30,7 +30,7 @@ export function checkHiddenAddresses(view: StackView, report: Report, cluster: C
   let next = 0;
   for (const name of joinedNetworks(view.config)) {
     const network = view.config.networks[name];
-    if (isLocal(network)) continue;
+    if (hasLocalDriver(network)) continue;
     const own = (network?.ipam?.config ?? []).flatMap(({ subnet = '' }, index) => {
       if (!parsePrefix(subnet)) return [];
       checkNodes(view, report, cluster, ['networks', name, 'ipam', 'config', index, 'subnet'], subnet);
@@ -53,10 +53,10 @@ export function checkHiddenAddresses(view: StackView, report: Report, cluster: C
     if (ports.some(({ mode }) => mode !== 'host'))
       joined.push(['ingress', ingress ? subnetsIn(ingress) : ['10.0.0.0/24']]);
     const texts = [
-      ...textsOf(view, name, 'environment').filter(
+      ...serviceTexts(view, name, 'environment').filter(
         ({ key }) => !/trust|allow|white|proxies|no_proxy|version|advertis/i.test(key),
       ),
-      ...textsOf(view, name, 'command'),
+      ...serviceTexts(view, name, 'command'),
       ...(['extra_hosts', 'dns'] as const).map((key) => ({
         path: ['services', name, key],
         text: String(service[key] ?? ''),
@@ -99,7 +99,7 @@ function checkNodes(
       ? subnetsIn(network).map((range) => [network.Name, range] as const)
       : [],
   );
-  const bridge = (known.length > 0 ? known : usualBridges).find(([, range]) => overlaps(range, subnet));
+  const bridge = (known.length > 0 ? known : usualBridges).find(([, range]) => cidrsOverlap(range, subnet));
   if (!bridge) return;
   const message = say(
     '{0} overlaps {1} of the bridge "{2}". A node that has this bridge rejects the tasks: "Pool overlaps". Choose another subnet.',

@@ -8,7 +8,7 @@ import type { Path } from '../../yaml/values';
 import { isList } from '../../yaml/values';
 import type { Fix, Message, Severity } from '../diagnostic';
 import { say } from '../diagnostic';
-import { itemBefore, removal, renaming, replacement } from '../edits';
+import { itemBefore, removalEdits, renamingEdits, replacementEdits } from '../edits';
 import type { Report } from '../report';
 import { fix } from '../report';
 import type { StackView } from '../stack-view';
@@ -55,7 +55,7 @@ export function checkIgnored(view: StackView, report: Report): void {
           ? restartMessage(service)
           : (ignoredKeyMessages[key] ?? say('docker stack deploy ignores "{0}".', key));
       if (!message) continue;
-      const remove = fix(view, path, say('Remove "{0}"', key), (file) => removal(file, path));
+      const remove = fix(view, path, say('Remove "{0}"', key), (file) => removalEdits(file, path));
       // No fix removes `build`, because users build their images from the same file.
       const fixes = key === 'build' ? [] : key === 'tmpfs' ? [asVolumes(view, name), remove] : [remove];
       report.add(view, path, severityOf(key, service.restart), 'ignored-key', message, {
@@ -82,13 +82,13 @@ function asVolumes(view: StackView, name: string): Fix {
   return fix(view, path, say('Mount as a volume of the type tmpfs'), (file) => {
     if (file.has([...volumes, 0])) {
       const added = mounts.flatMap((mount) => itemBefore(file, [...volumes, 0], mount));
-      return added.length > 0 ? [...added, ...removal(file, path)] : [];
+      return added.length > 0 ? [...added, ...removalEdits(file, path)] : [];
     }
     if (file.has(volumes)) return [];
     const items = isList(value)
-      ? mounts.flatMap((mount, index) => replacement(file, [...path, index], mount))
-      : replacement(file, path, `[${mounts.join(', ')}]`);
-    return [...renaming(file, path, 'volumes'), ...items];
+      ? mounts.flatMap((mount, index) => replacementEdits(file, [...path, index], mount))
+      : replacementEdits(file, path, `[${mounts.join(', ')}]`);
+    return [...renamingEdits(file, path, 'volumes'), ...items];
   });
 }
 
@@ -134,7 +134,7 @@ function checkAddresses(view: StackView, report: Report, name: string): void {
         'A swarm ignores "{0}" and gives each task its own address. Use the name of the service.',
         key,
       );
-      const fixes = [fix(view, path, say('Remove "{0}"', key), (file) => removal(file, path))];
+      const fixes = [fix(view, path, say('Remove "{0}"', key), (file) => removalEdits(file, path))];
       report.add(view, path, 'warning', 'ignored-address', message, { key: true, fixes });
     }
   }

@@ -1,21 +1,21 @@
 import { unsetText } from '../../compose/interpolate';
 import { say } from '../diagnostic';
 import type { Neighbours } from '../discovery/neighbours';
-import { textsOf } from '../discovery/texts';
+import { serviceTexts } from '../discovery/texts';
 import { traefiksOf } from '../discovery/traefik';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
-import { followsSwarm, settingsOf } from './watchers';
+import { commandAndEnvText, followsSwarm } from './watchers';
 
 export function isHiddenFromTraefik(view: StackView, service: string): boolean {
-  return textsOf(view, service, 'label').some(({ key, text }) => key === 'traefik.enable' && text !== 'true');
+  return serviceTexts(view, service, 'label').some(({ key, text }) => key === 'traefik.enable' && text !== 'true');
 }
 
 /** Checks that Traefik's network label uses the network's full name in the cluster. */
 export function checkNetworkLabels(view: StackView, report: Report): void {
   for (const [name, service] of view.services) {
     if (isHiddenFromTraefik(view, name)) continue;
-    for (const { key, text, path, offset } of textsOf(view, name, 'label')) {
+    for (const { key, text, path, offset } of serviceTexts(view, name, 'label')) {
       if (!/^traefik\.(docker|swarm)\.network$/.test(key) || text.includes(unsetText)) continue;
       const joined = view.networksOf(service);
       const isNamed = joined.some((network) => {
@@ -40,7 +40,7 @@ export function checkLabelPlaces(view: StackView, report: Report, neighbours: Ne
   const proxies = traefiksOf(view, neighbours).map(({ service }) => service);
   const follows = proxies.some(followsSwarm);
   const readsContainers = proxies
-    .map(settingsOf)
+    .map(commandAndEnvText)
     .some(
       (settings) => /(?:providers[._]|--)docker(?!=false)/i.test(settings) && !/swarmmode(?!=false)/i.test(settings),
     );

@@ -1,17 +1,17 @@
 import type { Profile } from '../../../api';
 import { wgetOfLocalhost } from '../../../diagnosis/localhost';
 import { parseReference } from '../../../formats/reference';
-import { isBefore } from '../../../simulation/daemon/images/releases';
+import { isOlderVersion } from '../../../simulation/daemon/images/releases';
 import type { ComposeService } from '../../compose/types';
 import { changePartTo } from '../change-to';
 import { say } from '../diagnostic';
 import { describedImage } from '../discovery/served-ports';
-import { textsOf } from '../discovery/texts';
+import { serviceTexts } from '../discovery/texts';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import type { FileContents } from './files';
 import { settingFiles } from './proxy-paths';
-import { settingsOf } from './watchers';
+import { commandAndEnvText } from './watchers';
 
 /** Servers that listen on IPv6 too, unless their settings name an address. */
 const dualStack =
@@ -34,10 +34,10 @@ export function checkLocalhostProbes(view: StackView, report: Report, engine: Pr
       Object.entries(service.sysctls ?? {}).some(([key, value]) => /(?:all|lo)\.disable_ipv6=1/.test(`${key}=${value}`))
     )
       continue;
-    const settings = `${settingsOf(service)} ${settingFiles(view, service, contents)}`;
+    const settings = `${commandAndEnvText(service)} ${settingFiles(view, service, contents)}`;
     if (/\[::1?\]|[\s=]::(?:\s|$)/.test(settings)) continue;
     if (hasIPv6(service) && isStock(service) && !onlyIPv4.test(`${settings} ${test.join(' ')}`)) continue;
-    const text = textsOf(view, name, 'healthcheck').find(({ text }) => /\blocalhost\b/.test(text));
+    const text = serviceTexts(view, name, 'healthcheck').find(({ text }) => /\blocalhost\b/.test(text));
     if (!text) continue;
     // In a command's list form, `wget` and the address are separate strings.
     const part = { offset: text.text.indexOf('localhost', text.text.indexOf('wget')), length: 'localhost'.length };
@@ -69,5 +69,5 @@ function isStock(service: ComposeService): boolean {
   const { image = '', entrypoint, command: [program = 'nginx'] = [], user, read_only } = service;
   if (!describedImage(service) || entrypoint) return false;
   if (!image.includes('nginx')) return true;
-  return program === 'nginx' && !user && !read_only && !isBefore(parseReference(image).tag ?? '', '1.18');
+  return program === 'nginx' && !user && !read_only && !isOlderVersion(parseReference(image).tag ?? '', '1.18');
 }

@@ -5,7 +5,7 @@ import type { Path, YamlValue } from '../../yaml/values';
 import { isList, isMap } from '../../yaml/values';
 import type { Fix, Message } from '../diagnostic';
 import { say } from '../diagnostic';
-import { removal } from '../edits';
+import { removalEdits } from '../edits';
 import type { Report } from '../report';
 import { fix } from '../report';
 import type { StackView } from '../stack-view';
@@ -172,7 +172,7 @@ function checkDeclarations({ merged, own, earlier, warn }: Layer): void {
         key,
         lost.map((entry) => `"${entry}"`).join(', '),
       );
-      const remove = fix(own, path, say('Remove "{0}"', key), (file) => removal(file, path));
+      const remove = fix(own, path, say('Remove "{0}"', key), (file) => removalEdits(file, path));
       warn(path, message, entries.size === 0 ? [remove] : []);
     }
   }

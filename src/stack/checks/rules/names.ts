@@ -2,7 +2,7 @@ import { isValid } from 'ipaddr.js';
 import { unsetText } from '../../compose/interpolate';
 import { say } from '../diagnostic';
 import type { Neighbours } from '../discovery/neighbours';
-import { textsOf } from '../discovery/texts';
+import { serviceTexts } from '../discovery/texts';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
@@ -45,7 +45,7 @@ function isUsed(view: StackView, name: string): boolean {
   return view.services.some(
     ([other]) =>
       other !== name &&
-      textsOf(view, other).some(({ text }) => new RegExp(`(^|[^\\w.-])${name}($|[^\\w-])`).test(text)),
+      serviceTexts(view, other).some(({ text }) => new RegExp(`(^|[^\\w.-])${name}($|[^\\w-])`).test(text)),
   );
 }
 

@@ -8,14 +8,14 @@ import type { StackView } from '../stack-view';
 /** Drivers whose networks span only one node. */
 const localDrivers = new Set(['bridge', 'host', 'null', 'macvlan', 'ipvlan', 'nat', 'transparent', 'l2bridge']);
 
-export const isLocal = (network: ComposeNetwork | undefined): boolean =>
+export const hasLocalDriver = (network: ComposeNetwork | undefined): boolean =>
   !network?.external && localDrivers.has(network?.driver ?? '');
 
 /** Reports networks with a local driver: the manager creates them, but refuses the first service on them. */
 export function checkNetworkDrivers(view: StackView, report: Report): void {
   for (const name of joinedNetworks(view.config)) {
     const network = view.config.networks[name];
-    if (!isLocal(network)) continue;
+    if (!hasLocalDriver(network)) continue;
     const path = ['networks', name, 'driver'];
     const message = say(
       'The engine refuses services on "{0}", because a network with the driver "{1}" exists on one node only. Use the driver "overlay".',

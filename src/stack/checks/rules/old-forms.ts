@@ -1,7 +1,7 @@
 import { versionOf } from '../../compose/load';
 import { isMap } from '../../yaml/values';
 import { say } from '../diagnostic';
-import { entryBefore, replacement } from '../edits';
+import { entryBefore, replacementEdits } from '../edits';
 import type { Report } from '../report';
 import { fix } from '../report';
 import type { StackView } from '../stack-view';
@@ -22,7 +22,7 @@ export function checkOldForms(view: StackView, report: Report): void {
         : [
             fix(view, path, say('Write "name" beside "external"'), (file) => [
               ...entryBefore(file, path, `name: ${name}`),
-              ...replacement(file, path, 'true'),
+              ...replacementEdits(file, path, 'true'),
             ]),
           ];
       report.add(view, path, 'information', 'old-form', say('"external.name" is deprecated in favour of "name".'), {

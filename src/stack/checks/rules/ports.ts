@@ -9,7 +9,7 @@ import type { Fix } from '../diagnostic';
 import { say } from '../diagnostic';
 import { ownServices } from '../discovery/neighbours';
 import { isServed, usualPorts } from '../discovery/served-ports';
-import { replacement } from '../edits';
+import { replacementEdits } from '../edits';
 import type { Report } from '../report';
 import { fix } from '../report';
 import type { StackView } from '../stack-view';
@@ -71,7 +71,7 @@ function toHostMode(view: StackView, name: string, ports: readonly ComposePort[]
   });
   return [
     fix(view, path, say('Publish the ports on the nodes themselves'), (file) =>
-      replacement(file, path, `[${list.join(', ')}]`),
+      replacementEdits(file, path, `[${list.join(', ')}]`),
     ),
   ];
 }

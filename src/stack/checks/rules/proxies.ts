@@ -3,7 +3,7 @@ import type { ComposeService } from '../../compose/types';
 import { say } from '../diagnostic';
 import { isServed } from '../discovery/served-ports';
 import type { ServiceText } from '../discovery/texts';
-import { textsOf } from '../discovery/texts';
+import { serviceTexts } from '../discovery/texts';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import { isHiddenFromTraefik } from './labels';
@@ -56,7 +56,7 @@ export function checkProxies(view: StackView, report: Report): void {
   if (!proxy) return;
   const near = new Set(proxies.flatMap(([, service]) => view.networksOf(service)));
   for (const [name, service] of view.services) {
-    const labels = textsOf(view, name, 'label').filter(({ path }) => path[2] === 'deploy');
+    const labels = serviceTexts(view, name, 'label').filter(({ path }) => path[2] === 'deploy');
     const route = labels.find(({ key }) => routeLabel.test(key));
     if (!route || isHiddenFromTraefik(view, name) || proxies.some(([proxyName]) => proxyName === name)) continue;
     if (!view.networksOf(service).some((network) => near.has(network))) {

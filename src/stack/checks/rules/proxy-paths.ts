@@ -1,13 +1,13 @@
 // Checks the path of a request through a proxy: its client address and its upstream address.
 
-import { utf8Of } from '../../../formats/text';
+import { decodeUtf8File } from '../../../formats/text';
 import { fromBase64 } from '../../../simulation/runtime/base64';
 import type { ComposeService } from '../../compose/types';
 import type { Path } from '../../yaml/values';
 import { say } from '../diagnostic';
 import type { StackNames } from '../discovery/names';
 import type { Neighbours } from '../discovery/neighbours';
-import { textsOf } from '../discovery/texts';
+import { serviceTexts } from '../discovery/texts';
 import type { Traefik } from '../discovery/traefik';
 import { traefiksOf, usesMesh } from '../discovery/traefik';
 import type { Report } from '../report';
@@ -16,7 +16,7 @@ import type { FileContents } from './files';
 import { mountedSettings } from './files';
 import { isHiddenFromTraefik } from './labels';
 import { routeLabel } from './proxies';
-import { followsSwarm, settingsOf } from './watchers';
+import { commandAndEnvText, followsSwarm } from './watchers';
 
 /** Matches a provider's default network in Traefik's YAML or TOML. No other setting has this key. */
 const networkSetting = /(?<![\w-])network["']?[ \t]*[:=][ \t]*["']?\w/i;
@@ -33,7 +33,7 @@ export function checkProxyNetworks(
 ): void {
   const proxies = traefiksOf(view, neighbours);
   const hasDefault = ({ service, stack }: Traefik) =>
-    /(?:docker|swarm)[._]network\b/i.test(settingsOf(service)) ||
+    /(?:docker|swarm)[._]network\b/i.test(commandAndEnvText(service)) ||
     (stack !== undefined && networkSetting.test(settingFiles(stack, service, contents)));
   if (proxies.some(hasDefault)) return;
   const proxy = proxies.find(({ service }) => followsSwarm(service));
@@ -50,7 +50,7 @@ export function checkProxyNetworks(
       'Without a default network, Traefik may pick "{0}" to reach "{1}", and then answers 504. Add the label "traefik.{2}.network={3}".',
       far,
       name,
-      /swarmmode/i.test(settingsOf(proxy?.service ?? {})) ? 'docker' : 'swarm',
+      /swarmmode/i.test(commandAndEnvText(proxy?.service ?? {})) ? 'docker' : 'swarm',
       view.networkName(near) ?? `STACK_${near}`,
     );
     // Only a hint if the Traefik is unknown or configured by a file, because it may have a default network.
@@ -63,7 +63,7 @@ export function checkProxyNetworks(
 export function settingFiles(view: StackView, service: ComposeService, contents: FileContents): string {
   const configs = (service.configs ?? []).map(({ source = '' }) => view.config.configs[source]?.file ?? '');
   return [...configs, ...mountedSettings(service)]
-    .map((file) => utf8Of(fromBase64(contents.get(file) ?? '')).replace(/#.*/g, ''))
+    .map((file) => decodeUtf8File(fromBase64(contents.get(file) ?? '')).replace(/#.*/g, ''))
     .join('\n');
 }
 
@@ -107,13 +107,14 @@ export function checkAllowLists(view: StackView, report: Report, neighbours: Nei
     report.add(view, path, 'warning', 'hidden-client', message, { key: true });
   };
   const proxy = traefiksOf(view, neighbours).find(
-    (traefik) => traefik.usesMesh && !forwarded.test(settingsOf(traefik.service)),
+    (traefik) => traefik.usesMesh && !forwarded.test(commandAndEnvText(traefik.service)),
   );
   for (const [name, service] of view.services) {
-    const labels = proxy ? textsOf(view, name, 'label') : [];
+    const labels = proxy ? serviceTexts(view, name, 'label') : [];
     const list = labels.find(({ key }) => allowLabel.test(key));
     if (list && !labels.some(({ key }) => forwarded.test(key))) warn(list.path, proxy!.name);
     const text = usesMesh(service) ? settingFiles(view, service, contents) : '';
-    if (allowRule.test(text) && !forwarded.test(text + settingsOf(service))) warn(['services', name, 'ports'], name);
+    if (allowRule.test(text) && !forwarded.test(text + commandAndEnvText(service)))
+      warn(['services', name, 'ports'], name);
   }
 }

@@ -1,7 +1,7 @@
-import { utf8Of } from '../../../formats/text';
+import { decodeUtf8File } from '../../../formats/text';
 import { fromBase64 } from '../../../simulation/runtime/base64';
 import { unsetText } from '../../compose/interpolate';
-import { absolute } from '../../compose/paths';
+import { toAbsolutePath } from '../../compose/paths';
 import type { ComposeService } from '../../compose/types';
 import { changeTo } from '../change-to';
 import { say } from '../diagnostic';
@@ -10,7 +10,7 @@ import type { Report } from '../report';
 import { fix } from '../report';
 import type { StackView } from '../stack-view';
 import type { FileContents } from './files';
-import { settingsOf } from './watchers';
+import { commandAndEnvText } from './watchers';
 
 /** Matches RabbitMQ images except Bitnami's, whose node name is always `rabbit@localhost`. */
 const rabbit = /(?<!bitnami\w*)(?:^|\/)rabbitmq(?:[:@]|$)/;
@@ -42,8 +42,10 @@ export function checkRabbitHostnames(view: StackView, report: Report, contents: 
 /** Returns true if a variable or mounted file may give RabbitMQ a node name with a fixed host. */
 function mayNameNode(view: StackView, service: ComposeService, contents: FileContents): boolean {
   const { env_file: files = [], configs = [], volumes = [] } = service;
-  const texts = files.map((file) => utf8Of(fromBase64(contents.get(absolute(view.loaded.folder, file)) ?? '')));
-  const names = [settingsOf(service), ...texts].flatMap((text) => text.match(/\bRABBITMQ_NODENAME=\S*/) ?? []);
+  const texts = files.map((file) =>
+    decodeUtf8File(fromBase64(contents.get(toAbsolutePath(view.loaded.folder, file)) ?? '')),
+  );
+  const names = [commandAndEnvText(service), ...texts].flatMap((text) => text.match(/\bRABBITMQ_NODENAME=\S*/) ?? []);
   return (
     names.some((name) => name.includes('@') || name.includes(unsetText)) ||
     [...configs, ...volumes].some(({ target }) => target?.endsWith('/rabbitmq-env.conf'))

@@ -1,10 +1,10 @@
-import { closest } from '../../../formats/spelling';
+import { closestSpelling } from '../../../formats/spelling';
 import { imageProblem } from '../../deploy/image';
 import type { Path } from '../../yaml/values';
 import { isList } from '../../yaml/values';
 import { changePartTo } from '../change-to';
 import { say } from '../diagnostic';
-import { declaration, replacement, scalar } from '../edits';
+import { declarationEdits, replacementEdits, scalar } from '../edits';
 import type { Report } from '../report';
 import { fix } from '../report';
 import type { StackView } from '../stack-view';
@@ -76,24 +76,24 @@ function checkImage(view: StackView, report: Report, name: string, image: string
 function checkDeclared(view: StackView, report: Report, section: Section, name: string, path: Path): void {
   const declared = view.config[section];
   if (name in declared || name === '') return;
-  const meant = closest(name, Object.keys(declared));
+  const meant = closestSpelling(name, Object.keys(declared));
   const value = view.at(path) ?? '';
   const text = typeof value === 'object' ? '' : String(value);
   const fixes = [
     ...(meant
       ? [
           fix(view, path, say('Change to "{0}"', meant), (file) =>
-            text.includes(name) ? replacement(file, path, scalar(text.replace(name, meant))) : [],
+            text.includes(name) ? replacementEdits(file, path, scalar(text.replace(name, meant))) : [],
           ),
         ]
       : []),
     ...(section === 'secrets' || section === 'configs'
       ? [
           fix(view, path, say('Declare "{0}" as external', name), (file) =>
-            declaration(file, section, `${scalar(name)}: {external: true}`),
+            declarationEdits(file, section, `${scalar(name)}: {external: true}`),
           ),
         ]
-      : [fix(view, path, say('Declare "{0}"', name), (file) => declaration(file, section, `${scalar(name)}:`))]),
+      : [fix(view, path, say('Declare "{0}"', name), (file) => declarationEdits(file, section, `${scalar(name)}:`))]),
   ];
   const at = text.indexOf(name);
   const part = at < 0 ? undefined : { offset: at, length: name.length };

@@ -1,5 +1,5 @@
 import { hiddenValue } from '../../../formats/credentials';
-import { closest } from '../../../formats/spelling';
+import { closestSpelling } from '../../../formats/spelling';
 import { isUtf16 } from '../../../formats/text';
 import type { LoadProblem } from '../../compose/load';
 import { versionOf } from '../../compose/load';
@@ -11,7 +11,7 @@ import type { Path, YamlValue } from '../../yaml/values';
 import { isMap } from '../../yaml/values';
 import type { Fix, Message } from '../diagnostic';
 import { say } from '../diagnostic';
-import { removal, renaming, replacement } from '../edits';
+import { removalEdits, renamingEdits, replacementEdits } from '../edits';
 import type { PageCode } from '../pages';
 import { composeRecipe } from '../pages/file';
 import type { Report } from '../report';
@@ -81,7 +81,7 @@ const withoutValue = ({ path, message }: LoadProblem): string =>
 const firstLine = (text: string) => text.replace(/^yaml: unmarshal errors:\n\s*/, '').split('\n')[0]!;
 
 function reportVersion(view: StackView, report: Report, { path, message }: LoadProblem): void {
-  const fixes = [fix(view, path, say('Remove the version to use the newest one'), (file) => removal(file, path))];
+  const fixes = [fix(view, path, say('Remove the version to use the newest one'), (file) => removalEdits(file, path))];
   report.add(view, path, 'error', 'bad-version', say('{0}', message), { fixes });
 }
 
@@ -92,7 +92,7 @@ function reportForbidden(view: StackView, report: Report, { path }: LoadProblem)
     return;
   }
   const message = say('docker stack deploy refuses the whole file because of "{0}".', key);
-  const fixes = [fix(view, path, say('Remove "{0}"', key), (file) => removal(file, path))];
+  const fixes = [fix(view, path, say('Remove "{0}"', key), (file) => removalEdits(file, path))];
   report.add(view, path, 'error', 'refused-key', message, { key: true, fixes });
 }
 
@@ -107,7 +107,7 @@ function reportComposed(view: StackView, report: Report, path: Path, code: PageC
     key,
     composeRecipe,
   );
-  const remove = fix(view, path, say('Remove "{0}"', key), (file) => removal(file, path));
+  const remove = fix(view, path, say('Remove "{0}"', key), (file) => removalEdits(file, path));
   report.add(view, path, 'error', code, message, { key: true, fixes: [{ ...remove, isSecondChoice: true }] });
 }
 
@@ -141,13 +141,13 @@ function reportUnknown(view: StackView, report: Report, parent: Path, entry: str
   const path = [...parent, entry];
   // A forbidden key gets its own message from `reportForbidden`.
   if (parent.length === 2 && parent[0] === 'services' && Object.hasOwn(forbidden, entry)) return;
-  const remove = fix(view, path, say('Remove "{0}"', entry), (file) => removal(file, path));
+  const remove = fix(view, path, say('Remove "{0}"', entry), (file) => removalEdits(file, path));
   const newer = versionWith(parent, entry);
   if (newer) {
     const version = versionOf(view.sourceOf(path).raw);
     const message = say('Version {0} doesn’t know "{1}". It came with version {2}.', version, entry, newer);
     const raise = fix(view, ['version'], say('Raise the version to {0}', newer), (file) =>
-      replacement(file, ['version'], `"${newer}"`),
+      replacementEdits(file, ['version'], `"${newer}"`),
     );
     report.add(view, path, 'error', 'newer-key', message, { key: true, fixes: [raise, remove] });
     return;
@@ -162,13 +162,13 @@ function reportUnknown(view: StackView, report: Report, parent: Path, entry: str
     return;
   }
   const known = knownEntries('3.13', parent);
-  const meant = closest(entry, known);
+  const meant = closestSpelling(entry, known);
   if (parent.length === 1 && known.length === 0) {
     const message = say('"{0}" isn’t a valid name. Use letters, digits, dots, dashes and underscores.', entry);
     report.add(view, path, 'error', 'bad-name', message, { key: true });
     return;
   }
-  const rename = meant && fix(view, path, say('Change to "{0}"', meant), (file) => renaming(file, path, meant));
+  const rename = meant && fix(view, path, say('Change to "{0}"', meant), (file) => renamingEdits(file, path, meant));
   const message = meant
     ? say('docker stack deploy doesn’t know "{0}" here. Did you mean "{1}"?', entry, meant)
     : say('docker stack deploy doesn’t know "{0}" here.', entry);
@@ -186,7 +186,7 @@ function retypeFixes(view: StackView, { path, text }: SchemaError): Fix[] {
   const value = view.at(path);
   const wanted = retypedText(value, text, path);
   if (wanted === undefined) return [];
-  return [fix(view, path, say('Change to {0}', wanted), (file) => replacement(file, path, wanted))];
+  return [fix(view, path, say('Change to {0}', wanted), (file) => replacementEdits(file, path, wanted))];
 }
 
 const durations: ReadonlySet<string> = new Set([

@@ -1,11 +1,11 @@
-import { overlaps, parsePrefix } from '../../../simulation/network/ipam';
+import { cidrsOverlap, parsePrefix } from '../../../simulation/network/ipam';
 import { joinedNetworks } from '../../convert/objects';
 import type { Path } from '../../yaml/values';
 import type { ClusterView } from '../cluster/cluster-view';
 import { say } from '../diagnostic';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
-import { isLocal } from './networks';
+import { hasLocalDriver } from './networks';
 
 type Prefix = NonNullable<ReturnType<typeof parsePrefix>>;
 
@@ -26,7 +26,7 @@ export function checkSubnets(view: StackView, report: Report, cluster: ClusterVi
   const taken: Subnet[] = cluster?.networks ? runningSubnets(view, cluster) : [ingress];
   for (const name of joinedNetworks(view.config)) {
     const network = view.config.networks[name];
-    if (network?.external || isLocal(network)) continue;
+    if (network?.external || hasLocalDriver(network)) continue;
     const subnets = (network?.ipam?.config ?? []).flatMap(({ subnet = '' }, index): Subnet[] => {
       const path = ['networks', name, 'ipam', 'config', index, 'subnet'];
       if (subnet === '') return [];
@@ -64,7 +64,7 @@ function runningSubnets(view: StackView, cluster: ClusterView): Subnet[] {
 
 /** Reports an overlapping subnet. The network is still created, but no task on it ever starts (ALLOC-15). */
 function reportOverlap(view: StackView, report: Report, subnet: Subnet, taken: readonly Subnet[]): void {
-  const other = taken.find((candidate) => overlaps(candidate.text, subnet.text));
+  const other = taken.find((candidate) => cidrsOverlap(candidate.text, subnet.text));
   if (!other) return;
   const message = say(
     '{0} overlaps {1} of the network "{2}", so services on "{3}" never start. Choose another subnet.',

@@ -1,6 +1,6 @@
 import type { Path } from '../../yaml/values';
 import { say } from '../diagnostic';
-import { declaration, replacement, scalar } from '../edits';
+import { declarationEdits, replacementEdits, scalar } from '../edits';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
@@ -26,8 +26,8 @@ export function checkVolumes(view: StackView, report: Report): void {
       const isShort = typeof view.at(path) === 'string';
       const { document } = view.sourceOf(path);
       const edits = [
-        ...replacement(document, path, scalar(`${name}:${target}`)),
-        ...declaration(document, 'volumes', `${name}:`),
+        ...replacementEdits(document, path, scalar(`${name}:${target}`)),
+        ...declarationEdits(document, 'volumes', `${name}:`),
       ];
       const fixes = isShort ? [{ title: say('Name it "{0}"', name), edits }] : [];
       report.add(view, path, 'warning', 'anonymous-volume', message, { fixes });

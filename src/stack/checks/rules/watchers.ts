@@ -4,7 +4,7 @@ import type { Path } from '../../yaml/values';
 import type { ClusterView } from '../cluster/cluster-view';
 import type { TextEdit } from '../diagnostic';
 import { say } from '../diagnostic';
-import { entryBefore, itemBefore, replacement } from '../edits';
+import { entryBefore, itemBefore, replacementEdits } from '../edits';
 import type { Report } from '../report';
 import { fix } from '../report';
 import type { StackView } from '../stack-view';
@@ -23,7 +23,7 @@ export function checkWatchers(view: StackView, report: Report, cluster: ClusterV
   for (const [name, service] of view.services) {
     const mounts = service.volumes ?? [];
     const mountsSocket = mounts.some(({ source = '' }) => source.endsWith('/docker.sock'));
-    if (!mountsSocket && watchesSwarm(service) && !otherEngine.test(settingsOf(service))) {
+    if (!mountsSocket && watchesSwarm(service) && !otherEngine.test(commandAndEnvText(service))) {
       const message = say(
         '"{0}" finds no services, because it doesn’t mount the socket of the engine, {1}.',
         name,
@@ -58,21 +58,21 @@ export function followsSwarm(service: Settings & Pick<ComposeService, 'image'>):
   return (
     /traefik/.test(service.image ?? '') &&
     /(?:-|traefik_)providers[._]swarm(?![a-z]|=false)|providers[._]docker[._]swarmmode(?!=false)|docker\.swarmmode(?!=false)/i.test(
-      settingsOf(service),
+      commandAndEnvText(service),
     )
   );
 }
 
 type Settings = Pick<ComposeService, 'command' | 'environment'>;
 
-export const settingsOf = ({ command = [], environment = {} }: Settings): string =>
+export const commandAndEnvText = ({ command = [], environment = {} }: Settings): string =>
   [...command, ...Object.entries(environment).map(([key, value]) => `${key}=${value}`)].join(' ');
 
 function socketMount(view: StackView, file: SourceDocument, name: string): TextEdit[] {
   const path: Path = ['services', name];
   const mount = `"${socket}:${socket}"`;
   if (view.has([...path, 'volumes', 0])) return itemBefore(file, [...path, 'volumes', 0], mount);
-  if (view.has([...path, 'volumes'])) return replacement(file, [...path, 'volumes'], `[${mount}]`);
+  if (view.has([...path, 'volumes'])) return replacementEdits(file, [...path, 'volumes'], `[${mount}]`);
   const [first] = Object.keys(view.at(path) as object);
   return entryBefore(file, [...path, first!], `volumes: [${mount}]`);
 }

@@ -139,7 +139,7 @@ const deviceRequest = ({ driver, count, device_ids: ids, capabilities, options }
 });
 
 /** Replaces service names in `network_mode`, `pid`, `ipc` and `volumes_from` with those services' containers. */
-export function withShared(service: Service, all: readonly Own[]): Service {
+export function withSharedContainers(service: Service, all: readonly Own[]): Service {
   const container = (name: string) => `container:${all.find((one) => one.service === name && !one.oneoff)?.id ?? name}`;
   const modes = (['network_mode', 'pid', 'ipc'] as const)
     .filter((key) => service[key]?.startsWith('service:'))

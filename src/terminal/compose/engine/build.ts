@@ -1,4 +1,4 @@
-import { absolute } from '../../../stack/compose/paths';
+import { toAbsolutePath } from '../../../stack/compose/paths';
 import { CliError } from '../../docker/errors';
 import type { HostInput } from '../../host-process';
 import type { Project, Service } from '../model/project';
@@ -57,7 +57,7 @@ export function buildCommand(
   const pairs = (flag: string, values: Readonly<Record<string, string | null>>) =>
     Object.entries(values).flatMap(([name, value]) => [flag, value === null ? name : `${name}=${value}`]);
   const { dockerfile = 'Dockerfile' } = build;
-  const file = build.dockerfile_inline ? '-' : absolute(context, dockerfile);
+  const file = build.dockerfile_inline ? '-' : toAbsolutePath(context, dockerfile);
   // Without `--file`, docker also finds a lowercase `dockerfile`.
   const isUsual = file !== '-' && dockerfile === 'Dockerfile';
   const args = [

@@ -19,7 +19,7 @@ export interface Own {
 export const isRunning = ({ summary }: Own): boolean => summary.State === 'running';
 
 /** Returns the containers of the named services, or all containers if `names` is empty. */
-export const ofServices = (all: readonly Own[], names: readonly string[]): Own[] =>
+export const containersOfServices = (all: readonly Own[], names: readonly string[]): Own[] =>
   all.filter(({ service }) => names.length === 0 || names.includes(service));
 
 /** Compares containers by name. */

@@ -1,6 +1,6 @@
 import type { ContainerConfig } from '../../../api';
 import type { Api } from '../../docker/api';
-import { part } from '../../docker/api';
+import { encodePathSegment } from '../../docker/api';
 import type { Service } from '../model/project';
 import type { ContainerPlan } from './body';
 import { attachments, containerBody } from './body';
@@ -9,14 +9,16 @@ import type { Own } from './containers';
 /**
  * Creates a container, connects it to all its networks and returns its ID. The create request takes only one network.
  */
-export async function createFrom(
+export async function createPlannedContainer(
   api: Api,
   plan: ContainerPlan,
   query: { readonly name: string; readonly platform?: string | undefined },
 ): Promise<string> {
   const { Id } = await api.post<{ readonly Id: string }>('/containers/create', { query, body: containerBody(plan) });
   for (const { network, config } of attachments(plan).slice(1))
-    await api.post(`/networks/${part(network)}/connect`, { body: { Container: Id, EndpointConfig: config } });
+    await api.post(`/networks/${encodePathSegment(network)}/connect`, {
+      body: { Container: Id, EndpointConfig: config },
+    });
   return Id;
 }
 
@@ -38,8 +40,10 @@ export async function inheritedVolumes(
   image: string,
   masks = false,
 ): Promise<string[]> {
-  const { Mounts } = await api.get<{ readonly Mounts?: readonly Mounted[] }>(`/containers/${part(id)}/json`);
-  const { Config } = await api.get<{ readonly Config?: ContainerConfig }>(`/images/${part(image)}/json`);
+  const { Mounts } = await api.get<{ readonly Mounts?: readonly Mounted[] }>(
+    `/containers/${encodePathSegment(id)}/json`,
+  );
+  const { Config } = await api.get<{ readonly Config?: ContainerConfig }>(`/images/${encodePathSegment(image)}/json`);
   return (Mounts ?? []).flatMap(({ Type, Name, Destination }) => {
     const own = volumes.find(({ target }) => target?.replace(/(?<=.)\/$/, '') === Destination);
     const isOfImage = Destination in (Config?.Volumes ?? {}) && (masks || !own);

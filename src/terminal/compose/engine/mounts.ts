@@ -1,4 +1,4 @@
-import { absolute } from '../../../stack/compose/paths';
+import { toAbsolutePath } from '../../../stack/compose/paths';
 import type { Project, Service } from '../model/project';
 
 type Mount = NonNullable<Service['volumes']>[number];
@@ -16,8 +16,8 @@ const recursion: Readonly<Record<string, object>> = {
 };
 
 /** Returns the path of a secret or config inside a container. */
-export const placeOf = (kind: 'secrets' | 'configs', target: string): string =>
-  absolute(kind === 'secrets' ? '/run/secrets' : '/', target);
+export const secretOrConfigPath = (kind: 'secrets' | 'configs', target: string): string =>
+  toAbsolutePath(kind === 'secrets' ? '/run/secrets' : '/', target);
 
 /**
  * Returns bind mounts for secrets and configs that come from a file, which must exist. The others are written into the
@@ -28,7 +28,7 @@ function fileMounts(project: Project, service: Service): object[] {
     (service[kind] ?? []).flatMap(({ source = '', target }) => {
       const { file } = project[kind][source] ?? {};
       if (!file) return [];
-      return [{ Type: 'bind', Source: file, Target: placeOf(kind, target ?? source), ReadOnly: true }];
+      return [{ Type: 'bind', Source: file, Target: secretOrConfigPath(kind, target ?? source), ReadOnly: true }];
     });
   return [...bound('secrets'), ...bound('configs')];
 }

@@ -1,7 +1,7 @@
 import { DaemonError } from '../../docker/api';
 
 /** Returns a request's result, or undefined if the engine answers 404. */
-export async function found<Result>(request: Promise<Result>): Promise<Result | undefined> {
+export async function unlessNotFound<Result>(request: Promise<Result>): Promise<Result | undefined> {
   try {
     return await request;
   } catch (error) {
@@ -11,7 +11,7 @@ export async function found<Result>(request: Promise<Result>): Promise<Result | 
 }
 
 /** Waits for all promises to settle, then rejects with the first failure, if there is one. */
-export async function together(deeds: readonly Promise<unknown>[]): Promise<void> {
+export async function settleAll(deeds: readonly Promise<unknown>[]): Promise<void> {
   const results = await Promise.allSettled(deeds);
   const failed = results.find((result) => result.status === 'rejected');
   if (failed) throw failed.reason;

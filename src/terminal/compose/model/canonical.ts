@@ -1,6 +1,6 @@
 import { parsePorts } from '../../../formats/ports';
 import { parseMount } from '../../../stack/compose/mounts';
-import { absolute } from '../../../stack/compose/paths';
+import { toAbsolutePath } from '../../../stack/compose/paths';
 import { goText } from '../../../stack/yaml/scalars';
 import type { YamlMap, YamlValue } from '../../../stack/yaml/values';
 import { isList, isMap, newMap } from '../../../stack/yaml/values';
@@ -16,11 +16,11 @@ export type Convert = (value: YamlValue, place: Place) => YamlValue;
 export type Converts = Readonly<Record<string, Convert>>;
 
 export function fullPath(path: string, { folder, home }: Place): string {
-  return absolute(folder, path.replace(/^~(?=$|[\\/])/, home));
+  return toAbsolutePath(folder, path.replace(/^~(?=$|[\\/])/, home));
 }
 
 /** Converts the entries of a mapping that have a converter, and keeps the others. */
-export function converted(map: YamlValue, converts: Converts, place: Place): YamlValue {
+export function convertEntries(map: YamlValue, converts: Converts, place: Place): YamlValue {
   if (!isMap(map)) return map;
   const result = newMap();
   for (const [key, value] of Object.entries(map))
@@ -35,7 +35,7 @@ const each =
 const entries =
   (converts: Converts): Convert =>
   (value, place) =>
-    converted(value, converts, place);
+    convertEntries(value, converts, place);
 
 /** Wraps a single string in a list. */
 export const asList: Convert = (value) => (typeof value === 'string' ? [value] : value);
@@ -145,7 +145,7 @@ const context: Convert = (value, place) =>
   typeof value === 'string' && !/^(?:[a-z-]+:|github\.com\/|git@)/i.test(value) ? fullPath(value, place) : value;
 
 const build: Convert = (value, place) =>
-  converted(
+  convertEntries(
     { context: '.', ...(isMap(value) ? value : { context: value }) },
     {
       context,
@@ -188,7 +188,7 @@ const service: Converts = {
 const maybeExternal =
   (converts: Converts): Convert =>
   (value, place) => {
-    const object = converted(value, { labels: pairs, ...converts }, place);
+    const object = convertEntries(value, { labels: pairs, ...converts }, place);
     if (!isMap(object) || !isMap(object.external)) return object;
     return { ...object, external: true, ...(object.external.name ? { name: object.external.name } : {}) };
   };
@@ -213,5 +213,5 @@ const file: Converts = {
 
 /** Expands all short forms in a Compose file and makes its paths absolute. Throws with Compose's error message. */
 export function canonical(value: YamlMap, place: Place): YamlMap {
-  return converted(value, file, place) as YamlMap;
+  return convertEntries(value, file, place) as YamlMap;
 }

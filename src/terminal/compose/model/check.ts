@@ -20,7 +20,7 @@ export function checkLayout(file: YamlMap): YamlMap {
 }
 
 /** Returns warnings about deprecated syntax in a Compose file. */
-export function remarksOn(path: string, file: YamlMap): string[] {
+export function deprecationWarnings(path: string, file: YamlMap): string[] {
   const renamed = ['networks', 'volumes', 'secrets', 'configs'].flatMap((kind) =>
     Object.entries(isMap(file[kind]) ? file[kind] : {})
       .filter(([, one]) => isMap(one) && isMap(one.external) && 'name' in one.external)

@@ -1,6 +1,6 @@
 import type { YamlMap } from '../../../stack/yaml/values';
 import { isMap } from '../../../stack/yaml/values';
-import { mapped } from './normalize';
+import { mapYamlValues } from './normalize';
 
 /**
  * Matches one piece of an argument: a quoted string, an escaped character, a substitution (kept as is) or a plain
@@ -32,8 +32,8 @@ export function commandWords(line: string): string[] {
 /** Splits every `command` and `entrypoint` string in a Compose file into a list of arguments. */
 export function withCommands(file: YamlMap): YamlMap {
   if (!isMap(file.services)) return file;
-  const services = mapped(file.services, (service, name) =>
-    mapped(service, (value, key) => {
+  const services = mapYamlValues(file.services, (service, name) =>
+    mapYamlValues(service, (value, key) => {
       if (typeof value !== 'string' || (key !== 'command' && key !== 'entrypoint')) return value;
       try {
         return commandWords(value);

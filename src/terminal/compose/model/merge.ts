@@ -1,7 +1,7 @@
 import { goText } from '../../../stack/yaml/scalars';
 import type { YamlMap, YamlValue } from '../../../stack/yaml/values';
 import { isList, isMap, newMap } from '../../../stack/yaml/values';
-import { mapped } from './normalize';
+import { mapYamlValues } from './normalize';
 
 /** Returns the key of a list item. When lists are merged, a later item replaces an earlier one with the same key. */
 type Key = (item: YamlValue) => string;
@@ -59,9 +59,9 @@ export function withoutRepeats(file: YamlMap): YamlMap {
     isList(value)
       ? unique(value, rule)
       : isMap(value)
-        ? mapped(value, (one, key) => within(one, ruleWithin(rule, key)))
+        ? mapYamlValues(value, (one, key) => within(one, ruleWithin(rule, key)))
         : value;
-  return isMap(file.services) ? { ...file, services: mapped(file.services, (one) => within(one, '')) } : file;
+  return isMap(file.services) ? { ...file, services: mapYamlValues(file.services, (one) => within(one, '')) } : file;
 }
 
 /**

@@ -4,7 +4,10 @@ import type { YamlMap, YamlValue } from '../../../stack/yaml/values';
 import { isList, isMap, newMap } from '../../../stack/yaml/values';
 
 /** Applies `change` to each value of a mapping. Returns an empty mapping if the input isn't one. */
-export function mapped(map: YamlValue | undefined, change: (value: YamlValue, key: string) => YamlValue): YamlMap {
+export function mapYamlValues(
+  map: YamlValue | undefined,
+  change: (value: YamlValue, key: string) => YamlValue,
+): YamlMap {
   const result = newMap();
   if (isMap(map)) for (const [key, value] of Object.entries(map)) result[key] = change(value, key);
   return result;
@@ -32,7 +35,7 @@ function impliedBy(service: YamlMap): [string, boolean][] {
 function normalService(service: YamlMap, lookup: Lookup, isBare: boolean): YamlMap {
   const result: Record<string, YamlValue> = Object.assign(newMap(), service);
   const valued = (variables: YamlValue | undefined) =>
-    mapped(variables, (value, name) => value ?? lookup(name) ?? null);
+    mapYamlValues(variables, (value, name) => value ?? lookup(name) ?? null);
   if (result.environment !== undefined) result.environment = valued(result.environment);
   if (isBare) return result;
   if (isMap(result.build)) {
@@ -59,14 +62,14 @@ function normalService(service: YamlMap, lookup: Lookup, isBare: boolean): YamlM
  * object. With `isBare`, it only fills in the values of environment variables.
  */
 export function normalize(file: YamlMap, project: string, lookup: Lookup, isBare = false): YamlMap {
-  const services = mapped(file.services, (service) =>
+  const services = mapYamlValues(file.services, (service) =>
     isMap(service) ? normalService(service, lookup, isBare) : service,
   );
   const usesDefault = Object.values(services).some(
     (service) => isMap(service) && isMap(service.networks) && 'default' in service.networks,
   );
   const named = (section: YamlValue | undefined) =>
-    mapped(section, (object, key) => {
+    mapYamlValues(section, (object, key) => {
       const own = isMap(object) ? object : newMap();
       return isBare ? own : { ...own, name: own.name ?? (own.external === true ? key : `${project}_${key}`) };
     });

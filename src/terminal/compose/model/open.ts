@@ -1,7 +1,7 @@
-import { textOf } from '../../../formats/text';
+import { decodeTextFile } from '../../../formats/text';
 import type { OnUnset } from '../../../stack/compose/dotenv';
 import { parseDotEnv } from '../../../stack/compose/dotenv';
-import { absolute, folderOf } from '../../../stack/compose/paths';
+import { folderOf, toAbsolutePath } from '../../../stack/compose/paths';
 import type { Lookup } from '../../../stack/compose/template';
 import { lookupIn } from '../../../stack/compose/template';
 import type { YamlMap } from '../../../stack/yaml/values';
@@ -50,7 +50,7 @@ function projectNameOf(text: string): string {
 async function usualFiles(around: Surroundings, start: string): Promise<readonly string[]> {
   for (let folder = start; ; folder = folderOf(folder)) {
     const names = await around.files.list(folder).catch(() => [] as readonly string[]);
-    const found = around.usual.filter((name) => names.includes(name)).map((name) => absolute(folder, name));
+    const found = around.usual.filter((name) => names.includes(name)).map((name) => toAbsolutePath(folder, name));
     const [winner] = found;
     if (winner) {
       if (found.length > 1) {
@@ -58,7 +58,7 @@ async function usualFiles(around: Surroundings, start: string): Promise<readonly
         around.warn(`Using ${winner}`);
       }
       const over = around.overrides.find((name) => names.includes(name));
-      return over ? [winner, absolute(folder, over)] : [winner];
+      return over ? [winner, toAbsolutePath(folder, over)] : [winner];
     }
     if (folder === folderOf(folder)) return [];
   }
@@ -74,13 +74,13 @@ interface Located {
 /** Finds a project's files. Throws with Compose's error message if an env file can't be read. */
 async function locate(around: Surroundings, reader: ComposeReader, options: ProjectOptions): Promise<Located> {
   const { cwd, env, files } = around;
-  const given = options.files.map((name) => absolute(cwd, name));
+  const given = options.files.map((name) => toAbsolutePath(cwd, name));
   const folderWith = (paths: readonly string[]) =>
-    options.folder ? absolute(cwd, options.folder) : paths[0] ? folderOf(paths[0]) : cwd;
+    options.folder ? toAbsolutePath(cwd, options.folder) : paths[0] ? folderOf(paths[0]) : cwd;
   const outer = { ...env, PWD: cwd };
   const variablesAt = async (folder: string): Promise<Readonly<Record<string, string>>> => {
-    const usual = absolute(folder, '.env');
-    const own = options.envFiles.map((name) => absolute(cwd, name));
+    const usual = toAbsolutePath(folder, '.env');
+    const own = options.envFiles.map((name) => toAbsolutePath(cwd, name));
     const isWanted = !/^(1|t|true)$/i.test(env.COMPOSE_DISABLE_ENV_FILE ?? '');
     const paths = own.length > 0 ? own : isWanted && (await files.kind(usual)) === 'file' ? [usual] : [];
     return reader.variables(paths, lookupIn(outer));
@@ -92,7 +92,7 @@ async function locate(around: Surroundings, reader: ComposeReader, options: Proj
     given.length > 0
       ? given
       : named.length > 0
-        ? named.map((name) => absolute(cwd, name))
+        ? named.map((name) => toAbsolutePath(cwd, name))
         : await usualFiles(around, folderWith([]));
   const folder = folderWith(paths);
   const environment = folder === start ? first : { ...(await variablesAt(folder)), ...first };
@@ -141,7 +141,7 @@ export async function openProject(around: Surroundings, options: ProjectOptions)
 async function readProjectText(files: HostFiles, path: string, kind: string): Promise<string> {
   const found = await files.kind(path);
   if (found === undefined) throw new Error(`${kind} file ${path} not found: stat ${path}: no such file or directory`);
-  return textOf(await files.read(path));
+  return decodeTextFile(await files.read(path));
 }
 
 async function eachService(

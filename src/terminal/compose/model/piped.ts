@@ -1,4 +1,4 @@
-import { absolute } from '../../../stack/compose/paths';
+import { toAbsolutePath } from '../../../stack/compose/paths';
 import { readAll } from '../../docker/prompt';
 import type { HostFiles, HostProcess } from '../../host-process';
 
@@ -6,7 +6,7 @@ import type { HostFiles, HostProcess } from '../../host-process';
 export function withPipedFile(process: HostProcess, given: readonly string[]): HostFiles {
   const { files, cwd } = process;
   if (!given.includes('-')) return files;
-  const isPiped = (path: string) => path === absolute(cwd, '-');
+  const isPiped = (path: string) => path === toAbsolutePath(cwd, '-');
   let piped: Promise<Uint8Array> | undefined;
   return {
     ...files,

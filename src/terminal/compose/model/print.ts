@@ -1,5 +1,5 @@
 import { sha256 } from '../../../simulation/swarm/ca/sha256';
-import { extras, printObjects } from '../../../stack/compose/print';
+import { printExtras, printObjects } from '../../../stack/compose/print';
 import type { Printed, Shape } from '../../../stack/compose/shape';
 import { printYaml } from '../../../stack/yaml/print';
 import type { Network, Objects, Project, Service, Volume } from './project';
@@ -26,7 +26,7 @@ function sections(project: Project): Entry[] {
 /** Formats a project as `docker compose config` prints it. */
 export function projectYaml(project: Project): string {
   const name: Entry[] = project.name === '' ? [] : [['name', project.name]];
-  return printYaml(new Map([...name, ...sections(project), ...extras(project)]));
+  return printYaml(new Map([...name, ...sections(project), ...printExtras(project)]));
 }
 
 const isMap = (value: Printed): value is ReadonlyMap<string, Printed> => value instanceof Map;
@@ -51,7 +51,9 @@ function wholeDeploy(deploy: unknown): object | undefined {
 
 /** Formats a project as `docker compose config --format json` does, including a null `command` and an empty `ipam`. */
 export function projectJson(project: Project): string {
-  const whole = plain(new Map<string, Printed>([['name', project.name], ...sections(project), ...extras(project)]));
+  const whole = plain(
+    new Map<string, Printed>([['name', project.name], ...sections(project), ...printExtras(project)]),
+  );
   const { services, networks, ...rest } = whole as Record<string, Record<string, Record<string, unknown>>>;
   const told = Object.fromEntries(
     Object.entries(services ?? {}).map(([name, service]) => {

@@ -1,7 +1,7 @@
-import { textOf } from '../../../formats/text';
+import { decodeTextFile } from '../../../formats/text';
 import type { OnUnset } from '../../../stack/compose/dotenv';
 import { parseDotEnv } from '../../../stack/compose/dotenv';
-import { absolute, folderOf } from '../../../stack/compose/paths';
+import { folderOf, toAbsolutePath } from '../../../stack/compose/paths';
 import type { Lookup } from '../../../stack/compose/template';
 import { lookupIn } from '../../../stack/compose/template';
 import type { Schema } from '../../../stack/schema/schema';
@@ -14,15 +14,15 @@ import { fileError } from '../../docker/paths';
 import type { HostFiles } from '../../host-process';
 import type { Place } from './canonical';
 import { canonical, fullPath } from './canonical';
-import { checkConsistency, checkLayout, remarksOn } from './check';
+import { checkConsistency, checkLayout, deprecationWarnings } from './check';
 import { withCommands } from './commands';
 import { mergeFiles, mergeServices, withoutRepeats } from './merge';
 import type { Project } from './project';
 import { composeFile } from './schema';
 import type { ComposeDocument } from './source';
-import { readDocuments, without } from './source';
+import { readDocuments, withoutYamlPath } from './source';
 import type { TellTemplate } from './variables';
-import { interpolate, tellTemplate } from './variables';
+import { interpolate, interpolationErrorText } from './variables';
 
 /** The rules and error messages for Compose files that differ between Compose 1 and `docker compose`. */
 export interface Dialect {
@@ -49,12 +49,12 @@ export interface Dialect {
 /** The dialect of `docker compose`, which follows the Compose Specification. */
 export const specification: Dialect = {
   schema: composeFile,
-  tellTemplate,
+  tellTemplate: interpolationErrorText,
   prepare: (_, value) => withoutRepeats(checkLayout(value)),
   invalid: (file, errors) => `validating ${file}: ${firstError(errors)}`,
   tellUnset: (name) => `The ${JSON.stringify(name)} variable is not set. Defaulting to a blank string.`,
   warnsInEnvFiles: true,
-  remarks: remarksOn,
+  remarks: deprecationWarnings,
   canonical: (value, place) => withoutRepeats(withCommands(canonical(value, place))),
   check: checkConsistency,
 };
@@ -91,7 +91,7 @@ export class ComposeReader {
     for (const path of paths) {
       for (const document of await this.#documents(path)) {
         const own = await this.#extended(this.#written(path, document, scope), path, scope);
-        const below = document.resets.reduce(without, whole as YamlValue) as YamlMap;
+        const below = document.resets.reduce(withoutYamlPath, whole as YamlValue) as YamlMap;
         whole = mergeFiles(below, await this.#included(own, path, scope));
       }
     }
@@ -107,7 +107,7 @@ export class ComposeReader {
       const kind = await this.around.files.kind(path);
       if (kind === undefined) throw new Error(`couldn't find env file: ${path}`);
       if (kind === 'directory') throw new Error(`${path} is a directory`);
-      const text = textOf(await this.around.files.read(path));
+      const text = decodeTextFile(await this.around.files.read(path));
       try {
         Object.assign(
           result,
@@ -127,7 +127,7 @@ export class ComposeReader {
     } catch (error) {
       throw new Error(`open ${path}: ${fileError(error)}`);
     }
-    return readDocuments(textOf(bytes), this.around.dialect.takesDuplicates);
+    return readDocuments(decodeTextFile(bytes), this.around.dialect.takesDuplicates);
   }
 
   /** Interpolates variables, validates the file and expands its short forms. */
@@ -193,16 +193,16 @@ export class ComposeReader {
       const entry = isMap(one) ? one : { path: one };
       const texts = (value: YamlValue | undefined) => (isList(value) ? value : value ? [value] : []).map(goText);
       const above = [...scope.above, path];
-      const paths = texts(entry.path).map((name) => absolute(scope.folder, name));
+      const paths = texts(entry.path).map((name) => toAbsolutePath(scope.folder, name));
       if (above.includes(paths[0]!)) {
         const [first, ...rest] = [...above, paths[0]!];
         throw new Error(`include cycle detected:\n${first}\n include ${rest.join('\n include ')}`);
       }
       const folder = entry.project_directory
-        ? absolute(scope.folder, goText(entry.project_directory))
+        ? toAbsolutePath(scope.folder, goText(entry.project_directory))
         : folderOf(paths[0]!);
-      const usual = absolute(folder, '.env');
-      const given = texts(entry.env_file).map((name) => absolute(scope.folder, name));
+      const usual = toAbsolutePath(folder, '.env');
+      const given = texts(entry.env_file).map((name) => toAbsolutePath(scope.folder, name));
       const envFiles = given.length > 0 ? given : (await this.around.files.kind(usual)) === 'file' ? [usual] : [];
       const own = lookupIn(await this.variables(envFiles, scope.lookup));
       const lookup: Lookup = (name) => scope.lookup(name) ?? own(name);

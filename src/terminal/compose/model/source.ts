@@ -29,7 +29,7 @@ export function readDocuments(text: string, takesDuplicates = false): ComposeDoc
     if (value === undefined || value === null) return { value: newMap(), resets: [] };
     if (!isMap(value)) throw new NoMapping(value);
     const { resets, removed } = /!(?:reset|override)\b/.test(part) ? tags(part) : { resets: [], removed: [] };
-    return { value: removed.reduce(without, value as YamlValue) as YamlMap, resets };
+    return { value: removed.reduce(withoutYamlPath, value as YamlValue) as YamlMap, resets };
   });
 }
 
@@ -65,16 +65,16 @@ function pathTo(nodes: readonly unknown[]): Path {
 }
 
 /** Returns a copy of a YAML value without the entry at `path`. */
-export function without(value: YamlValue, path: Path): YamlValue {
+export function withoutYamlPath(value: YamlValue, path: Path): YamlValue {
   const [key, ...rest] = path;
   if (key === undefined) return value;
   if (isList(value)) {
     if (rest.length === 0) return value.filter((_, index) => index !== key);
-    return value.map((item, index) => (index === key ? without(item, rest) : item));
+    return value.map((item, index) => (index === key ? withoutYamlPath(item, rest) : item));
   }
   if (!isMap(value) || !(key in value)) return value;
   const result = Object.assign(newMap(), value);
   if (rest.length === 0) delete result[key];
-  else result[key] = without(value[key]!, rest);
+  else result[key] = withoutYamlPath(value[key]!, rest);
   return result;
 }

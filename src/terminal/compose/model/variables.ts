@@ -1,5 +1,13 @@
 import type { Casts } from '../../../stack/compose/casts';
-import { castAt, commonCasts, placeText, toBoolean, toInteger, toNumber, under } from '../../../stack/compose/casts';
+import {
+  castAt,
+  castsUnderPrefix,
+  commonCasts,
+  placeText,
+  toBoolean,
+  toInteger,
+  toNumber,
+} from '../../../stack/compose/casts';
 import { BadTemplate, MissingVariable, substitute } from '../../../stack/compose/substitute';
 import type { Lookup } from '../../../stack/compose/template';
 import { changeTexts } from '../../../stack/yaml/texts';
@@ -8,13 +16,13 @@ import type { Path, YamlMap, YamlValue } from '../../../stack/yaml/values';
 /** The paths at which a string is converted to a number or boolean, whether or not it contains variables. */
 const casts: Casts = new Map([
   ...commonCasts,
-  ...under('services.*.', toInteger, [
+  ...castsUnderPrefix('services.*.', toInteger, [
     ...['cpu_count', 'cpu_period', 'cpu_quota', 'cpu_rt_period', 'cpu_rt_runtime', 'cpu_shares'],
     ...['pids_limit', 'scale'],
   ]),
-  ...under('services.*.', toNumber, ['cpu_percent', 'cpus']),
-  ...under('services.*.', toBoolean, ['init', 'oom_kill_disable']),
-  ...under('networks.*.', toBoolean, ['enable_ipv4', 'enable_ipv6']),
+  ...castsUnderPrefix('services.*.', toNumber, ['cpu_percent', 'cpus']),
+  ...castsUnderPrefix('services.*.', toBoolean, ['init', 'oom_kill_disable']),
+  ...castsUnderPrefix('networks.*.', toBoolean, ['enable_ipv4', 'enable_ipv6']),
 ]);
 
 /**
@@ -24,7 +32,7 @@ const casts: Casts = new Map([
 export type TellTemplate = (path: Path, text: string, why: Error) => string;
 
 /** Formats an interpolation error as `docker compose` does. */
-export const tellTemplate: TellTemplate = (path, _, why) => {
+export const interpolationErrorText: TellTemplate = (path, _, why) => {
   const place = placeText(path);
   if (why instanceof BadTemplate)
     return `invalid interpolation format for ${place}.\nYou may need to escape any $ with another $.\n${why.message}`;

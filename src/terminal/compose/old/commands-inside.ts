@@ -1,11 +1,11 @@
 import { splitWords } from '../../../stack';
-import { part } from '../../docker/api';
+import { encodePathSegment } from '../../docker/api';
 import type { HostProgram } from '../../host-process';
 import type { Arguments } from './arguments';
 import type { Compose } from './compose';
-import { getMissing } from './images';
+import { ensureServiceImages } from './images';
 import { ComposeError } from './project';
-import { createContainer, makeScope, up } from './up';
+import { createContainer, createNetworksAndVolumes, up } from './up';
 
 /** Returns `--interactive`, plus `--tty` if input and output are terminals and `-T` isn't given. */
 function terminalOptions({ process }: Compose, given: Arguments): string[] {
@@ -56,8 +56,8 @@ export function run(docker: HostProgram) {
       } as const;
       await up(compose, { ...before, services: service.after });
     }
-    await makeScope(compose, compose.project.order);
-    await getMissing(compose, [service]);
+    await createNetworksAndVolumes(compose, compose.project.order);
+    await ensureServiceImages(compose, [service]);
     const entrypoint = given.value('entrypoint');
     const environment = Object.fromEntries(
       given
@@ -90,12 +90,13 @@ export function run(docker: HostProgram) {
       },
     ]);
     if (given.has('detach')) {
-      await api.post(`/containers/${part(id)}/start`);
+      await api.post(`/containers/${encodePathSegment(id)}/start`);
       compose.stdout.write(`${container}\n`);
       return 0;
     }
     const code = await docker({ ...process, args: ['start', '--attach', '--interactive', id] });
-    if (given.has('rm')) await compose.undisturbed().api.delete(`/containers/${part(id)}`, { force: true, v: true });
+    if (given.has('rm'))
+      await compose.undisturbed().api.delete(`/containers/${encodePathSegment(id)}`, { force: true, v: true });
     return code;
   };
 }

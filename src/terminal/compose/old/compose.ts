@@ -3,7 +3,7 @@ import type { Cli } from '../../docker/cli';
 import { currentContext } from '../../docker/context/store';
 import type { HostOutput, HostProcess } from '../../host-process';
 import type { Own } from '../engine/containers';
-import { containersOf, ofServices } from '../engine/containers';
+import { containersOf, containersOfServices } from '../engine/containers';
 import { LineProgress } from './progress';
 import type { OldProject, ProjectService } from './project';
 
@@ -46,7 +46,7 @@ export class Compose {
   /** Lists the project's containers, sorted by service and number. Those of `run` are included only with `oneoff`. */
   async containers(options: { readonly oneoff?: boolean; readonly services?: readonly string[] } = {}): Promise<Own[]> {
     const all = await containersOf(this.api, this.project.name);
-    return ofServices(all, options.services ?? []).filter(({ oneoff }) => options.oneoff || !oneoff);
+    return containersOfServices(all, options.services ?? []).filter(({ oneoff }) => options.oneoff || !oneoff);
   }
 
   /**

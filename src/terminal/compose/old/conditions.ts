@@ -1,5 +1,5 @@
 import type { ContainerInspect } from '../../../api';
-import { part } from '../../docker/api';
+import { encodePathSegment } from '../../docker/api';
 import type { Compose } from './compose';
 import type { ProjectService } from './project';
 import { ComposeError } from './project';
@@ -20,7 +20,7 @@ export async function whenReady(compose: Compose, service: ProjectService): Prom
           `for ${service.name}  Container "${id.slice(0, 12)}" ${why}\nEncountered errors while bringing up the project.`,
         );
       for (;;) {
-        const { State } = await api.get<ContainerInspect>(`/containers/${part(id)}/json`);
+        const { State } = await api.get<ContainerInspect>(`/containers/${encodePathSegment(id)}/json`);
         if (condition === 'service_completed_successfully') {
           if (State.Status === 'exited' && State.ExitCode === 0) break;
           if (State.Status === 'exited') throw refused(`exited with code ${State.ExitCode}.`);

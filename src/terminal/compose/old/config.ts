@@ -1,7 +1,7 @@
 import { Document, isScalar, visit } from 'yaml';
 import { parsePorts } from '../../../formats/ports';
 import { formatDuration, parseDuration } from '../../../stack';
-import { absolute } from '../../../stack/compose/paths';
+import { toAbsolutePath } from '../../../stack/compose/paths';
 import { lookupIn } from '../../../stack/compose/template';
 import { goText } from '../../../stack/yaml/scalars';
 import type { YamlMap, YamlValue } from '../../../stack/yaml/values';
@@ -9,7 +9,7 @@ import { isList, isMap } from '../../../stack/yaml/values';
 import type { HostProcess } from '../../host-process';
 import { configHash } from '../engine/body';
 import type { Convert, Converts, Place } from '../model/canonical';
-import { asList, converted, everyEntry } from '../model/canonical';
+import { asList, convertEntries, everyEntry } from '../model/canonical';
 import { ComposeReader } from '../model/read';
 import type { Arguments } from './arguments';
 import type { Compose } from './compose';
@@ -60,7 +60,7 @@ const ports: Convert = (value) => {
 const volumes: Convert = (value, { folder, home }) => {
   if (!isList(value)) return value;
   return value.map((one) => {
-    const full = (path: string) => (/^[.~]/.test(path) ? absolute(folder, path.replace(/^~/, home)) : path);
+    const full = (path: string) => (/^[.~]/.test(path) ? toAbsolutePath(folder, path.replace(/^~/, home)) : path);
     if (isMap(one))
       return one.type === 'bind' && typeof one.source === 'string' ? { ...one, source: full(one.source) } : one;
     const [source = '', target, mode = 'rw'] = goText(one).split(':');
@@ -86,8 +86,8 @@ const wholeUnits: Convert = (value) => {
 const service: Converts = {
   build: (value, place) => {
     const long = isMap(value) ? value : { context: value };
-    const context = { context: (path: YamlValue) => absolute(place.folder, goText(path)) };
-    return converted(long, { ...context, args: pairs(null, true), labels: pairs('', false) }, place);
+    const context = { context: (path: YamlValue) => toAbsolutePath(place.folder, goText(path)) };
+    return convertEntries(long, { ...context, args: pairs(null, true), labels: pairs('', false) }, place);
   },
   configs: sources,
   depends_on: (value) =>
@@ -95,12 +95,12 @@ const service: Converts = {
   deploy: (value, place) => {
     const cpus = { cpus: (one: YamlValue) => Number(one) };
     const resources: Convert = (one) =>
-      converted(
+      convertEntries(
         one,
-        { limits: (it) => converted(it, cpus, place), reservations: (it) => converted(it, cpus, place) },
+        { limits: (it) => convertEntries(it, cpus, place), reservations: (it) => convertEntries(it, cpus, place) },
         place,
       );
-    return converted(value, { labels: pairs('', false), resources }, place);
+    return convertEntries(value, { labels: pairs('', false), resources }, place);
   },
   dns: asList,
   dns_search: asList,
@@ -110,7 +110,7 @@ const service: Converts = {
   extra_hosts: (value) =>
     isMap(value) ? Object.entries(value).map(([host, address]) => `${host}:${goText(address)}`) : value,
   healthcheck: (value, place) =>
-    converted(value, { interval: wholeUnits, timeout: wholeUnits, start_period: wholeUnits }, place),
+    convertEntries(value, { interval: wholeUnits, timeout: wholeUnits, start_period: wholeUnits }, place),
   labels: pairs('', false),
   networks: (value) => (isList(value) ? Object.fromEntries(value.map((name) => [goText(name), null])) : value),
   ports,
@@ -130,9 +130,9 @@ const service: Converts = {
 const object: Converts = {
   driver_opts: pairs('', false),
   labels: pairs('', false),
-  file: (path, { folder }) => absolute(folder, goText(path)),
+  file: (path, { folder }) => toAbsolutePath(folder, goText(path)),
 };
-const each = (converts: Converts) => everyEntry((one, place) => converted(one ?? {}, converts, place));
+const each = (converts: Converts) => everyEntry((one, place) => convertEntries(one ?? {}, converts, place));
 
 /** Converts a file to the forms that `docker-compose config` prints, which are less expanded than current Compose's. */
 function oldForms(file: YamlMap, place: Place): YamlMap {
@@ -143,7 +143,7 @@ function oldForms(file: YamlMap, place: Place): YamlMap {
     secrets: each(object),
     configs: each(object),
   };
-  return converted(file, sections, place) as YamlMap;
+  return convertEntries(file, sections, place) as YamlMap;
 }
 
 /** Reads the project's files again, in the forms that `docker-compose config` prints. */

@@ -1,12 +1,12 @@
 import type { ContainerInspect } from '../../../api';
-import { part } from '../../docker/api';
+import { encodePathSegment } from '../../docker/api';
 import type { Own } from '../engine/containers';
-import { found } from '../engine/requests';
+import { unlessNotFound } from '../engine/requests';
 import type { Arguments } from './arguments';
 import type { Compose } from './compose';
 import { showLogs } from './logs';
 import type { UpOptions } from './up';
-import { givenScale, up } from './up';
+import { parseScaleArguments, up } from './up';
 
 function upOptions(given: Arguments): UpOptions {
   const timeout = given.number('timeout');
@@ -20,19 +20,19 @@ function upOptions(given: Arguments): UpOptions {
     quietPull: given.has('quiet-pull'),
     ...(given.has('build') ? { build: 'always' } : given.has('no-build') ? { build: 'never' } : {}),
     removeOrphans: given.has('remove-orphans'),
-    scale: givenScale(given.all('scale')),
+    scale: parseScaleArguments(given.all('scale')),
     ...(timeout === undefined ? {} : { timeout }),
   };
 }
 
 async function exitCode(compose: Compose, { id }: Own): Promise<number> {
-  const { State } = await compose.api.get<ContainerInspect>(`/containers/${part(id)}/json`);
+  const { State } = await compose.api.get<ContainerInspect>(`/containers/${encodePathSegment(id)}/json`);
   return State.ExitCode;
 }
 
 /** Stops containers in parallel, listing them in reverse order. */
 async function stopAll(compose: Compose, containers: readonly Own[], timeout: number | undefined): Promise<void> {
-  const act = (id: string) => compose.api.post(`/containers/${part(id)}/stop`, { query: { t: timeout } });
+  const act = (id: string) => compose.api.post(`/containers/${encodePathSegment(id)}/stop`, { query: { t: timeout } });
   const deeds = [...containers].reverse().map(({ id, name }) => ({ name, run: () => act(id) }));
   await compose.progress.together('Stopping', deeds);
 }
@@ -55,7 +55,7 @@ async function attached(
   const ending = given.has('abort-on-container-exit') || wanted !== undefined;
   let code = 0;
   const ended = async (container: Own): Promise<void> => {
-    const status = await found(exitCode(compose, container));
+    const status = await unlessNotFound(exitCode(compose, container));
     // The container is gone, as after `docker-compose down` in another terminal.
     if (status === undefined) return;
     stdout.write(`${container.name} exited with code ${status}\n`);

@@ -1,11 +1,11 @@
 import { jsonLines } from '../../../client/json-lines';
 import { buildxFor } from '../../buildx';
 import { docker, dockerWith } from '../../docker';
-import { part } from '../../docker/api';
+import { encodePathSegment } from '../../docker/api';
 import { registryAuth } from '../../docker/system/registry';
 import type { BuildOptions } from '../engine/build';
 import { buildCommand } from '../engine/build';
-import { found } from '../engine/requests';
+import { unlessNotFound } from '../engine/requests';
 import type { Arguments } from './arguments';
 import type { Compose } from './compose';
 import type { ProjectService } from './project';
@@ -75,7 +75,7 @@ async function buildOne(compose: Compose, service: ProjectService, options: Buil
 }
 
 /** Pulls or builds the missing images one by one, before any container is created. */
-export async function getMissing(
+export async function ensureServiceImages(
   compose: Compose,
   services: readonly ProjectService[],
   options: { readonly quietPull?: boolean; readonly build?: 'always' | 'never' } = {},
@@ -86,7 +86,7 @@ export async function getMissing(
       await buildOne(compose, service, {});
       continue;
     }
-    if (await found(compose.api.get(`/images/${part(image)}/json`))) continue;
+    if (await unlessNotFound(compose.api.get(`/images/${encodePathSegment(image)}/json`))) continue;
     if (service.build) {
       if (options.build === 'never')
         throw new ComposeError(`Service '${service.name}' needs to be built, but --no-build was passed.`);

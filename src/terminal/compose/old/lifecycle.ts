@@ -1,12 +1,12 @@
-import { part } from '../../docker/api';
+import { encodePathSegment } from '../../docker/api';
 import type { Own } from '../engine/containers';
 import { isRunning as running } from '../engine/containers';
-import { found } from '../engine/requests';
+import { unlessNotFound } from '../engine/requests';
 import type { Arguments } from './arguments';
 import type { Compose } from './compose';
 import { imageOf } from './images';
 import type { Doing } from './progress';
-import { givenScale, removeAll, up } from './up';
+import { parseScaleArguments, removeAll, up } from './up';
 
 const paused = ({ summary }: Own): boolean => summary.State === 'paused';
 
@@ -22,7 +22,8 @@ function toAll(
   return async (compose: Compose, given: Arguments): Promise<number> => {
     compose.services(given.words, false);
     const containers = (await compose.containers({ services: given.words })).filter(fits).reverse();
-    const act = (id: string) => compose.api.post(`/containers/${part(id)}/${path}`, { query: { ...query(given) } });
+    const act = (id: string) =>
+      compose.api.post(`/containers/${encodePathSegment(id)}/${path}`, { query: { ...query(given) } });
     await compose.progress.together(
       doing,
       containers.map(({ id, name }) => ({ name, run: () => act(id) })),
@@ -49,7 +50,7 @@ export async function start(compose: Compose, given: Arguments): Promise<number>
   }
   const deeds = services.flatMap((service) => {
     const own = all.filter((one) => one.service === service.name);
-    const run = () => Promise.all(own.map(({ id }) => compose.api.post(`/containers/${part(id)}/start`)));
+    const run = () => Promise.all(own.map(({ id }) => compose.api.post(`/containers/${encodePathSegment(id)}/start`)));
     return own.length === 0 ? [] : [{ name: service.name, run }];
   });
   await compose.progress.together('Starting', deeds);
@@ -70,7 +71,7 @@ export async function remove(compose: Compose, given: Arguments): Promise<number
     stdout.write('Are you sure? [yN] ');
     if (!/^y/i.test(new TextDecoder().decode(await stdin.read()))) return 0;
   }
-  const act = (id: string) => compose.api.delete(`/containers/${part(id)}`, { v: given.has('v') });
+  const act = (id: string) => compose.api.delete(`/containers/${encodePathSegment(id)}`, { v: given.has('v') });
   await compose.progress.together(
     'Removing',
     containers.map(({ id, name }) => ({ name, run: () => act(id) })),
@@ -93,7 +94,7 @@ export async function down(compose: Compose, given: Arguments): Promise<number> 
   const gone = async (kind: 'network' | 'volume' | 'image', name: string, path: string): Promise<void> => {
     let there = true;
     const act = async (): Promise<void> => {
-      there = (await found(api.delete(path).then(() => true))) ?? false;
+      there = (await unlessNotFound(api.delete(path).then(() => true))) ?? false;
     };
     await progress.one(kind, 'Removing', name, act);
     if (!there) compose.warn(`${kind[0]!.toUpperCase()}${kind.slice(1)} ${name} not found.`);
@@ -101,20 +102,20 @@ export async function down(compose: Compose, given: Arguments): Promise<number> 
   for (const [name, network] of Object.entries(project.networks)) {
     const full = network.name ?? name;
     if (network.external) compose.process.stderr.write(`Network ${full} is external, skipping\n`);
-    else await gone('network', full, `/networks/${part(full)}`);
+    else await gone('network', full, `/networks/${encodePathSegment(full)}`);
   }
   if (given.has('volumes'))
     for (const [name, volume] of Object.entries(project.volumes)) {
       const full = volume.name ?? name;
       if (volume?.external) compose.process.stderr.write(`Volume ${full} is external, skipping\n`);
-      else await gone('volume', full, `/volumes/${part(full)}`);
+      else await gone('volume', full, `/volumes/${encodePathSegment(full)}`);
     }
   if (images !== undefined)
     for (const service of project.order) {
       // `--rmi local` removes only the images that Compose built and named itself.
       const image = imageOf(compose, service);
       if (images === 'local' && service.image !== undefined) continue;
-      await gone('image', image, `/images/${part(image)}`);
+      await gone('image', image, `/images/${encodePathSegment(image)}`);
     }
   return 0;
 }
@@ -122,7 +123,7 @@ export async function down(compose: Compose, given: Arguments): Promise<number> 
 /** Implements `docker-compose scale`, which runs `up` with the given container counts. */
 export async function scale(compose: Compose, given: Arguments): Promise<number> {
   compose.warn('The scale command is deprecated. Use the up command with the --scale flag instead.');
-  const numbers = givenScale(given.words);
+  const numbers = parseScaleArguments(given.words);
   await up(compose, {
     services: Object.keys(numbers),
     needed: false,

@@ -1,4 +1,4 @@
-import { part } from '../../docker/api';
+import { encodePathSegment } from '../../docker/api';
 import { framesOf } from '../../docker/streams';
 import type { Own } from '../engine/containers';
 import type { Compose } from './compose';
@@ -30,9 +30,12 @@ async function* linesOf(
 ): AsyncGenerator<string> {
   const { api } = compose;
   const { follow, timestamps, tail, since } = options;
-  const { Config } = await api.get<{ Config: { Tty: boolean } }>(`/containers/${part(id)}/json`);
+  const { Config } = await api.get<{ Config: { Tty: boolean } }>(`/containers/${encodePathSegment(id)}/json`);
   const query = { stdout: true, stderr: true, follow, timestamps, tail, since };
-  const stream = await api.stream('GET', `/containers/${part(id)}/logs`, { query, ...(signal ? { signal } : {}) });
+  const stream = await api.stream('GET', `/containers/${encodePathSegment(id)}/logs`, {
+    query,
+    ...(signal ? { signal } : {}),
+  });
   const decoder = new TextDecoder();
   let rest = '';
   const pieces = Config.Tty ? stream : payloads(stream);

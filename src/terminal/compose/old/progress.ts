@@ -1,5 +1,5 @@
 import type { HostOutput } from '../../host-process';
-import { together } from '../engine/requests';
+import { settleAll } from '../engine/requests';
 
 /** The verbs in the progress lines of `docker-compose`. */
 export type Doing =
@@ -46,7 +46,7 @@ export class LineProgress implements Progress {
       this.output.write(`${text}\r\n`);
       return { deed, text, row: this.#lines++ };
     });
-    await together(
+    await settleAll(
       begun.map(async ({ deed, text, row }) => {
         try {
           await deed.run();

@@ -1,5 +1,5 @@
 import type { ContainerInspect, ContainerSummary } from '../../../api';
-import { part } from '../../docker/api';
+import { encodePathSegment } from '../../docker/api';
 import type { Own } from '../engine/containers';
 import { eventsOf } from '../engine/events';
 import type { Arguments } from './arguments';
@@ -47,7 +47,7 @@ export async function ps(compose: Compose, given: Arguments): Promise<number> {
   }
   const rows = await Promise.all(
     all.map(async ({ id, name, summary }) => {
-      const inspect = await api.get<ContainerInspect>(`/containers/${part(id)}/json`);
+      const inspect = await api.get<ContainerInspect>(`/containers/${encodePathSegment(id)}/json`);
       return [name, shorter([inspect.Path, ...inspect.Args].join(' ')), stateOf(inspect), portsOf(summary)];
     }),
   );
@@ -61,7 +61,7 @@ export async function images(compose: Compose, given: Arguments): Promise<number
   const rows = await Promise.all(
     all.map(async ({ name, summary }) => {
       const { Size, RepoTags = [] } = await compose.api.get<{ Size: number; RepoTags?: string[] }>(
-        `/images/${part(summary.ImageID)}/json`,
+        `/images/${encodePathSegment(summary.ImageID)}/json`,
       );
       const tagged = RepoTags[0] ?? '<none>:<none>';
       const colon = tagged.lastIndexOf(':');
@@ -107,7 +107,7 @@ export async function top(compose: Compose, given: Arguments): Promise<number> {
   const texts = await Promise.all(
     running.map(async ({ id, name }) => {
       const { Titles, Processes } = await compose.api.get<{ Titles: string[]; Processes: string[][] }>(
-        `/containers/${part(id)}/top`,
+        `/containers/${encodePathSegment(id)}/top`,
       );
       return `${name}\n${table(Titles, Processes)}`;
     }),

@@ -1,23 +1,23 @@
 import type { NetworkResource, SystemInfo } from '../../../api';
-import { part } from '../../docker/api';
+import { encodePathSegment } from '../../docker/api';
 import { CliError } from '../../docker/errors';
 import type { ContainerPlan } from '../engine/body';
-import { configHash, withShared } from '../engine/body';
+import { configHash, withSharedContainers } from '../engine/body';
 import type { Own } from '../engine/containers';
-import { createFrom, inheritedVolumes } from '../engine/create';
+import { createPlannedContainer, inheritedVolumes } from '../engine/create';
 import { label } from '../engine/labels';
-import { found } from '../engine/requests';
+import { unlessNotFound } from '../engine/requests';
 import { scaleOf } from '../model/project';
 import type { Compose } from './compose';
 import { version } from './compose';
 import { whenReady } from './conditions';
 import { shownFile } from './dialect';
-import { getMissing, imageOf } from './images';
+import { ensureServiceImages, imageOf } from './images';
 import type { ProjectService } from './project';
 import { ComposeError } from './project';
 
 /** Parses `service=num` arguments into container counts by service. */
-export function givenScale(words: readonly string[]): Readonly<Record<string, number>> {
+export function parseScaleArguments(words: readonly string[]): Readonly<Record<string, number>> {
   if (words.some((text) => !/^[^=]+=\d+$/.test(text)))
     throw new ComposeError('Arguments to scale should be in the form service=num');
   return Object.fromEntries(words.map((text) => text.split('=')).map(([name = '', count]) => [name, Number(count)]));
@@ -44,7 +44,7 @@ To deploy your application across the swarm, use \`docker stack deploy\`.
 `;
 
 /** Creates the project's networks and volumes that don't exist yet. */
-export async function makeScope(compose: Compose, services: readonly ProjectService[]): Promise<void> {
+export async function createNetworksAndVolumes(compose: Compose, services: readonly ProjectService[]): Promise<void> {
   const { api, project, progress } = compose;
   const own = { [label.project]: project.name, [label.version]: version };
   const wanted = new Set(
@@ -82,7 +82,7 @@ export async function makeScope(compose: Compose, services: readonly ProjectServ
   }
   for (const [name, volume] of Object.entries(project.volumes)) {
     const full = volume.name ?? name;
-    if (await found(api.get(`/volumes/${part(full)}`))) continue;
+    if (await unlessNotFound(api.get(`/volumes/${encodePathSegment(full)}`))) continue;
     if (volume?.external)
       throw new ComposeError(
         `Volume ${full} declared as external, but could not be found. Please create the volume manually using \`docker volume create --name=${full}\` and try again.`,
@@ -105,7 +105,7 @@ export async function createContainer(
   const all = await compose.containers();
   const plan: ContainerPlan = {
     project,
-    service: withShared(service, all),
+    service: withSharedContainers(service, all),
     image: imageOf(compose, service),
     oneoff: more.oneoff ?? false,
     aliases: [service.name],
@@ -122,12 +122,12 @@ export async function createContainer(
     },
     ...(more.inherited ? { inherited: more.inherited } : {}),
   };
-  return createFrom(api, plan, { name });
+  return createPlannedContainer(api, plan, { name });
 }
 
 async function start({ api, process }: Compose, { name }: ProjectService, id: string): Promise<void> {
   try {
-    await api.post(`/containers/${part(id)}/start`);
+    await api.post(`/containers/${encodePathSegment(id)}/start`);
   } catch (error) {
     if (!(error instanceof CliError)) throw error;
     const why = error.message.replace(/^Error response from daemon: /, '');
@@ -152,11 +152,13 @@ async function recreate(compose: Compose, service: ProjectService, old: Own, opt
           `Remove the existing containers (with \`docker-compose rm ${service.name}\`) to use the host volume mapping.`,
       );
   }
-  await api.post(`/containers/${part(old.id)}/stop`, { query: { t: options.timeout } });
-  await api.post(`/containers/${part(old.id)}/rename`, { query: { name: `${old.id.slice(0, 12)}_${old.name}` } });
+  await api.post(`/containers/${encodePathSegment(old.id)}/stop`, { query: { t: options.timeout } });
+  await api.post(`/containers/${encodePathSegment(old.id)}/rename`, {
+    query: { name: `${old.id.slice(0, 12)}_${old.name}` },
+  });
   const id = await createContainer(compose, service, nameOf(compose, service, old.number), old.number, { inherited });
   if (options.start) await start(compose, service, id);
-  await api.delete(`/containers/${part(old.id)}`);
+  await api.delete(`/containers/${encodePathSegment(old.id)}`);
 }
 
 /** Creates, recreates, starts and removes a service's containers until they match the Compose file. */
@@ -172,7 +174,9 @@ async function converge(compose: Compose, service: ProjectService, own: readonly
   const hash = configHash(service);
   const image =
     kept.length > 0
-      ? await found(api.get<{ readonly Id: string }>(`/images/${part(imageOf(compose, service))}/json`))
+      ? await unlessNotFound(
+          api.get<{ readonly Id: string }>(`/images/${encodePathSegment(imageOf(compose, service))}/json`),
+        )
       : undefined;
   const differs = (one: Own) =>
     (one.hash !== '' && one.hash !== hash) || (image !== undefined && image.Id !== one.summary.ImageID);
@@ -217,12 +221,12 @@ export async function removeAll(
 ): Promise<void> {
   const { api, progress } = compose;
   const running = containers.filter(({ summary }) => summary.State === 'running');
-  const stop = (id: string) => api.post(`/containers/${part(id)}/stop`, { query: { t: timeout } });
+  const stop = (id: string) => api.post(`/containers/${encodePathSegment(id)}/stop`, { query: { t: timeout } });
   await progress.together(
     'Stopping',
     running.map(({ id, name }) => ({ name, run: () => stop(id) })),
   );
-  const remove = (id: string) => api.delete(`/containers/${part(id)}`, { force: true, v: volumes });
+  const remove = (id: string) => api.delete(`/containers/${encodePathSegment(id)}`, { force: true, v: volumes });
   await progress.together(
     'Removing',
     containers.map(({ id, name }) => ({ name, run: () => remove(id) })),
@@ -247,9 +251,9 @@ async function orphans(compose: Compose, all: readonly Own[], options: UpOptions
 export async function up(compose: Compose, options: UpOptions): Promise<readonly Own[]> {
   const { Swarm } = await compose.api.get<SystemInfo>('/info');
   if (Swarm?.LocalNodeState === 'active') compose.warn(swarmWarning);
-  await makeScope(compose, compose.project.order);
+  await createNetworksAndVolumes(compose, compose.project.order);
   const services = compose.services(options.services, options.needed);
-  await getMissing(compose, services, options);
+  await ensureServiceImages(compose, services, options);
   const all = await compose.containers();
   await orphans(compose, all, options);
   const done = new Map<string, Promise<void>>();

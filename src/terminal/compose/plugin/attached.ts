@@ -1,10 +1,10 @@
 import type { ContainerInspect } from '../../../api';
-import { part } from '../../docker/api';
-import { CliError, interrupted } from '../../docker/errors';
+import { encodePathSegment } from '../../docker/api';
+import { CliError, interruptedExitCode } from '../../docker/errors';
 import type { FlagValues } from '../../docker/flags/flag-values';
 import type { Own } from '../engine/containers';
 import { byName, isRunning } from '../engine/containers';
-import { found, together } from '../engine/requests';
+import { settleAll, unlessNotFound } from '../engine/requests';
 import type { Project } from '../model/project';
 import { LogPrinter, logLines } from './log-lines';
 import { stopAll, timeoutOf } from './remove';
@@ -48,12 +48,12 @@ export class Attached {
     const names = shown.map((one) => session.shortName(project.name, one));
     session.cli.out(`Attaching to ${names.join(', ')}\n`);
     names.forEach((name) => void this.#printer.register(name));
-    await together(all.map((one) => this.#attach(one)));
+    await settleAll(all.map((one) => this.#attach(one)));
     const starting = startProject(session, session.quietly(), project, ({ id }) => this.#started.get(id)?.());
     const required = all.filter(
       ({ service }) => this.named.length === 0 || this.named.includes(service) || attached.has(service),
     );
-    const following = together(required.map((one) => this.#follow(one, attached.has(one.service), starting)));
+    const following = settleAll(required.map((one) => this.#follow(one, attached.has(one.service), starting)));
     try {
       await Promise.all([starting, following]);
     } catch (error) {
@@ -62,7 +62,7 @@ export class Attached {
     if (signal.aborted) {
       session.cli.error('Gracefully stopping... (press Ctrl+C again to force)\n');
       await this.#stop(true);
-      return interrupted;
+      return interruptedExitCode;
     }
     return this.#code;
   }
@@ -72,7 +72,7 @@ export class Attached {
     const signal = AbortSignal.any([this.#enough.signal, this.session.cli.process.signal]);
     const query = { stream: true, stdout: true, stderr: true };
     const api = await this.session.api();
-    this.#outputs.set(id, await api.stream('POST', `/containers/${part(id)}/attach`, { query, signal }));
+    this.#outputs.set(id, await api.stream('POST', `/containers/${encodePathSegment(id)}/attach`, { query, signal }));
   }
 
   #attachedServices(): Set<string> {
@@ -94,7 +94,8 @@ export class Attached {
     const signal = AbortSignal.any([this.#enough.signal, interrupt]);
     const name = session.shortName(this.project.name, container);
     const api = await session.api();
-    const stateOf = async () => (await api.get<ContainerInspect>(`/containers/${part(container.id)}/json`)).State;
+    const stateOf = async () =>
+      (await api.get<ContainerInspect>(`/containers/${encodePathSegment(container.id)}/json`)).State;
     let { since } = this;
     // Wait for the container to start, so that the log of an earlier run isn't shown.
     if (!isRunning(container))
@@ -109,7 +110,7 @@ export class Attached {
       }
       if (signal.aborted) return;
       since = (session.cli.now() / 1_000).toFixed(9);
-      const state = await found(stateOf());
+      const state = await unlessNotFound(stateOf());
       // The container is gone, as after `docker compose down` in another terminal.
       if (!state) return;
       if (isShown) this.#printer.status(name, `exited with code ${state.ExitCode}`);
@@ -140,7 +141,8 @@ export class Attached {
   async #codeOf(service: string): Promise<number> {
     const [own] = (await this.session.containers(this.project.name)).filter((one) => one.service === service);
     if (!own) return 0;
-    return (await (await this.session.api()).get<ContainerInspect>(`/containers/${part(own.id)}/json`)).State.ExitCode;
+    return (await (await this.session.api()).get<ContainerInspect>(`/containers/${encodePathSegment(own.id)}/json`))
+      .State.ExitCode;
   }
 
   async #stop(isInterrupted: boolean): Promise<void> {
@@ -155,6 +157,8 @@ export class Attached {
 
   async #kill(session: Session, containers: readonly Own[]): Promise<void> {
     const api = await session.api();
-    await Promise.allSettled(containers.filter(isRunning).map(({ id }) => api.post(`/containers/${part(id)}/kill`)));
+    await Promise.allSettled(
+      containers.filter(isRunning).map(({ id }) => api.post(`/containers/${encodePathSegment(id)}/kill`)),
+    );
   }
 }

@@ -9,8 +9,8 @@ import type { Project } from '../model/project';
 import { withEnabled, withoutUnused, withSelected } from '../model/select';
 import { imageOf } from './images';
 import type { Session } from './session';
-import { requireServices, told } from './session';
-import { orderOf } from './traverse';
+import { requireServices, withCliErrors } from './session';
+import { dependencyOrder } from './traverse';
 
 /** Unsupported options of `config`. They would need the raw files instead of the resolved project. */
 const notHere = ['no-path-resolution', 'variables'];
@@ -33,7 +33,7 @@ function namesFor(session: Session, flags: FlagValues, project: Project): readon
   const all = Object.values({ ...project.services, ...project.disabled });
   const names = Object.keys(project.services);
   const hash = flags.text('hash');
-  if (flags.is('services')) return orderOf(project);
+  if (flags.is('services')) return dependencyOrder(project);
   if (flags.is('volumes')) return Object.keys(project.volumes);
   if (flags.is('profiles')) return [...new Set(all.flatMap(({ profiles }) => profiles ?? []))].sort();
   if (flags.is('images')) return names.map((name) => imageOf(session, project, name));
@@ -55,7 +55,7 @@ export const config =
     const refused = notHere.find((name) => flags.is(name));
     if (refused !== undefined) throw new CliError(`docker compose config --${refused} is not available here`);
     const whole = withEnabled(await session.whole(flags.is('no-interpolate'), flags.is('no-normalize')), operands);
-    const chosen = await told(() => withSelected(whole, operands));
+    const chosen = await withCliErrors(() => withSelected(whole, operands));
     const used = session.globals.is('all-resources') ? chosen : withoutUnused(chosen);
     const isResolved = flags.is('resolve-image-digests') || flags.is('lock-image-digests');
     const project = isResolved ? await withDigests(session, used) : used;
@@ -68,7 +68,7 @@ export const config =
     if (format !== 'yaml' && format !== 'json') throw new CliError(`unsupported format ${JSON.stringify(format)}`);
     const files = cli.process.files;
     const resolved = flags.is('no-env-resolution') ? project : await session.withEnvFiles(project);
-    if (!flags.is('no-consistency')) await told(() => checkContainerNames(resolved));
+    if (!flags.is('no-consistency')) await withCliErrors(() => checkContainerNames(resolved));
     if (flags.is('quiet')) return 0;
     // Any remaining `$` is escaped as `$$`, so that the output can be read as a Compose file again.
     const written = (format === 'json' ? projectJson : projectYaml)(resolved);

@@ -1,12 +1,12 @@
 import { writeTar } from '../../../simulation/unix/archive/tar';
-import { part } from '../../docker/api';
+import { encodePathSegment } from '../../docker/api';
 import { CliError } from '../../docker/errors';
 import type { ContainerPlan } from '../engine/body';
-import { withShared } from '../engine/body';
+import { withSharedContainers } from '../engine/body';
 import type { Own } from '../engine/containers';
-import { createFrom } from '../engine/create';
+import { createPlannedContainer } from '../engine/create';
 import { label } from '../engine/labels';
-import { placeOf } from '../engine/mounts';
+import { secretOrConfigPath } from '../engine/mounts';
 import { serviceHash } from '../model/print';
 import type { Project, Service } from '../model/project';
 import { version } from './command';
@@ -54,7 +54,7 @@ function labelsOf(session: Session, project: Project, wanted: NewContainer): Rea
   const envFiles = session.globals.all('env-file');
   return {
     ...wanted.labels,
-    [label.hash]: serviceHash(withShared(service, wanted.all)),
+    [label.hash]: serviceHash(withSharedContainers(service, wanted.all)),
     [label.needs]: needs.join(','),
     [label.image]: wanted.image,
     [label.oneoff]: wanted.oneoff ? 'True' : 'False',
@@ -76,7 +76,7 @@ export async function createContainer(session: Session, project: Project, wanted
   const { name, all, replaces } = wanted;
   const plan: ContainerPlan = {
     project,
-    service: withShared(service, all),
+    service: withSharedContainers(service, all),
     image: imageOf(session, project, wanted.service),
     labels: labelsOf(session, project, wanted),
     aliases: [replaces?.name ?? name, ...(wanted.withoutAliases ? [] : [wanted.service])],
@@ -97,7 +97,7 @@ export async function createContainer(session: Session, project: Project, wanted
       if (file && kind === 'secrets' && !(await session.cli.process.files.kind(file)))
         session.cli.warn(`secret file ${given} does not exist`);
     }
-  const id = await createFrom(api, plan, { name, platform: service.platform });
+  const id = await createPlannedContainer(api, plan, { name, platform: service.platform });
   await writeFiles(session, project, service, id);
   return id;
 }
@@ -114,7 +114,7 @@ async function writeFiles(session: Session, project: Project, service: Service, 
         throw new CliError(
           `environment variable "${environment}" required by ${kind.slice(0, -1)} "${name}" is not set`,
         );
-      const path = placeOf(kind, target ?? source).slice(1);
+      const path = secretOrConfigPath(kind, target ?? source).slice(1);
       const data = new TextEncoder().encode(text);
       return [
         {
@@ -131,5 +131,9 @@ async function writeFiles(session: Session, project: Project, service: Service, 
   );
   if (entries.length === 0) return;
   const headers = { 'Content-Type': 'application/x-tar' };
-  await api.put(`/containers/${part(id)}/archive`, { query: { path: '/' }, body: writeTar(entries), headers });
+  await api.put(`/containers/${encodePathSegment(id)}/archive`, {
+    query: { path: '/' },
+    body: writeTar(entries),
+    headers,
+  });
 }

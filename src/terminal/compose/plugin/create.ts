@@ -1,11 +1,11 @@
-import { part } from '../../docker/api';
+import { encodePathSegment } from '../../docker/api';
 import { CliError } from '../../docker/errors';
-import { attachments, configHash, withShared } from '../engine/body';
+import { attachments, configHash, withSharedContainers } from '../engine/body';
 import type { Own } from '../engine/containers';
 import { isRunning } from '../engine/containers';
 import { inheritedVolumes } from '../engine/create';
 import { label } from '../engine/labels';
-import { together } from '../engine/requests';
+import { settleAll } from '../engine/requests';
 import { checkContainerNames } from '../model/check';
 import { serviceHash } from '../model/print';
 import type { Project, Service } from '../model/project';
@@ -16,10 +16,10 @@ import { ensureImages, imageOf } from './images';
 import type { Progress } from './progress';
 import { stopAndRemove, stopContainers } from './remove';
 import { orphansOf } from './running';
-import { ensureScope } from './scope';
+import { ensureNetworksAndVolumes } from './scope';
 import type { Session } from './session';
-import { told } from './session';
-import { inOrder } from './traverse';
+import { withCliErrors } from './session';
+import { inDependencyOrder } from './traverse';
 
 type Recreate = 'diverged' | 'force' | 'never';
 
@@ -53,9 +53,9 @@ export async function createProject(
   project: Project,
   options: CreateOptions,
 ): Promise<void> {
-  await told(() => checkContainerNames(project));
+  await withCliErrors(() => checkContainerNames(project));
   const images = await ensureImages(session, project, options);
-  await ensureScope(session, progress, project, options.assumeYes ?? false);
+  await ensureNetworksAndVolumes(session, progress, project, options.assumeYes ?? false);
   const all = await session.containers(project.name, { oneoff: true });
   const orphans = orphansOf(project, all);
   if (orphans.length > 0 && options.removeOrphans) await stopAndRemove(session, progress, orphans, {});
@@ -66,7 +66,7 @@ export async function createProject(
         'you can run this command with the --remove-orphans flag to clean it up.',
     );
   }
-  await inOrder(project.services, async (name) => {
+  await inDependencyOrder(project.services, async (name) => {
     await converge(session, progress, project, name, images[name] ?? '', options);
   });
 }
@@ -107,7 +107,9 @@ async function converge(
     );
   const state = await session.containers(project.name);
   // Containers in saved swarms may carry the hash of an earlier Swarmscope release, so accept both.
-  const hashes: readonly unknown[] = [serviceHash, configHash].map((hash) => hash(withShared(service, state)));
+  const hashes: readonly unknown[] = [serviceHash, configHash].map((hash) =>
+    hash(withSharedContainers(service, state)),
+  );
   const differs = (one: Own): boolean =>
     !hashes.includes(one.hash) || one.summary.Labels?.[label.image] !== image || !isAttached(project, service, one);
   const isStale = (one: Own): boolean => policy === 'force' || (policy === 'diverged' && differs(one));
@@ -136,7 +138,7 @@ async function converge(
       }),
     );
   }
-  await together(deeds);
+  await settleAll(deeds);
 }
 
 /** Runs an action on a container and reports its progress, or the engine's error message. */
@@ -176,8 +178,8 @@ async function recreate(
       ? []
       : await inheritedVolumes(api, old, project.services[service]!, imageOf(session, project, service));
     const id = await createContainer(session, project, { service, number, name, image, all, inherited, replaces: old });
-    await api.post(`/containers/${part(old.id)}/stop`, { query: { t: timeout } });
-    await api.delete(`/containers/${part(old.id)}`);
-    await api.post(`/containers/${part(id)}/rename`, { query: { name: full } });
+    await api.post(`/containers/${encodePathSegment(old.id)}/stop`, { query: { t: timeout } });
+    await api.delete(`/containers/${encodePathSegment(old.id)}`);
+    await api.post(`/containers/${encodePathSegment(id)}/rename`, { query: { name: full } });
   });
 }

@@ -1,11 +1,11 @@
 import type { NetworkResource } from '../../../api';
 import { familiarName, parseReference } from '../../../formats/reference';
 import type { Api } from '../../docker/api';
-import { DaemonError, part } from '../../docker/api';
+import { DaemonError, encodePathSegment } from '../../docker/api';
 import type { Handler } from '../../docker/cli';
 import { CliError } from '../../docker/errors';
 import { label } from '../engine/labels';
-import { found, together } from '../engine/requests';
+import { settleAll, unlessNotFound } from '../engine/requests';
 import type { Objects, Project } from '../model/project';
 import { imageOf } from './images';
 import type { Progress } from './progress';
@@ -13,7 +13,7 @@ import type { StopOptions } from './remove';
 import { stopAndRemove, timeoutOf } from './remove';
 import { orphansOf, projectOfContainers } from './running';
 import type { Session } from './session';
-import { inOrder } from './traverse';
+import { inDependencyOrder } from './traverse';
 
 /** Removes an image or volume. If it is in use or already gone, reports a warning instead of failing. */
 async function removeObject(progress: Progress, id: string, remove: () => Promise<unknown>): Promise<void> {
@@ -36,13 +36,13 @@ async function removeNetwork(api: Api, progress: Progress, project: string, key:
   const id = `Network ${name}`;
   progress.working(id, 'Removing');
   for (const one of all.filter(({ Name }) => Name === name)) {
-    const { Containers } = await api.get<NetworkResource>(`/networks/${part(one.Id)}`);
+    const { Containers } = await api.get<NetworkResource>(`/networks/${encodePathSegment(one.Id)}`);
     if (Object.keys(Containers ?? {}).length > 0) {
       progress.event({ id, status: 'warning', told: 'Resource is still in use' });
       return;
     }
     try {
-      await api.delete(`/networks/${part(one.Id)}`);
+      await api.delete(`/networks/${encodePathSegment(one.Id)}`);
     } catch (error) {
       progress.event({ id, status: 'error', told: 'Error' });
       throw new CliError(`failed to remove network ${name}: ${(error as Error).message}`);
@@ -65,7 +65,9 @@ async function imagesToRemove(session: Session, api: Api, project: Project, whic
     familiarName(parseReference(name)),
   );
   const there = await Promise.all(
-    [...new Set(tagged)].map(async (name) => ((await found(api.get(`/images/${part(name)}/json`))) ? [name] : [])),
+    [...new Set(tagged)].map(async (name) =>
+      (await unlessNotFound(api.get(`/images/${encodePathSegment(name)}/json`))) ? [name] : [],
+    ),
   );
   return there.flat().sort();
 }
@@ -85,7 +87,7 @@ export async function takeDown(session: Session, options: DownOptions): Promise<
     const api = await session.api();
     const all = await session.containers(name, { oneoff: removeOrphans });
     const project = read ?? (await projectOfContainers(session, name, all));
-    await inOrder(
+    await inDependencyOrder(
       project.services,
       async (service) => {
         const isWanted = named.length === 0 || named.includes(service);
@@ -101,12 +103,16 @@ export async function takeDown(session: Session, options: DownOptions): Promise<
     const images = which ? await imagesToRemove(session, api, project, which) : [];
     if (all.length + networks.length + volumes.length + images.length === 0)
       session.cli.warn(`Warning: No resource found to remove for project ${JSON.stringify(name)}.`);
-    await together([
+    await settleAll([
       ...networks.map(([key, full]) => removeNetwork(api, progress, name, key, full)),
-      ...images.map((image) => removeObject(progress, `Image ${image}`, () => api.delete(`/images/${part(image)}`))),
+      ...images.map((image) =>
+        removeObject(progress, `Image ${image}`, () => api.delete(`/images/${encodePathSegment(image)}`)),
+      ),
       ...volumes.map(async ([, full]) => {
-        if (!(await found(api.get(`/volumes/${part(full)}`)))) return;
-        await removeObject(progress, `Volume ${full}`, () => api.delete(`/volumes/${part(full)}`, { force: true }));
+        if (!(await unlessNotFound(api.get(`/volumes/${encodePathSegment(full)}`)))) return;
+        await removeObject(progress, `Volume ${full}`, () =>
+          api.delete(`/volumes/${encodePathSegment(full)}`, { force: true }),
+        );
       }),
     ]);
   });

@@ -1,7 +1,7 @@
 import { parseReference } from '../../../formats/reference';
 import type { Handler } from '../../docker/cli';
 import { CliError } from '../../docker/errors';
-import { together } from '../engine/requests';
+import { settleAll } from '../engine/requests';
 import { buildImages, imageId, pullImage, pushImage } from './images';
 import type { Progress } from './progress';
 import type { Session } from './session';
@@ -42,7 +42,7 @@ export const pull: Command =
           });
         },
       );
-      return together(deeds);
+      return settleAll(deeds);
     });
     if (unbuilt.size === 0) return 0;
     const advice = `docker compose build ${[...unbuilt.keys()].join(' ')}`;

@@ -1,24 +1,24 @@
 import { jsonLines } from '../../../client/json-lines';
 import { familiarName, parseReference } from '../../../formats/reference';
-import { identity } from '../../../simulation/daemon/images/registry';
+import { digestFromName } from '../../../simulation/daemon/images/registry';
 import { buildxFor } from '../../buildx';
 import { dockerWith } from '../../docker';
-import { DaemonError, part } from '../../docker/api';
+import { DaemonError, encodePathSegment } from '../../docker/api';
 import { CliError } from '../../docker/errors';
 import { startPush } from '../../docker/image/transfer';
 import type { ProgressMessage } from '../../docker/messages';
-import { assumed, progressText } from '../../docker/messages';
+import { defaultProgressWidth, progressText } from '../../docker/messages';
 import { registryAuth } from '../../docker/system/registry';
 import { isSimulated } from '../../shell/engines';
 import type { BuildOptions } from '../engine/build';
 import { buildCommand, buildSecrets } from '../engine/build';
 import { label } from '../engine/labels';
-import { found, together } from '../engine/requests';
+import { settleAll, unlessNotFound } from '../engine/requests';
 import type { Project, Service } from '../model/project';
 import { version } from './command';
 import type { Progress } from './progress';
 import type { Session } from './session';
-import { orderOf } from './traverse';
+import { dependencyOrder } from './traverse';
 
 /** Returns a service's image name. A built image without a name is named after the project and the service. */
 export function imageOf(session: Session, project: Project, name: string): string {
@@ -64,7 +64,7 @@ export async function pullImage(
         parent: name,
         text: status,
         status: state,
-        told: progressText(progressDetail, assumed),
+        told: progressText(progressDetail, defaultProgressWidth),
         ...(current && { current }),
         ...(total && { total }),
       });
@@ -101,7 +101,7 @@ export async function buildImages(
   options: BuildOptions = {},
 ): Promise<void> {
   const quiet = options.quiet || session.mode === 'quiet';
-  const built = orderOf(project).filter((name) => names.includes(name) && project.services[name]!.build);
+  const built = dependencyOrder(project).filter((name) => names.includes(name) && project.services[name]!.build);
   for (const name of built) {
     const labels = { [label.project]: project.name, [label.service]: name, [label.version]: version };
     const image = imageOf(session, project, name);
@@ -127,7 +127,9 @@ export async function buildImages(
 /** Returns an image's ID, or undefined if the engine doesn't have the image. */
 export async function imageId(session: Session, image: string): Promise<string | undefined> {
   const api = await session.api();
-  const there = await found(api.get<{ readonly Id: string }>(`/images/${part(image)}/json`)).catch((error: Error) => {
+  const there = await unlessNotFound(
+    api.get<{ readonly Id: string }>(`/images/${encodePathSegment(image)}/json`),
+  ).catch((error: Error) => {
     throw error instanceof DaemonError ? new CliError(`unable to get image '${image}': ${error.message}`) : error;
   });
   return there?.Id;
@@ -144,7 +146,7 @@ async function isUnpublished(session: Session, image: string): Promise<boolean> 
   const name = familiarName(parseReference(image));
   const asked = api.get<{ readonly Descriptor: { readonly digest: string } }>(`/distribution/${name}/json`);
   const digest = (await asked.catch(() => undefined))?.Descriptor.digest;
-  return digest === undefined || digest === identity('manifest', name);
+  return digest === undefined || digest === digestFromName('manifest', name);
 }
 
 export interface ImageOptions {
@@ -176,7 +178,7 @@ export async function ensureImages(
   if (once.size > 0) {
     const quiet = options.quietPull ?? false;
     await session.progress('Running', (progress) =>
-      together(
+      settleAll(
         [...once].map(async ([image, name]) => {
           const { platform } = project.services[name]!;
           // Search all services for a `build`, because one may build the image that another uses.

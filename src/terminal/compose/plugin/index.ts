@@ -1,12 +1,12 @@
 import type { Command, DockerPlugin } from '../../docker';
 import { docker, findCommand } from '../../docker';
 import type { Cli, Handler } from '../../docker/cli';
-import { CliError, interrupted } from '../../docker/errors';
+import { CliError, interruptedExitCode } from '../../docker/errors';
 import type { FlagValues } from '../../docker/flags/flag-values';
 import type { Parsed } from '../../docker/flags/parse';
 import { parseArguments } from '../../docker/flags/parse';
 import { help } from '../../docker/help-command';
-import { ofServices } from '../engine/containers';
+import { containersOfServices } from '../engine/containers';
 import { label } from '../engine/labels';
 import { composeCommand, longTexts, version } from './command';
 import { config } from './config';
@@ -25,7 +25,7 @@ const stats =
   (session: Session): Handler =>
   async ({ cli, flags, operands }) => {
     const { name } = await session.known();
-    const own = ofServices(await session.containers(name, { oneoff: true, all: flags.is('all') }), operands);
+    const own = containersOfServices(await session.containers(name, { oneoff: true, all: flags.is('all') }), operands);
     if (own.length === 0) throw new CliError(`no container with ${label.project}=${name} runs`);
     const given = ['all', 'no-stream', 'no-trunc'].filter((flag) => flags.is(flag)).map((flag) => `--${flag}`);
     const format = flags.text('format') === '' ? [] : ['--format', flags.text('format')];
@@ -156,7 +156,7 @@ export const composePlugin: DockerPlugin = {
     } catch (error) {
       if (cli.process.signal.aborted) {
         cli.error('\n');
-        return interrupted;
+        return interruptedExitCode;
       }
       throw error;
     }

@@ -1,7 +1,7 @@
 import { sha256 } from '../../../simulation/swarm/ca/sha256';
 import { parseDotEnv } from '../../../stack/compose/dotenv';
 import { docker } from '../../docker';
-import { part } from '../../docker/api';
+import { encodePathSegment } from '../../docker/api';
 import type { Handler } from '../../docker/cli';
 import { CliError } from '../../docker/errors';
 import type { FlagValues } from '../../docker/flags/flag-values';
@@ -14,8 +14,8 @@ import { createContainer } from './container';
 import { createProject, usualCreation } from './create';
 import { ensureImages } from './images';
 import type { Session } from './session';
-import { told } from './session';
-import { startProject, waitFor } from './start';
+import { withCliErrors } from './session';
+import { startProject, waitForDependencies } from './start';
 
 type Command = (session: Session) => Handler;
 
@@ -159,7 +159,7 @@ async function changed(
     ...rest,
     ...(command.length > 0 ? { command } : {}),
     ...(flags.changed('entrypoint')
-      ? { entrypoint: await told(() => commandWords(flags.text('entrypoint'))), command }
+      ? { entrypoint: await withCliErrors(() => commandWords(flags.text('entrypoint'))), command }
       : {}),
     ...(flags.text('user') === '' ? {} : { user: flags.text('user') }),
     ...(flags.text('workdir') === '' ? {} : { working_dir: flags.text('workdir') }),
@@ -216,7 +216,7 @@ export const run: Command =
     const all = await session.containers(project.name, { oneoff: true });
     const slug = sha256(`${project.name} ${name} ${cli.now()} ${all.length}`);
     const full = flags.text('name') || [project.name, name, 'run', slug.slice(0, 12)].join(session.separator);
-    await waitFor(session, session.quietly(), project, name, service!.depends_on ?? {}, all);
+    await waitForDependencies(session, session.quietly(), project, name, service!.depends_on ?? {}, all);
     const id = await createContainer(session, own, {
       service: name,
       name: full,
@@ -232,7 +232,7 @@ export const run: Command =
       const isInteractive = !flags.changed('interactive') || flags.is('interactive');
       return inner(session, ['start', '--attach', ...(isInteractive ? ['--interactive'] : []), id]);
     }
-    await api.post(`/containers/${part(id)}/start`);
+    await api.post(`/containers/${encodePathSegment(id)}/start`);
     cli.out(`${id}\n`);
     return 0;
   };

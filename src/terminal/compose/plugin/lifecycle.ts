@@ -1,9 +1,9 @@
-import { part } from '../../docker/api';
+import { encodePathSegment } from '../../docker/api';
 import type { Handler } from '../../docker/cli';
 import { CliError } from '../../docker/errors';
 import type { Own } from '../engine/containers';
-import { isRunning, ofServices } from '../engine/containers';
-import { together } from '../engine/requests';
+import { containersOfServices, isRunning } from '../engine/containers';
+import { settleAll } from '../engine/requests';
 import { withEnabled, withSelected } from '../model/select';
 import { createProject, usualCreation } from './create';
 import { takeDown } from './down';
@@ -11,9 +11,9 @@ import type { Progress } from './progress';
 import { stopAll, timeoutOf } from './remove';
 import { projectOfContainers } from './running';
 import type { Session } from './session';
-import { requireServices, told } from './session';
-import { startProject, waitFor } from './start';
-import { inOrder } from './traverse';
+import { requireServices, withCliErrors } from './session';
+import { startProject, waitForDependencies } from './start';
+import { inDependencyOrder } from './traverse';
 
 type Command = (session: Session) => Handler;
 
@@ -42,7 +42,7 @@ export const stop: Command =
   (session) =>
   async ({ flags, operands }) => {
     const { project, all } = await stateOf(session, operands);
-    await stopAll(session, project, ofServices(all, operands), timeoutOf(flags));
+    await stopAll(session, project, containersOfServices(all, operands), timeoutOf(flags));
     return 0;
   };
 
@@ -51,7 +51,7 @@ export const restart: Command =
   async ({ flags, operands }) => {
     const { name, project: usual } = await stateOf(session, []);
     const project = withEnabled(usual, operands);
-    await told(() => withSelected(project, operands));
+    await withCliErrors(() => withSelected(project, operands));
     const all = await session.containers(name);
     const api = await session.api();
     // A dependent service is restarted too only if its `depends_on` entry has `restart: true`.
@@ -65,14 +65,16 @@ export const restart: Command =
       Object.entries(project.services).filter(([service]) => operands.length === 0 || follows(service)),
     );
     await session.progress('Restarting', (progress) =>
-      inOrder(services, async (service, { depends_on: needs = {} }) => {
+      inDependencyOrder(services, async (service, { depends_on: needs = {} }) => {
         const kept = Object.fromEntries(Object.entries(needs).filter(([, one]) => one.restart));
-        await waitFor(session, progress, project, service, kept, all);
-        await together(
-          ofServices(all, [service]).map(async (container) => {
+        await waitForDependencies(session, progress, project, service, kept, all);
+        await settleAll(
+          containersOfServices(all, [service]).map(async (container) => {
             const id = `Container ${container.name}`;
             progress.working(id, 'Restarting');
-            await api.post(`/containers/${part(container.id)}/restart`, { query: { t: timeoutOf(flags).timeout } });
+            await api.post(`/containers/${encodePathSegment(container.id)}/restart`, {
+              query: { t: timeoutOf(flags).timeout },
+            });
             progress.done(id, 'Started');
           }),
         );
@@ -87,18 +89,18 @@ export const kill: Command =
     const { project, all } = await stateOf(session, operands);
     const api = await session.api();
     const isOurs = ({ service }: Own) => flags.is('remove-orphans') || service in project.services;
-    const containers = ofServices(all, operands).filter((one) => isRunning(one) && isOurs(one));
+    const containers = containersOfServices(all, operands).filter((one) => isRunning(one) && isOurs(one));
     if (containers.length === 0) {
       cli.error('no container to kill');
       return 0;
     }
     const signal = flags.text('signal') || 'SIGKILL';
     await session.progress('Killing', (progress) =>
-      together(
+      settleAll(
         containers.map(async ({ id, name }) => {
           progress.working(`Container ${name}`, 'Killing');
           try {
-            await api.post(`/containers/${part(id)}/kill`, { query: { signal } });
+            await api.post(`/containers/${encodePathSegment(id)}/kill`, { query: { signal } });
           } catch (error) {
             progress.event({ id: `Container ${name}`, status: 'error', told: 'Error while Killing' });
             throw error;
@@ -117,11 +119,13 @@ const hold =
   async ({ operands }) => {
     const { all } = await stateOf(session, operands);
     const api = await session.api();
-    const containers = ofServices(all, operands).filter(({ summary }) => ['running', 'paused'].includes(summary.State));
+    const containers = containersOfServices(all, operands).filter(({ summary }) =>
+      ['running', 'paused'].includes(summary.State),
+    );
     await session.progress(title, (progress) =>
-      together(
+      settleAll(
         containers.map(async ({ id, name }) => {
-          await api.post(`/containers/${part(id)}/${action}`);
+          await api.post(`/containers/${encodePathSegment(id)}/${action}`);
           progress.done(`Container ${name}`, done);
         }),
       ),
@@ -136,8 +140,8 @@ export const remove: Command =
   (session) =>
   async ({ cli, flags, operands }) => {
     const { name, project, all } = await stateOf(session, operands);
-    if (flags.is('stop')) await stopAll(session, project, ofServices(all, operands), timeoutOf(flags));
-    const stopped = ofServices(await session.containers(name), operands).filter(
+    if (flags.is('stop')) await stopAll(session, project, containersOfServices(all, operands), timeoutOf(flags));
+    const stopped = containersOfServices(await session.containers(name), operands).filter(
       (one) => !isRunning(one) && one.service in project.services,
     );
     if (stopped.length === 0) {
@@ -149,10 +153,13 @@ export const remove: Command =
     else if (!(await session.confirms(message))) return 0;
     const api = await session.api();
     await session.progress('Removing', (progress: Progress) =>
-      together(
+      settleAll(
         stopped.map(async (one) => {
           progress.working(`Container ${one.name}`, 'Removing');
-          await api.delete(`/containers/${part(one.id)}`, { v: flags.is('volumes'), force: flags.is('force') });
+          await api.delete(`/containers/${encodePathSegment(one.id)}`, {
+            v: flags.is('volumes'),
+            force: flags.is('force'),
+          });
           progress.done(`Container ${one.name}`, 'Removed');
         }),
       ),
@@ -187,16 +194,18 @@ export const wait: Command =
   (session) =>
   async ({ cli, flags, operands }) => {
     const { name } = await session.known();
-    const running = ofServices(await session.containers(name, { oneoff: true, all: false }), operands);
+    const running = containersOfServices(await session.containers(name, { oneoff: true, all: false }), operands);
     if (running.length === 0) throw new CliError(`no containers for project ${JSON.stringify(name)}`);
     const api = await session.api();
     let code = 0;
     const ended = running.map(async ({ id }) => {
-      const { StatusCode } = await api.post<{ readonly StatusCode: number }>(`/containers/${part(id)}/wait`);
+      const { StatusCode } = await api.post<{ readonly StatusCode: number }>(
+        `/containers/${encodePathSegment(id)}/wait`,
+      );
       cli.out(`container ${JSON.stringify(id)} exited with status code ${StatusCode}\n`);
       code = StatusCode;
     });
-    if (!flags.is('down-project')) await together(ended);
+    if (!flags.is('down-project')) await settleAll(ended);
     else {
       await Promise.race(ended);
       await takeDown(session, { services: [], removeOrphans: true });

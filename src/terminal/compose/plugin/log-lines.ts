@@ -1,5 +1,5 @@
 import type { ContainerInspect } from '../../../api';
-import { part } from '../../docker/api';
+import { encodePathSegment } from '../../docker/api';
 import { framesOf } from '../../docker/streams';
 import type { Session } from './session';
 
@@ -70,10 +70,10 @@ export async function* logLines(
   attached?: AsyncIterable<Uint8Array>,
 ): AsyncGenerator<{ readonly text: string; readonly stream: 'stdout' | 'stderr' }> {
   const api = await session.api();
-  const { Config } = await api.get<ContainerInspect>(`/containers/${part(id)}/json`);
+  const { Config } = await api.get<ContainerInspect>(`/containers/${encodePathSegment(id)}/json`);
   const chunks =
     attached ??
-    (await api.stream('GET', `/containers/${part(id)}/logs`, {
+    (await api.stream('GET', `/containers/${encodePathSegment(id)}/logs`, {
       query: { stdout: true, stderr: true, ...query },
       ...(signal ? { signal } : {}),
     }));

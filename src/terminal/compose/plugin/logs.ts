@@ -1,9 +1,9 @@
 import { DaemonError } from '../../docker/api';
 import type { Handler } from '../../docker/cli';
-import { CliError, interrupted } from '../../docker/errors';
-import { momentOf } from '../../docker/times';
+import { CliError, interruptedExitCode } from '../../docker/errors';
+import { toEngineTimestamp } from '../../docker/times';
 import type { Own } from '../engine/containers';
-import { together } from '../engine/requests';
+import { settleAll } from '../engine/requests';
 import { LogPrinter, logLines } from './log-lines';
 import type { Session } from './session';
 
@@ -27,8 +27,8 @@ export const logs =
       follow: flags.is('follow'),
       timestamps: flags.is('timestamps'),
       tail: flags.text('tail') || 'all',
-      since: momentOf(flags.text('since'), cli.now()),
-      until: momentOf(flags.text('until'), cli.now()),
+      since: toEngineTimestamp(flags.text('since'), cli.now()),
+      until: toEngineTimestamp(flags.text('until'), cli.now()),
     };
     const printer = new LogPrinter(session, { colour: !flags.is('no-color'), prefix: !flags.is('no-log-prefix') });
     const show = async ({ id, name: full }: Own, short: string): Promise<void> => {
@@ -42,7 +42,7 @@ export const logs =
     const named = containers.map((one) => [one, session.shortName(name, one)] as const);
     if (query.follow) {
       for (const [, short] of named) printer.register(short);
-      await together(named.map(([one, short]) => show(one, short)));
+      await settleAll(named.map(([one, short]) => show(one, short)));
     } else for (const [one, short] of named) await show(one, short);
-    return cli.process.signal.aborted ? interrupted : 0;
+    return cli.process.signal.aborted ? interruptedExitCode : 0;
   };

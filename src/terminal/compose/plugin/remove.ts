@@ -1,12 +1,12 @@
-import { DaemonError, part } from '../../docker/api';
+import { DaemonError, encodePathSegment } from '../../docker/api';
 import type { FlagValues } from '../../docker/flags/flag-values';
 import type { Own } from '../engine/containers';
-import { together } from '../engine/requests';
+import { settleAll } from '../engine/requests';
 import type { Project } from '../model/project';
 import type { Progress } from './progress';
 import type { Session } from './session';
 import { runHook } from './start';
-import { inOrder } from './traverse';
+import { inDependencyOrder } from './traverse';
 
 export interface StopOptions {
   readonly timeout?: number;
@@ -26,7 +26,7 @@ export function stopAll(
 ): Promise<void> {
   const own = (name: string) => containers.filter(({ service }) => service === name);
   return session.progress('Stopping', (progress) =>
-    inOrder(project.services, (name) => stopContainers(session, progress, own(name), options, project), true),
+    inDependencyOrder(project.services, (name) => stopContainers(session, progress, own(name), options, project), true),
   );
 }
 
@@ -39,14 +39,14 @@ export async function stopContainers(
   project?: Project,
 ): Promise<void> {
   const api = await session.api();
-  await together(
+  await settleAll(
     containers.map(async (container) => {
       const id = `Container ${container.name}`;
       progress.working(id, 'Stopping');
       try {
         for (const hook of project?.services[container.service]?.pre_stop ?? [])
           await runHook(session, container, hook);
-        await api.post(`/containers/${part(container.id)}/stop`, { query: { t: timeout } });
+        await api.post(`/containers/${encodePathSegment(container.id)}/stop`, { query: { t: timeout } });
       } catch (error) {
         if (error instanceof DaemonError && error.httpStatus === 404) return progress.done(id, 'Removed');
         progress.event({ id, status: 'error', told: 'Error while Stopping' });
@@ -66,13 +66,13 @@ export async function stopAndRemove(
   project?: Project,
 ): Promise<void> {
   const api = await session.api();
-  await together(
+  await settleAll(
     containers.map(async (container) => {
       await stopContainers(session, progress, [container], options, project);
       const id = `Container ${container.name}`;
       progress.working(id, 'Removing');
       try {
-        await api.delete(`/containers/${part(container.id)}`, { force: true, v: options.volumes });
+        await api.delete(`/containers/${encodePathSegment(container.id)}`, { force: true, v: options.volumes });
       } catch (error) {
         if (!(error instanceof DaemonError) || ![404, 409].includes(error.httpStatus)) {
           progress.event({ id, status: 'error', told: 'Error while Removing' });

@@ -1,11 +1,11 @@
 import type { NetworkResource } from '../../../api';
 import { sha256 } from '../../../simulation/swarm/ca/sha256';
 import type { Api } from '../../docker/api';
-import { part } from '../../docker/api';
+import { encodePathSegment } from '../../docker/api';
 import { CliError } from '../../docker/errors';
 import type { Own } from '../engine/containers';
 import { label } from '../engine/labels';
-import { found } from '../engine/requests';
+import { unlessNotFound } from '../engine/requests';
 import { networkHash, volumeHash } from '../model/print';
 import type { Network, Project, Service, Volume } from '../model/project';
 import { version } from './command';
@@ -19,7 +19,7 @@ const quoted = JSON.stringify;
 const isThere = '`external: true` to use an existing';
 
 /** Creates a project's networks and volumes, unless they already exist. */
-export async function ensureScope(
+export async function ensureNetworksAndVolumes(
   session: Session,
   progress: Progress,
   project: Project,
@@ -66,8 +66,8 @@ async function ensureNetwork(
     await stopContainers(session, progress, users, {}, project);
     for (const { id: Container, summary } of users)
       if (name in summary.NetworkSettings.Networks)
-        await api.post(`/networks/${part(name)}/disconnect`, { body: { Container } });
-    await api.delete(`/networks/${part(name)}`);
+        await api.post(`/networks/${encodePathSegment(name)}/disconnect`, { body: { Container } });
+    await api.delete(`/networks/${encodePathSegment(name)}`);
     progress.done(id, 'Removed');
   }
   progress.working(id, 'Creating');
@@ -153,7 +153,7 @@ async function ensureVolume(
 ): Promise<void> {
   const api = await session.api();
   const { name = key } = volume;
-  const there = await found(api.get<FoundVolume>(`/volumes/${part(name)}`));
+  const there = await unlessNotFound(api.get<FoundVolume>(`/volumes/${encodePathSegment(name)}`));
   if (volume.external) {
     if (there) return;
     throw new CliError(`external volume ${quoted(name)} not found`);
@@ -174,7 +174,7 @@ async function ensureVolume(
     if (!assumeYes && !(await session.confirms(question))) return;
     const users = await usersOf(session, project, ({ volumes = [] }) => volumes.some(({ source }) => source === key));
     await stopAndRemove(session, progress, users, {}, project);
-    await api.delete(`/volumes/${part(name)}`, { force: true });
+    await api.delete(`/volumes/${encodePathSegment(name)}`, { force: true });
   }
   const id = `Volume ${quoted(name)}`;
   progress.working(id, 'Creating');

@@ -22,7 +22,7 @@ const overrides = usual.map((name) => name.replace('.y', '.override.y'));
 export const isYes = (text: string | undefined): boolean => /^(?:1|t|true|y|yes|on)$/i.test(text ?? '');
 
 /** Runs an action and rethrows any Error as a CliError, which the command prints as its own error. */
-export async function told<T>(action: () => T | Promise<T>): Promise<T> {
+export async function withCliErrors<T>(action: () => T | Promise<T>): Promise<T> {
   try {
     return await action();
   } catch (error) {
@@ -89,19 +89,19 @@ export class Session {
     const files = this.#files;
     const warn = (text: string) => this.cli.warn(text);
     const around = { files, cwd, env, dialect: specification, usual, overrides, keepsVariables, isBare, warn };
-    return told(() => openProject(around, this.#options));
+    return withCliErrors(() => openProject(around, this.#options));
   }
 
   withEnvFiles(project: Project): Promise<Project> {
     const unset = (name: string, message?: string) => this.cli.warn(message ?? specification.tellUnset(name));
-    return told(() => withEnvFiles(this.cli.process.files, project, unset));
+    return withCliErrors(() => withEnvFiles(this.cli.process.files, project, unset));
   }
 
   /** Loads the project with only the named services and their dependencies, or with all services if none is named. */
   async project(names: readonly string[] = [], alone = false): Promise<Project> {
     const project = withEnabled(await this.whole(), names);
     const read = await this.withEnvFiles(project);
-    const chosen = await told(() => withSelected(read, names, alone));
+    const chosen = await withCliErrors(() => withSelected(read, names, alone));
     return this.globals.is('all-resources') ? chosen : withoutUnused(chosen);
   }
 

@@ -2,19 +2,19 @@ import type { ContainerInspect, ContainerSummary } from '../../../api';
 import { marshal } from '../../../formats/json';
 import { alignTabs } from '../../../formats/tabs';
 import { GoStruct } from '../../../formats/template';
-import { unreadable } from '../../../formats/template/literals';
+import { strconvError } from '../../../formats/template/literals';
 import { humanSize } from '../../../formats/units';
-import { part } from '../../docker/api';
+import { encodePathSegment } from '../../docker/api';
 import type { Cli, Handler } from '../../docker/cli';
 import { containerListing, containerRow } from '../../docker/container/list';
 import { CliError } from '../../docker/errors';
 import type { Listing } from '../../docker/listing';
-import { formatOf, printRows } from '../../docker/listing';
+import { expandFormat, printRows } from '../../docker/listing';
 import type { Own } from '../engine/containers';
-import { byName, ofServices } from '../engine/containers';
+import { byName, containersOfServices } from '../engine/containers';
 import { eventsOf } from '../engine/events';
 import { label } from '../engine/labels';
-import { found } from '../engine/requests';
+import { unlessNotFound } from '../engine/requests';
 import { version } from './command';
 import type { Session } from './session';
 
@@ -34,7 +34,7 @@ const publisherFields = ['URL', 'TargetPort', 'PublishedPort', 'Protocol'].map((
 }));
 
 async function rowOf(session: Session, { id, name, summary }: Own, truncate: boolean) {
-  const { State } = await (await session.api()).get<ContainerInspect>(`/containers/${part(id)}/json`);
+  const { State } = await (await session.api()).get<ContainerInspect>(`/containers/${encodePathSegment(id)}/json`);
   const { Platform: _, ...row } = containerRow(session.cli, summary, truncate);
   const Publishers = [...(summary.Ports ?? [])]
     .sort((a, b) => a.PrivatePort - b.PrivatePort)
@@ -79,7 +79,7 @@ export const ps: Command =
     else if (flags.is('services')) cli.out(`${[...new Set(containers.map(({ service }) => service))].join('\n')}\n`);
     else {
       const rows = await Promise.all(containers.map((one) => rowOf(session, one, !flags.is('no-trunc'))));
-      const format = formatOf(listing, flags.text('format') || 'table', false);
+      const format = expandFormat(listing, flags.text('format') || 'table', false);
       printRows(
         cli,
         listing,
@@ -162,11 +162,11 @@ export const images: Command =
   async ({ cli, flags, operands }) => {
     const { name } = await session.known();
     const api = await session.api();
-    const containers = ofServices(await session.containers(name, { oneoff: true }), operands).sort(byName);
+    const containers = containersOfServices(await session.containers(name, { oneoff: true }), operands).sort(byName);
     const all = await Promise.all(
       containers.map(async ({ name: ContainerName, summary }) => {
-        const image = await found(
-          api.get<{ readonly Id: string; readonly Size: number }>(`/images/${part(summary.Image)}/json`),
+        const image = await unlessNotFound(
+          api.get<{ readonly Id: string; readonly Size: number }>(`/images/${encodePathSegment(summary.Image)}/json`),
         );
         if (!image) throw new CliError(`failed to retrieve image for container ${ContainerName}`);
         const colon = summary.Image.lastIndexOf(':');
@@ -202,7 +202,7 @@ export const port: Command =
   (session) =>
   async ({ cli, flags, operands }) => {
     const [service = '', wanted = ''] = operands;
-    if (!/^\d+$/.test(wanted)) throw new CliError(unreadable('ParseUint', wanted));
+    if (!/^\d+$/.test(wanted)) throw new CliError(strconvError('ParseUint', wanted));
     const container = await session.container(service, flags.number('index'));
     const protocol = (flags.text('protocol') || 'tcp').toLowerCase();
     const ports = container.summary.Ports ?? [];
@@ -221,11 +221,14 @@ export const top: Command =
   async ({ cli, operands }) => {
     const { name } = await session.known();
     const api = await session.api();
-    const containers = ofServices(await session.containers(name, { oneoff: true, all: false }), operands).sort(byName);
+    const containers = containersOfServices(
+      await session.containers(name, { oneoff: true, all: false }),
+      operands,
+    ).sort(byName);
     const lists = await Promise.all(
       containers.map(({ id }) =>
         api.get<{ readonly Titles: readonly string[]; readonly Processes: readonly (readonly string[])[] | null }>(
-          `/containers/${part(id)}/top`,
+          `/containers/${encodePathSegment(id)}/top`,
         ),
       ),
     );

@@ -1,13 +1,13 @@
 import type { ContainerInspect } from '../../../api';
-import { part } from '../../docker/api';
+import { encodePathSegment } from '../../docker/api';
 import { CliError } from '../../docker/errors';
 import type { Own } from '../engine/containers';
-import { together } from '../engine/requests';
+import { settleAll } from '../engine/requests';
 import type { Project } from '../model/project';
 import { scaleOf } from '../model/project';
 import type { Progress } from './progress';
 import type { Session } from './session';
-import { inOrder } from './traverse';
+import { inDependencyOrder } from './traverse';
 
 /** The interval at which Compose polls a container that it waits for, in milliseconds. */
 const pause = 500;
@@ -17,7 +17,9 @@ type Wait = Omit<Dependency, 'condition'> & { readonly condition?: string };
 
 /** Returns true if a container meets a `depends_on` condition. Throws if it can't meet the condition any more. */
 async function isReady(session: Session, { id, name }: Own, condition: string, service: string): Promise<boolean> {
-  const { State, Config } = await (await session.api()).get<ContainerInspect>(`/containers/${part(id)}/json`);
+  const { State, Config } = await (await session.api()).get<ContainerInspect>(
+    `/containers/${encodePathSegment(id)}/json`,
+  );
   if (condition === 'service_completed_successfully') {
     if (State.Status !== 'exited') return false;
     if (State.ExitCode === 0) return true;
@@ -32,7 +34,7 @@ async function isReady(session: Session, { id, name }: Own, condition: string, s
 }
 
 /** Waits until a service's dependencies meet their `depends_on` conditions. */
-export async function waitFor(
+export async function waitForDependencies(
   session: Session,
   progress: Progress,
   project: Project,
@@ -41,7 +43,7 @@ export async function waitFor(
   all: readonly Own[],
 ): Promise<void> {
   const { clock, signal } = session.cli.process;
-  await together(
+  await settleAll(
     Object.entries(needs).map(async ([name, { condition = 'service_started', required = true }]) => {
       const service = project.services[name];
       if (condition === 'service_started' || !service || scaleOf(service) === 0) return;
@@ -91,14 +93,14 @@ export async function startProject(
 ): Promise<void> {
   const api = await session.api();
   const all = await session.containers(project.name);
-  await inOrder(project.services, async (name, service) => {
+  await inDependencyOrder(project.services, async (name, service) => {
     if (scaleOf(service) === 0) return;
-    await waitFor(session, progress, project, name, service.depends_on ?? {}, all);
+    await waitForDependencies(session, progress, project, name, service.depends_on ?? {}, all);
     if (all.length === 0) throw new CliError(`service ${JSON.stringify(name)} has no container to start`);
     for (const container of all.filter((one) => one.service === name && one.summary.State !== 'running')) {
       const id = `Container ${container.name}`;
       progress.working(id, 'Starting');
-      await api.post(`/containers/${part(container.id)}/start`);
+      await api.post(`/containers/${encodePathSegment(container.id)}/start`);
       started(container);
       for (const hook of service.post_start ?? []) await runHook(session, container, hook);
       progress.done(id, 'Started');
@@ -120,9 +122,11 @@ export async function runHook(session: Session, { id, name }: Own, hook: Hook): 
     AttachStdout: true,
     AttachStderr: true,
   };
-  const { Id } = await api.post<{ readonly Id: string }>(`/containers/${part(id)}/exec`, { body });
-  for await (const _ of await api.stream('POST', `/exec/${part(Id)}/start`, { body: { Detach: false, Tty: false } }));
-  const { ExitCode } = await api.get<{ readonly ExitCode: number | null }>(`/exec/${part(Id)}/json`);
+  const { Id } = await api.post<{ readonly Id: string }>(`/containers/${encodePathSegment(id)}/exec`, { body });
+  for await (const _ of await api.stream('POST', `/exec/${encodePathSegment(Id)}/start`, {
+    body: { Detach: false, Tty: false },
+  }));
+  const { ExitCode } = await api.get<{ readonly ExitCode: number | null }>(`/exec/${encodePathSegment(Id)}/json`);
   if (ExitCode) throw new CliError(`${name} hook exited with status ${ExitCode}`);
 }
 
@@ -142,7 +146,7 @@ export async function waitForAll(
   const needs = Object.fromEntries(
     Object.keys(project.services).map((name) => [name, { condition: conditionOf(name), required: true }]),
   );
-  const waiting = waitFor(session, progress, project, project.name, needs, all);
+  const waiting = waitForDependencies(session, progress, project, project.name, needs, all);
   if (seconds === 0) return waiting;
   const over = new AbortController();
   const late = session.cli.process.clock.sleep(seconds * 1_000, over.signal).then(() => {

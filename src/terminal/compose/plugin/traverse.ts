@@ -1,11 +1,11 @@
-import { together } from '../engine/requests';
+import { settleAll } from '../engine/requests';
 import type { Objects, Project, Service } from '../model/project';
 
 /**
  * Runs an action for each service once it has finished for the service's dependencies, or with `reverse` for its
  * dependents. Skips the services that wait for a failed one. Waits for all, then rejects with the first failure.
  */
-export async function inOrder(
+export async function inDependencyOrder(
   services: Objects<Service>,
   act: (name: string, service: Service) => Promise<void>,
   reverse = false,
@@ -21,11 +21,11 @@ export async function inOrder(
     begun.set(name, doing);
     return doing;
   };
-  await together(names.map(begin));
+  await settleAll(names.map(begin));
 }
 
 /** Returns the services' names in dependency order, with dependencies first. */
-export function orderOf({ services }: Project): string[] {
+export function dependencyOrder({ services }: Project): string[] {
   const done: string[] = [];
   const visit = (name: string): void => {
     if (done.includes(name) || !(name in services)) return;

@@ -1,4 +1,4 @@
-import { unreadable } from '../../../formats/template/literals';
+import { strconvError } from '../../../formats/template/literals';
 import type { Handler } from '../../docker/cli';
 import { CliError } from '../../docker/errors';
 import type { FlagValues } from '../../docker/flags/flag-values';
@@ -68,7 +68,7 @@ function scaled(project: Project, options: readonly string[]): Project {
     const [name = '', count, ...more] = text.split('=');
     if (count === undefined || more.length > 0)
       throw new CliError(`invalid --scale option ${JSON.stringify(text)}. Should be SERVICE=NUM`);
-    if (!/^[-+]?\d+$/.test(count)) throw new CliError(unreadable('Atoi', count));
+    if (!/^[-+]?\d+$/.test(count)) throw new CliError(strconvError('Atoi', count));
     requireServices(project, [name]);
     services[name] = { ...services[name], scale: Number(count) };
   }

@@ -1,10 +1,11 @@
-import { part } from '../api';
+import { encodePathSegment } from '../api';
 import type { Handler, Handlers } from '../cli';
 import type { Listing } from '../listing';
 import { printRows } from '../listing';
-import { nonEmpty } from '../names';
+import { requireNameOrId } from '../names';
 
-const pathOf = (container: string) => `/containers/${part(nonEmpty('container', container))}/checkpoints`;
+const pathOf = (container: string) =>
+  `/containers/${encodePathSegment(requireNameOrId('container', container))}/checkpoints`;
 
 const create: Handler = async ({ cli, flags, operands: [container = '', name = ''] }) => {
   const body = {
@@ -32,7 +33,9 @@ const list: Handler = async ({ cli, flags, operands: [container = ''] }) => {
 };
 
 const remove: Handler = async ({ cli, flags, operands: [container = '', name = ''] }) => {
-  await (await cli.api()).delete(`${pathOf(container)}/${part(name)}`, { dir: flags.text('checkpoint-dir') });
+  await (await cli.api()).delete(`${pathOf(container)}/${encodePathSegment(name)}`, {
+    dir: flags.text('checkpoint-dir'),
+  });
   return 0;
 };
 

@@ -2,18 +2,18 @@ import { LazyBytes } from '../../../formats/lazy-bytes';
 import { goQuote } from '../../../formats/template/literals';
 import { humanSize } from '../../../formats/units';
 import type { TarEntry } from '../../../simulation/unix/archive/tar';
-import { readTar, strayName, writeTar } from '../../../simulation/unix/archive/tar';
+import { escapingEntryName, readTar, writeTar } from '../../../simulation/unix/archive/tar';
 import type { HostFiles } from '../../host-process';
 import type { Api } from '../api';
-import { part } from '../api';
+import { encodePathSegment } from '../api';
 import type { Cli, Handler, Handlers } from '../cli';
 import { CliError } from '../errors';
-import { behindLinks, isSpecial, realFacts, replaceFile, unpack } from '../local-files';
-import { nonEmpty } from '../names';
+import { followLinkChain, isSpecialFile, realTarAttributes, replaceFile, unpack } from '../local-files';
+import { requireNameOrId } from '../names';
 import { baseName, fileError, inFolder, resolvePath } from '../paths';
 import { readAll } from '../prompt';
 
-const pathOf = (name: string) => `/containers/${part(nonEmpty('container', name))}`;
+const pathOf = (name: string) => `/containers/${encodePathSegment(requireNameOrId('container', name))}`;
 
 /** Splits an operand such as `web:/etc/hosts` into container and path. For a local path, the container is empty. */
 function place(text: string): { readonly container: string; readonly path: string } {
@@ -65,11 +65,11 @@ async function copyOut(cli: Cli, api: Api, given: Place, target: string, follows
   if (target === '-') return;
   const archive = LazyBytes.joined(chunks.splice(0)).all();
   const entries = readTar(archive, { asNamed: true, links: true });
-  const stray = strayName(entries);
+  const stray = escapingEntryName(entries);
   if (stray !== undefined) throw new CliError(`invalid path in the engine's archive: ${stray}`);
   const top = source === given ? (entries[0]?.name.split('/')[0] ?? '') : baseName(given.path);
   const isFolder = entries[0]?.kind === 'folder';
-  const path = behindLinks(files, named);
+  const path = followLinkChain(files, named);
   const there = await files.kind(path);
   if (isFolder && there === 'file') throw new CliError('cannot copy directory');
   if (!isFolder && !there && target.endsWith('/')) throw new CliError('no such directory');
@@ -88,7 +88,7 @@ async function checkOutput(files: HostFiles, path: string, end: string): Promise
   if (!(await files.kind(folder)))
     throw new CliError(`invalid output path: directory ${goQuote(folder)} does not exist`);
   if ((await files.kind(end ? path : folder)) === 'file') throw new CliError(`stat ${path}${end}: not a directory`);
-  if (isSpecial(files, path))
+  if (isSpecialFile(files, path))
     throw new CliError(`invalid output path: ${goQuote(path)} must be a directory or a regular file: got a device`);
 }
 
@@ -165,7 +165,7 @@ async function copyIn(
             mode: 0o777,
             time,
             data: new Uint8Array(),
-            ...realFacts(cli, path, true),
+            ...realTarAttributes(cli, path, true),
           },
         ],
   );
@@ -188,8 +188,8 @@ async function missingPart({ process: { files } }: Cli, path: string): Promise<s
 async function entriesOf(cli: Cli, path: string, name: string, time: number): Promise<TarEntry[]> {
   const { files } = cli.process;
   const mode = await files.mode(path);
-  const facts = realFacts(cli, path);
-  if (isSpecial(files, path)) {
+  const facts = realTarAttributes(cli, path);
+  if (isSpecialFile(files, path)) {
     cli.warn(`${path} is left out: it is a socket, a pipe or a device`);
     return [];
   }
@@ -204,7 +204,7 @@ async function entriesOf(cli: Cli, path: string, name: string, time: number): Pr
     const [place, inner] = [inFolder(path, one), `${name}/${one}`];
     const target = files.near?.readLink(place);
     if (target === undefined) for (const entry of await entriesOf(cli, place, inner, time)) entries.push(entry);
-    else entries.push({ ...entries[0]!, name: inner, kind: 'link', target, ...realFacts(cli, place, true) });
+    else entries.push({ ...entries[0]!, name: inner, kind: 'link', target, ...realTarAttributes(cli, place, true) });
   }
   return entries;
 }
@@ -228,7 +228,7 @@ export async function saveStream(cli: Cli, file: string, what: string, open: () 
   }
   const refuse = (kind: string) => new CliError(`failed to ${what}: cannot write to a ${kind}`);
   if (files.near?.readLink(path) !== undefined) throw refuse('symbolic link directly');
-  if (isSpecial(files, path)) throw refuse('character device file');
+  if (isSpecialFile(files, path)) throw refuse('character device file');
   if ((await files.kind(path)) === 'directory') throw refuse('directory');
   await replaceFile(cli.process, path, await open(), 0o600).catch((error) => {
     if (error instanceof CliError || cli.process.signal.aborted) throw error;
@@ -248,7 +248,7 @@ const commit: Handler = async ({ cli, flags, operands: [container = '', referenc
   const colon = reference.lastIndexOf(':');
   const tagged = colon > reference.lastIndexOf('/');
   const query = {
-    container: nonEmpty('container', container),
+    container: requireNameOrId('container', container),
     repo: tagged ? reference.slice(0, colon) : reference,
     tag: tagged ? reference.slice(colon + 1) : '',
     comment: flags.text('message'),

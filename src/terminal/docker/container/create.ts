@@ -12,12 +12,12 @@ import type { ContainerRequest } from './request';
 import { containerRequest } from './request';
 
 /** Returns an error with the "Run 'docker run --help'" hint that `run` and `create` append. */
-export function withHelp(message: string, command: 'run' | 'create', status = 125): CliError {
+export function errorWithHelpHint(message: string, command: 'run' | 'create', status = 125): CliError {
   return new CliError(`docker: ${message}\n\nRun 'docker ${command} --help' for more information`, status);
 }
 
 /** Builds the request to create a container from the flags. Any invalid flag ends the command with exit code 125. */
-export async function askedContainer(
+export async function checkedContainerRequest(
   cli: Cli,
   flags: FlagValues,
   operands: readonly string[],
@@ -25,12 +25,12 @@ export async function askedContainer(
 ): Promise<ContainerRequest> {
   const pull = flags.text('pull');
   if (!['', 'always', 'missing', 'never'].includes(pull)) {
-    throw withHelp(`invalid pull option: '${pull}': must be one of "always", "missing" or "never"`, command);
+    throw errorWithHelpHint(`invalid pull option: '${pull}': must be one of "always", "missing" or "never"`, command);
   }
   try {
     return await containerRequest(cli, flags, operands);
   } catch (error) {
-    throw withHelp((error as Error).message, command);
+    throw errorWithHelpHint((error as Error).message, command);
   }
 }
 
@@ -119,7 +119,7 @@ async function pullFor(cli: Cli, api: Api, image: string, platform: string, quie
 }
 
 export const create: Handler = async ({ cli, flags, operands }) => {
-  const request = await askedContainer(cli, flags, operands, 'create');
+  const request = await checkedContainerRequest(cli, flags, operands, 'create');
   const api = await cli.api();
   cli.out(`${await createContainer(cli, api, request, flags)}\n`);
   return 0;

@@ -2,26 +2,26 @@ import type { ContainerInspect } from '../../../api';
 import { jsonLines } from '../../../client/json-lines';
 import { compareNatural } from '../../../formats/natural';
 import { alignTabs } from '../../../formats/tabs';
-import { unreadable } from '../../../formats/template/literals';
+import { strconvError } from '../../../formats/template/literals';
 import { humanSize } from '../../../formats/units';
 import type { Api, Query } from '../api';
-import { DaemonError, part } from '../api';
+import { DaemonError, encodePathSegment } from '../api';
 import { noteAssumedLog } from '../assumed-log';
 import type { Cli, Handler, Handlers } from '../cli';
-import { eachOf } from '../each';
+import { forEachCollectingErrors } from '../each';
 import { CliError } from '../errors';
 import type { FlagValues } from '../flags/flag-values';
-import { cut } from '../flags/lists';
+import { splitOnce } from '../flags/lists';
 import { inspectAll } from '../inspect';
-import { nonEmpty } from '../names';
+import { requireNameOrId } from '../names';
 import { confirmed } from '../prompt';
 import { pruneFilters } from '../prune';
 import { copyFrames } from '../streams';
 import { sinceQuery } from '../times';
-import { typed } from '../types/schema';
+import { toGoValue } from '../types/schema';
 import { restartPolicy } from './request';
 
-const pathOf = (name: string) => `/containers/${part(nonEmpty('container', name))}`;
+const pathOf = (name: string) => `/containers/${encodePathSegment(requireNameOrId('container', name))}`;
 
 /**
  * Returns a handler that sends the same action to several containers in parallel, and prints their names in the order
@@ -39,7 +39,7 @@ function toEach(action: string, query: (flags: FlagValues) => Query = () => ({})
         return [name, answer] as const;
       }),
     );
-    return eachOf(operands, async (name) => {
+    return forEachCollectingErrors(operands, async (name) => {
       await asked.get(name);
       cli.out(`${name}\n`);
     });
@@ -57,11 +57,15 @@ function stopQuery(flags: FlagValues): Query {
 const remove: Handler = async ({ cli, flags, operands }) => {
   const api = await cli.api();
   const force = flags.is('force');
-  return eachOf(operands, async (given) => {
+  return forEachCollectingErrors(operands, async (given) => {
     const name = given.replace(/^\/+|\/+$/g, '');
     if (name === '') throw new CliError('container name cannot be empty');
     try {
-      await api.delete(`/containers/${part(name)}`, { v: flags.is('volumes'), link: flags.is('link'), force });
+      await api.delete(`/containers/${encodePathSegment(name)}`, {
+        v: flags.is('volumes'),
+        link: flags.is('link'),
+        force,
+      });
       cli.out(`${given}\n`);
     } catch (error) {
       if (!force || !(error instanceof DaemonError) || error.httpStatus !== 404) throw error;
@@ -85,7 +89,7 @@ const rename: Handler = async ({ cli, operands }) => {
 
 const wait: Handler = async ({ cli, operands }) => {
   const api = await cli.api();
-  return eachOf(operands, async (name) => {
+  return forEachCollectingErrors(operands, async (name) => {
     const chunks = await api.stream('POST', `${pathOf(name)}/wait`);
     for await (const { StatusCode } of jsonLines<{ readonly StatusCode: number }>(chunks)) cli.out(`${StatusCode}\n`);
   });
@@ -114,10 +118,10 @@ const port: Handler = async ({ cli, operands: [name = '', wanted] }) => {
     if (lines.length > 0) cli.out(`${lines.sort(compareNatural).join('\n')}\n`);
     return 0;
   }
-  const [number, protocol] = cut(wanted, '/');
+  const [number, protocol] = splitOnce(wanted, '/');
   if (!/^\d+$/.test(number) || Number(number) > 65_535) {
     const why = /^\d+$/.test(number) ? 'value out of range' : 'invalid syntax';
-    throw new CliError(`Error: invalid port (${number}): ${unreadable('ParseUint', number, why)}`);
+    throw new CliError(`Error: invalid port (${number}): ${strconvError('ParseUint', number, why)}`);
   }
   const places = ports[`${number}/${protocol || 'tcp'}`];
   if (!places?.length) throw new CliError(`Error: No public port '${wanted}' published for ${name}`);
@@ -166,7 +170,7 @@ export async function findContainer(api: Api, name: string, size: boolean) {
   const raw = await api.text(`${pathOf(name)}/json`, { size });
   const found = JSON.parse(raw);
   // A missing `GraphDriver` marks a newer engine: since API 1.52 it is omitted for containerd's image store.
-  return { raw, value: typed(found, '*container.InspectResponse', !('GraphDriver' in found)) };
+  return { raw, value: toGoValue(found, '*container.InspectResponse', !('GraphDriver' in found)) };
 }
 
 const update: Handler = async ({ cli, flags, operands }) => {
@@ -201,7 +205,7 @@ const update: Handler = async ({ cli, flags, operands }) => {
   };
   const api = await cli.api();
   const warnings: string[] = [];
-  const done = eachOf(operands, async (name) => {
+  const done = forEachCollectingErrors(operands, async (name) => {
     const answer = await api.post<{ readonly Warnings?: readonly string[] | null }>(`${pathOf(name)}/update`, { body });
     cli.out(`${name}\n`);
     warnings.push(...(answer.Warnings ?? []));

@@ -8,7 +8,7 @@ import { ellipsis } from '../../../formats/width';
 import { ago, goTime, labelText } from '../cells';
 import type { Cli, Handler } from '../cli';
 import type { Listing } from '../listing';
-import { checkFormat, formatOf, printRows } from '../listing';
+import { checkFormat, expandFormat, printRows } from '../listing';
 
 export const containerListing: Listing = {
   type: '*formatter.ContainerContext',
@@ -74,7 +74,7 @@ export const ps: Handler = async ({ cli, flags }) => {
 export function containerFormat(chosen: string, quiet: boolean, size: boolean): string {
   const isTable = chosen === '' || chosen === 'table';
   if (quiet && chosen !== 'raw') return '{{.ID}}';
-  const format = formatOf(containerListing, isTable ? 'table' : chosen, quiet);
+  const format = expandFormat(containerListing, isTable ? 'table' : chosen, quiet);
   if (!size || quiet) return format;
   if (isTable) return `${format}\t{{.Size}}`;
   return chosen === 'raw' ? `${format}size: {{.Size}}\\n` : format;

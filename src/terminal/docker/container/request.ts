@@ -1,16 +1,16 @@
 import { inKeyOrder } from '../../../api';
 import type { PortMapping } from '../../../formats/ports';
 import { parsePorts } from '../../../formats/ports';
-import { unreadable } from '../../../formats/template/literals';
+import { strconvError } from '../../../formats/template/literals';
 import { parseMount as parseVolume } from '../../../stack/compose/mounts';
 import type { Cli } from '../cli';
-import { environment, variablesOf } from '../environment';
+import { envFromFlags, readEnvFileVariables } from '../environment';
 import type { FlagValues } from '../flags/flag-values';
 import type { DeviceRequest } from '../flags/gpus';
-import { cut } from '../flags/lists';
+import { splitOnce } from '../flags/lists';
 import type { Ulimit } from '../flags/swarm-values';
 import { resolvePath } from '../paths';
-import { mapOf } from '../service/parts';
+import { pairsToMap } from '../service/parts';
 import { proxyVariables } from '../settings';
 import { devices } from './devices';
 import { networking } from './networking';
@@ -43,8 +43,8 @@ export async function containerRequest(
   const stdin = flags.is('interactive') || attached.includes('stdin');
   const { binds, volumes } = mounted(cli, flags.all('volume'));
   const ports = published(flags);
-  const variables = await environment(cli, flags);
-  const given = new Set(variables.map((variable) => cut(variable, '=')[0]));
+  const variables = await envFromFlags(cli, flags);
+  const given = new Set(variables.map((variable) => splitOnce(variable, '=')[0]));
   const env = [...variables, ...proxyVariables(await cli.settings(), (await cli.api()).address, given)];
   const labels = [...(await labelsOf(cli, flags)), ...flags.all('label')];
   const health = healthConfig(flags);
@@ -73,7 +73,7 @@ export async function containerRequest(
     Volumes: volumes,
     WorkingDir: flags.text('workdir'),
     Entrypoint: entrypoint,
-    Labels: mapOf(labels),
+    Labels: pairsToMap(labels),
     ...(flags.text('stop-signal') !== '' && { StopSignal: flags.text('stop-signal') }),
     ...(flags.changed('stop-timeout') && { StopTimeout: flags.number('stop-timeout') }),
     ...(network.macAddress && { MacAddress: network.macAddress }),
@@ -88,7 +88,7 @@ export async function containerRequest(
       VolumeDriver: flags.text('volume-driver'),
       VolumesFrom: orNull(flags.all('volumes-from')),
       ConsoleSize: consoleSize(cli),
-      ...(flags.changed('annotation') && { Annotations: mapOf(flags.all('annotation')) }),
+      ...(flags.changed('annotation') && { Annotations: pairsToMap(flags.all('annotation')) }),
       CapAdd: orNull(kernelCapabilities(flags.all('cap-add'))),
       CapDrop: orNull(kernelCapabilities(flags.all('cap-drop'))),
       CgroupnsMode: oneOf(flags.text('cgroupns'), /^(private|host)?$/, '--cgroupns: invalid CGROUP mode'),
@@ -110,7 +110,7 @@ export async function containerRequest(
       UTSMode: oneOf(flags.text('uts'), /^(host)?$/, '--uts: invalid UTS mode'),
       UsernsMode: oneOf(flags.text('userns'), /^(host)?$/, '--userns: invalid USER mode'),
       ShmSize: flags.number('shm-size'),
-      ...(flags.changed('sysctl') && { Sysctls: mapOf(flags.all('sysctl')) }),
+      ...(flags.changed('sysctl') && { Sysctls: pairsToMap(flags.all('sysctl')) }),
       ...(flags.text('runtime') !== '' && { Runtime: flags.text('runtime') }),
       Isolation: flags.text('isolation'),
       ...resources(flags),
@@ -144,7 +144,7 @@ function mounted(cli: Cli, specs: readonly string[]) {
     const { source, type } = parseVolume(spec);
     if (source === undefined) volumes[spec] = {};
     else if (type === 'bind' && source.startsWith('.')) {
-      binds.push(`${resolvePath(cli.process.cwd, source)}:${cut(spec, ':')[1]}`);
+      binds.push(`${resolvePath(cli.process.cwd, source)}:${splitOnce(spec, ':')[1]}`);
     } else binds.push(spec);
   }
   return { binds, volumes: inKeyOrder(Object.entries(volumes)) };
@@ -171,7 +171,7 @@ function exposed(given: string): PortMapping[] {
   } catch (error) {
     const [port] = given.split('/');
     const why = port === '' ? 'empty string specified for ports' : (error as Error).message;
-    const syntax = /^\d+(-\d+)?$/.test(port!) ? why : unreadable('ParseUint', port!);
+    const syntax = /^\d+(-\d+)?$/.test(port!) ? why : strconvError('ParseUint', port!);
     throw new Error(`invalid range format for --expose: ${given}, error: ${syntax}`);
   }
 }
@@ -179,7 +179,7 @@ function exposed(given: string): PortMapping[] {
 function shortForm(given: string): string {
   const parameters: Record<string, string> = { protocol: 'tcp' };
   for (const pair of given.split(',')) {
-    const [key, value] = cut(pair, '=');
+    const [key, value] = splitOnce(pair, '=');
     if (value === undefined || key === '') {
       throw new Error(`invalid publish opts format (should be name=value but got '${pair}')`);
     }
@@ -196,7 +196,7 @@ function bindings(ports: ReadonlyMap<string, readonly PortMapping[]>) {
 
 async function labelsOf(cli: Cli, flags: FlagValues): Promise<string[]> {
   const labels: string[] = [];
-  for (const file of flags.all('label-file')) labels.push(...(await variablesOf(cli, file)));
+  for (const file of flags.all('label-file')) labels.push(...(await readEnvFileVariables(cli, file)));
   return labels;
 }
 
@@ -232,7 +232,7 @@ function kernelCapabilities(names: readonly string[]): string[] {
 
 /** Parses a `--restart` value such as `on-failure:3`. Throws with Docker's error message. */
 export function restartPolicy(text: string): { readonly Name: string; readonly MaximumRetryCount: number } {
-  const [name, count] = cut(text, ':');
+  const [name, count] = splitOnce(text, ':');
   if (count !== undefined && name === '') {
     throw new Error('invalid restart policy format: no policy provided before colon');
   }
@@ -246,17 +246,17 @@ function loggingOptions(flags: FlagValues): Record<string, string> {
   if (flags.text('log-driver') === 'none' && flags.changed('log-opt')) {
     throw new Error('invalid logging opts for driver none');
   }
-  return mapOf(flags.all('log-opt'));
+  return pairsToMap(flags.all('log-opt'));
 }
 
 function storageOptions(flags: FlagValues): Record<string, string> {
   const options = flags.all('storage-opt');
   if (options.some((option) => !option.includes('='))) throw new Error('invalid storage option');
-  return mapOf(options);
+  return pairsToMap(options);
 }
 
 function tmpfs(flags: FlagValues): Record<string, string> {
-  return inKeyOrder(flags.all('tmpfs').map((one) => [cut(one, ':')[0], cut(one, ':')[1] ?? '']));
+  return inKeyOrder(flags.all('tmpfs').map((one) => [splitOnce(one, ':')[0], splitOnce(one, ':')[1] ?? '']));
 }
 
 function resources(flags: FlagValues) {

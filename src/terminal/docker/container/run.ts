@@ -1,17 +1,17 @@
 import type { ContainerInspect } from '../../../api';
 import { jsonLines } from '../../../client/json-lines';
-import { gone } from '../../host-process';
+import { killedReason } from '../../host-process';
 import type { Api } from '../api';
-import { part } from '../api';
+import { encodePathSegment } from '../api';
 import type { Cli, Handler } from '../cli';
-import { environment } from '../environment';
-import { CliError, stoppedBy } from '../errors';
-import { nonEmpty } from '../names';
-import { askedContainer, createContainer, withHelp } from './create';
+import { envFromFlags } from '../environment';
+import { CliError, exitCodeAfterSignal } from '../errors';
+import { requireNameOrId } from '../names';
+import { checkedContainerRequest, createContainer, errorWithHelpHint } from './create';
 import { detachKeysOf, followSize, interact } from './interaction';
 import { consoleSize } from './request';
 
-const pathOf = (id: string) => `/containers/${part(nonEmpty('container', id))}`;
+const pathOf = (id: string) => `/containers/${encodePathSegment(requireNameOrId('container', id))}`;
 
 /** Throws if an interactive TTY is requested for the container but stdin isn't a terminal. */
 function checkTerminal(cli: Cli, input: boolean, tty: boolean): void {
@@ -41,7 +41,7 @@ async function statusOf(api: Api, id: string, removed: boolean): Promise<{ reado
 function passSignals(cli: Cli, api: Api, id: string): () => void {
   const { signal } = cli.process;
   const send = (name: string) => void api.post(`${pathOf(id)}/kill`, { query: { signal: name } }).catch(() => {});
-  const interrupt = () => signal.reason !== gone && send('INT');
+  const interrupt = () => signal.reason !== killedReason && send('INT');
   signal.addEventListener('abort', interrupt, { once: true });
   const release = cli.process.onSignal?.((number) => send(String(number)));
   return () => {
@@ -55,13 +55,13 @@ function asRunError(error: unknown): unknown {
   if (!(error instanceof CliError)) return error;
   const { message } = error;
   if (/executable file not found|no such file or directory|system cannot find the file specified/.test(message)) {
-    return withHelp(message, 'run', 127);
+    return errorWithHelpHint(message, 'run', 127);
   }
-  return withHelp(message, 'run', /permission denied|is a directory/.test(message) ? 126 : 125);
+  return errorWithHelpHint(message, 'run', /permission denied|is a directory/.test(message) ? 126 : 125);
 }
 
 export const run: Handler = async ({ cli, flags, operands }) => {
-  const asked = await askedContainer(cli, flags, operands, 'run');
+  const asked = await checkedContainerRequest(cli, flags, operands, 'run');
   const detach = flags.is('detach');
   if (!detach) checkTerminal(cli, asked.AttachStdin, asked.Tty);
   else if (flags.changed('attach')) {
@@ -188,7 +188,7 @@ export const exec: Handler = async ({ cli, flags, operands: [name = '', ...comma
   const api = await cli.lastingApi();
   const [detach, tty] = [flags.is('detach'), flags.is('tty')];
   const input = !detach && flags.is('interactive');
-  const env = await environment(cli, flags);
+  const env = await envFromFlags(cli, flags);
   await api.get(`${pathOf(name)}/json`);
   if (!detach) checkTerminal(cli, input, tty);
   const detachKeys = await detachKeysOf(cli, flags.text('detach-keys'));
@@ -208,7 +208,7 @@ export const exec: Handler = async ({ cli, flags, operands: [name = '', ...comma
     ...size,
   };
   const { Id } = await api.post<{ readonly Id: string }>(`${pathOf(name)}/exec`, { body });
-  const path = `/exec/${part(Id)}`;
+  const path = `/exec/${encodePathSegment(Id)}`;
   if (detach) {
     await api.post(`${path}/start`, { body: { Detach: true, Tty: tty, ...size } });
     return 0;
@@ -222,7 +222,7 @@ export const exec: Handler = async ({ cli, flags, operands: [name = '', ...comma
   still();
   if (how === 'interrupted') {
     line.close();
-    return stoppedBy(cli.process.signal);
+    return exitCodeAfterSignal(cli.process.signal);
   }
   if (how === 'detached') throw new CliError('read escape sequence');
   return (await api.get<{ readonly ExitCode: number | null }>(`${path}/json`)).ExitCode ?? 0;

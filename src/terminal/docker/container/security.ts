@@ -1,7 +1,7 @@
 import { compactJson } from '../../../formats/json';
 import { goQuote } from '../../../formats/template/literals';
 import type { Cli } from '../cli';
-import { cut } from '../flags/lists';
+import { splitOnce } from '../flags/lists';
 
 /**
  * Converts `--security-opt` values for the engine, replacing a seccomp profile's path with its contents. Throws with
@@ -16,7 +16,7 @@ export async function securityOptions(cli: Cli, given: readonly string[]) {
 }
 
 async function read(cli: Cli, option: string): Promise<string> {
-  const [name, value] = option.includes('=') ? cut(option, '=') : cut(option, ':');
+  const [name, value] = option.includes('=') ? splitOnce(option, '=') : splitOnce(option, ':');
   if (!value && name !== 'no-new-privileges') throw new Error(`Invalid --security-opt: ${goQuote(option)}`);
   if (name !== 'seccomp' || value === 'builtin' || value === 'unconfined') return option;
   const text = await cli.readText(value!).catch((error: Error) => {

@@ -3,11 +3,11 @@ import { jsonLines } from '../../../client/json-lines';
 import { formatSize } from '../../../formats/size';
 import { humanSize } from '../../../formats/units';
 import type { Api } from '../api';
-import { part } from '../api';
+import { encodePathSegment } from '../api';
 import type { Cli, Handler } from '../cli';
-import { CliError, stoppedBy } from '../errors';
+import { CliError, exitCodeAfterSignal } from '../errors';
 import type { Listing } from '../listing';
-import { chosenFormat, formatOf, printRows } from '../listing';
+import { chosenFormat, expandFormat, printRows } from '../listing';
 
 const listing: Listing = {
   type: '*container.statsContext',
@@ -114,7 +114,7 @@ class Gauges {
     if (this.last.has(container)) return;
     this.last.set(container, undefined);
     const query = { stream: this.live ? '1' : '0' };
-    const chunks = await this.api.stream('GET', `/containers/${part(container)}/stats`, { query });
+    const chunks = await this.api.stream('GET', `/containers/${encodePathSegment(container)}/stats`, { query });
     const lines = jsonLines<Measured>(chunks)[Symbol.asyncIterator]();
     const first = await lines.next();
     if (!first.done) this.last.set(container, first.value);
@@ -162,17 +162,17 @@ export const stats: Handler = async ({ cli, flags, operands }) => {
   // Wait a second first: a simulated engine answers at once with the past second's stats, which would predate this
   // command.
   if (isPaced) await clock.sleep(sampleTime, signal);
-  if (signal.aborted) return stoppedBy(signal);
+  if (signal.aborted) return exitCodeAfterSignal(signal);
   if (operands.length === 0) {
     if (live) await followAll(api, gauges, all);
     const containers = await api.get<ContainerSummary[]>('/containers/json', { all });
     await Promise.all(containers.map(({ Id }) => gauges.add(Id.slice(0, 12))));
   } else await addGiven(gauges, operands);
-  const format = formatOf(listing, await chosenFormat(cli, flags, 'statsFormat'), false);
+  const format = expandFormat(listing, await chosenFormat(cli, flags, 'statsFormat'), false);
   const truncate = !flags.is('no-trunc');
   do {
     await clock.sleep(isPaced ? sampleTime : pause, signal);
-    if (signal.aborted) return stoppedBy(signal);
+    if (signal.aborted) return exitCodeAfterSignal(signal);
     const text = listed(cli, format, gauges, truncate);
     cli.out(live ? redrawn(text) : text);
     if (gauges.last.size === 0 && operands.length > 0) break;

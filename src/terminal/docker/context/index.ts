@@ -4,17 +4,17 @@ import { ellipsis } from '../../../formats/width';
 import type { NearEntry } from '../../../simulation/unix/archive/tar';
 import { readTar, writeTar } from '../../../simulation/unix/archive/tar';
 import type { Cli, Handler, Handlers } from '../cli';
-import { eachOf } from '../each';
+import { forEachCollectingErrors } from '../each';
 import { CliError } from '../errors';
 import type { FlagValues } from '../flags/flag-values';
-import { cut } from '../flags/lists';
+import { splitOnce } from '../flags/lists';
 import { inspectAll } from '../inspect';
 import type { Listing } from '../listing';
-import { formatOf, printRows } from '../listing';
+import { expandFormat, printRows } from '../listing';
 import { fileError, resolvePath } from '../paths';
 import { readAll } from '../prompt';
 import { writeSettings } from '../settings';
-import { typed } from '../types/schema';
+import { toGoValue } from '../types/schema';
 import type { ContextMeta } from './store';
 import {
   chosenContext,
@@ -64,7 +64,11 @@ const list: Handler = async ({ cli, flags }) => {
     rows.push({ ...missing, Error: ellipsis(why, longestError) });
     rows.sort((one, other) => (one.Name < other.Name ? -1 : 1));
   }
-  const format = formatOf(listing, flags.is('quiet') ? 'table' : flags.text('format') || 'table', flags.is('quiet'));
+  const format = expandFormat(
+    listing,
+    flags.is('quiet') ? 'table' : flags.text('format') || 'table',
+    flags.is('quiet'),
+  );
   printRows(
     cli,
     listing,
@@ -157,7 +161,7 @@ function described(flags: FlagValues, before: ContextMeta['Metadata']): ContextM
 
 /** Parses `--docker host=...,ca=...` into an endpoint and its certificates. Throws with Docker's error message. */
 async function endpointOf(cli: Cli, flags: FlagValues) {
-  const options = new Map(flags.all('docker').map((pair) => [cut(pair, '=')[0], cut(pair, '=')[1] ?? '']));
+  const options = new Map(flags.all('docker').map((pair) => [splitOnce(pair, '=')[0], splitOnce(pair, '=')[1] ?? '']));
   const fail = (why: string) => new CliError(`unable to create docker endpoint config: ${why}`);
   const known = ['from', 'host', 'ca', 'cert', 'key', 'skip-tls-verify'];
   const unknown = [...options.keys()].filter((key) => !known.includes(key));
@@ -209,7 +213,7 @@ const update: Handler = async ({ cli, flags, operands }) => {
 const remove: Handler = async ({ cli, flags, operands }) => {
   const current = await currentContext(cli);
   const force = flags.is('force');
-  return eachOf(operands, async (name) => {
+  return forEachCollectingErrors(operands, async (name) => {
     if (name === 'default') throw new CliError('context "default" cannot be removed');
     if (name === current && !force) {
       throw new CliError(`context ${goQuote(name)} is in use, set -f flag to force remove`);
@@ -239,7 +243,7 @@ const inspect: Handler = async ({ cli, flags, operands }) => {
         TLSPath: name === 'default' ? memory : contextFolder(cli, 'tls', name),
       },
     };
-    return { value: typed(value, 'context.contextWithTLSListing') };
+    return { value: toGoValue(value, 'context.contextWithTLSListing') };
   });
   return 0;
 };

@@ -1,7 +1,7 @@
 import { csvFields } from '../../../formats/csv';
 import { parseGoInt } from '../../../formats/go-numbers';
-import { unreadable } from '../../../formats/template/literals';
-import { cut } from './lists';
+import { strconvError } from '../../../formats/template/literals';
+import { splitOnce } from './lists';
 
 /** An entry of a container's `HostConfig.DeviceRequests`. */
 export interface DeviceRequest {
@@ -17,7 +17,7 @@ export function parseGpuRequest(text: string): DeviceRequest {
   const seen = new Set<string>();
   let request: DeviceRequest = { Driver: '', Count: 0, DeviceIDs: null, Capabilities: [['gpu']], Options: {} };
   for (const field of csvFields(text)) {
-    const [key, value] = cut(field, '=');
+    const [key, value] = splitOnce(field, '=');
     if (seen.has(key)) throw new Error(`gpu request key '${key}' can be specified only once`);
     seen.add(key);
     if (value === undefined || key === 'count') {
@@ -27,7 +27,7 @@ export function parseGpuRequest(text: string): DeviceRequest {
     else if (key === 'device') request = { ...request, DeviceIDs: value.split(',') };
     else if (key === 'capabilities') request = { ...request, Capabilities: [[...value.split(','), 'gpu']] };
     else if (key === 'options') {
-      const options = csvFields(value).map((one) => [cut(one, '=')[0], cut(one, '=')[1] ?? ''] as const);
+      const options = csvFields(value).map((one) => [splitOnce(one, '=')[0], splitOnce(one, '=')[1] ?? ''] as const);
       request = { ...request, Options: Object.fromEntries(options) };
     } else throw new Error(`unexpected key '${key}' in '${field}'`);
   }
@@ -39,7 +39,7 @@ function count(text: string): number {
   try {
     return parseGoInt(text, 64, true);
   } catch (error) {
-    const why = (error as Error).message.replace(unreadable('ParseInt', text, ''), '');
+    const why = (error as Error).message.replace(strconvError('ParseInt', text, ''), '');
     throw new Error(`invalid count (${text}): value must be either "all" or an integer: ${why}`);
   }
 }

@@ -9,7 +9,7 @@ import { formatAddress, parseAddress } from '../../../simulation/network/ipam/pr
 export type ListCheck = (value: string, env: Readonly<Record<string, string>>) => unknown;
 
 /** Splits a string at the first separator. The second part is undefined if there is no separator. */
-export function cut(text: string, separator: string): readonly [string, string | undefined] {
+export function splitOnce(text: string, separator: string): readonly [string, string | undefined] {
   const at = text.indexOf(separator);
   return at < 0 ? [text, undefined] : [text.slice(0, at), text.slice(at + separator.length)];
 }
@@ -30,7 +30,7 @@ function searchDomain(value: string): string {
 }
 
 function label(value: string): string {
-  const name = cut(value, '=')[0].replace(/^[ \t]+/, '');
+  const name = splitOnce(value, '=')[0].replace(/^[ \t]+/, '');
   if (name === '') throw new Error(`invalid label '${value}': empty name`);
   if (/[ \t]/.test(name)) throw new Error(`label '${name}' contains whitespaces`);
   return value;
@@ -38,13 +38,13 @@ function label(value: string): string {
 
 /** Validates a `NAME=value` variable. A bare name takes its value from the environment. */
 const variable: ListCheck = (value, env) => {
-  const [name, given] = cut(value, '=');
+  const [name, given] = splitOnce(value, '=');
   if (name === '') throw new Error(`invalid environment variable: ${value}`);
   return given === undefined && Object.hasOwn(env, name) ? `${name}=${env[name]}` : value;
 };
 
 function extraHost(value: string): string {
-  const [name, rest] = value.includes('=') ? cut(value, '=') : cut(value, ':');
+  const [name, rest] = value.includes('=') ? splitOnce(value, '=') : splitOnce(value, ':');
   if (rest === undefined || name === '' || name.includes(':')) {
     throw new Error(`bad format for add-host: ${goQuote(value)}`);
   }
@@ -73,7 +73,7 @@ function deviceRule(value: string): string {
 }
 
 function devicePath(value: string): readonly [string, string] {
-  const [path, rest] = cut(value, ':');
+  const [path, rest] = splitOnce(value, ':');
   if (rest === undefined || path === '') throw new Error(`bad format: ${value}`);
   if (!path.startsWith('/dev/')) throw new Error(`bad format for device path: ${value}`);
   return [path, rest];
@@ -107,7 +107,7 @@ function deviceOperations(value: string) {
 }
 
 function kernelSetting(value: string): string {
-  const [name, given] = cut(value, '=');
+  const [name, given] = splitOnce(value, '=');
   const allowed = /^(kernel\.(msgmax|msgmnb|msgmni|sem|shmall|shmmax|shmmni|shm_rmid_forced)$|net\.|fs\.mqueue\.)/;
   if (given === undefined || !allowed.test(name)) throw new Error(`sysctl '${value}' is not allowed`);
   return value;

@@ -3,7 +3,7 @@ import { csvFields } from '../../../formats/csv';
 import { parseGoBool } from '../../../formats/go-numbers';
 import { parseSize } from '../../../formats/size';
 import { resolvePath } from '../paths';
-import { cut } from './lists';
+import { splitOnce } from './lists';
 
 type Options<Key extends keyof Mount> = {
   -readonly [Name in keyof NonNullable<Mount[Key]>]?: NonNullable<Mount[Key]>[Name];
@@ -44,7 +44,7 @@ function inOrder({ NoCopy, Labels, Subpath, DriverConfig }: NonNullable<Growing[
 }
 
 function setField(mount: Growing, field: string, cwd: string): void {
-  const [word, value] = cut(field, '=');
+  const [word, value] = splitOnce(field, '=');
   const key = word.toLowerCase();
   const bind = () => (mount.BindOptions ??= {});
   const volume = () => (mount.VolumeOptions ??= { Labels: {}, DriverConfig: {} });
@@ -64,7 +64,7 @@ function setField(mount: Growing, field: string, cwd: string): void {
     }
   };
   const addTo = (map: Record<string, string>) => {
-    const [name, given = ''] = cut(value, '=');
+    const [name, given = ''] = splitOnce(value, '=');
     if (name !== '') map[name] = given;
   };
   switch (key) {

@@ -1,7 +1,7 @@
 import { csvFields } from '../../../formats/csv';
 import { parseGoInt } from '../../../formats/go-numbers';
-import { unreadable } from '../../../formats/template/literals';
-import { cut } from './lists';
+import { strconvError } from '../../../formats/template/literals';
+import { splitOnce } from './lists';
 
 /** A parsed `--network` value: a network's name, with optional endpoint settings. */
 export interface NetworkOption {
@@ -24,7 +24,7 @@ export function parseNetwork(text: string): NetworkOption {
   const driverOptions: Record<string, string> = {};
   let single: Partial<NetworkOption> = {};
   for (const field of csvFields(text)) {
-    const [word, given] = cut(field.toLowerCase(), '=');
+    const [word, given] = splitOnce(field.toLowerCase(), '=');
     if (given === undefined || word === '') throw new Error(`invalid field ${field}`);
     const value = given.trim();
     const key = word.trim();
@@ -35,7 +35,7 @@ export function parseNetwork(text: string): NetworkOption {
     else if (key === 'mac-address') single = { ...single, mac: value };
     else if (key === 'link-local-ip') linkLocal.push(value);
     else if (key === 'driver-opt') {
-      const [name, option] = cut(value, '=');
+      const [name, option] = splitOnce(value, '=');
       if (option === undefined || name === '') throw new Error('invalid key value pair format in driver options');
       driverOptions[name.trim()] = option.trim();
     } else if (key === 'gw-priority') single = { ...single, gatewayPriority: priority(value) };
@@ -55,7 +55,7 @@ function priority(value: string): number {
   try {
     return parseGoInt(value, 64, true);
   } catch (error) {
-    const why = (error as Error).message.replace(unreadable('ParseInt', value, ''), '');
+    const why = (error as Error).message.replace(strconvError('ParseInt', value, ''), '');
     throw new Error(`invalid gw-priority (${value}): ${why}`);
   }
 }

@@ -2,7 +2,7 @@ import { goQuote } from '../../../formats/template/literals';
 import type { Flag } from '../command';
 import { FlagValues } from './flag-values';
 import type { FlagPlace } from './values';
-import { readValues } from './values';
+import { parseFlagValues } from './values';
 
 export interface ParseOptions {
   /** The path of the command whose flags are parsed. */
@@ -34,7 +34,7 @@ export async function parseArguments(args: readonly string[], options: ParseOpti
   const set = async (flag: Flag, text: string) => {
     const name = flag.short === undefined ? `--${flag.name}` : `-${flag.short}, --${flag.name}`;
     try {
-      values.add(flag.name, await readValues(options.command, flag, text, options.place));
+      values.add(flag.name, await parseFlagValues(options.command, flag, text, options.place));
     } catch (error) {
       const why = (error as Error).message;
       throw new Error(`invalid argument ${goQuote(text)} for ${goQuote(name)} flag: ${why}`);

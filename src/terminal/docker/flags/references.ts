@@ -1,7 +1,7 @@
 import type { FileTarget } from '../../../api';
 import { csvFields } from '../../../formats/csv';
 import { parseGoUint } from '../../../formats/go-numbers';
-import { cut } from './lists';
+import { splitOnce } from './lists';
 
 /** A reference to a secret or config by name, with the file that it is mounted as. */
 export interface FileReference {
@@ -20,7 +20,7 @@ export function parseReference(kind: 'secret' | 'config', text: string): FileRef
   if (fields.length === 1 && !fields[0]!.includes('='))
     return { name: fields[0]!, file: { ...file, Name: fields[0]! } };
   for (const field of fields) {
-    const [key, value] = cut(field, '=');
+    const [key, value] = splitOnce(field, '=');
     if (value === undefined || key === '') throw new Error(`invalid field '${field}' must be a key=value pair`);
     const word = key.toLowerCase();
     if (word === 'source' || word === 'src') name = value;

@@ -1,6 +1,6 @@
 import { csvFields } from '../../../formats/csv';
 import { parseGoInt } from '../../../formats/go-numbers';
-import { cut } from './lists';
+import { splitOnce } from './lists';
 import type { FlagPlace } from './values';
 
 /**
@@ -32,7 +32,7 @@ export async function parseExternalAuthority(text: string, place: FlagPlace): Pr
   let url: string | undefined;
   let certificate = '';
   for (const field of csvFields(text)) {
-    const [key, value] = cut(field, '=');
+    const [key, value] = splitOnce(field, '=');
     if (value === undefined) throw new Error(`invalid field '${field}' must be a key=value pair`);
     const word = key.toLowerCase();
     if (word === 'protocol') {
@@ -72,7 +72,7 @@ const limits = /^(core|cpu|data|fsize|locks|memlock|msgqueue|nice|nofile|nproc|r
 
 /** Parses a `--ulimit` value such as `nofile=1024:2048`. Throws with Docker's error message. */
 export function parseUlimit(text: string): Ulimit {
-  const [name, value] = cut(text, '=');
+  const [name, value] = splitOnce(text, '=');
   if (value === undefined) throw new Error(`invalid ulimit argument: ${text}`);
   if (!limits.test(name)) throw new Error(`invalid ulimit type: ${name}`);
   const parts = value.split(':');

@@ -7,7 +7,7 @@ import { splitWords } from '../../../formats/words';
 import { parsePrefix } from '../../../simulation/network/ipam/prefix';
 import type { Flag } from '../command';
 import { parseGpuRequest } from './gpus';
-import { cut, listCheck } from './lists';
+import { listCheck, splitOnce } from './lists';
 import { parseMount } from './mount';
 import { parseNetwork } from './network';
 import { parseReference } from './references';
@@ -24,7 +24,7 @@ export interface FlagPlace {
 /**
  * Parses a flag's argument into one or more values, according to the flag's type. Throws with Docker's error message.
  */
-export async function readValues(command: string, flag: Flag, text: string, place: FlagPlace): Promise<unknown[]> {
+export async function parseFlagValues(command: string, flag: Flag, text: string, place: FlagPlace): Promise<unknown[]> {
   switch (flag.type) {
     case undefined:
       return [parseGoBool(text)];
@@ -104,13 +104,13 @@ function duration(command: string, flag: string, text: string): number {
 }
 
 function filter(text: string): readonly [string, string] {
-  const [name, value] = cut(text, '=');
+  const [name, value] = splitOnce(text, '=');
   if (value === undefined) throw new Error('bad format of filter (expected name=value)');
   return [name.trim().toLowerCase(), value.trim()];
 }
 
 function preference(text: string): { readonly Spread: { readonly SpreadDescriptor: string } } {
-  const [strategy, by] = cut(text, '=');
+  const [strategy, by] = splitOnce(text, '=');
   if (by === undefined || strategy === '') {
     throw new Error('placement preference must be of the format "<strategy>=<arg>"');
   }

@@ -3,7 +3,7 @@ import { saveStream } from '../container/copy';
 import { CliError } from '../errors';
 import { showMessages } from '../messages';
 import { readAll } from '../prompt';
-import { readName } from './names';
+import { parseImageOperand } from './names';
 import { platformQuery } from './platform';
 
 export const save: Handler = async ({ cli, flags, operands }) => {
@@ -36,7 +36,7 @@ export const load: Handler = async ({ cli, flags }) => {
 export const importImage: Handler = async ({ cli, flags, operands: [source = '', name = ''] }) => {
   const remote = /^https?:\/\//.test(source);
   const body = remote ? undefined : source === '-' ? await readAll(cli) : await readInput(cli, source);
-  if (name !== '') readName(name);
+  if (name !== '') parseImageOperand(name);
   const chunks = await (await cli.api()).stream('POST', '/images/create', {
     query: {
       fromSrc: remote ? source : '-',

@@ -22,7 +22,7 @@ export async function pruneCache(cli: Cli, filters: Record<string, string[]>, { 
 }
 
 /** Returns a handler for `docker builder prune`. `title` is printed before the reclaimed size on the last line. */
-export const pruneWith =
+export const builderPruneHandler =
   (title: string): Handler =>
   async ({ cli, flags }) => {
     const filters = await pruneFilters(cli, flags.filters());
@@ -35,4 +35,4 @@ export const pruneWith =
     return 0;
   };
 
-export const prune = pruneWith('Total reclaimed space: ');
+export const prune = builderPruneHandler('Total reclaimed space: ');

@@ -8,13 +8,13 @@ import { writeTar } from '../../../simulation/unix/archive/tar';
 import type { Cli, Handler, Handlers } from '../cli';
 import { CliError } from '../errors';
 import type { FlagValues } from '../flags/flag-values';
-import { cut } from '../flags/lists';
+import { splitOnce } from '../flags/lists';
 import type { Ulimit } from '../flags/swarm-values';
-import { realFacts } from '../local-files';
+import { realTarAttributes } from '../local-files';
 import { showMessages } from '../messages';
 import { fileError, inFolder, resolvePath } from '../paths';
 import { readAll } from '../prompt';
-import { mapOf } from '../service/parts';
+import { pairsToMap } from '../service/parts';
 import { proxyVariables } from '../settings';
 import { allAuths } from '../system/registry';
 
@@ -176,7 +176,7 @@ async function contextFromFolder(
     for await (const entry of entriesIn(cli, folder, '', ignore, needed)) {
       entries.push({
         ...entry,
-        ...realFacts(cli, inFolder(folder, entry.name), entry.kind === 'link'),
+        ...realTarAttributes(cli, inFolder(folder, entry.name), entry.kind === 'link'),
         uid: 0,
         gid: 0,
       });
@@ -199,7 +199,7 @@ async function contextFromFolder(
   if (extra[0] && cli.process.isReal) {
     const before = (await files.kind(list)) ? patterns : '.dockerignore';
     const data = new TextEncoder().encode(`${before}\n${dockerfile}\n`);
-    extra.push({ ...extra[0], name: '.dockerignore', ...realFacts(cli, list), uid: 0, gid: 0, data });
+    extra.push({ ...extra[0], name: '.dockerignore', ...realTarAttributes(cli, list), uid: 0, gid: 0, data });
   }
   return { archive: writeTar([...entries, ...extra]), dockerfile };
 }
@@ -253,9 +253,9 @@ async function* entriesIn(
 async function buildArguments(cli: Cli, flags: FlagValues, host: string) {
   const { env } = cli.process;
   const given = flags.all<string>('build-arg');
-  const names = new Set(given.map((text) => cut(text, '=')[0]));
+  const names = new Set(given.map((text) => splitOnce(text, '=')[0]));
   return [...given, ...proxyVariables(await cli.settings(), host, names)].map((text): [string, string | null] => {
-    const [name, value] = cut(text, '=');
+    const [name, value] = splitOnce(text, '=');
     return [name, value ?? env[name] ?? null];
   });
 }
@@ -286,7 +286,7 @@ function queryOf(flags: FlagValues, args: readonly [string, string | null][]) {
     cgroupparent: flags.text('cgroup-parent'),
     ulimits: json(flags.all<Ulimit>('ulimit')),
     buildargs: json(Object.fromEntries(args)),
-    labels: json(mapOf(flags.all('label'))),
+    labels: json(pairsToMap(flags.all('label'))),
     cachefrom: json(flags.all('cache-from')),
     target: flags.text('target'),
     platform: flags.text('platform').toLowerCase(),

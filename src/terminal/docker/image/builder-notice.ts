@@ -41,7 +41,7 @@ export async function builderArguments(cli: Cli, args: readonly string[]): Promi
 }
 
 /** Prints the real CLI's notice that only the legacy builder is available. Throws if the command requires buildx. */
-export async function tellAboutBuilder(cli: Cli, args: readonly string[]): Promise<void> {
+export async function warnOfLegacyBuilder(cli: Cli, args: readonly string[]): Promise<void> {
   const enabled = isEnabled(cli);
   if (!builds(args)) return;
   const indent = '       ';

@@ -3,7 +3,7 @@ import { ellipsis } from '../../../formats/width';
 import { ago } from '../cells';
 import type { Cli, Handler } from '../cli';
 import type { Listing } from '../listing';
-import { formatOf, printRows } from '../listing';
+import { expandFormat, printRows } from '../listing';
 import { imagePath } from './names';
 import { platformQuery } from './platform';
 
@@ -37,7 +37,7 @@ export const history: Handler = async ({ cli, flags, operands }) => {
   const platform = platformQuery(flags.text('platform'));
   const layers = await (await cli.api()).get<Layer[]>(`${imagePath(operands[0]!)}/history`, { platform });
   const wanted = listing(human ? 'CreatedSince' : 'CreatedAt');
-  const format = formatOf(wanted, flags.text('format') || 'table', flags.is('quiet'));
+  const format = expandFormat(wanted, flags.text('format') || 'table', flags.is('quiet'));
   const rows = layers.map((layer) => ({ row: rowOf(cli, layer, human, !flags.is('no-trunc')) }));
   printRows(cli, wanted, format, rows);
   return 0;

@@ -7,7 +7,7 @@ import type { Cli, Handler } from '../cli';
 import { CliError } from '../errors';
 import type { FlagValues } from '../flags/flag-values';
 import type { LabelledRow, Listing } from '../listing';
-import { chosenFormat, formatOf, printRows } from '../listing';
+import { chosenFormat, expandFormat, printRows } from '../listing';
 import { printImages } from './table';
 import type { TreeImage } from './tree';
 import { printTree } from './tree';
@@ -77,7 +77,7 @@ export const images: Handler = async ({ cli, command, flags, operands: [wanted] 
   const digests = flags.is('digests');
   const listing = digests ? withDigests : imageListing;
   const chosen = await chosenFormat(cli, flags, 'imagesFormat');
-  const named = formatOf(listing, chosen, flags.is('quiet'));
+  const named = expandFormat(listing, chosen, flags.is('quiet'));
   const own = chosen !== 'table' && named.startsWith('table') && digests && !named.includes('{{.Digest}}');
   const format = own ? `${named}\t{{.Digest}}` : named;
   const options = { truncate: !flags.is('no-trunc'), digests, everyDigest: digests || format.includes('{{.Digest}}') };

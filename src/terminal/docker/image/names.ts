@@ -1,6 +1,6 @@
 import type { Reference } from '../../../formats/reference';
 import { parseReference } from '../../../formats/reference';
-import { DaemonError, part } from '../api';
+import { DaemonError, encodePathSegment } from '../api';
 import { CliError } from '../errors';
 
 export { fullName } from '../../../formats/reference';
@@ -9,11 +9,11 @@ export { fullName } from '../../../formats/reference';
 export function imagePath(name: string): string {
   // The engine has no route with an empty path segment.
   if (name === '') throw new DaemonError(404, 'page not found');
-  return `/images/${name.split('/').map(part).join('/')}`;
+  return `/images/${name.split('/').map(encodePathSegment).join('/')}`;
 }
 
 /** Parses an image reference. Throws with Docker's error message, prefixed with `before`. */
-export function readName(name: string, before = ''): Reference & { readonly hasTag: boolean } {
+export function parseImageOperand(name: string, before = ''): Reference & { readonly hasTag: boolean } {
   try {
     const reference = parseReference(name);
     const plain = name.replace(/@.*/, '');

@@ -1,5 +1,5 @@
 import { goQuote } from '../../../formats/template/literals';
-import { aliases, architectures, systems } from '../../../simulation/engine/routes/platform';
+import { architectureAliases, architectures, operatingSystems } from '../../../simulation/engine/routes/platform';
 import { CliError } from '../errors';
 
 /** Parses a platform such as `linux/arm/v7` into OS, architecture and variant. Throws with Docker's error message. */
@@ -20,7 +20,7 @@ export function parsePlatform(text: string) {
   const [system = '', machine = 'amd64', variant] = parts;
   if (parts.length > 3) throw fail('cannot parse platform specifier');
   if (parts.length > 1) return { ...architectureOf(machine, variant), os: system.toLowerCase() };
-  if (systems.has(system.toLowerCase())) return { architecture: 'amd64', os: system.toLowerCase() };
+  if (operatingSystems.has(system.toLowerCase())) return { architecture: 'amd64', os: system.toLowerCase() };
   const found = architectureOf(system);
   if (!architectures.has(found.architecture)) throw fail('unknown operating system or architecture');
   return { ...found, os: 'linux' };
@@ -28,7 +28,7 @@ export function parsePlatform(text: string) {
 
 function architectureOf(name: string, variant?: string) {
   const lower = name.toLowerCase();
-  const [architecture, usual] = aliases[lower] ?? [lower];
+  const [architecture, usual] = architectureAliases[lower] ?? [lower];
   // `armhf` and `armel` imply their variant, even if another one is given.
   const own = architecture === 'arm' ? (usual ?? variant) : (variant ?? usual);
   return { architecture, ...(own && { variant: own }) };

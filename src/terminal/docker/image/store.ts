@@ -5,8 +5,8 @@ import { CliError } from '../errors';
 import { inspectAll } from '../inspect';
 import { confirmed } from '../prompt';
 import { pruneFilters } from '../prune';
-import { typed } from '../types/schema';
-import { fullName, imagePath, readName } from './names';
+import { toGoValue } from '../types/schema';
+import { fullName, imagePath, parseImageOperand } from './names';
 import { parsePlatform, platformQuery } from './platform';
 
 export const inspect: Handler = async ({ cli, flags, operands }) => {
@@ -16,15 +16,15 @@ export const inspect: Handler = async ({ cli, flags, operands }) => {
     if (name === '') throw new CliError('Error: No such image: ');
     const raw = await api.text(`${imagePath(name)}/json`, { platform });
     const found = JSON.parse(raw);
-    return { raw, value: typed(found, 'image.InspectResponse', !('GraphDriver' in found)) };
+    return { raw, value: toGoValue(found, 'image.InspectResponse', !('GraphDriver' in found)) };
   });
   return 0;
 };
 
 export const tag: Handler = async ({ cli, operands: [source = '', target = ''] }) => {
   const told = (name: string) => `Error parsing reference: ${JSON.stringify(name)} is not a valid repository/tag: `;
-  readName(source, told(source));
-  const wanted = readName(target, told(target));
+  parseImageOperand(source, told(source));
+  const wanted = parseImageOperand(target, told(target));
   if (wanted.digest) throw new CliError('refusing to create a tag with a digest reference');
   const query = { repo: fullName(wanted.repository), tag: wanted.tag };
   await (await cli.api()).post(`${imagePath(source)}/tag`, { query });

@@ -2,7 +2,7 @@ import { humanSize } from '../../../formats/units';
 import { ellipsis, textWidth } from '../../../formats/width';
 import type { Cli } from '../cli';
 import type { TreeImage } from './tree';
-import { childrenOf, platformOf } from './tree';
+import { platformManifests, platformOf } from './tree';
 
 interface Details {
   readonly id: string;
@@ -35,7 +35,7 @@ const untagged = '<untagged>';
 
 function rowsOf(images: readonly TreeImage[], expanded: boolean): readonly Row[] {
   const rows = images.flatMap((image): Row[] => {
-    const manifests = childrenOf(image);
+    const manifests = platformManifests(image);
     const isUsedBy = (containers: readonly string[] | null | undefined) => (containers?.length ?? 0) > 0;
     const details = {
       id: image.Id,

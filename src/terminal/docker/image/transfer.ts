@@ -2,11 +2,11 @@ import type { Cli, Handler } from '../cli';
 import { CliError } from '../errors';
 import { showMessages } from '../messages';
 import { registryAuth } from '../system/registry';
-import { fullName, imagePath, readName } from './names';
+import { fullName, imagePath, parseImageOperand } from './names';
 import { platformQuery } from './platform';
 
 export const pull: Handler = async ({ cli, flags, operands: [name = ''] }) => {
-  const { repository, tag, digest, hasTag } = readName(name);
+  const { repository, tag, digest, hasTag } = parseImageOperand(name);
   const all = flags.is('all-tags');
   const quiet = flags.is('quiet');
   if (all && (hasTag || digest)) throw new CliError("tag can't be used with --all-tags/-a");
@@ -28,12 +28,15 @@ export const pull: Handler = async ({ cli, flags, operands: [name = ''] }) => {
 /** Asks the engine to push an image, and returns its stream of progress messages. */
 export async function startPush(cli: Cli, name: string, query: Readonly<Record<string, string | undefined>>) {
   const headers = { 'X-Registry-Auth': await registryAuth(cli, name) };
-  return (await cli.api()).stream('POST', `${imagePath(fullName(readName(name).repository))}/push`, { query, headers });
+  return (await cli.api()).stream('POST', `${imagePath(fullName(parseImageOperand(name).repository))}/push`, {
+    query,
+    headers,
+  });
 }
 
 export const push: Handler = async ({ cli, flags, operands: [name = ''] }) => {
   const platform = platformQuery(flags.text('platform'));
-  const { repository, tag, digest, hasTag } = readName(name);
+  const { repository, tag, digest, hasTag } = parseImageOperand(name);
   const all = flags.is('all-tags');
   const quiet = flags.is('quiet');
   if (all && (hasTag || digest)) throw new CliError("tag can't be used with --all-tags/-a");

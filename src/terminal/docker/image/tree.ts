@@ -42,7 +42,7 @@ const columns: readonly { readonly name: string; readonly width: number; value(d
   { name: 'EXTRA', width: 5, value: () => '' },
 ];
 
-export const childrenOf = ({ Manifests }: TreeImage) => (Manifests ?? []).filter(({ Kind }) => Kind === 'image');
+export const platformManifests = ({ Manifests }: TreeImage) => (Manifests ?? []).filter(({ Kind }) => Kind === 'image');
 
 export function platformOf({ ImageData }: Manifest): string {
   const { os, architecture, variant } = ImageData?.Platform ?? {};
@@ -58,11 +58,13 @@ export function printTree(cli: Cli, images: readonly TreeImage[]): void {
   const chip = isTerminal ? `\x1b[38;5;0m\x1b[48;5;14m U ${end}` : 'U';
   const info = isTerminal ? `\x1b[1m\x1b[106m\x1b[30mi${end}${end} \x1b[96mInfo → ${end}${end}` : ' Info -> ';
   const legend = `${info} ${chip} In Use `;
-  const isAnyUsed = images.some((image) => childrenOf(image).some(({ ImageData }) => ImageData?.Containers?.length));
+  const isAnyUsed = images.some((image) =>
+    platformManifests(image).some(({ ImageData }) => ImageData?.Containers?.length),
+  );
 
   const names = images.flatMap((image) => [
     ...(image.RepoTags ?? []),
-    ...childrenOf(image).map((child) => `└─ ${platformOf(child)}`),
+    ...platformManifests(image).map((child) => `└─ ${platformOf(child)}`),
   ]);
   // Drops the columns that would leave too little room for the image names.
   let room = screen;
@@ -95,9 +97,9 @@ export function printTree(cli: Cli, images: readonly TreeImage[]): void {
   const heads = shown.map(({ name, width }) => `${gap}${title}${name}${end}${' '.repeat(width - name.length)}`);
   out(`${title}IMAGE${end}${' '.repeat(first - 'IMAGE'.length)}${heads.join('')}\n`);
 
-  const isSpaced = images.some((image) => childrenOf(image).length > 0);
+  const isSpaced = images.some((image) => platformManifests(image).length > 0);
   for (const image of [...images].sort((a, b) => b.Created - a.Created)) {
-    const children = childrenOf(image);
+    const children = platformManifests(image);
     const tags = [...(image.RepoTags ?? [])].sort((a, b) => b.length - a.length);
     for (const name of tags.slice(0, -1)) out(`${paint('\x1b[34m\x1b[1m', name)}\n`);
     const last = tags.at(-1);

@@ -3,19 +3,19 @@ import { inKeyOrder } from '../../../api';
 import { addressParseError } from '../../../formats/go-addresses';
 import { compareNatural } from '../../../formats/natural';
 import { GoTime } from '../../../formats/template';
-import { DaemonError, part } from '../api';
+import { DaemonError, encodePathSegment } from '../api';
 import { labelText } from '../cells';
 import type { Cli, Handler, Handlers } from '../cli';
 import { CliError, flagError } from '../errors';
-import { cut } from '../flags/lists';
+import { splitOnce } from '../flags/lists';
 import { inspectAll } from '../inspect';
 import type { Listing } from '../listing';
-import { chosenFormat, formatOf, printRows } from '../listing';
-import { nonEmpty } from '../names';
+import { chosenFormat, expandFormat, printRows } from '../listing';
+import { requireNameOrId } from '../names';
 import { confirmed } from '../prompt';
 import { pruneFilters } from '../prune';
-import { mapOf } from '../service/parts';
-import { typed } from '../types/schema';
+import { pairsToMap } from '../service/parts';
+import { toGoValue } from '../types/schema';
 import { addressPools } from './pools';
 
 const listing: Listing = {
@@ -41,7 +41,7 @@ const list: Handler = async ({ cli, flags }) => {
   const networks = await api.get<(NetworkResource & { readonly EnableIPv4?: boolean })[]>('/networks', {
     filters: flags.filters(),
   });
-  const format = formatOf(listing, await chosenFormat(cli, flags, 'networksFormat'), flags.is('quiet'));
+  const format = expandFormat(listing, await chosenFormat(cli, flags, 'networksFormat'), flags.is('quiet'));
   const sorted = [...networks].sort((one, other) => compareNatural(one.Name, other.Name));
   const rows = sorted.map((network) => ({
     labels: network.Labels,
@@ -76,7 +76,7 @@ const create: Handler = async ({ cli, command, flags, operands }) => {
     ...(flags.changed('ipv6') && { EnableIPv6: flags.is('ipv6') }),
     IPAM: {
       Driver: flags.changed('ipam-driver') ? flags.text('ipam-driver') : 'default',
-      Options: mapOf(flags.all('ipam-opt')),
+      Options: pairsToMap(flags.all('ipam-opt')),
       Config: addressPools(flags, isNewer),
     },
     Internal: flags.is('internal'),
@@ -84,8 +84,8 @@ const create: Handler = async ({ cli, command, flags, operands }) => {
     Ingress: flags.is('ingress'),
     ConfigOnly: flags.is('config-only'),
     ConfigFrom: flags.text('config-from') === '' ? null : { Network: flags.text('config-from') },
-    Options: mapOf(flags.all('opt')),
-    Labels: mapOf(flags.all('label')),
+    Options: pairsToMap(flags.all('opt')),
+    Labels: pairsToMap(flags.all('label')),
   };
   // Engines before API 1.44 allow a duplicate network name unless `CheckDuplicate` is set.
   const CheckDuplicate = (await cli.kind()).api < 44 ? { CheckDuplicate: true } : {};
@@ -98,7 +98,7 @@ const create: Handler = async ({ cli, command, flags, operands }) => {
 
 const connect: Handler = async ({ cli, flags, operands: [network = '', container = ''] }) => {
   const options = flags.all('driver-opt').map((option) => {
-    const [key, value] = cut(option, '=');
+    const [key, value] = splitOnce(option, '=');
     if (value === undefined || key.trim() === '') throw new CliError('invalid key/value pair format in driver options');
     return [key.trim(), value.trim()] as const;
   });
@@ -113,14 +113,14 @@ const connect: Handler = async ({ cli, flags, operands: [network = '', container
     DriverOpts: inKeyOrder(options),
     GwPriority: flags.number('gw-priority'),
   };
-  const path = `/networks/${part(nonEmpty('network', network))}/connect`;
-  await (await cli.api()).post(path, { body: { Container: nonEmpty('container', container), EndpointConfig } });
+  const path = `/networks/${encodePathSegment(requireNameOrId('network', network))}/connect`;
+  await (await cli.api()).post(path, { body: { Container: requireNameOrId('container', container), EndpointConfig } });
   return 0;
 };
 
 const disconnect: Handler = async ({ cli, flags, operands: [network = '', container = ''] }) => {
-  const path = `/networks/${part(nonEmpty('network', network))}/disconnect`;
-  const body = { Container: nonEmpty('container', container), Force: flags.is('force') };
+  const path = `/networks/${encodePathSegment(requireNameOrId('network', network))}/disconnect`;
+  const body = { Container: requireNameOrId('container', container), Force: flags.is('force') };
   await (await cli.api()).post(path, { body });
   return 0;
 };
@@ -128,8 +128,10 @@ const disconnect: Handler = async ({ cli, flags, operands: [network = '', contai
 const inspect: Handler = async ({ cli, flags, operands }) => {
   const api = await cli.api();
   await inspectAll(cli, operands, flags.text('format'), async (name) => {
-    const raw = await api.text(`/networks/${part(nonEmpty('network', name))}`, { verbose: flags.is('verbose') });
-    return { raw, value: typed(JSON.parse(raw), 'network.Inspect') };
+    const raw = await api.text(`/networks/${encodePathSegment(requireNameOrId('network', name))}`, {
+      verbose: flags.is('verbose'),
+    });
+    return { raw, value: toGoValue(JSON.parse(raw), 'network.Inspect') };
   });
   return 0;
 };
@@ -139,7 +141,7 @@ const remove: Handler = async ({ cli, flags, operands }) => {
   let failed = false;
   for (const name of operands) {
     try {
-      const path = `/networks/${part(nonEmpty('network', name))}`;
+      const path = `/networks/${encodePathSegment(requireNameOrId('network', name))}`;
       const network = await api.get<NetworkResource>(path).catch((error) => {
         if (error instanceof CliError) return undefined;
         throw error;

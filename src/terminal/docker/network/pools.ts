@@ -2,7 +2,7 @@ import { prefixParseError } from '../../../formats/go-addresses';
 import { parseAddress, parsePrefix } from '../../../simulation/network/ipam/prefix';
 import { CliError } from '../errors';
 import type { FlagValues } from '../flags/flag-values';
-import { cut } from '../flags/lists';
+import { splitOnce } from '../flags/lists';
 
 interface Pool {
   readonly Subnet: string;
@@ -53,7 +53,7 @@ export function addressPools(flags: FlagValues, isNewer: boolean): readonly Pool
     pool.Gateway = gateway;
   }
   for (const pair of flags.all('aux-address')) {
-    const [name, address = ''] = cut(pair, '=');
+    const [name, address = ''] = splitOnce(pair, '=');
     const pool = poolOf(address, 'aux-address');
     pool.AuxiliaryAddresses = { ...pool.AuxiliaryAddresses, [name]: address };
   }

@@ -1,19 +1,19 @@
 import { compareNatural } from '../../../formats/natural';
 import { ellipsis } from '../../../formats/width';
 import type { Api } from '../api';
-import { part } from '../api';
+import { encodePathSegment } from '../api';
 import type { Handler, Handlers } from '../cli';
-import { eachOf } from '../each';
+import { forEachCollectingErrors } from '../each';
 import { CliError } from '../errors';
-import { readName } from '../image/names';
+import { parseImageOperand } from '../image/names';
 import { inspectAll } from '../inspect';
 import type { Listing } from '../listing';
-import { chosenFormat, formatOf, printRows } from '../listing';
+import { chosenFormat, expandFormat, printRows } from '../listing';
 import { showMessages } from '../messages';
-import { nonEmpty } from '../names';
+import { requireNameOrId } from '../names';
 import { confirmed } from '../prompt';
 import { registryAuth } from '../system/registry';
-import { typed } from '../types/schema';
+import { toGoValue } from '../types/schema';
 
 interface Plugin {
   readonly Id?: string;
@@ -31,7 +31,7 @@ const listing: Listing = {
   rawQuiet: 'plugin_id: {{.ID}}',
 };
 
-const pathOf = (name: string) => `/plugins/${part(nonEmpty('plugin', name))}`;
+const pathOf = (name: string) => `/plugins/${encodePathSegment(requireNameOrId('plugin', name))}`;
 
 const list: Handler = async ({ cli, flags }) => {
   const plugins = await (await cli.api()).get<Plugin[]>('/plugins', { filters: flags.filters() });
@@ -43,7 +43,12 @@ const list: Handler = async ({ cli, flags }) => {
       const ID = truncate ? Id.slice(0, 12) : Id;
       return { row: { ID, Name, Description: truncate ? ellipsis(text, 45) : text, Enabled, PluginReference } };
     });
-  printRows(cli, listing, formatOf(listing, await chosenFormat(cli, flags, 'pluginsFormat'), flags.is('quiet')), rows);
+  printRows(
+    cli,
+    listing,
+    expandFormat(listing, await chosenFormat(cli, flags, 'pluginsFormat'), flags.is('quiet')),
+    rows,
+  );
   return 0;
 };
 
@@ -51,7 +56,7 @@ const inspect: Handler = async ({ cli, flags, operands }) => {
   const api = await cli.api();
   await inspectAll(cli, operands, flags.text('format'), async (name) => {
     const raw = await api.text(`${pathOf(name)}/json`);
-    return { raw, value: typed(JSON.parse(raw), '*types.Plugin') };
+    return { raw, value: toGoValue(JSON.parse(raw), '*types.Plugin') };
   });
   return 0;
 };
@@ -72,7 +77,7 @@ const disable: Handler = async ({ cli, flags, operands: [name = ''] }) => {
 
 const remove: Handler = async ({ cli, flags, operands }) => {
   const api = await cli.api();
-  return eachOf(operands, async (name) => {
+  return forEachCollectingErrors(operands, async (name) => {
     await api.delete(pathOf(name), { force: flags.is('force') });
     cli.out(`${name}\n`);
   });
@@ -89,7 +94,7 @@ interface Privilege {
 }
 
 const install: Handler = async ({ cli, flags, operands: [remote = '', ...settings] }) => {
-  readName(remote);
+  parseImageOperand(remote);
   const api = await cli.api();
   const headers = { 'X-Registry-Auth': await registryAuth(cli, remote) };
   const privileges = await api.get<Privilege[]>('/plugins/privileges', { remote });
@@ -117,7 +122,7 @@ async function finish(api: Api, name: string, settings: readonly string[], enabl
 }
 
 const push: Handler = async ({ cli, operands: [name = ''] }) => {
-  const { digest } = readName(name);
+  const { digest } = parseImageOperand(name);
   if (digest) throw new CliError(`invalid name: ${name}`);
   const headers = { 'X-Registry-Auth': await registryAuth(cli, name) };
   const chunks = await (await cli.api()).stream('POST', `${pathOf(name)}/push`, { headers });

@@ -31,7 +31,7 @@ const mayMoveOn = (tried: readonly (string | undefined)[], last: Task, nodes: re
  * Stops a script from waiting forever for a service that can't converge: no node can run a task, or a task keeps
  * exiting. On a real swarm the user would press Ctrl-C, but a script in simulated time has no user.
  */
-export class Hopeless {
+export class ConvergenceGuard {
   /** For each slot (or node, in a global service), the IDs of the tasks that ended there, with their nodes. */
   readonly #failed = new Map<number | string, Map<string, string | undefined>>();
   #state: string | undefined;

@@ -1,14 +1,14 @@
 import type { Service, ServiceSpec } from '../../../api';
 import { parseGoUint } from '../../../formats/go-numbers';
 import { pinImage, withTag } from '../../../stack/deploy/image';
-import { terminated } from '../../host-process';
+import { terminatedReason } from '../../host-process';
 import type { Api } from '../api';
-import { part } from '../api';
+import { encodePathSegment } from '../api';
 import type { Cli, Handler, Handlers } from '../cli';
-import { eachOf } from '../each';
+import { forEachCollectingErrors } from '../each';
 import { CliError } from '../errors';
 import type { FlagValues } from '../flags/flag-values';
-import { nonEmpty } from '../names';
+import { requireNameOrId } from '../names';
 import { serviceAuth } from '../system/registry';
 import { commandLine, usageLine } from '../usage';
 import { inspectService } from './inspect';
@@ -70,7 +70,7 @@ async function send(
   // Without new registry credentials, the service keeps its current ones.
   const registryAuthFrom = auth === undefined ? 'spec' : undefined;
   const query = { version: service.Version.Index, registryAuthFrom, ...(rollback && { rollback: 'previous' }) };
-  const path = `/services/${part(service.ID)}/update`;
+  const path = `/services/${encodePathSegment(service.ID)}/update`;
   return (
     (await api.post<{ Warnings?: string[] | null }>(path, { query, headers: authHeader(auth), body: spec })).Warnings ??
     []
@@ -80,7 +80,7 @@ async function send(
 const update: Handler = async ({ cli, flags, operands }) => {
   const api = await cli.api();
   const id = operands[0]!;
-  const service = await api.get<Service>(`/services/${part(nonEmpty('service', id))}`);
+  const service = await api.get<Service>(`/services/${encodePathSegment(requireNameOrId('service', id))}`);
   const rollback = flags.is('rollback');
   if (rollback && flags.names().some((name) => !['rollback', 'detach', 'quiet'].includes(name))) {
     throw new CliError('other flags may not be combined with --rollback');
@@ -99,7 +99,7 @@ const update: Handler = async ({ cli, flags, operands }) => {
 const rollback: Handler = async ({ cli, flags, operands }) => {
   const api = await cli.api();
   const id = operands[0]!;
-  const service = await api.get<Service>(`/services/${part(nonEmpty('service', id))}`);
+  const service = await api.get<Service>(`/services/${encodePathSegment(requireNameOrId('service', id))}`);
   warnAll(cli, await send(api, service, service.Spec, { rollback: true }));
   cli.out(`${id}\n`);
   if (!flags.is('detach')) await waitOnService(cli, id, flags.is('quiet'));
@@ -108,8 +108,8 @@ const rollback: Handler = async ({ cli, flags, operands }) => {
 
 const remove: Handler = async ({ cli, operands }) => {
   const api = await cli.api();
-  return eachOf(operands, async (id) => {
-    await api.delete(`/services/${part(nonEmpty('service', id))}`);
+  return forEachCollectingErrors(operands, async (id) => {
+    await api.delete(`/services/${encodePathSegment(requireNameOrId('service', id))}`);
     cli.out(`${id}\n`);
   });
 };
@@ -135,7 +135,7 @@ const scale: Handler = async ({ cli, command, flags, operands }) => {
   for (const [id, count] of pairs) {
     await tried(id, async () => {
       const replicas = replicasOf(count);
-      const service = await api.get<Service>(`/services/${part(id)}`);
+      const service = await api.get<Service>(`/services/${encodePathSegment(id)}`);
       warnAll(cli, await send(api, service, { ...service.Spec, Mode: scaledMode(service, replicas) }));
       cli.out(`${id} scaled to ${replicas}\n`);
       scaled.push(id);
@@ -144,7 +144,7 @@ const scale: Handler = async ({ cli, command, flags, operands }) => {
   // Only `service scale` reports SIGTERM as an error, once for each service that it hasn't finished waiting for.
   const waited = (id: string) =>
     waitOnService(cli, id, false).finally(() => {
-      if (cli.process.signal.reason === terminated) throw new CliError('context canceled');
+      if (cli.process.signal.reason === terminatedReason) throw new CliError('context canceled');
     });
   if (!flags.is('detach')) for (const id of scaled) await tried(id, () => waited(id));
   if (errors.length > 0) throw new CliError(errors.join('\n'));

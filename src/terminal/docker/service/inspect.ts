@@ -1,11 +1,11 @@
 import type { Service } from '../../../api';
 import type { Api } from '../api';
-import { DaemonError, part } from '../api';
+import { DaemonError, encodePathSegment } from '../api';
 import type { Cli, Handler } from '../cli';
 import { CliError } from '../errors';
 import { inspectAll } from '../inspect';
-import { nonEmpty } from '../names';
-import { typed } from '../types/schema';
+import { requireNameOrId } from '../names';
+import { toGoValue } from '../types/schema';
 import { prettyService } from './pretty';
 
 export const inspectService: Handler = async ({ cli, flags, operands }) => {
@@ -22,7 +22,9 @@ export const inspectService: Handler = async ({ cli, flags, operands }) => {
   }
   const find = async (name: string) => {
     try {
-      return await api.get<Service>(`/services/${part(nonEmpty('service', name))}`, { insertDefaults: true });
+      return await api.get<Service>(`/services/${encodePathSegment(requireNameOrId('service', name))}`, {
+        insertDefaults: true,
+      });
     } catch (error) {
       if (!(error instanceof DaemonError) || error.httpStatus !== 404) throw error;
       throw new CliError(`Error: no such service: ${name}`);
@@ -30,7 +32,13 @@ export const inspectService: Handler = async ({ cli, flags, operands }) => {
   };
   if (format !== 'pretty') {
     const template = format.replace(/^raw/, '');
-    await inspectAll(cli, operands, template, async (name) => ({ value: typed(await find(name), 'swarm.Service') }), 1);
+    await inspectAll(
+      cli,
+      operands,
+      template,
+      async (name) => ({ value: toGoValue(await find(name), 'swarm.Service') }),
+      1,
+    );
     return 0;
   }
   const texts: string[] = [];
@@ -49,7 +57,7 @@ async function networkNames(cli: Cli, api: Api, service: Service): Promise<strin
   const names: string[] = [];
   for (const Target of targets) {
     const network = await api
-      .get<{ readonly Name: string }>(`/networks/${part(Target)}`, { scope: 'swarm' })
+      .get<{ readonly Name: string }>(`/networks/${encodePathSegment(Target)}`, { scope: 'swarm' })
       .catch((error) => {
         if (error instanceof CliError) return undefined;
         throw error;

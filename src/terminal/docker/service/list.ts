@@ -5,7 +5,7 @@ import { shortImage } from '../cells';
 import type { Cli, Handler } from '../cli';
 import { CliError } from '../errors';
 import type { Listing } from '../listing';
-import { formatOf, printRows } from '../listing';
+import { expandFormat, printRows } from '../listing';
 import { Names, nodeReference } from '../names';
 import { printTasks } from '../swarm/tasks';
 
@@ -38,7 +38,7 @@ export async function printServices(
   printRows(
     cli,
     listing,
-    formatOf(listing, chosen, quiet),
+    expandFormat(listing, chosen, quiet),
     sorted.map((service) => ({ row: row(service) })),
   );
 }

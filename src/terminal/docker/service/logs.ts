@@ -1,11 +1,11 @@
 import type { Service, Task } from '../../../api';
 import type { Api, Query } from '../api';
-import { DaemonError, part } from '../api';
+import { DaemonError, encodePathSegment } from '../api';
 import { noteAssumedLog } from '../assumed-log';
 import type { Handler } from '../cli';
 import { CliError } from '../errors';
 import type { FlagValues } from '../flags/flag-values';
-import { cut } from '../flags/lists';
+import { splitOnce } from '../flags/lists';
 import { Names } from '../names';
 import { copyFrames, framesOf } from '../streams';
 import { sinceQuery } from '../times';
@@ -41,16 +41,16 @@ async function findTarget(api: Api, name: string) {
     if (error instanceof DaemonError && error.httpStatus === 404) return undefined;
     throw error;
   };
-  const service = await api.get<Service>(`/services/${part(name)}`).catch(notFound);
+  const service = await api.get<Service>(`/services/${encodePathSegment(name)}`).catch(notFound);
   if (service) {
     const { TaskTemplate, Mode } = service.Spec;
     const digits = Mode?.Replicated ? String(Mode.Replicated.Replicas ?? 0).length : 1;
-    return { path: `/services/${part(name)}/logs`, spec: TaskTemplate.ContainerSpec, digits };
+    return { path: `/services/${encodePathSegment(name)}/logs`, spec: TaskTemplate.ContainerSpec, digits };
   }
-  const task = await api.get<Task>(`/tasks/${part(name)}`).catch(notFound);
+  const task = await api.get<Task>(`/tasks/${encodePathSegment(name)}`).catch(notFound);
   if (!task) throw new CliError(`no such task or service: ${name}`);
   const digits = String(task.Slot ?? 0).length;
-  return { path: `/tasks/${part(name)}/logs`, spec: task.Spec.ContainerSpec, digits };
+  return { path: `/tasks/${encodePathSegment(name)}/logs`, spec: task.Spec.ContainerSpec, digits };
 }
 
 async function prettyLines(
@@ -64,8 +64,8 @@ async function prettyLines(
   const known = new Map<string, string>();
   const decoder = new TextDecoder();
   const lineOf = async (text: string) => {
-    const [time, rest] = flags.is('timestamps') ? cut(text, ' ') : ['', text];
-    const [details, message] = cut(rest ?? '', ' ');
+    const [time, rest] = flags.is('timestamps') ? splitOnce(text, ' ') : ['', text];
+    const [details, message] = splitOnce(rest ?? '', ' ');
     if (message === undefined) throw new CliError(`invalid context in log message: ${text}`);
     const pairs = detailsOf(details);
     const origin = ['node', 'service', 'task'].map((kind) => {
@@ -92,7 +92,7 @@ async function prettyLines(
 function detailsOf(text: string): Map<string, string> {
   return new Map(
     text.split(',').map((pair) => {
-      const [name, value] = cut(pair, '=');
+      const [name, value] = splitOnce(pair, '=');
       if (value === undefined || name === '') throw new CliError('invalid details format');
       const plain = (word: string) => decodeURIComponent(word.replaceAll('+', ' '));
       return [plain(name), plain(value)];
@@ -107,7 +107,7 @@ async function originText(
   digits: number,
   [node, service, taskID]: readonly [string, string, string],
 ): Promise<string> {
-  const { ID, Slot = 0 } = await api.get<Task>(`/tasks/${part(taskID)}`);
+  const { ID, Slot = 0 } = await api.get<Task>(`/tasks/${encodePathSegment(taskID)}`);
   const id = flags.is('no-task-ids') ? '' : `.${flags.is('no-trunc') ? ID : ID.slice(0, 12)}`;
   const place = `${await names.service(service)}.${Slot}${id}@${await names.node(node)}`;
   return place + ' '.repeat(Math.max(0, digits - String(Slot).length));

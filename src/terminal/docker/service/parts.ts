@@ -1,14 +1,14 @@
 import type { GenericResource, HealthConfig, RestartPolicy, UpdateConfig } from '../../../api';
 import { inKeyOrder } from '../../../api';
 import type { Api } from '../api';
-import { part } from '../api';
+import { encodePathSegment } from '../api';
 import { CliError } from '../errors';
 import type { FlagValues } from '../flags/flag-values';
-import { cut } from '../flags/lists';
+import { splitOnce } from '../flags/lists';
 
 /** Converts `name=value` pairs to a map. A bare name gets an empty value. */
-export function mapOf(pairs: readonly string[]): Record<string, string> {
-  return inKeyOrder(pairs.map((pair) => [cut(pair, '=')[0], cut(pair, '=')[1] ?? '']));
+export function pairsToMap(pairs: readonly string[]): Record<string, string> {
+  return inKeyOrder(pairs.map((pair) => [splitOnce(pair, '=')[0], splitOnce(pair, '=')[1] ?? '']));
 }
 
 /** SwarmKit's default update settings. The CLI sends them all as soon as one of them is given. */
@@ -69,13 +69,13 @@ export function healthConfig(flags: FlagValues): HealthConfig | undefined {
   if (!some) return undefined;
   return {
     ...(command !== '' && { Test: ['CMD-SHELL', command] }),
-    ...durations(flags),
+    ...healthDurations(flags),
     ...(retries !== 0 && { Retries: retries }),
   };
 }
 
 /** Returns the health check durations that are set by flags. */
-export function durations(flags: FlagValues): HealthConfig {
+export function healthDurations(flags: FlagValues): HealthConfig {
   const names = {
     Interval: 'interval',
     Timeout: 'timeout',
@@ -88,7 +88,7 @@ export function durations(flags: FlagValues): HealthConfig {
 
 /** Converts `name:address` entries to the hosts-file lines that SwarmKit expects. */
 export function hostLines(hosts: readonly string[]): string[] {
-  return hosts.map((host) => `${cut(host, ':')[1]} ${cut(host, ':')[0]}`);
+  return hosts.map((host) => `${splitOnce(host, ':')[1]} ${splitOnce(host, ':')[0]}`);
 }
 
 /** Parses `--generic-resource` values such as `gpu=2`. Throws with Docker's error message. */
@@ -132,11 +132,11 @@ export function capabilityLists(add: ReadonlySet<string>, drop: ReadonlySet<stri
 
 /** Returns the ID of the swarm-scoped network with this name. */
 export async function networkID(api: Api, name: string): Promise<string> {
-  return (await api.get<{ readonly Id: string }>(`/networks/${part(name)}`, { scope: 'swarm' })).Id;
+  return (await api.get<{ readonly Id: string }>(`/networks/${encodePathSegment(name)}`, { scope: 'swarm' })).Id;
 }
 
 /** Removes an object's empty fields, as Go's `omitempty` does in JSON. */
-export function filled<T extends object>(object: T): Partial<T> {
+export function omitEmptyFields<T extends object>(object: T): Partial<T> {
   const isEmpty = (value: unknown) =>
     value === undefined || value === '' || value === 0 || value === false || (Array.isArray(value) && !value.length);
   return Object.fromEntries(Object.entries(object).filter(([, value]) => !isEmpty(value))) as Partial<T>;

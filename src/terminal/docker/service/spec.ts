@@ -1,7 +1,7 @@
 import type { EndpointSpec, NetworkAttachmentConfig, PortConfig, ServiceMode, ServiceSpec } from '../../../api';
 import type { Api } from '../api';
 import type { VariableSource } from '../environment';
-import { environment } from '../environment';
+import { envFromFlags } from '../environment';
 import { CliError } from '../errors';
 import type { FlagValues } from '../flags/flag-values';
 import type { NetworkOption } from '../flags/network';
@@ -10,12 +10,12 @@ import type { Ulimit } from '../flags/swarm-values';
 import {
   capabilities,
   capabilityLists,
-  filled,
   genericResources,
   healthConfig,
   hostLines,
-  mapOf,
   networkID,
+  omitEmptyFields,
+  pairsToMap,
   restartPolicy,
   updateConfig,
 } from './parts';
@@ -28,7 +28,7 @@ export async function serviceSpec(
   flags: FlagValues,
   [image = '', ...args]: readonly string[],
 ): Promise<ServiceSpec> {
-  const env = await environment(cli, flags);
+  const env = await envFromFlags(cli, flags);
   const health = healthConfig(flags);
   const mode = serviceMode(flags);
   const update = updateConfig(flags, 'update');
@@ -45,12 +45,12 @@ export async function serviceSpec(
   const restart = restartPolicy(flags);
   return {
     Name: flags.text('name'),
-    Labels: mapOf(flags.all('label')),
+    Labels: pairsToMap(flags.all('label')),
     TaskTemplate: {
       ContainerSpec: {
         Image: image,
-        ...filled({
-          Labels: flags.changed('container-label') && mapOf(flags.all('container-label')),
+        ...omitEmptyFields({
+          Labels: flags.changed('container-label') && pairsToMap(flags.all('container-label')),
           Command: flags.last<string[]>('entrypoint'),
           Args: args,
           Hostname: flags.text('hostname'),
@@ -68,7 +68,7 @@ export async function serviceSpec(
           Secrets: secrets,
           Configs: configs,
           Isolation: flags.text('isolation'),
-          Sysctls: flags.changed('sysctl') && mapOf(flags.all('sysctl')),
+          Sysctls: flags.changed('sysctl') && pairsToMap(flags.all('sysctl')),
           Ulimits: [...flags.all<Ulimit>('ulimit')].sort((a, b) => (a.Name < b.Name ? -1 : 1)),
           OomScoreAdj: flags.number('oom-score-adj'),
         }),
@@ -80,7 +80,7 @@ export async function serviceSpec(
             },
           }),
         Init: flags.is('init'),
-        DNSConfig: filled({
+        DNSConfig: omitEmptyFields({
           Nameservers: flags.all('dns'),
           Search: flags.all('dns-search'),
           Options: flags.all('dns-option'),
@@ -90,13 +90,13 @@ export async function serviceSpec(
       ...(networks.length > 0 && { Networks: networks }),
       Resources: resources,
       ...(restart && { RestartPolicy: restart }),
-      Placement: filled({
+      Placement: omitEmptyFields({
         Constraints: flags.all('constraint'),
         Preferences: flags.all<{ readonly Spread: { readonly SpreadDescriptor: string } }>('placement-pref'),
         MaxReplicas: flags.number('replicas-max-per-node'),
       }),
       ...(flags.text('log-driver') !== '' && {
-        LogDriver: { Name: flags.text('log-driver'), Options: mapOf(flags.all('log-opt')) },
+        LogDriver: { Name: flags.text('log-driver'), Options: pairsToMap(flags.all('log-opt')) },
       }),
       ForceUpdate: 0,
     },
@@ -169,12 +169,12 @@ export async function attachment(api: Api, network: NetworkOption): Promise<Netw
 
 function resourceRequirements(flags: FlagValues) {
   return {
-    Limits: filled({
+    Limits: omitEmptyFields({
       NanoCPUs: flags.number('limit-cpu'),
       MemoryBytes: flags.number('limit-memory'),
       Pids: flags.number('limit-pids'),
     }),
-    Reservations: filled({
+    Reservations: omitEmptyFields({
       NanoCPUs: flags.number('reserve-cpu'),
       MemoryBytes: flags.number('reserve-memory'),
       GenericResources: genericResources(flags.all('generic-resource')),

@@ -1,16 +1,16 @@
 import type { ContainerSpec, GenericResource, Mount, PortConfig } from '../../../api';
 import { CliError } from '../errors';
 import type { FlagValues } from '../flags/flag-values';
-import { cut } from '../flags/lists';
+import { splitOnce } from '../flags/lists';
 import type { Ulimit } from '../flags/swarm-values';
-import { capabilities, capabilityLists, genericResources, hostLines, mapOf } from './parts';
+import { capabilities, capabilityLists, genericResources, hostLines, pairsToMap } from './parts';
 
 /**
  * These functions apply the `--x-add` and `--x-rm` flags of `service update`. Each returns a new value and doesn't
  * modify the old one.
  */
 
-const keyOf = (pair: string) => cut(pair, '=')[0];
+const keyOf = (pair: string) => splitOnce(pair, '=')[0];
 
 /** Applies `--NAME-rm` and `--NAME-add` to a map. Returns undefined if there was no map and nothing is added. */
 export function changedMap(
@@ -21,7 +21,7 @@ export function changedMap(
   const removed = new Set(flags.all(`${name}-rm`).map(keyOf));
   if (!before && !flags.changed(`${name}-add`)) return undefined;
   const kept = Object.entries(before ?? {}).filter(([key]) => !removed.has(key));
-  return { ...Object.fromEntries(kept), ...mapOf(flags.all(`${name}-add`)) };
+  return { ...Object.fromEntries(kept), ...pairsToMap(flags.all(`${name}-add`)) };
 }
 
 /** Applies `--NAME-rm` and `--NAME-add` to a list of strings, and sorts the result. */
@@ -88,7 +88,7 @@ export function changedPorts(flags: FlagValues, before: readonly PortConfig[] = 
  * only from that address's lines.
  */
 export function changedHosts(flags: FlagValues, before: readonly string[] = []): string[] {
-  const removed = flags.all('host-rm').map((one) => cut(one, ':'));
+  const removed = flags.all('host-rm').map((one) => splitOnce(one, ':'));
   const kept = before.flatMap((line) => {
     const [address = '', ...names] = line.split(/\s+/).filter((word) => word !== '');
     const left = names.filter((name) => !removed.some(([host, at]) => host === name && (!at || at === address)));

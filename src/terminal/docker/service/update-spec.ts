@@ -11,7 +11,7 @@ import { CliError } from '../errors';
 import type { FlagValues } from '../flags/flag-values';
 import type { NetworkOption } from '../flags/network';
 import type { FileReference } from '../flags/references';
-import { mapOf, networkID, restartPolicy, updateConfig } from './parts';
+import { networkID, pairsToMap, restartPolicy, updateConfig } from './parts';
 import { configReferences, secretReferences } from './references';
 import { attachment } from './spec';
 import {
@@ -81,7 +81,7 @@ async function updatedTask(api: Api, flags: FlagValues, before: ServiceSpec): Pr
     ...(placed && { Placement: updatedPlacement(flags, task.Placement) }),
     ...(flags.anyChanged('network-add', 'network-rm') && { Networks: await updatedNetworks(api, flags, before) }),
     ...(flags.text('log-driver') !== '' && {
-      LogDriver: { Name: flags.text('log-driver'), Options: mapOf(flags.all('log-opt')) },
+      LogDriver: { Name: flags.text('log-driver'), Options: pairsToMap(flags.all('log-opt')) },
     }),
     ...(flags.is('force') && { ForceUpdate: (task.ForceUpdate ?? 0) + 1 }),
   };

@@ -1,15 +1,15 @@
 import type { Node, Service, Task } from '../../../api';
 import { StabilityMonitor } from '../../../client/convergence';
-import { terminated } from '../../host-process';
+import { terminatedReason } from '../../host-process';
 import type { Api } from '../api';
-import { part } from '../api';
+import { encodePathSegment } from '../api';
 import type { Cli } from '../cli';
 import { CliError } from '../errors';
 import type { ProgressMessage } from '../messages';
 import { ProgressDisplay } from '../messages';
 import type { Follower } from './followers';
 import { followerOf } from './followers';
-import { Hopeless } from './hopeless';
+import { ConvergenceGuard } from './hopeless';
 
 /** The polling interval in milliseconds. It grows with the number of tasks, because each poll then costs more. */
 const pause = 200;
@@ -26,7 +26,7 @@ export async function waitOnService(cli: Cli, id: string, quiet: boolean): Promi
   };
   const { signal } = cli.process;
   const { timeout } = cli.process.clock;
-  const hopeless = timeout === undefined ? undefined : new Hopeless(timeout);
+  const hopeless = timeout === undefined ? undefined : new ConvergenceGuard(timeout);
   const watch = new Watch(await cli.api(), id, show, () => cli.now(), hopeless);
   try {
     while (!signal.aborted && !(await watch.look())) await cli.process.clock.sleep(watch.pause, signal);
@@ -34,7 +34,7 @@ export async function waitOnService(cli: Cli, id: string, quiet: boolean): Promi
     if (!signal.aborted) throw error;
   }
   if (!signal.aborted || watch.converged) return;
-  if (signal.reason === terminated) throw terminated;
+  if (signal.reason === terminatedReason) throw terminatedReason;
   show({ status: 'Operation continuing in background.' });
   show({ status: `Use \`docker service ps ${id}\` to check progress.` });
 }
@@ -56,12 +56,12 @@ class Watch {
     private readonly id: string,
     private readonly show: (message: ProgressMessage) => void,
     private readonly now: () => number,
-    private readonly hopeless: Hopeless | undefined,
+    private readonly hopeless: ConvergenceGuard | undefined,
   ) {}
 
   /** Polls the service once. Returns true if there is nothing left to wait for. */
   async look(): Promise<boolean> {
-    const service = await this.api.get<Service>(`/services/${part(this.id)}`);
+    const service = await this.api.get<Service>(`/services/${encodePathSegment(this.id)}`);
     this.#follower ??= followerOf(service, (message) => {
       if (!this.#isTold) this.show(message);
     });

@@ -14,11 +14,11 @@ import {
 } from '../../../stack';
 import { isSimulated } from '../../shell/engines';
 import type { Cli, Handler, Handlers } from '../cli';
-import { eachOf } from '../each';
+import { forEachCollectingErrors } from '../each';
 import { CliError } from '../errors';
 import type { FlagValues } from '../flags/flag-values';
 import type { Listing } from '../listing';
-import { formatOf, printRows } from '../listing';
+import { expandFormat, printRows } from '../listing';
 import { Names } from '../names';
 import { readAll } from '../prompt';
 import { printServices } from '../service/list';
@@ -95,7 +95,7 @@ const deploy: Handler = async ({ cli, flags, operands: [name = ''] }) => {
   const services = await told(() => deployStack(engine, stack.config, options, hostOf(cli)));
   await warnOfUnbuilt(cli, engine, stack);
   if (detach) return 0;
-  return eachOf(
+  return forEachCollectingErrors(
     services.map(({ id }) => id),
     async (id) => {
       await waitOnService(cli, id, flags.is('quiet')).catch((error) => {
@@ -155,7 +155,7 @@ const remove: Handler = async ({ cli, operands, flags }) => {
   for (const name of operands) await checkName(name);
   const api = await reachable(cli);
   const wait = flags.changed('detach') && !flags.is('detach');
-  return eachOf(operands, async (name) => {
+  return forEachCollectingErrors(operands, async (name) => {
     const all = await told(() => removeStack(api.engine, name, hostOf(cli)));
     if (!all) throw new CliError(`failed to remove some resources from stack: ${name}`);
     if (wait) await untilStopped(cli, name);
@@ -193,7 +193,7 @@ const list: Handler = async ({ cli, flags }) => {
   const rows = [...counts]
     .sort(([one], [other]) => compareNatural(one, other))
     .map(([Name, count]) => ({ row: { Name, Services: String(count) } }));
-  printRows(cli, listing, formatOf(listing, flags.text('format') || 'table', false), rows);
+  printRows(cli, listing, expandFormat(listing, flags.text('format') || 'table', false), rows);
   return 0;
 };
 

@@ -2,7 +2,7 @@ import type { Node, Swarm, SystemInfo } from '../../../api';
 import { emptyBackupNote, restoredMark } from '../../../formats/paths';
 import { goQuote } from '../../../formats/template/literals';
 import type { Api, Query } from '../api';
-import { part } from '../api';
+import { encodePathSegment } from '../api';
 import type { Cli, Handler, Handlers } from '../cli';
 import { CliError } from '../errors';
 import type { FlagValues } from '../flags/flag-values';
@@ -53,7 +53,7 @@ const init: Handler = async ({ cli, flags }) => {
 };
 
 async function printJoinCommand(cli: Cli, api: Api, nodeID: string, role: 'worker' | 'manager'): Promise<void> {
-  const { ManagerStatus: manager } = await api.get<Node>(`/nodes/${part(nodeID)}`);
+  const { ManagerStatus: manager } = await api.get<Node>(`/nodes/${encodePathSegment(nodeID)}`);
   const swarm = await api.get<Swarm>('/swarm');
   if (!manager) return;
   cli.process.guesses?.noteTokens(cli, swarm);

@@ -2,20 +2,20 @@ import type { Config, Secret } from '../../../api';
 import { compareNatural } from '../../../formats/natural';
 import { fromBase64, toBase64 } from '../../../simulation/runtime/base64';
 import type { Api } from '../api';
-import { part } from '../api';
+import { encodePathSegment } from '../api';
 import { ago, labelText } from '../cells';
 import type { Cli, Handler, Handlers } from '../cli';
-import { eachOf } from '../each';
+import { forEachCollectingErrors } from '../each';
 import { CliError } from '../errors';
 import type { FlagValues } from '../flags/flag-values';
 import { inspectAll } from '../inspect';
 import type { Listing } from '../listing';
-import { chosenFormat, formatOf, printRows } from '../listing';
-import { nonEmpty } from '../names';
+import { chosenFormat, expandFormat, printRows } from '../listing';
+import { requireNameOrId } from '../names';
 import { fileError, resolvePath } from '../paths';
 import { readAll } from '../prompt';
-import { mapOf } from '../service/parts';
-import { typed } from '../types/schema';
+import { pairsToMap } from '../service/parts';
+import { toGoValue } from '../types/schema';
 import { prettyTime } from './pretty-node';
 
 /** Secrets and configs, which share their command handlers. */
@@ -40,7 +40,7 @@ function list(kind: Kind): Handler {
   return async ({ cli, flags }) => {
     const api = await cli.api();
     const found = await api.get<Kept[]>(`/${kind}s`, { filters: flags.filters() });
-    const format = formatOf(listings[kind], await chosenFormat(cli, flags, `${kind}Format`), flags.is('quiet'));
+    const format = expandFormat(listings[kind], await chosenFormat(cli, flags, `${kind}Format`), flags.is('quiet'));
     const sorted = [...found].sort((one, other) => compareNatural(one.Spec.Name, other.Spec.Name));
     const rows = sorted.map((one) => ({ row: row(cli, kind, one), labels: one.Spec.Labels }));
     printRows(cli, listings[kind], format, rows);
@@ -82,7 +82,7 @@ async function contentOf(cli: Cli, kind: Kind, path: string): Promise<Uint8Array
 function specOf(flags: FlagValues, name: string, data: Uint8Array | undefined) {
   return {
     Name: name,
-    Labels: mapOf(flags.all('label')),
+    Labels: pairsToMap(flags.all('label')),
     ...(data && { Data: toBase64(data) }),
     ...(flags.text('driver') !== '' && { Driver: { Name: flags.text('driver') } }),
     ...(flags.text('template-driver') !== '' && { Templating: { Name: flags.text('template-driver') } }),
@@ -117,7 +117,7 @@ function inspect(kind: Kind): Handler {
     if (format !== 'pretty') {
       const find = async (name: string) => {
         const raw = await textOf(api, kind, name);
-        return { raw, value: typed(JSON.parse(raw), type) };
+        return { raw, value: toGoValue(JSON.parse(raw), type) };
       };
       await inspectAll(cli, operands, format, find, 1);
       return 0;
@@ -129,7 +129,8 @@ function inspect(kind: Kind): Handler {
   };
 }
 
-const textOf = (api: Api, kind: Kind, name: string) => api.text(`/${kind}s/${part(nonEmpty(kind, name))}`);
+const textOf = (api: Api, kind: Kind, name: string) =>
+  api.text(`/${kind}s/${encodePathSegment(requireNameOrId(kind, name))}`);
 
 function pretty(kind: Kind, { ID, Spec, CreatedAt, UpdatedAt }: Kept): string {
   const labels = Object.entries(Spec.Labels ?? {})
@@ -147,8 +148,8 @@ function pretty(kind: Kind, { ID, Spec, CreatedAt, UpdatedAt }: Kept): string {
 function remove(kind: Kind): Handler {
   return async ({ cli, operands }) => {
     const api = await cli.api();
-    return eachOf(operands, async (name) => {
-      await api.delete(`/${kind}s/${part(nonEmpty(kind, name))}`);
+    return forEachCollectingErrors(operands, async (name) => {
+      await api.delete(`/${kind}s/${encodePathSegment(requireNameOrId(kind, name))}`);
       cli.out(`${name}\n`);
     });
   };
@@ -161,4 +162,4 @@ const commandsOf = (kind: Kind): Handlers => ({
   [`${kind} rm`]: remove(kind),
 });
 
-export const keptHandlers: Handlers = { ...commandsOf('secret'), ...commandsOf('config') };
+export const secretAndConfigHandlers: Handlers = { ...commandsOf('secret'), ...commandsOf('config') };

@@ -1,18 +1,18 @@
 import type { Node, NodeSpec, SystemInfo, Task } from '../../../api';
 import { compareNatural } from '../../../formats/natural';
 import type { Api } from '../api';
-import { part } from '../api';
-import { titled } from '../cells';
+import { encodePathSegment } from '../api';
+import { capitalizeFirst } from '../cells';
 import type { Handler, Handlers } from '../cli';
-import { eachOf } from '../each';
+import { forEachCollectingErrors } from '../each';
 import { CliError } from '../errors';
 import type { FlagValues } from '../flags/flag-values';
 import { inspectAll } from '../inspect';
 import type { Listing } from '../listing';
-import { chosenFormat, formatOf, printRows } from '../listing';
-import { Names, nodeReference, nonEmpty } from '../names';
-import { mapOf } from '../service/parts';
-import { typed } from '../types/schema';
+import { chosenFormat, expandFormat, printRows } from '../listing';
+import { Names, nodeReference, requireNameOrId } from '../names';
+import { pairsToMap } from '../service/parts';
+import { toGoValue } from '../types/schema';
 import { prettyNode } from './pretty-node';
 import { printTasks } from './tasks';
 
@@ -39,7 +39,7 @@ const list: Handler = async ({ cli, flags }) => {
   const quiet = flags.is('quiet');
   const nodes = await api.get<Node[]>('/nodes', { filters: flags.filters() });
   const info = nodes.length > 0 && !quiet ? await api.get<SystemInfo>('/info') : undefined;
-  const format = formatOf(listing, await chosenFormat(cli, flags, 'nodesFormat'), quiet);
+  const format = expandFormat(listing, await chosenFormat(cli, flags, 'nodesFormat'), quiet);
   const name = (node: Node) => node.Description?.Hostname ?? '';
   const sorted = [...nodes].sort((one, other) => compareNatural(name(one), name(other)));
   printRows(
@@ -59,9 +59,9 @@ function row(node: Node, info: SystemInfo | undefined) {
     ID: node.ID,
     Self: node.ID === info?.Swarm.NodeID,
     Hostname: described?.Hostname ?? '',
-    Status: titled(node.Status.State),
-    Availability: titled(node.Spec.Availability ?? ''),
-    ManagerStatus: titled(manager?.Leader ? 'leader' : (manager?.Reachability ?? '')),
+    Status: capitalizeFirst(node.Status.State),
+    Availability: capitalizeFirst(node.Spec.Availability ?? ''),
+    ManagerStatus: capitalizeFirst(manager?.Leader ? 'leader' : (manager?.Reachability ?? '')),
     EngineVersion: described?.Engine?.EngineVersion ?? '',
     TLSStatus: own === '{}' || root === '{}' ? 'Unknown' : own === root ? 'Ready' : 'Needs Rotation',
   };
@@ -74,7 +74,9 @@ const ps: Handler = async ({ cli, flags, operands }) => {
   const filters = flags.filters();
   for (const name of operands.length > 0 ? operands : ['self']) {
     try {
-      const { ID } = await api.get<Node>(`/nodes/${part(nonEmpty('node', await nodeReference(api, name)))}`);
+      const { ID } = await api.get<Node>(
+        `/nodes/${encodePathSegment(requireNameOrId('node', await nodeReference(api, name)))}`,
+      );
       // Like the real CLI, keep the earlier nodes in the filter, so that their tasks are printed again.
       filters.node = [...(filters.node ?? []), ID];
       tasks.push(...(await api.get<Task[]>('/tasks', { filters })));
@@ -100,10 +102,10 @@ const inspect: Handler = async ({ cli, flags, operands }) => {
   }
   const find = async (name: string) => {
     const id = await nodeReference(api, name);
-    return api.get<Node>(`/nodes/${part(nonEmpty('node', id))}`);
+    return api.get<Node>(`/nodes/${encodePathSegment(requireNameOrId('node', id))}`);
   };
   if (format !== 'pretty') {
-    await inspectAll(cli, operands, format, async (name) => ({ value: typed(await find(name), 'swarm.Node') }), 1);
+    await inspectAll(cli, operands, format, async (name) => ({ value: toGoValue(await find(name), 'swarm.Node') }), 1);
     return 0;
   }
   const texts: string[] = [];
@@ -114,18 +116,18 @@ const inspect: Handler = async ({ cli, flags, operands }) => {
 
 const remove: Handler = async ({ cli, flags, operands }) => {
   const api = await cli.api();
-  return eachOf(operands, async (id) => {
-    await api.delete(`/nodes/${part(nonEmpty('node', id))}`, { force: flags.is('force') });
+  return forEachCollectingErrors(operands, async (id) => {
+    await api.delete(`/nodes/${encodePathSegment(requireNameOrId('node', id))}`, { force: flags.is('force') });
     cli.out(`${id}\n`);
   });
 };
 
 /** Updates a node's spec. If `change` returns undefined, sends nothing and returns false. */
 async function changeNode(api: Api, id: string, change: (node: Node) => NodeSpec | undefined): Promise<boolean> {
-  const node = await api.get<Node>(`/nodes/${part(nonEmpty('node', id))}`);
+  const node = await api.get<Node>(`/nodes/${encodePathSegment(requireNameOrId('node', id))}`);
   const spec = change(node);
   if (!spec) return false;
-  await api.post(`/nodes/${part(node.ID)}/update`, { query: { version: node.Version.Index }, body: spec });
+  await api.post(`/nodes/${encodePathSegment(node.ID)}/update`, { query: { version: node.Version.Index }, body: spec });
   return true;
 }
 
@@ -142,7 +144,7 @@ const update: Handler = async ({ cli, flags, operands }) => {
 };
 
 function changedLabels(flags: FlagValues, before: Readonly<Record<string, string>> | undefined) {
-  const labels = { ...before, ...mapOf(flags.all('label-add')) };
+  const labels = { ...before, ...pairsToMap(flags.all('label-add')) };
   for (const key of flags.all('label-rm')) {
     if (!Object.hasOwn(labels, key)) throw new CliError(`key ${key} doesn't exist in node's labels`);
     delete labels[key];

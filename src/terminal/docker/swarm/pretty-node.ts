@@ -1,7 +1,7 @@
 import type { Node } from '../../../api';
 import { formatSize } from '../../../formats/size';
 import { GoTime } from '../../../formats/template';
-import { titled } from '../cells';
+import { capitalizeFirst } from '../cells';
 
 function labels(title: string, map: Readonly<Record<string, string>> | undefined): string {
   const entries = Object.entries(map ?? {}).sort(([one], [other]) => (one < other ? -1 : 1));
@@ -11,7 +11,7 @@ function labels(title: string, map: Readonly<Record<string, string>> | undefined
 
 /** Formats a time as `--pretty` prints it, in lower case. */
 export function prettyTime(time: string): string {
-  return titled(new GoTime(time).show());
+  return capitalizeFirst(new GoTime(time).show());
 }
 
 /** Returns the output of `node inspect --pretty`. */
@@ -28,12 +28,12 @@ export function prettyNode(node: Node): string {
     labels('Labels', Spec.Labels),
     `\nHostname:              \t${described?.Hostname ?? ''}`,
     `\nJoined at:             \t${prettyTime(node.CreatedAt)}`,
-    `\nStatus:\n State:\t\t\t${titled(status.State)}`,
-    status.Message ? `\n Message:              \t${titled(status.Message)}` : '',
-    `\n Availability:         \t${titled(Spec.Availability ?? '')}`,
+    `\nStatus:\n State:\t\t\t${capitalizeFirst(status.State)}`,
+    status.Message ? `\n Message:              \t${capitalizeFirst(status.Message)}` : '',
+    `\n Availability:         \t${capitalizeFirst(Spec.Availability ?? '')}`,
     status.Addr ? `\n Address:\t\t${status.Addr}` : '',
     manager
-      ? `\nManager Status:\n Address:\t\t${manager.Addr ?? ''}\n Raft Status:\t\t${titled(manager.Reachability ?? '')}\n Leader:\t\t${manager.Leader ? 'Yes' : 'No'}`
+      ? `\nManager Status:\n Address:\t\t${manager.Addr ?? ''}\n Raft Status:\t\t${capitalizeFirst(manager.Reachability ?? '')}\n Leader:\t\t${manager.Leader ? 'Yes' : 'No'}`
       : '',
     `\nPlatform:\n Operating System:\t${Platform?.OS ?? ''}\n Architecture:\t\t${Platform?.Architecture ?? ''}`,
     `\nResources:\n CPUs:\t\t\t${Math.floor((Resources?.NanoCPUs ?? 0) / 1e9)}`,

@@ -2,10 +2,10 @@ import type { Task } from '../../../api';
 import { compareNatural } from '../../../formats/natural';
 import { ellipsis } from '../../../formats/width';
 import { parseTimestamp } from '../../../simulation/runtime';
-import { ago, shortImage, titled } from '../cells';
+import { ago, capitalizeFirst, shortImage } from '../cells';
 import type { Cli } from '../cli';
 import type { Listing } from '../listing';
-import { formatOf, printRows } from '../listing';
+import { expandFormat, printRows } from '../listing';
 import type { Names } from '../names';
 
 const listing: Listing = {
@@ -40,7 +40,7 @@ export async function printTasks(cli: Cli, tasks: readonly Task[], options: Task
   const { names, truncate, quiet } = options;
   const configured = (await cli.settings()).tasksFormat;
   const chosen = options.format || (!quiet && typeof configured === 'string' && configured) || 'table';
-  const format = formatOf(listing, chosen, quiet);
+  const format = expandFormat(listing, chosen, quiet);
   const named: { task: Task; name: string }[] = [];
   for (const task of tasks) {
     const service = await names.service(task.ServiceID ?? '');
@@ -76,8 +76,8 @@ function row(cli: Cli, task: Task, name: string, node: string, truncate: boolean
     Name: name,
     Image: truncate ? shortImage(image) : image,
     Node: node,
-    DesiredState: titled(task.DesiredState),
-    CurrentState: `${titled(Status.State)} ${ago(cli, Status.Timestamp).toLowerCase()}`,
+    DesiredState: capitalizeFirst(task.DesiredState),
+    CurrentState: `${capitalizeFirst(Status.State)} ${ago(cli, Status.Timestamp).toLowerCase()}`,
     Error: error === '' ? '' : `"${error}"`,
     Ports: ports.join(','),
   };

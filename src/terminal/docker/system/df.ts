@@ -5,7 +5,7 @@ import { containerFormat, containerListing, containerRow } from '../container/li
 import { CliError } from '../errors';
 import { detailedImageRow, imageListing, withDigests } from '../image/list';
 import type { Listing, Row } from '../listing';
-import { formatOf, printRows } from '../listing';
+import { expandFormat, printRows } from '../listing';
 import { volumeListing, volumeRow } from '../volume';
 import type { DiskUsage } from './disk-rows';
 import { builderSize, cacheListing, cacheOrder, cacheRow, usageListing, usageRows } from './disk-rows';
@@ -15,7 +15,7 @@ export const df: Handler = async ({ cli, flags }) => {
   const chosen = flags.text('format') || 'table';
   if (!flags.is('verbose')) {
     const rows = usageRows(usage).map((row) => ({ row }));
-    printRows(cli, usageListing, formatOf(usageListing, chosen, false), rows);
+    printRows(cli, usageListing, expandFormat(usageListing, chosen, false), rows);
     return 0;
   }
   const rows = detailedRows(cli, usage, chosen.startsWith('table'));
@@ -43,10 +43,10 @@ function detailedRows(
 
 /** The template for `--format raw`: each row in its list's raw format, preceded by a `type:` line. */
 const rawUsage = [
-  ['Images', 'Image', formatOf(withDigests, 'raw', false)],
+  ['Images', 'Image', expandFormat(withDigests, 'raw', false)],
   ['Containers', 'Container', containerFormat('raw', false, true)],
-  ['Volumes', 'Volume', formatOf(volumeListing, 'raw', false)],
-  ['BuildCache', 'Build Cache', formatOf(cacheListing, 'raw', false)],
+  ['Volumes', 'Volume', expandFormat(volumeListing, 'raw', false)],
+  ['BuildCache', 'Build Cache', expandFormat(cacheListing, 'raw', false)],
 ]
   .map(([name, type, format]) => `{{range .${name}}}type: ${type}\n${format}\n{{end -}}`)
   .join('\n');

@@ -2,8 +2,8 @@ import { textLines } from '../../../client/json-lines';
 import { Template, TemplateError } from '../../../formats/template';
 import type { Handler } from '../cli';
 import { CliError } from '../errors';
-import { momentOf } from '../times';
-import { typed } from '../types/schema';
+import { toEngineTimestamp } from '../times';
+import { toGoValue } from '../types/schema';
 
 /** An event from the engine's event stream (API-70). */
 interface Event {
@@ -16,12 +16,12 @@ interface Event {
 
 export const events: Handler = async ({ cli, flags }) => {
   const template = templateOf(flags.text('format'));
-  const moment = (flag: string) => momentOf(flags.text(flag), cli.now());
+  const moment = (flag: string) => toEngineTimestamp(flags.text(flag), cli.now());
   const query = { since: moment('since'), until: moment('until'), filters: flags.filters() };
   const chunks = await (await cli.api()).stream('GET', '/events', { query });
   for await (const line of textLines(chunks)) {
     const event = eventOf(line);
-    cli.out(`${template ? template.execute(typed(event, 'events.Message')) : eventText(event)}\n`);
+    cli.out(`${template ? template.execute(toGoValue(event, 'events.Message')) : eventText(event)}\n`);
   }
   return 0;
 };
@@ -31,7 +31,7 @@ function templateOf(format: string): Template | undefined {
   if (format === '') return undefined;
   try {
     const template = new Template(format === 'json' ? '{{json .}}' : format);
-    template.execute(typed({}, '*events.Message'));
+    template.execute(toGoValue({}, '*events.Message'));
     return template;
   } catch (error) {
     if (error instanceof TemplateError) throw new CliError(`Error parsing format: ${error.message}`, 64);

@@ -2,11 +2,11 @@ import { Template, TemplateError } from '../../../formats/template';
 import { UnreachableError } from '../api';
 import type { Cli, Handler } from '../cli';
 import { CliError } from '../errors';
-import { typed } from '../types/schema';
+import { toGoValue } from '../types/schema';
 import { clientVersion } from './client';
 import type { ServerInfo } from './info-text';
 import { serverText } from './info-text';
-import { userOf } from './registry';
+import { dockerHubUser } from './registry';
 
 export const info: Handler = async ({ cli, flags }) => {
   const format = flags.text('format');
@@ -33,7 +33,9 @@ async function tell(cli: Cli, client: { readonly Version: string; readonly Conte
     cli.error(`ERROR: ${error.message}\n`);
     throw new CliError('errors pretty printing info');
   }
-  cli.out(begin + serverText(server, { user: await userOf(cli), debug: client.Debug, isNewer: await cli.isNewer() }));
+  cli.out(
+    begin + serverText(server, { user: await dockerHubUser(cli), debug: client.Debug, isNewer: await cli.isNewer() }),
+  );
   for (const warning of [...(server.Swarm.Warnings ?? []), ...(server.Warnings ?? [])]) cli.error(`${warning}\n`);
   return 0;
 }
@@ -63,7 +65,7 @@ async function tellInFormat(cli: Cli, ClientInfo: unknown, format: string): Prom
   }
   try {
     const all = { ...(server as object), ServerErrors: refused, ClientInfo };
-    cli.out(`${template.execute(typed(all, 'system.dockerInfo'))}\n`);
+    cli.out(`${template.execute(toGoValue(all, 'system.dockerInfo'))}\n`);
   } catch (error) {
     if (error instanceof TemplateError) cli.out(`${error.written}\n`);
     throw told(error, '', 1);
@@ -76,7 +78,7 @@ async function tellInFormat(cli: Cli, ClientInfo: unknown, format: string): Prom
 function needsServer(format: string, ClientInfo: unknown): boolean {
   if (format === '{{json .}}' || !/\.[a-zA-Z]/.test(format)) return true;
   try {
-    new Template(format).execute(typed({ ClientInfo }, 'system.sparseInfo'));
+    new Template(format).execute(toGoValue({ ClientInfo }, 'system.sparseInfo'));
     return false;
   } catch {
     return true;

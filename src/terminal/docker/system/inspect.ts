@@ -1,13 +1,13 @@
 import type { Api } from '../api';
-import { DaemonError, part } from '../api';
+import { DaemonError, encodePathSegment } from '../api';
 import type { Handler } from '../cli';
 import { findContainer } from '../container/lifecycle';
 import { CliError } from '../errors';
 import { imagePath } from '../image/names';
 import type { Found } from '../inspect';
 import { inspectAll } from '../inspect';
-import { nonEmpty } from '../names';
-import { typed } from '../types/schema';
+import { requireNameOrId } from '../names';
+import { toGoValue } from '../types/schema';
 
 interface Kind {
   readonly name: string;
@@ -20,21 +20,24 @@ const at =
   (path: (name: string) => string, type: string, query = {}) =>
   async (api: Api, name: string): Promise<Found> => {
     const raw = await api.text(path(name), query);
-    return { raw, value: typed(JSON.parse(raw), type) };
+    return { raw, value: toGoValue(JSON.parse(raw), type) };
   };
 const named = (kind: string, folder: string, type: string, query = {}) =>
-  at((name) => `/${folder}/${part(nonEmpty(kind, name))}`, type, query);
+  at((name) => `/${folder}/${encodePathSegment(requireNameOrId(kind, name))}`, type, query);
 
 /** The kinds of objects, in the order in which `docker inspect` tries them for a name. */
 const kinds: readonly Kind[] = [
   { name: 'container', find: findContainer },
-  { name: 'image', find: at((name) => `${imagePath(nonEmpty('image', name))}/json`, 'image.InspectResponse') },
+  { name: 'image', find: at((name) => `${imagePath(requireNameOrId('image', name))}/json`, 'image.InspectResponse') },
   { name: 'network', find: named('network', 'networks', 'network.Inspect') },
   { name: 'volume', find: named('volume', 'volumes', 'volume.Volume') },
   { name: 'service', swarm: true, find: named('service', 'services', 'swarm.Service', { insertDefaults: true }) },
   { name: 'task', swarm: true, find: named('task', 'tasks', 'swarm.Task') },
   { name: 'node', swarm: true, find: named('node', 'nodes', 'swarm.Node') },
-  { name: 'plugin', find: at((name) => `/plugins/${part(nonEmpty('plugin', name))}/json`, '*types.Plugin') },
+  {
+    name: 'plugin',
+    find: at((name) => `/plugins/${encodePathSegment(requireNameOrId('plugin', name))}/json`, '*types.Plugin'),
+  },
   { name: 'secret', swarm: true, find: named('secret', 'secrets', 'swarm.Secret') },
   { name: 'config', swarm: true, find: named('config', 'configs', 'swarm.Config') },
 ];

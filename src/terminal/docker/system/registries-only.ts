@@ -26,7 +26,7 @@ const ofPlugins: Handler = async ({ command }) => {
  * Returns the image index (manifest list) for a command's image operand. Works only with a simulated engine. `missing`
  * builds the error message for an unknown image.
  */
-export async function indexOf(call: Parameters<Handler>[0], missing: (name: string) => string) {
+export async function fetchImageIndex(call: Parameters<Handler>[0], missing: (name: string) => string) {
   const { engine } = await call.cli.api();
   if (!(await isSimulated(engine))) await toRegistry(call);
   const { repository, digest, tag = digest ? undefined : 'latest' } = parseReference(call.operands.at(-1)!);
@@ -46,7 +46,7 @@ export async function indexOf(call: Parameters<Handler>[0], missing: (name: stri
 
 /** Implements `docker manifest inspect`, which scripts use to check that an image was pushed. */
 const manifestList: Handler = async (call) => {
-  const { name, index } = await indexOf(call, (whole) => `no such manifest: ${whole}`);
+  const { name, index } = await fetchImageIndex(call, (whole) => `no such manifest: ${whole}`);
   if (call.flags.is('verbose')) {
     const all = index.manifests.map(({ mediaType, digest, size, platform }) => ({
       Ref: `${name.split('@')[0]}@${digest}`,

@@ -4,8 +4,8 @@ import {
   credentialsFor,
   dockerHub,
   encodeAuthHeader,
-  hostOf,
-  serverOf,
+  registryHostOf,
+  registryKeyOf,
 } from '../../../client/registry-login';
 import { shortestHubPassword } from '../../../formats/reference';
 import { toBase64 } from '../../../simulation/runtime/base64';
@@ -21,7 +21,7 @@ import { writeSettings } from '../settings';
 const passwordHint = `# The simulated Docker Hub takes any password of ${shortestHubPassword} or more characters: make one up, and don't type your real one`;
 
 /** Returns the user name that is logged in to Docker Hub, or an empty string. */
-export async function userOf(cli: Cli): Promise<string> {
+export async function dockerHubUser(cli: Cli): Promise<string> {
   return credentialsFor(await cli.settings(), dockerHub)?.username ?? '';
 }
 
@@ -42,7 +42,7 @@ function refuseHelper(about: string | undefined): void {
 /** Returns the `X-Registry-Auth` header (URL-safe base64) with which the engine accesses a private image. */
 export async function registryAuth(cli: Cli, image: string): Promise<string> {
   const settings = loginsFor(cli, await cli.settings(), image);
-  const about = aboutHelper(cli, settings, serverOf(image));
+  const about = aboutHelper(cli, settings, registryKeyOf(image));
   if (about) cli.warn(`${about}: trying without a login`);
   return authFor(settings, image);
 }
@@ -53,7 +53,7 @@ export async function registryAuth(cli: Cli, image: string): Promise<string> {
  */
 export function serviceAuth(cli: Cli, stored: Settings, image: string): string {
   const settings = loginsFor(cli, stored, image);
-  refuseHelper(aboutHelper(cli, settings, serverOf(image)));
+  refuseHelper(aboutHelper(cli, settings, registryKeyOf(image)));
   return authFor(settings, image);
 }
 
@@ -63,11 +63,11 @@ export function serviceAuth(cli: Cli, stored: Settings, image: string): string {
  */
 function loginsFor(cli: Cli, stored: Settings, image: string): Settings {
   const given = { auths: authsOfEnvironment(cli.process.env) };
-  return credentialsFor(given, serverOf(image)) ? given : stored;
+  return credentialsFor(given, registryKeyOf(image)) ? given : stored;
 }
 
 function authFor(settings: Settings, image: string): string {
-  const server = serverOf(image);
+  const server = registryKeyOf(image);
   const found = credentialsFor(settings, server);
   return encodeAuthHeader(found ? { ...found, serveraddress: server } : {});
 }
@@ -80,7 +80,7 @@ export function allAuths(cli: Cli, { auths }: Settings): string {
 }
 
 /** Returns the `config.json` of a user who is logged in to the most common public registries. */
-export function settingsOf(username: string): string {
+export function loggedInConfigJson(username: string): string {
   const auth = base64(`${username}:${madeUpPassword(username)}`);
   const servers = [dockerHub, 'ghcr.io', 'quay.io', 'registry.gitlab.com'];
   return JSON.stringify({ auths: Object.fromEntries(servers.map((server) => [server, { auth }])) }, undefined, '\t');
@@ -106,7 +106,7 @@ export const login: Handler = async ({ cli, flags, operands }) => {
   }
   const asked = operands[0] ?? '';
   const isHub = asked === '' || asked === 'docker.io';
-  const server = isHub ? dockerHub : hostOf(asked);
+  const server = isHub ? dockerHub : registryHostOf(asked);
   refuseHelper(aboutHelper(cli, await cli.settings(), server, true));
   const stored = credentialsFor(await cli.settings(), server);
   const given = {
@@ -218,7 +218,7 @@ async function keep(cli: Cli, auths: Settings['auths']): Promise<void> {
 
 export const logout: Handler = async ({ cli, operands }) => {
   const asked = operands[0] ?? '';
-  const server = asked === '' ? dockerHub : hostOf(asked);
+  const server = asked === '' ? dockerHub : registryHostOf(asked);
   refuseHelper(aboutHelper(cli, await cli.settings(), server));
   cli.out(`Removing login credentials for ${server}\n`);
   await forget(cli, asked === '' ? [dockerHub] : [asked, server, `http://${server}`, `https://${server}`]);

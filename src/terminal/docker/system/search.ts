@@ -1,7 +1,7 @@
 import { ellipsis } from '../../../formats/width';
 import type { Handler } from '../cli';
 import type { Listing } from '../listing';
-import { formatOf, printRows } from '../listing';
+import { expandFormat, printRows } from '../listing';
 
 interface Result {
   readonly name: string;
@@ -25,7 +25,7 @@ export const search: Handler = async ({ cli, flags, operands }) => {
   }
   const query = { term: operands[0]!, filters, limit: flags.number('limit') || undefined };
   const found = await (await cli.api()).get<Result[]>('/images/search', query);
-  const format = formatOf(listing, flags.text('format') || 'table', false);
+  const format = expandFormat(listing, flags.text('format') || 'table', false);
   const words = /^json$|json \./.test(format) ? ['true', 'false'] : ['[OK]', ''];
   const rows = found.map((one) => {
     const text = one.description.replace(/[\r\n]/g, ' ');

@@ -2,7 +2,7 @@ import { alignTabs } from '../../../formats/tabs';
 import { Template, TemplateError } from '../../../formats/template';
 import type { Cli, Handler } from '../cli';
 import { CliError } from '../errors';
-import { typed } from '../types/schema';
+import { toGoValue } from '../types/schema';
 import { clientVersion } from './client';
 
 interface Component {
@@ -60,7 +60,7 @@ function parsed(format: string): Template {
  */
 function printed(cli: Cli, template: Template, value: unknown, problem: unknown): void {
   try {
-    cli.out(`${template.execute(typed(value, 'system.versionInfo'))}\n`);
+    cli.out(`${template.execute(toGoValue(value, 'system.versionInfo'))}\n`);
   } catch (error) {
     if (!(error instanceof TemplateError)) throw error;
     cli.out(`${error.written}\n`);

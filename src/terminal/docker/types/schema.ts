@@ -107,6 +107,6 @@ const schema = new GoSchema(engineTypes);
 const newerSchema = new GoSchema({ ...engineTypes, ...newerTypes });
 
 /** Converts an engine response to the Go value that `--format` templates see. `type` is a key of `engineTypes`. */
-export function typed(value: unknown, type: string, isNewer = false): unknown {
+export function toGoValue(value: unknown, type: string, isNewer = false): unknown {
   return (isNewer ? newerSchema : schema).decode(value, type);
 }

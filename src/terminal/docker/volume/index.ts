@@ -1,20 +1,20 @@
 import { compareNatural } from '../../../formats/natural';
 import { humanSize } from '../../../formats/units';
-import { part } from '../api';
+import { encodePathSegment } from '../api';
 import { labelText } from '../cells';
 import type { Cli, Handler, Handlers } from '../cli';
-import { eachOf } from '../each';
+import { forEachCollectingErrors } from '../each';
 import { CliError } from '../errors';
 import type { FlagValues } from '../flags/flag-values';
-import { cut } from '../flags/lists';
+import { splitOnce } from '../flags/lists';
 import { inspectAll } from '../inspect';
 import type { Listing } from '../listing';
-import { chosenFormat, formatOf, printRows } from '../listing';
-import { nonEmpty } from '../names';
+import { chosenFormat, expandFormat, printRows } from '../listing';
+import { requireNameOrId } from '../names';
 import { confirmed } from '../prompt';
 import { pruneFilters } from '../prune';
-import { mapOf } from '../service/parts';
-import { typed } from '../types/schema';
+import { pairsToMap } from '../service/parts';
+import { toGoValue } from '../types/schema';
 
 /** A volume in an engine's response. */
 export interface VolumeAnswer {
@@ -87,7 +87,7 @@ const list: Handler = async ({ cli, flags }) => {
   const clusterFormat = quiet
     ? '{{.Name}}'
     : 'table {{.Name}}\t{{.Group}}\t{{.Driver}}\t{{.Availability}}\t{{.Status}}';
-  const usual = formatOf(volumeListing, await chosenFormat(cli, flags, 'volumesFormat'), quiet);
+  const usual = expandFormat(volumeListing, await chosenFormat(cli, flags, 'volumesFormat'), quiet);
   const shown = (Volumes ?? []).filter((volume) => !cluster || volume.ClusterVolume);
   const sorted = [...shown].sort((one, other) => compareNatural(one.Name, other.Name));
   const rows = sorted.map((volume) => ({ row: volumeRow(volume), labels: volume.Labels }));
@@ -104,8 +104,8 @@ const create: Handler = async ({ cli, flags, operands }) => {
   const body = {
     Name: operands[0] ?? flags.text('name'),
     Driver: flags.changed('driver') ? flags.text('driver') : 'local',
-    DriverOpts: mapOf(flags.all('opt')),
-    Labels: mapOf(flags.all('label')),
+    DriverOpts: pairsToMap(flags.all('opt')),
+    Labels: pairsToMap(flags.all('label')),
     ...(flags.anyChanged(...clustered) && { ClusterVolumeSpec: clusterSpec(flags) }),
   };
   const { Name } = await (await cli.api()).post<VolumeAnswer>('/volumes/create', { body });
@@ -116,8 +116,10 @@ const create: Handler = async ({ cli, flags, operands }) => {
 function clusterSpec(flags: FlagValues) {
   const or = (name: string, usual: string) => (flags.changed(name) ? flags.text(name) : usual);
   const type = or('type', 'block');
-  const places = (name: string) => flags.all(name).map((place) => ({ Segments: mapOf(place.split(',')) }));
-  const secrets = flags.all('secret').map((pair) => ({ Key: cut(pair, '=')[0], Secret: cut(pair, '=')[1] ?? '' }));
+  const places = (name: string) => flags.all(name).map((place) => ({ Segments: pairsToMap(place.split(',')) }));
+  const secrets = flags
+    .all('secret')
+    .map((pair) => ({ Key: splitOnce(pair, '=')[0], Secret: splitOnce(pair, '=')[1] ?? '' }));
   return {
     Group: flags.text('group'),
     AccessMode: {
@@ -136,25 +138,30 @@ function clusterSpec(flags: FlagValues) {
 const inspect: Handler = async ({ cli, flags, operands }) => {
   const api = await cli.api();
   await inspectAll(cli, operands, flags.text('format'), async (name) => ({
-    value: typed(await api.get(`/volumes/${part(nonEmpty('volume', name))}`), 'volume.Volume'),
+    value: toGoValue(await api.get(`/volumes/${encodePathSegment(requireNameOrId('volume', name))}`), 'volume.Volume'),
   }));
   return 0;
 };
 
 const remove: Handler = async ({ cli, flags, operands }) => {
   const api = await cli.api();
-  return eachOf(operands, async (name) => {
-    await api.delete(`/volumes/${part(nonEmpty('volume', name))}`, { force: flags.is('force') });
+  return forEachCollectingErrors(operands, async (name) => {
+    await api.delete(`/volumes/${encodePathSegment(requireNameOrId('volume', name))}`, { force: flags.is('force') });
     cli.out(`${name}\n`);
   });
 };
 
 const update: Handler = async ({ cli, flags, operands }) => {
   const api = await cli.api();
-  const { ClusterVolume: cluster } = await api.get<VolumeAnswer>(`/volumes/${part(nonEmpty('volume', operands[0]!))}`);
+  const { ClusterVolume: cluster } = await api.get<VolumeAnswer>(
+    `/volumes/${encodePathSegment(requireNameOrId('volume', operands[0]!))}`,
+  );
   if (!cluster) throw new CliError('can only update cluster volumes');
   const Spec = { ...cluster.Spec, ...(flags.changed('availability') && { Availability: flags.text('availability') }) };
-  await api.put(`/volumes/${part(cluster.ID)}`, { query: { version: cluster.Version.Index }, body: { Spec } });
+  await api.put(`/volumes/${encodePathSegment(cluster.ID)}`, {
+    query: { version: cluster.Version.Index },
+    body: { Spec },
+  });
   return 0;
 };
 

@@ -2,16 +2,16 @@ import type { Der } from './der';
 import {
   bits,
   bitsOf,
-  contentOf,
+  contextTag,
   decoded,
   der,
+  derChildren,
+  derContent,
   integer,
-  isSame,
-  numbered,
+  isSameBytes,
   numberOf,
   oid,
   oidOf,
-  parts,
   sequence,
   set,
   tags,
@@ -21,7 +21,7 @@ import type { Context } from './extensions';
 import { alternativeText, extensionOf, identifierOf, makeExtensions } from './extensions';
 import type { Key } from './keys';
 import { sign, signatureAlgorithm, signatures, verifies } from './keys';
-import { fieldsOf } from './names';
+import { nameAttributes } from './names';
 
 export const day = 86_400_000;
 const extensionRequest = '1.2.840.113549.1.9.14';
@@ -48,13 +48,13 @@ async function signed(content: Der, key: Key, digest: string): Promise<Der> {
 }
 
 /** Returns the entry of `signatures` for the algorithm that signed a request or certificate. */
-export const signatureOf = ({ bytes }: Request) => signatures.find((one) => one[2] === oidOf(parts(bytes, 1)[0]));
+export const signatureOf = ({ bytes }: Request) => signatures.find((one) => one[2] === oidOf(derChildren(bytes, 1)[0]));
 
 /** Returns true if a request's or certificate's signature verifies with a public key. */
 export async function isSignedBy(request: Request, publicKey: Der): Promise<boolean> {
-  const [content, algorithm, signature] = parts(request.bytes);
+  const [content, algorithm, signature] = derChildren(request.bytes);
   const way = signatureOf(request);
-  if (!way) throw new Error(`signatures of the kind ${oidOf(parts(algorithm)[0])} aren't simulated`);
+  if (!way) throw new Error(`signatures of the kind ${oidOf(derChildren(algorithm)[0])} aren't simulated`);
   return verifies(publicKey, way[1], content!, bitsOf(signature));
 }
 
@@ -65,38 +65,38 @@ export async function makeRequest(
   digest: string,
 ): Promise<Request> {
   const asked = extensions.length > 0 ? [sequence(oid(extensionRequest), set(sequence(...extensions)))] : [];
-  return readRequest(await signed(sequence(integer(0), subject, key.publicKey, numbered(0, ...asked)), key, digest));
+  return readRequest(await signed(sequence(integer(0), subject, key.publicKey, contextTag(0, ...asked)), key, digest));
 }
 
 export function readRequest(bytes: Der): Request {
-  const [, subject, publicKey, attributes] = parts(bytes, 0);
-  const asked = parts(attributes).find((one) => oidOf(parts(one)[0]) === extensionRequest);
-  fieldsOf(subject!);
-  return { bytes, subject: subject!, publicKey: publicKey!, extensions: asked ? parts(asked, 1, 0) : [] };
+  const [, subject, publicKey, attributes] = derChildren(bytes, 0);
+  const asked = derChildren(attributes).find((one) => oidOf(derChildren(one)[0]) === extensionRequest);
+  nameAttributes(subject!);
+  return { bytes, subject: subject!, publicKey: publicKey!, extensions: asked ? derChildren(asked, 1, 0) : [] };
 }
 
 /** Encodes a time in DER: as UTCTime with a two-digit year before 2050, and as GeneralizedTime from then on. */
-export function time(at: number): Der {
+export function derTime(at: number): Der {
   const digits = `${new Date(at).toISOString().replace(/\D/g, '').slice(0, 14)}Z`;
   return digits < '2050' ? der(0x17, utf8(digits.slice(2))) : der(0x18, utf8(digits));
 }
 
 function timeOf(value: Der): number {
-  const text = decoded(contentOf(value));
+  const text = decoded(derContent(value));
   const digits = value[0] === 0x17 ? `${text < '50' ? 20 : 19}${text}` : text;
   return Date.parse(digits.replace(/^(....)(..)(..)(..)(..)/, '$1-$2-$3T$4:$5:'));
 }
 
 /** Parses a DER certificate. Throws if the bytes aren't one. */
 export function readCertificate(bytes: Der): Certificate {
-  const fields = parts(bytes, 0);
+  const fields = derChildren(bytes, 0);
   const isFirst = fields[0]?.[0] === tags.integer;
   const [serial, , issuer, validity, subject, publicKey, ...rest] = isFirst ? fields : fields.slice(1);
-  const [from, until] = parts(validity).map(timeOf);
+  const [from, until] = derChildren(validity).map(timeOf);
   if (!serial || !issuer || !subject || !publicKey || !Number.isFinite(from! + until!))
     throw new Error('no certificate');
   const listed = rest.find((one) => one[0] === 0xa3);
-  const version = isFirst ? 1 : numberOf(contentOf(fields[0])) + 1;
+  const version = isFirst ? 1 : numberOf(derContent(fields[0])) + 1;
   return {
     bytes,
     version,
@@ -106,7 +106,7 @@ export function readCertificate(bytes: Der): Certificate {
     publicKey,
     from: from!,
     until: until!,
-    extensions: listed ? parts(listed, 0) : [],
+    extensions: listed ? derChildren(listed, 0) : [],
   };
 }
 
@@ -126,9 +126,9 @@ export async function makeCertificate(wanted: Wanted): Promise<Certificate> {
   const { subject, publicKey, serial, authority, key, digest } = wanted;
   const known = authority && extensionOf(authority.extensions, 'subjectKeyIdentifier');
   const issuer = authority
-    ? { identifier: known && contentOf(known), name: authority.issuer, serial: authority.serial }
+    ? { identifier: known && derContent(known), name: authority.issuer, serial: authority.serial }
     : { identifier: identifierOf(key.publicKey), name: subject, serial };
-  const context = { publicKey, issuer, isSelfSigned: isSame(publicKey, key.publicKey), configuration: new Map() };
+  const context = { publicKey, issuer, isSelfSigned: isSameBytes(publicKey, key.publicKey), configuration: new Map() };
   const extensions = [...wanted.extensions(context)];
   const add = (name: Parameters<typeof extensionOf>[1], text: string) => {
     if (extensions.length > 0 && !extensionOf(extensions, name))
@@ -138,14 +138,14 @@ export async function makeCertificate(wanted: Wanted): Promise<Certificate> {
   if (!context.isSelfSigned) add('authorityKeyIdentifier', 'keyid,issuer');
   const isPlain = extensions.length === 0;
   const content = sequence(
-    isPlain ? undefined : numbered(0, integer(2)),
+    isPlain ? undefined : contextTag(0, integer(2)),
     serial,
     signatureAlgorithm(key, digest),
     authority?.subject ?? subject,
-    sequence(time(wanted.from), time(wanted.until)),
+    sequence(derTime(wanted.from), derTime(wanted.until)),
     subject,
     publicKey,
-    isPlain ? undefined : numbered(3, sequence(...extensions)),
+    isPlain ? undefined : contextTag(3, sequence(...extensions)),
   );
   return readCertificate(await signed(content, key, digest));
 }
@@ -154,12 +154,16 @@ export async function makeCertificate(wanted: Wanted): Promise<Certificate> {
  * Returns true if a certificate is valid for a host name or IP address. The common name counts only if it lists no DNS
  * names.
  */
-export function isFor({ subject, extensions }: Certificate, wanted: string, kind: 'DNS' | 'IP Address'): boolean {
-  const listed = parts(extensionOf(extensions, 'subjectAltName') ?? sequence()).map(alternativeText);
+export function certificateMatchesHost(
+  { subject, extensions }: Certificate,
+  wanted: string,
+  kind: 'DNS' | 'IP Address',
+): boolean {
+  const listed = derChildren(extensionOf(extensions, 'subjectAltName') ?? sequence()).map(alternativeText);
   const names = listed.filter((one) => one.startsWith(`${kind}:`)).map((one) => one.slice(kind.length + 1));
   if (names.length === 0 && kind === 'DNS')
     names.push(
-      ...fieldsOf(subject)
+      ...nameAttributes(subject)
         .flat()
         .flatMap(([part, text]) => (part === 'CN' ? [text] : [])),
     );

@@ -14,9 +14,9 @@ export const tags = { boolean: 1, integer: 2, printable: 0x13, ascii: 0x16, utf8
 
 export const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text);
 export const decoded = (bytes: Uint8Array): string => new TextDecoder().decode(bytes);
-export const isSame = (one: Uint8Array, other: Uint8Array): boolean => bytesToHex(one) === bytesToHex(other);
+export const isSameBytes = (one: Uint8Array, other: Uint8Array): boolean => bytesToHex(one) === bytesToHex(other);
 /** Formats bytes as uppercase hexadecimal pairs, such as `0A:1B`, separated by `mark`. */
-export const pairs = (bytes: Uint8Array, mark = ':'): string =>
+export const hexPairs = (bytes: Uint8Array, mark = ':'): string =>
   bytesToHex(bytes)
     .toUpperCase()
     .replace(/..(?=.)/g, `$&${mark}`);
@@ -34,13 +34,13 @@ export const sequence = (...inner: readonly (Der | undefined)[]): Der => der(tag
 export const set = (...inner: readonly Der[]): Der =>
   der(0x31, ...inner.toSorted((one, other) => (bytesToHex(one) < bytesToHex(other) ? -1 : 1)));
 /** Encodes a context-specific tag such as `[0]`, with which certificates mark optional fields. */
-export const numbered = (number: number, ...inner: readonly Der[]): Der => der(0xa0 + number, ...inner);
+export const contextTag = (number: number, ...inner: readonly Der[]): Der => der(0xa0 + number, ...inner);
 export const octets = (bytes: Uint8Array): Der => der(4, bytes);
 export const bits = (bytes: Uint8Array, unused = 0): Der => der(3, Uint8Array.of(unused), bytes);
 export const oid = (value: string): Der => new Uint8Array(new ObjectIdentifier({ value }).toBER());
 export const integer = (value: bigint | number): Der => new Uint8Array(Integer.fromBigInt(value).toBER());
-export const nothing = der(5);
-export const yes = der(tags.boolean, Uint8Array.of(0xff));
+export const derNull = der(5);
+export const derTrue = der(tags.boolean, Uint8Array.of(0xff));
 
 /** Returns the start and end offsets of the first DER value's content. Throws if the bytes are truncated or invalid. */
 function span(bytes: Uint8Array | undefined): readonly [start: number, end: number] {
@@ -52,29 +52,29 @@ function span(bytes: Uint8Array | undefined): readonly [start: number, end: numb
   return [start, end];
 }
 
-export function contentOf(value: Der | undefined): Uint8Array {
+export function derContent(value: Der | undefined): Uint8Array {
   const [start, end] = span(value);
   return value!.subarray(start, end);
 }
 
-export const bitsOf = (value: Der | undefined): Uint8Array => contentOf(value).subarray(1);
-export const bigOf = (bytes: Uint8Array): bigint => BigInt(`0x0${bytesToHex(bytes)}`);
-export const numberOf = (value: Der | undefined): number => Number(bigOf(contentOf(value)));
+export const bitsOf = (value: Der | undefined): Uint8Array => derContent(value).subarray(1);
+export const bytesToBigInt = (bytes: Uint8Array): bigint => BigInt(`0x0${bytesToHex(bytes)}`);
+export const numberOf = (value: Der | undefined): number => Number(bytesToBigInt(derContent(value)));
 export const oidOf = (value: Der | undefined): string =>
-  (fromBER(der(6, contentOf(value))).result as ObjectIdentifier).valueBlock.toString();
+  (fromBER(der(6, derContent(value))).result as ObjectIdentifier).valueBlock.toString();
 
 /** Returns the children of a DER value. `places` is a path of child indexes to descend first. */
-export function parts(value: Der | undefined, ...places: readonly number[]): Der[] {
+export function derChildren(value: Der | undefined, ...places: readonly number[]): Der[] {
   const found: Der[] = [];
-  for (let rest = contentOf(value); rest.length > 0; rest = rest.subarray(found.at(-1)!.length))
+  for (let rest = derContent(value); rest.length > 0; rest = rest.subarray(found.at(-1)!.length))
     found.push(rest.subarray(0, span(rest)[1]));
-  return places.length > 0 ? parts(found[places[0]!], ...places.slice(1)) : found;
+  return places.length > 0 ? derChildren(found[places[0]!], ...places.slice(1)) : found;
 }
 
 export const toPem = (label: string, bytes: Uint8Array): string => pemText({ label, body: toBase64(bytes) });
 
 /** Returns a file's PEM blocks whose label matches. A DER file counts as a single block. */
-export function blocksOf(file: Uint8Array, label: RegExp): Der[] {
+export function pemOrDerBlocks(file: Uint8Array, label: RegExp): Der[] {
   if (file[0] === tags.sequence && attempt(() => span(file)[1]) === file.length) return [file];
   return pemBlocks(decoded(file)).flatMap((block) => (label.test(block.label) ? [block.bytes] : []));
 }

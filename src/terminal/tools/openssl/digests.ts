@@ -3,11 +3,11 @@ import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha224, sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex, concatBytes, hexToBytes } from '@noble/hashes/utils.js';
 import { fromBase64, toBase64 } from '../../../simulation/runtime/base64';
-import { shownBytes } from '../../../simulation/unix/programs/openssl';
+import { formatRandomBytes } from '../../../simulation/unix/programs/openssl';
 import { utf8 } from './der';
 import { publicKeyIn } from './key-commands';
 import { sign, verifies } from './keys';
-import { crypted, derived, randomBytes } from './passwords';
+import { aesCbc, derivePbkdf2, randomBytes } from './passwords';
 import type { Command, Work } from './work';
 import { digestNames } from './work';
 
@@ -36,7 +36,7 @@ export const rand: Command = [
     const bytes = randomBytes(size);
     await work.write(
       options.value('out'),
-      options.has('base64', 'hex') ? shownBytes(bytes, options.has('hex')) : bytes,
+      options.has('base64', 'hex') ? formatRandomBytes(bytes, options.has('hex')) : bytes,
     );
   },
 ];
@@ -91,7 +91,7 @@ async function keyAndVector(
   let bytes: Uint8Array = new Uint8Array();
   if (options.has('pbkdf2') || options.value('iter') !== undefined)
     bytes = await work.here(
-      derived(
+      derivePbkdf2(
         password,
         salt,
         Number(options.value('iter') ?? 10_000),
@@ -139,7 +139,7 @@ async function encode(work: Work): Promise<void> {
       return;
     }
     const [key, iv] = await keyAndVector(work, password, bytes.slice(8, 16));
-    const content = await work.here(crypted(bytes.slice(16), key, iv, 'decrypt')).catch(() => undefined);
+    const content = await work.here(aesCbc(bytes.slice(16), key, iv, 'decrypt')).catch(() => undefined);
     if (!content) {
       process.stderr.write('bad decrypt\n');
       work.status = 1;
@@ -155,7 +155,7 @@ async function encode(work: Work): Promise<void> {
   else
     await work.write(
       options.value('out'),
-      shown(concatBytes(mark, salt, await work.here(crypted(input, key, iv, 'encrypt')))),
+      shown(concatBytes(mark, salt, await work.here(aesCbc(input, key, iv, 'encrypt')))),
     );
 }
 

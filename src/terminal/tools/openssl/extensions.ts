@@ -5,21 +5,21 @@ import type { Der } from './der';
 import {
   bits,
   bitsOf,
-  contentOf,
+  contextTag,
   decoded,
   der,
+  derChildren,
+  derContent,
+  derTrue,
+  hexPairs,
   integer,
-  numbered,
   numberOf,
   octets,
   oid,
   oidOf,
-  pairs,
-  parts,
   sequence,
   tags,
   utf8,
-  yes,
 } from './der';
 import { Failure } from './failure';
 import { nameText } from './names';
@@ -42,7 +42,7 @@ interface Kind {
 }
 
 /** Returns a public key's identifier, which is the SHA-1 hash of its bits. */
-export const identifierOf = (publicKey: Der): Uint8Array => sha1(bitsOf(parts(publicKey)[1]));
+export const identifierOf = (publicKey: Der): Uint8Array => sha1(bitsOf(derChildren(publicKey)[1]));
 
 function wrong(word: string): never {
   throw new Failure(`invalid value: ${word}`);
@@ -80,13 +80,14 @@ function alternative(word: string): Der {
   if (/^(otherName|dirName)$/.test(kind) || (kind === 'email' && /^(copy|move)$/.test(text)))
     throw new Error(`subjectAltName: ${word} isn't simulated`);
   const tag = Object.hasOwn(nameTags, kind) ? nameTags[kind]! : wrong(word);
-  if (kind !== 'IP') return der(tag, kind === 'RID' ? contentOf(oid(isNumber(text) ? text : wrong(word))) : utf8(text));
+  if (kind !== 'IP')
+    return der(tag, kind === 'RID' ? derContent(oid(isNumber(text) ? text : wrong(word))) : utf8(text));
   if (!ipaddr.IPv4.isValidFourPartDecimal(text) && !ipaddr.IPv6.isValid(text)) wrong(word);
   return der(tag, Uint8Array.from(ipaddr.parse(text).toByteArray()));
 }
 
 export function alternativeText(name: Der): string {
-  const content = contentOf(name);
+  const content = derContent(name);
   if (name[0] === nameTags.RID) return `Registered ID:${oidOf(name)}`;
   if (name[0] === nameTags.IP)
     return `IP Address:${
@@ -108,7 +109,7 @@ const kinds = {
     title: 'X509v3 Subject Key Identifier',
     make: ([word = ''], { publicKey }) =>
       word === 'none' ? undefined : word === 'hash' ? octets(identifierOf(publicKey)) : wrong(word),
-    show: (value) => pairs(contentOf(value)),
+    show: (value) => hexPairs(derContent(value)),
   },
   authorityKeyIdentifier: {
     number: '2.5.29.35',
@@ -121,15 +122,15 @@ const kinds = {
       if (wantsKey && !identifier && (words.includes('keyid:always') || words.length === 1))
         throw new Failure('unable to get issuer keyid');
       const isNamed = words.includes('issuer:always') || (words.includes('issuer') && !identifier);
-      const named = isNamed ? [numbered(1, numbered(4, issuer.name)), der(0x82, contentOf(issuer.serial))] : [];
+      const named = isNamed ? [contextTag(1, contextTag(4, issuer.name)), der(0x82, derContent(issuer.serial))] : [];
       return identifier || isNamed ? sequence(identifier && der(0x80, identifier), ...named) : undefined;
     },
     show: (value) =>
-      parts(value)
+      derChildren(value)
         .map((one, _, all) => {
-          if (one[0] === 0xa1) return alternativeText(contentOf(one));
-          if (one[0] === 0x82) return `serial:${pairs(contentOf(one)).replace(/^00:/, '')}`;
-          return `${all.length > 1 ? 'keyid:' : ''}${pairs(contentOf(one))}`;
+          if (one[0] === 0xa1) return alternativeText(derContent(one));
+          if (one[0] === 0x82) return `serial:${hexPairs(derContent(one)).replace(/^00:/, '')}`;
+          return `${all.length > 1 ? 'keyid:' : ''}${hexPairs(derContent(one))}`;
         })
         .join('\n'),
   },
@@ -140,7 +141,7 @@ const kinds = {
       for (const word of words) if (!/^(CA\s*:\s*\w+|pathlen\s*:\s*\d+)$/.test(word)) wrong(word);
       const length = words.find((word) => word.startsWith('pathlen'))?.split(':')[1];
       const isAuthority = words.some((word) => /^CA\s*:\s*(true|y|yes)$/i.test(word));
-      return sequence(isAuthority ? yes : undefined, length === undefined ? undefined : integer(Number(length)));
+      return sequence(isAuthority ? derTrue : undefined, length === undefined ? undefined : integer(Number(length)));
     },
     show(value) {
       const { isAuthority, length } = constraintsOf(value);
@@ -166,7 +167,7 @@ const kinds = {
         ),
       ),
     show: (value) =>
-      parts(value)
+      derChildren(value)
         .map(oidOf)
         .map((number) => purposes.find((one) => one[2] === number)?.[1] ?? number)
         .join(', '),
@@ -175,7 +176,7 @@ const kinds = {
     number: '2.5.29.17',
     title: 'X509v3 Subject Alternative Name',
     make: (words) => sequence(...words.map(alternative)),
-    show: (value) => parts(value).map(alternativeText).join(', '),
+    show: (value) => derChildren(value).map(alternativeText).join(', '),
   },
   nsCertType: flags(
     '2.16.840.1.113730.1.1',
@@ -188,17 +189,17 @@ const kinds = {
     number: '2.16.840.1.113730.1.13',
     title: 'Netscape Comment',
     make: (_, __, text) => der(tags.ascii, utf8(text)),
-    show: (value) => decoded(contentOf(value)),
+    show: (value) => decoded(derContent(value)),
   },
 } satisfies Record<string, Kind>;
 
 export function constraintsOf(value: Der): { readonly isAuthority: boolean; readonly length: number | undefined } {
-  const [flag, length] = [tags.boolean, tags.integer].map((tag) => parts(value).find((one) => one[0] === tag));
+  const [flag, length] = [tags.boolean, tags.integer].map((tag) => derChildren(value).find((one) => one[0] === tag));
   return { isAuthority: flag !== undefined && numberOf(flag) > 0, length: length && numberOf(length) };
 }
 
-const numberIn = (extension: Der): string => oidOf(parts(extension)[0]);
-const valueIn = (extension: Der): Der => contentOf(parts(extension).at(-1));
+const numberIn = (extension: Der): string => oidOf(derChildren(extension)[0]);
+const valueIn = (extension: Der): Der => derContent(derChildren(extension).at(-1));
 
 /** Returns the value of the named extension, or undefined if the list doesn't have it. */
 export function extensionOf(extensions: readonly Der[], name: keyof typeof kinds): Der | undefined {
@@ -207,7 +208,7 @@ export function extensionOf(extensions: readonly Der[], name: keyof typeof kinds
 }
 
 /** Merges two lists of extensions. A later extension replaces an earlier one of the same type. */
-export const replaced = (before: readonly Der[], later: readonly Der[]): Der[] => [
+export const mergeExtensions = (before: readonly Der[], later: readonly Der[]): Der[] => [
   ...before.filter((one) => !later.some((other) => numberIn(other) === numberIn(one))),
   ...later,
 ];
@@ -226,7 +227,7 @@ export function makeExtensions(settings: Iterable<readonly [string, string]>, co
       const section = text.startsWith('@') ? (context.configuration.get(text.slice(1)) ?? wrong(text)) : undefined;
       const words = section ? [...section].map((pair) => pair.join(':')) : text.split(',').map((word) => word.trim());
       const value = kind.make(words, context, text);
-      return value ? [sequence(oid(kind.number), text === written ? undefined : yes, octets(value))] : [];
+      return value ? [sequence(oid(kind.number), text === written ? undefined : derTrue, octets(value))] : [];
     } catch (error) {
       if (!(error instanceof Failure)) throw error;
       throw new Failure(`${failure}\nerror in extension: name=${name}, value=${written}: ${error.message}`);
@@ -241,8 +242,8 @@ export function extensionsText(extensions: readonly Der[], margin: number, wante
     .map((one) => {
       const [name = '', kind] = Object.entries<Kind>(kinds).find(([, { number }]) => number === numberIn(one)) ?? [];
       if (wanted && !wanted.includes(name)) return '';
-      const text = (kind?.show ?? pairs)(valueIn(one)).replace(/^/gm, `${space}    `);
-      return `${space}${kind?.title ?? numberIn(one)}: ${parts(one).length > 2 ? 'critical' : ''}\n${text}\n`;
+      const text = (kind?.show ?? hexPairs)(valueIn(one)).replace(/^/gm, `${space}    `);
+      return `${space}${kind?.title ?? numberIn(one)}: ${derChildren(one).length > 2 ? 'critical' : ''}\n${text}\n`;
     })
     .join('');
 }

@@ -61,7 +61,7 @@ export const openssl: HostProgram = async (process) => {
  * Wraps `openssl` with the parts that need the shell: `passwd`, and the server connection of `s_client`. The host
  * program does the rest.
  */
-export function withShell(program: Program): Program {
+export function withOpensslShellCommands(program: Program): Program {
   return function* (process): Run {
     if (process.argv[1] === 's_client') return yield* handshake(process, program);
     return yield* finish(process.argv[1] === 'passwd' ? opensslPasswd : program, process);

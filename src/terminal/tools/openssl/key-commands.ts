@@ -1,8 +1,8 @@
 import type { Der } from './der';
-import { blocksOf, integer, oid, oidOf, sequence, toPem } from './der';
+import { integer, oid, oidOf, pemOrDerBlocks, sequence, toPem } from './der';
 import { safePrime } from './groups';
 import type { Key, Shape } from './keys';
-import { curveOf, makeKey, oldForm, oldPem, shapeOf } from './keys';
+import { curveOf, makeKey, shapeOf, traditionalKeyDer, traditionalKeyPem } from './keys';
 import { keyText, modulusText } from './text';
 import type { Command, Work } from './work';
 import { cipherNames } from './work';
@@ -11,7 +11,7 @@ import { cipherNames } from './work';
  * Returns the type and size of a new key, from `-pkeyopt` and an algorithm such as `rsa:4096`, `EC`, `ec:FILE` or
  * `ed25519`.
  */
-export async function shapeWanted(work: Work, algorithm: string, usualSize = 2_048): Promise<Shape> {
+export async function requestedKeyShape(work: Work, algorithm: string, usualSize = 2_048): Promise<Shape> {
   const [, name = '', detail] = /^([^:]*)(?::(.*))?$/s.exec(algorithm.replace(/^\d/, 'rsa:$&'))!;
   const settings = new Map(work.options.values('pkeyopt').map((one) => one.split(':') as [string, string]));
   const other = [...settings].find(
@@ -23,7 +23,7 @@ export async function shapeWanted(work: Work, algorithm: string, usualSize = 2_0
   if (kind === 'RSA') return { kind, size: Number(settings.get('rsa_keygen_bits') ?? detail ?? usualSize) };
   if (kind === 'ED25519') return { kind };
   if (kind !== 'EC') throw new Error(`${name} keys aren't simulated: RSA, EC and ED25519 are`);
-  const [parameters] = detail === undefined ? [] : blocksOf(await work.bytes(detail), /^EC PARAMETERS$/);
+  const [parameters] = detail === undefined ? [] : pemOrDerBlocks(await work.bytes(detail), /^EC PARAMETERS$/);
   const curve = parameters ? oidOf(parameters) : settings.get('ec_paramgen_curve');
   return { kind, curve: curveOf(curve ?? work.fail('Error generating EC key')) };
 }
@@ -33,15 +33,16 @@ async function putKey(work: Work, { secret }: Key, text: string, isOld: boolean)
   const { kind } = shapeOf(secret);
   if (work.options.has(...cipherNames) && !work.options.has('noout'))
     await work.put(text, ...(await work.lock(secret)));
-  else if (isOld && kind !== 'ED25519') await work.put(text, `${kind} PRIVATE KEY`, oldForm(secret));
+  else if (isOld && kind !== 'ED25519') await work.put(text, `${kind} PRIVATE KEY`, traditionalKeyDer(secret));
   else await work.put(text, 'PRIVATE KEY', secret);
 }
 
-export const publicKeyIn = async (file: Uint8Array): Promise<Der | undefined> => blocksOf(file, /^PUBLIC KEY$/)[0];
+export const publicKeyIn = async (file: Uint8Array): Promise<Der | undefined> =>
+  pemOrDerBlocks(file, /^PUBLIC KEY$/)[0];
 
 async function generate(work: Work, algorithm: string): Promise<void> {
   const { options } = work;
-  const key = await work.here(makeKey(await shapeWanted(work, algorithm)));
+  const key = await work.here(makeKey(await requestedKeyShape(work, algorithm)));
   await putKey(work, key, '', options.has('traditional') || /^der$/i.test(options.value('outform') ?? ''));
 }
 
@@ -73,7 +74,7 @@ async function ecparam(work: Work): Promise<void> {
   if (name === 'secp256r1') work.say('using curve name prime256v1 instead of secp256r1\n');
   const parameters = options.has('noout') ? '' : toPem('EC PARAMETERS', oid(curve.number));
   const key = options.has('genkey') ? await work.here(makeKey({ kind: 'EC', curve })) : undefined;
-  await work.write(options.value('out'), parameters + (key ? oldPem(key.secret) : ''), key !== undefined);
+  await work.write(options.value('out'), parameters + (key ? traditionalKeyPem(key.secret) : ''), key !== undefined);
 }
 
 async function pkcs8(work: Work): Promise<void> {

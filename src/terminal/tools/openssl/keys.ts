@@ -2,16 +2,16 @@ import { concatBytes, hexToBytes } from '@noble/hashes/utils.js';
 import { attempt } from '../../../api/errors';
 import type { Der } from './der';
 import {
-  bigOf,
   bitsOf,
-  contentOf,
+  bytesToBigInt,
+  contextTag,
+  derChildren,
+  derContent,
+  derNull,
   integer,
-  nothing,
-  numbered,
   octets,
   oid,
   oidOf,
-  parts,
   sequence,
   tags,
   toPem,
@@ -63,7 +63,7 @@ export interface Shape {
 
 /** Returns the type and curve of a public key or a PKCS #8 private key. Throws for an unsupported type. */
 export function shapeOf(key: Der): Shape {
-  const [number, curve] = parts(parts(key).find((one) => one[0] === tags.sequence));
+  const [number, curve] = derChildren(derChildren(key).find((one) => one[0] === tags.sequence));
   const kind = (Object.keys(kinds) as Kind[]).find((one) => kinds[one] === oidOf(number));
   if (!kind) throw new Error(`keys of the kind ${oidOf(number)} aren't simulated: RSA, EC and ED25519 are`);
   return kind === 'EC' ? { kind, curve: curveOf(oidOf(curve)) } : { kind };
@@ -89,11 +89,11 @@ export async function makeKey(shape: Shape): Promise<Key> {
 /** Parses a private key in PKCS #8 or in the traditional RSA or EC format. */
 export async function readKey(bytes: Der): Promise<Key> {
   const { subtle } = crypto;
-  const [, second, third] = parts(bytes);
+  const [, second, third] = derChildren(bytes);
   const wrapped = (...kind: Der[]): Der => sequence(integer(0), sequence(...kind), octets(bytes));
   let secret = bytes;
-  if (second?.[0] === tags.integer) secret = wrapped(oid(kinds.RSA), nothing);
-  else if (second?.[0] !== tags.sequence) secret = wrapped(oid(kinds.EC), contentOf(third));
+  if (second?.[0] === tags.integer) secret = wrapped(oid(kinds.RSA), derNull);
+  else if (second?.[0] !== tags.sequence) secret = wrapped(oid(kinds.EC), derContent(third));
   const how = algorithmOf(shapeOf(secret));
   const own = await subtle.importKey('pkcs8', new Uint8Array(secret), how, true, ['sign']);
   const all = await subtle.exportKey('jwk', own);
@@ -105,25 +105,26 @@ export async function readKey(bytes: Der): Promise<Key> {
 }
 
 /** Converts a PKCS #8 key to the traditional format of its key type. */
-export function oldForm(secret: Der): Der {
+export function traditionalKeyDer(secret: Der): Der {
   const { curve } = shapeOf(secret);
-  const inner = contentOf(parts(secret)[2]);
+  const inner = derContent(derChildren(secret)[2]);
   if (!curve) return inner;
-  const [version, number, point] = parts(inner);
-  return sequence(version, number, numbered(0, oid(curve.number)), point);
+  const [version, number, point] = derChildren(inner);
+  return sequence(version, number, contextTag(0, oid(curve.number)), point);
 }
 
-export const oldPem = (secret: Der): string => toPem(`${shapeOf(secret).kind} PRIVATE KEY`, oldForm(secret));
+export const traditionalKeyPem = (secret: Der): string =>
+  toPem(`${shapeOf(secret).kind} PRIVATE KEY`, traditionalKeyDer(secret));
 
 /** Returns the modulus and the exponent of a public RSA key. */
-export const rsaNumbers = (publicKey: Der): Der[] => parts(bitsOf(parts(publicKey)[1]));
+export const rsaNumbers = (publicKey: Der): Der[] => derChildren(bitsOf(derChildren(publicKey)[1]));
 
 /** Returns the signature algorithm identifier that a certificate has for a key and a digest. */
 export function signatureAlgorithm({ publicKey }: Key, digest: string): Der {
   const { kind } = shapeOf(publicKey);
   const found = signatures.find(([own, hash]) => own === kind && (hash === digest || hash === ''));
   if (!found) throw new Error(`signatures with ${digest} aren't simulated`);
-  return sequence(oid(found[2]), kind === 'RSA' ? nothing : undefined);
+  return sequence(oid(found[2]), kind === 'RSA' ? derNull : undefined);
 }
 
 export async function sign({ secret }: Key, digest: string, bytes: Uint8Array): Promise<Uint8Array> {
@@ -132,7 +133,9 @@ export async function sign({ secret }: Key, digest: string, bytes: Uint8Array): 
   const key = await crypto.subtle.importKey('pkcs8', new Uint8Array(secret), how, false, ['sign']);
   const made = new Uint8Array(await crypto.subtle.sign(how, key, new Uint8Array(bytes)));
   const half = made.length / 2;
-  return shape.curve ? sequence(integer(bigOf(made.slice(0, half))), integer(bigOf(made.slice(half)))) : made;
+  return shape.curve
+    ? sequence(integer(bytesToBigInt(made.slice(0, half))), integer(bytesToBigInt(made.slice(half))))
+    : made;
 }
 
 export async function verifies(publicKey: Der, digest: string, bytes: Uint8Array, signature: Uint8Array) {
@@ -140,7 +143,7 @@ export async function verifies(publicKey: Der, digest: string, bytes: Uint8Array
   const how = algorithmOf(shape, digest);
   const key = await crypto.subtle.importKey('spki', new Uint8Array(publicKey), how, false, ['verify']);
   const digits = Math.ceil((shape.curve?.size ?? 0) / 8) * 2;
-  const padded = (one: Der) => hexToBytes(bigOf(contentOf(one)).toString(16).padStart(digits, '0'));
-  const plain = shape.curve ? attempt(() => concatBytes(...parts(signature).map(padded))) : signature;
+  const padded = (one: Der) => hexToBytes(bytesToBigInt(derContent(one)).toString(16).padStart(digits, '0'));
+  const plain = shape.curve ? attempt(() => concatBytes(...derChildren(signature).map(padded))) : signature;
   return crypto.subtle.verify(how, key, new Uint8Array(plain ?? []), new Uint8Array(bytes));
 }

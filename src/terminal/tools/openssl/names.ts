@@ -1,5 +1,5 @@
 import type { Der } from './der';
-import { contentOf, decoded, der, oid, oidOf, pairs, parts, sequence, set, tags, utf8 } from './der';
+import { decoded, der, derChildren, derContent, hexPairs, oid, oidOf, sequence, set, tags, utf8 } from './der';
 import { Failure } from './failure';
 
 /**
@@ -29,7 +29,7 @@ const known: Readonly<Record<string, readonly [number: string, long: string, tag
 
 const partOf = (name: string) =>
   Object.entries(known).find(([short, [, long]]) => name === short || name === long)?.[1];
-export const isPart = (name: string): boolean => partOf(name) !== undefined;
+export const isNameAttribute = (name: string): boolean => partOf(name) !== undefined;
 
 /**
  * Encodes one attribute of a distinguished name, such as `CN=localhost`. Without `-utf8`, openssl treats each byte as a
@@ -53,7 +53,7 @@ export function parseSubject(text: string, isUtf8 = true, warn: (text: string) =
   for (const [, mark, name = '', written] of text.matchAll(/([/+])([^=]+)(?:=((?:\\.|[^/+\\])*))?/gs)) {
     if (written === undefined)
       throw new Failure(`req: Missing '=' after RDN type string '${name}' in subject name string`);
-    if (!isPart(name)) warn(`req warning: Skipping unknown subject name attribute "${name}"\n`);
+    if (!isNameAttribute(name)) warn(`req warning: Skipping unknown subject name attribute "${name}"\n`);
     else if (written === '') warn(`req warning: No value provided for subject name attribute "${name}", skipped\n`);
     else {
       if (mark === '/' || sets.length === 0) sets.push([]);
@@ -64,21 +64,21 @@ export function parseSubject(text: string, isUtf8 = true, warn: (text: string) =
 }
 
 /** Decodes a distinguished name into pairs of short name and value, grouped by RDN. */
-export const fieldsOf = (name: Der): (readonly [part: string, text: string])[][] =>
-  parts(name).map((one) =>
-    parts(one).map((field) => {
-      const [number, value] = parts(field);
+export const nameAttributes = (name: Der): (readonly [part: string, text: string])[][] =>
+  derChildren(name).map((one) =>
+    derChildren(one).map((field) => {
+      const [number, value] = derChildren(field);
       const short = Object.keys(known).find((part) => known[part]![0] === oidOf(number));
-      return [short ?? oidOf(number), decoded(contentOf(value))] as const;
+      return [short ?? oidOf(number), decoded(derContent(value))] as const;
     }),
   );
 
 /** Formats a distinguished name in a `-nameopt` style, by default as `C = US, CN = localhost`. */
 export function nameText(name: Der, style = 'oneline'): string {
-  const ascii = (text: string) => text.replace(/[^ -~]+/g, (other) => `\\${pairs(utf8(other), '\\')}`);
-  const joined = (fields: ReturnType<typeof fieldsOf>, space: string, shown: (text: string) => string) =>
+  const ascii = (text: string) => text.replace(/[^ -~]+/g, (other) => `\\${hexPairs(utf8(other), '\\')}`);
+  const joined = (fields: ReturnType<typeof nameAttributes>, space: string, shown: (text: string) => string) =>
     fields.map((one) => one.map(([part, text]) => `${part}${space}=${space}${shown(text)}`).join(`${space}+${space}`));
-  const fields = fieldsOf(name);
+  const fields = nameAttributes(name);
   const special = /[,+<>;]|^[# ]| $/g;
   const escaped = (text: string) => ascii(text.replace(/["\\]/g, '\\$&'));
   switch (style.toLowerCase()) {

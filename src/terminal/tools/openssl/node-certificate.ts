@@ -9,12 +9,23 @@ import { isSimulated } from '../../shell/engines';
 import type { Certificate } from './certificates';
 import { day, makeCertificate, readCertificate } from './certificates';
 import type { Der } from './der';
-import { bigOf, blocksOf, integer, isSame, numbered, octets, oid, sequence, toPem, utf8 } from './der';
+import {
+  bytesToBigInt,
+  contextTag,
+  integer,
+  isSameBytes,
+  octets,
+  oid,
+  pemOrDerBlocks,
+  sequence,
+  toPem,
+  utf8,
+} from './der';
 import { makeExtensions } from './extensions';
 import type { Key } from './keys';
 import { curveOf, readKey } from './keys';
 import { parseSubject } from './names';
-import { locked } from './passwords';
+import { encryptWithPassword } from './passwords';
 
 // A simulated swarm has no cryptography: its root certificate is random text, and its nodes' certificate files are
 // empty. This module generates the stand-in certificates that the shell's programs read.
@@ -33,11 +44,11 @@ const made = new Map<string, Certificate>();
  * because a swarm never reveals its root key.
  */
 export const isOfSwarm = ({ bytes }: Certificate): boolean =>
-  [...made.values()].some((one) => isSame(one.bytes, bytes));
+  [...made.values()].some((one) => isSameBytes(one.bytes, bytes));
 
 /** Derives a deterministic P-256 key from a seed string. */
 const keyOf = (seed: string): Promise<Key> =>
-  readKey(sequence(integer(1), octets(sha256(utf8(seed))), numbered(0, oid(curveOf('P-256').number))));
+  readKey(sequence(integer(1), octets(sha256(utf8(seed))), contextTag(0, oid(curveOf('P-256').number))));
 
 interface Terms {
   readonly subject: string;
@@ -59,7 +70,7 @@ async function standIn(
     (await makeCertificate({
       subject: parseSubject(subject),
       publicKey: (await keyOf(seed)).publicKey,
-      serial: integer(bigOf(sha256(utf8(name))) >> 97n),
+      serial: integer(bytesToBigInt(sha256(utf8(name))) >> 97n),
       from: from - (from % minute),
       until: from - (from % minute) + life,
       authority,
@@ -80,7 +91,7 @@ async function membership({ engine, env }: HostProcess) {
   const manager = ControlAvailable ? own : near && engine(`tcp://${near.Addr.replace(/:\d+$/, '')}:2375`);
   if (!NodeID || !manager || !(await isSimulated(own))) return undefined;
   const swarm = await manager.swarm.inspect();
-  const [block = new Uint8Array()] = blocksOf(utf8(swarm.TLSInfo?.TrustRoot ?? ''), /^CERTIFICATE$/);
+  const [block = new Uint8Array()] = pemOrDerBlocks(utf8(swarm.TLSInfo?.TrustRoot ?? ''), /^CERTIFICATE$/);
   return { swarm, block, node: await manager.nodes.inspect(NodeID), isManager: ControlAvailable };
 }
 
@@ -118,7 +129,7 @@ export async function swarmFile(process: HostProcess, path: string, hold: Hold):
     const { secret } = await hold(keyOf(seed));
     const isLocked = isManager && swarm.Spec.EncryptionConfig?.AutoLockManagers === true;
     const key = isLocked
-      ? toPem('ENCRYPTED PRIVATE KEY', await hold(locked(secret, seed)))
+      ? toPem('ENCRYPTED PRIVATE KEY', await hold(encryptWithPassword(secret, seed)))
       : toPem('PRIVATE KEY', secret);
     // A manager stores the encryption key of its Raft log in a PEM header of its own key.
     const ofRaft = isManager

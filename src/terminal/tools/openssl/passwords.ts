@@ -1,5 +1,5 @@
 import type { Der } from './der';
-import { contentOf, integer, nothing, numberOf, octets, oid, oidOf, parts, sequence, tags, utf8 } from './der';
+import { derChildren, derContent, derNull, integer, numberOf, octets, oid, oidOf, sequence, tags, utf8 } from './der';
 
 const scheme = '1.2.840.113549.1.5.13';
 const derivation = '1.2.840.113549.1.5.12';
@@ -11,7 +11,7 @@ export const rounds = 2_048;
 export const randomBytes = (size: number): Uint8Array => crypto.getRandomValues(new Uint8Array(size));
 
 /** Encrypts or decrypts with AES-CBC. */
-export async function crypted(
+export async function aesCbc(
   data: Uint8Array,
   key: Uint8Array,
   iv: Uint8Array,
@@ -23,7 +23,7 @@ export async function crypted(
 }
 
 /** Derives `length` bytes from a password with PBKDF2. */
-export async function derived(
+export async function derivePbkdf2(
   password: string,
   salt: Uint8Array,
   iterations: number,
@@ -37,33 +37,36 @@ export async function derived(
 }
 
 /** Encrypts bytes with a password. Returns a DER sequence of the algorithm and the ciphertext. */
-export async function locked(bytes: Uint8Array, password: string): Promise<Der> {
+export async function encryptWithPassword(bytes: Uint8Array, password: string): Promise<Der> {
   const [salt, iv] = [randomBytes(8), randomBytes(16)];
-  const content = await crypted(bytes, await derived(password, salt, rounds, 32), iv, 'encrypt');
+  const content = await aesCbc(bytes, await derivePbkdf2(password, salt, rounds, 32), iv, 'encrypt');
   const key = sequence(
     oid(derivation),
-    sequence(octets(salt), integer(rounds), sequence(oid(hashes['SHA-256']), nothing)),
+    sequence(octets(salt), integer(rounds), sequence(oid(hashes['SHA-256']), derNull)),
   );
   return sequence(sequence(oid(scheme), sequence(key, sequence(oid(ciphers.get(256)!), octets(iv)))), octets(content));
 }
 
 /** Parses the parameters of a password-based encryption. Throws for ciphers other than AES. */
-export function lockOf(algorithm: Der | undefined) {
-  const [name, settings] = parts(algorithm);
-  const [key, encryption] = oidOf(name) === scheme ? parts(settings) : [];
-  const size = encryption && [...ciphers].find(([, number]) => number === oidOf(parts(encryption)[0]))?.[0];
+export function encryptionParameters(algorithm: Der | undefined) {
+  const [name, settings] = derChildren(algorithm);
+  const [key, encryption] = oidOf(name) === scheme ? derChildren(settings) : [];
+  const size = encryption && [...ciphers].find(([, number]) => number === oidOf(derChildren(encryption)[0]))?.[0];
   if (!size) throw new Error("the file is encrypted with a cipher that isn't simulated: AES with PBKDF2 is");
-  const [salt, count, ...rest] = parts(key, 1);
+  const [salt, count, ...rest] = derChildren(key, 1);
   const named = rest.find((one) => one[0] === tags.sequence);
-  const hash = Object.entries(hashes).find(([, number]) => !named || number === oidOf(parts(named)[0]))?.[0];
+  const hash = Object.entries(hashes).find(([, number]) => !named || number === oidOf(derChildren(named)[0]))?.[0];
   if (!hash) throw new Error("the file's password is hashed in a way that isn't simulated: SHA-1 and SHA-256 are");
-  return { size, hash, salt: contentOf(salt), count: numberOf(count), iv: contentOf(parts(encryption)[1]) };
+  return { size, hash, salt: derContent(salt), count: numberOf(count), iv: derContent(derChildren(encryption)[1]) };
 }
 
-/** Decrypts the output of `locked`. Returns undefined for a wrong password. */
-export async function unlocked([algorithm, content]: readonly Der[], password: string): Promise<Der | undefined> {
-  const { size, hash, salt, count, iv } = lockOf(algorithm);
-  const key = await derived(password, salt, count, size / 8, hash);
-  const bytes = await crypted(contentOf(content), key, iv, 'decrypt').catch(() => undefined);
+/** Decrypts the output of `encryptWithPassword`. Returns undefined for a wrong password. */
+export async function decryptWithPassword(
+  [algorithm, content]: readonly Der[],
+  password: string,
+): Promise<Der | undefined> {
+  const { size, hash, salt, count, iv } = encryptionParameters(algorithm);
+  const key = await derivePbkdf2(password, salt, count, size / 8, hash);
+  const bytes = await aesCbc(derContent(content), key, iv, 'decrypt').catch(() => undefined);
   return bytes?.[0] === tags.sequence ? bytes : undefined;
 }

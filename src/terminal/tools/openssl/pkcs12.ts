@@ -7,25 +7,25 @@ import type { Certificate } from './certificates';
 import { readCertificate } from './certificates';
 import type { Der } from './der';
 import {
-  contentOf,
+  contextTag,
   der,
+  derChildren,
+  derContent,
+  derNull,
+  hexPairs,
   integer,
-  isSame,
-  nothing,
-  numbered,
+  isSameBytes,
   numberOf,
   octets,
   oid,
   oidOf,
-  pairs,
-  parts,
   sequence,
   set,
   tags,
   toPem,
 } from './der';
 import { nameText } from './names';
-import { locked, lockOf, randomBytes, rounds, unlocked } from './passwords';
+import { decryptWithPassword, encryptionParameters, encryptWithPassword, randomBytes, rounds } from './passwords';
 import { chainOf } from './verify';
 import type { Command, Work } from './work';
 import { cipherNames } from './work';
@@ -45,10 +45,10 @@ type Kind = keyof typeof numbers;
 
 /** Encodes a PKCS #12 value preceded by its type's OID and, for a bag, followed by its attributes. */
 const typed = (kind: Kind, value: Der, attributes?: Der): Der =>
-  sequence(oid(numbers[kind]), numbered(0, value), attributes);
+  sequence(oid(numbers[kind]), contextTag(0, value), attributes);
 const kindOf = (value: Der | undefined) =>
-  (Object.keys(numbers) as Kind[]).find((kind) => numbers[kind] === oidOf(parts(value)[0]));
-const innerOf = (value: Der | undefined): Der => contentOf(parts(value)[1]);
+  (Object.keys(numbers) as Kind[]).find((kind) => numbers[kind] === oidOf(derChildren(value)[0]));
+const innerOf = (value: Der | undefined): Der => derContent(derChildren(value)[1]);
 
 /** Encodes a string as big-endian UTF-16. */
 const wide = (text: string): Uint8Array =>
@@ -96,7 +96,7 @@ async function write(work: Work): Promise<void> {
   const given = await work.list(path, 'certificates from -in file', file);
   const own =
     key &&
-    (given.find(({ publicKey }) => isSame(publicKey, key.publicKey)) ??
+    (given.find(({ publicKey }) => isSameBytes(publicKey, key.publicKey)) ??
       work.fail(`No cert in -in file '${path}' matches private key`));
   const others = given.filter((one) => one !== own);
   if (options.has('chain')) {
@@ -118,13 +118,17 @@ async function write(work: Work): Promise<void> {
     ...(own ? [bag(own, ownAttributes)] : []),
     ...others.map((one, at) => bag(one, attributes(options.values('caname')[at]))),
   ];
-  const [algorithm, hidden] = parts(await work.here(locked(sequence(...bags), password)));
+  const [algorithm, hidden] = derChildren(await work.here(encryptWithPassword(sequence(...bags), password)));
   const content = sequence(
-    typed('encrypted', sequence(integer(0), sequence(oid(numbers.data), algorithm, der(0x80, contentOf(hidden))))),
-    key && typed('data', octets(sequence(typed('key', await work.here(locked(key.secret, password)), ownAttributes)))),
+    typed('encrypted', sequence(integer(0), sequence(oid(numbers.data), algorithm, der(0x80, derContent(hidden))))),
+    key &&
+      typed(
+        'data',
+        octets(sequence(typed('key', await work.here(encryptWithPassword(key.secret, password)), ownAttributes))),
+      ),
   );
   const salt = randomBytes(8);
-  const sum = sequence(sequence(oid(numbers.sha256), nothing), octets(seal(sha256, password, salt, rounds, content)));
+  const sum = sequence(sequence(oid(numbers.sha256), derNull), octets(seal(sha256, password, salt, rounds, content)));
   await work.write(
     options.value('out'),
     sequence(integer(3), typed('data', octets(content)), sequence(sum, octets(salt), integer(rounds))),
@@ -133,10 +137,11 @@ async function write(work: Work): Promise<void> {
 }
 
 function attributesText(bag: Der): string {
-  const all = parts(parts(bag)[2] ?? set()).map((one) => {
-    const value = contentOf(parts(one, 1)[0]);
-    const text = kindOf(one) === 'friendlyName' ? new TextDecoder('utf-16be').decode(value) : `${pairs(value, ' ')} `;
-    return `    ${kindOf(one) ?? oidOf(parts(one)[0])}: ${text}\n`;
+  const all = derChildren(derChildren(bag)[2] ?? set()).map((one) => {
+    const value = derContent(derChildren(one, 1)[0]);
+    const text =
+      kindOf(one) === 'friendlyName' ? new TextDecoder('utf-16be').decode(value) : `${hexPairs(value, ' ')} `;
+    return `    ${kindOf(one) ?? oidOf(derChildren(one)[0])}: ${text}\n`;
   });
   return all.length > 0 ? `Bag Attributes\n${all.join('')}` : 'Bag Attributes: <No Attributes>\n';
 }
@@ -145,42 +150,46 @@ async function read(work: Work): Promise<void> {
   const { options } = work;
   const tell = (text: string) => options.has('info') && work.say(`${text}\n`);
   const lockText = (algorithm: Der | undefined) => {
-    const { size, count, hash } = lockOf(algorithm);
+    const { size, count, hash } = encryptionParameters(algorithm);
     return `PBES2, PBKDF2, AES-${size}-CBC, Iteration ${count}, PRF hmacWith${hash.replace('-', '')}`;
   };
   const file = await work.bytes(options.value('in'));
   const [content, [sum, salt, count] = []] =
-    attempt(() => [contentOf(innerOf(parts(file)[1])), parts(file, 2)] as const) ?? [];
+    attempt(() => [derContent(innerOf(derChildren(file)[1])), derChildren(file, 2)] as const) ?? [];
   if (!content) throw new Error(`${options.value('in') ?? 'the input'} isn't a file of PKCS #12`);
   const password =
     (await work.password('password')) ??
     (await work.password('passin')) ??
     (await work.ask('Enter Import Password:', 'passin'));
-  const [hash, expected, times] = [kindOf(parts(sum)[0]), contentOf(parts(sum)[1]), count ? numberOf(count) : 1];
+  const [hash, expected, times] = [
+    kindOf(derChildren(sum)[0]),
+    derContent(derChildren(sum)[1]),
+    count ? numberOf(count) : 1,
+  ];
   if (hash !== 'sha1' && hash !== 'sha256')
     throw new Error("the file has a checksum that isn't simulated: SHA-1 and SHA-256 are");
-  tell(`MAC: ${hash}, Iteration ${times}\nMAC length: ${expected.length}, salt length: ${contentOf(salt).length}`);
+  tell(`MAC: ${hash}, Iteration ${times}\nMAC length: ${expected.length}, salt length: ${derContent(salt).length}`);
   const wrong = () => work.fail('Mac verify error: invalid password?');
-  if (!isSame(seal({ sha1, sha256 }[hash], password, contentOf(salt), times, content), expected)) wrong();
-  const open = async (both: readonly Der[]) => (await work.here(unlocked(both, password))) ?? wrong();
+  if (!isSameBytes(seal({ sha1, sha256 }[hash], password, derContent(salt), times, content), expected)) wrong();
+  const open = async (both: readonly Der[]) => (await work.here(decryptWithPassword(both, password))) ?? wrong();
   let text = '';
-  for (const safe of parts(content)) {
-    const hidden = kindOf(safe) === 'encrypted' ? parts(innerOf(safe), 1).slice(1) : undefined;
+  for (const safe of derChildren(content)) {
+    const hidden = kindOf(safe) === 'encrypted' ? derChildren(innerOf(safe), 1).slice(1) : undefined;
     tell(hidden ? `PKCS7 Encrypted data: ${lockText(hidden[0])}` : 'PKCS7 Data');
-    for (const bag of parts(hidden ? await open(hidden) : contentOf(innerOf(safe)))) {
+    for (const bag of derChildren(hidden ? await open(hidden) : derContent(innerOf(safe)))) {
       if (kindOf(bag) === 'key') {
-        tell(`Shrouded Keybag: ${lockText(parts(innerOf(bag))[0])}`);
+        tell(`Shrouded Keybag: ${lockText(derChildren(innerOf(bag))[0])}`);
         if (options.has('nokeys', 'noout')) continue;
-        const secret = await open(parts(innerOf(bag)));
+        const secret = await open(derChildren(innerOf(bag)));
         const pem = options.has('nodes', 'noenc') ? toPem('PRIVATE KEY', secret) : toPem(...(await work.lock(secret)));
         text += `${attributesText(bag)}Key Attributes: <No Attributes>\n${pem}`;
       } else if (kindOf(bag) === 'certificate') {
         tell('Certificate bag');
         const named = attributesText(bag);
         if (options.has('nocerts', 'noout', named.includes('localKeyID: ') ? 'cacerts' : 'clcerts')) continue;
-        const { bytes, subject, issuer } = readCertificate(contentOf(innerOf(innerOf(bag))));
+        const { bytes, subject, issuer } = readCertificate(derContent(innerOf(innerOf(bag))));
         text += `${named}subject=${nameText(subject)}\nissuer=${nameText(issuer)}\n${toPem('CERTIFICATE', bytes)}`;
-      } else throw new Error(`entries of the kind ${oidOf(parts(bag)[0])} aren't simulated`);
+      } else throw new Error(`entries of the kind ${oidOf(derChildren(bag)[0])} aren't simulated`);
     }
   }
   await work.write(options.value('out'), text, true);

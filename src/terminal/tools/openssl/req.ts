@@ -5,11 +5,11 @@ import { readConfiguration } from './configuration';
 import type { Der } from './der';
 import { sequence, set, toPem } from './der';
 import type { Context } from './extensions';
-import { makeExtensions, replaced } from './extensions';
-import { shapeWanted } from './key-commands';
+import { makeExtensions, mergeExtensions } from './extensions';
+import { requestedKeyShape } from './key-commands';
 import type { Key } from './keys';
 import { makeKey } from './keys';
-import { isPart, namePart, nameText, parseSubject } from './names';
+import { isNameAttribute, namePart, nameText, parseSubject } from './names';
 import { certificateText, modulusText, requestText } from './text';
 import type { Command, Work } from './work';
 import { digestNames } from './work';
@@ -47,7 +47,7 @@ class Requesting {
     const { work } = this;
     const { options } = work;
     if (options.has('key')) return work.key(options.value('key'));
-    const shape = await shapeWanted(
+    const shape = await requestedKeyShape(
       work,
       options.value('newkey') ?? 'rsa',
       Number(this.#setting('default_bits') ?? 2_048),
@@ -91,14 +91,16 @@ class Requesting {
     const fields = (isAsking ? await this.#answers(section) : [...section]).map(
       ([name, text]) => [name.replace(/^[^.,:]*[.,:]/, ''), text] as const,
     );
-    const unknown = fields.find(([name]) => !isPart(name));
+    const unknown = fields.find(([name]) => !isNameAttribute(name));
     if (unknown && !isAsking) work.fail(`Error making certificate request\ninvalid field name: ${unknown[0]}`);
     if (fields.length === 0) work.fail('Error: No objects specified in config file\nError making certificate request');
     if (isLoud && !isCertificate && this.#section('attributes').size > 0) {
       work.say("\nPlease enter the following 'extra' attributes\nto be sent with your certificate request\n");
       await this.#answers(this.#section('attributes'));
     }
-    return sequence(...fields.flatMap(([name, text]) => (isPart(name) ? [set(namePart(name, text, isUtf8))] : [])));
+    return sequence(
+      ...fields.flatMap(([name, text]) => (isNameAttribute(name) ? [set(namePart(name, text, isUtf8))] : [])),
+    );
   }
 
   async run(): Promise<void> {
@@ -116,7 +118,7 @@ class Requesting {
     const addFailure = `Error checking ${kind} extensions defined via -addext`;
     const added = readConfiguration(options.values('addext').join('\n'), process.env, () => addFailure);
     const extensions = (context: Omit<Context, 'configuration'>) =>
-      replaced(
+      mergeExtensions(
         makeExtensions(section, { ...context, configuration }, failure),
         makeExtensions(added.get('default')!, { ...context, configuration }, addFailure),
       );

@@ -2,9 +2,9 @@ import type { Process, Program } from '../../../simulation/unix';
 import { httpRequest } from '../../../simulation/unix';
 import { derive } from '../../../simulation/unix/derive';
 import { askHttp } from '../../../simulation/unix/outside';
-import { addressesOf } from '../../../simulation/unix/programs/dns/dns-client';
+import { resolveHostAddresses } from '../../../simulation/unix/programs/dns/dns-client';
 import { tlsHello } from '../../../simulation/unix/programs/http/http';
-import { errorNumbers, failureOf } from '../../../simulation/unix/programs/network/connection';
+import { awaitConnectFailure, errorNumbers } from '../../../simulation/unix/programs/network/connection';
 import type { Run } from '../../../simulation/unix/run-command';
 import { finish } from '../../../simulation/unix/run-command';
 import type { Certificate } from './certificates';
@@ -13,7 +13,7 @@ import { toPem, utf8 } from './der';
 import { nameText } from './names';
 import { dateText, keyName, keySize } from './text';
 import { isPublic, shownChain } from './trust';
-import { chainOf, listed, problems, problemsOf } from './verify';
+import { certificatesFromOptions, chainOf, problems, problemsOf } from './verify';
 import type { Command, Work } from './work';
 
 /** Fetches a server's certificates for `openssl s_client` and passes them to the host `program`, which prints them. */
@@ -26,11 +26,12 @@ export function* handshake(process: Process, program: Program): Run {
     process.stderr(`${text}\n`);
     return 1;
   };
-  const [address] = yield* addressesOf(process, host);
+  const [address] = yield* resolveHostAddresses(process, host);
   if (address === undefined) return failed(`openssl: s_client: the simulation has no address for ${host}`);
   const hello = httpRequest('/', { method: tlsHello, headers: { host: value('-servername') ?? host }, isProbe: true });
   const outcome = yield* askHttp(process, address, Number(port), hello);
-  if (outcome.kind !== 'answer') return failed(`connect:errno=${errorNumbers[yield* failureOf(process, outcome)]}`);
+  if (outcome.kind !== 'answer')
+    return failed(`connect:errno=${errorNumbers[yield* awaitConnectFailure(process, outcome)]}`);
   const shown = shownChain(outcome.body, hello.headers.host!);
   if (!shown.includes('-----BEGIN CERTIFICATE-----'))
     return failed(
@@ -55,7 +56,7 @@ function entryText(one: Certificate, depth: number): string {
 async function run(work: Work): Promise<void> {
   const { options, process } = work;
   const shown = await work.list(undefined, "server's certificates", utf8(options.value('shown') ?? ''));
-  const trusted = await listed(work, 'CAfile');
+  const trusted = await certificatesFromOptions(work, 'CAfile');
   const chain = chainOf(shown[0]!, trusted, shown.slice(1));
   const about = (depth: number) => `depth=${depth} ${nameText(chain[depth]!.subject)}\n`;
   let last: keyof typeof problems | undefined;

@@ -5,28 +5,28 @@ import { normalizePath } from '../../../simulation/unix/files/file-system';
 import type { Handshake } from '../../../simulation/unix/outside';
 import { isAddress } from '../../../simulation/unix/programs/dns/dns-client';
 import type { OwnCertificate } from '../../../simulation/unix/programs/http/http';
-import { otherCertificates } from '../../../simulation/unix/programs/http/http';
+import { certificateChainSeparator } from '../../../simulation/unix/programs/http/http';
 import type { Certificate } from './certificates';
-import { day, isFor, readCertificate, time } from './certificates';
+import { certificateMatchesHost, day, derTime, readCertificate } from './certificates';
 import {
-  bigOf,
   bits,
-  blocksOf,
+  bytesToBigInt,
+  contextTag,
+  derChildren,
+  derNull,
   integer,
-  isSame,
-  nothing,
-  numbered,
+  isSameBytes,
   octets,
   oid,
   oidOf,
-  parts,
+  pemOrDerBlocks,
   sequence,
   toPem,
   utf8,
 } from './der';
 import { extensionOf, makeExtensions } from './extensions';
 import { curveOf } from './keys';
-import { fieldsOf, parseSubject } from './names';
+import { nameAttributes, parseSubject } from './names';
 import { dateText } from './text';
 import { chainOf, isIssuer, problems } from './verify';
 
@@ -40,10 +40,10 @@ const ownPlaces = [
 const authorityAccess = '1.3.6.1.5.5.7.1.1';
 
 export const isPublic = ({ extensions }: Certificate): boolean =>
-  extensions.some((one) => oidOf(parts(one)[0]) === authorityAccess);
+  extensions.some((one) => oidOf(derChildren(one)[0]) === authorityAccess);
 
 const certificatesIn = (text: string): Certificate[] =>
-  blocksOf(utf8(text), /^CERTIFICATE$/).flatMap((block) => attempt(() => readCertificate(block)) ?? []);
+  pemOrDerBlocks(utf8(text), /^CERTIFICATE$/).flatMap((block) => attempt(() => readCertificate(block)) ?? []);
 
 function ownAuthorities({ fs }: Process): Certificate[] {
   const inside = (path: string) => (fs.isFolder(path) ? fs.list(path).map((name) => `${path}/${name}`) : [path]);
@@ -54,7 +54,7 @@ function ownAuthorities({ fs }: Process): Certificate[] {
 }
 
 const nameOf = (name: Uint8Array): string =>
-  fieldsOf(name)
+  nameAttributes(name)
     .flat()
     .map((field) => field.join('='))
     .join('; ');
@@ -65,7 +65,7 @@ const nameOf = (name: Uint8Array): string =>
  */
 function problemOf(chain: readonly Certificate[], trusted: readonly Certificate[], now: number, trustsPublic: boolean) {
   const top = chain.at(-1)!;
-  const isKnown = chain.some((one) => trusted.some(({ bytes }) => isSame(bytes, one.bytes)));
+  const isKnown = chain.some((one) => trusted.some(({ bytes }) => isSameBytes(bytes, one.bytes)));
   if (!isKnown && !(trustsPublic && isPublic(chain[0]!))) return !isIssuer(top, top) ? 20 : chain.length > 1 ? 19 : 18;
   return chain.some(({ until }) => now >= until) ? 10 : undefined;
 }
@@ -76,27 +76,27 @@ function madeUp({ name, subject, issuer, kind, from, hours, ...more }: OwnCertif
   const isRsa = kind === 'RSA';
   const publicKey = isRsa
     ? sequence(
-        sequence(oid('1.2.840.113549.1.1.1'), nothing),
-        bits(sequence(integer((1n << 2047n) | (bigOf(hash) ** 7n) | 1n), integer(65_537))),
+        sequence(oid('1.2.840.113549.1.1.1'), derNull),
+        bits(sequence(integer((1n << 2047n) | (bytesToBigInt(hash) ** 7n) | 1n), integer(65_537))),
       )
     : sequence(
         sequence(oid('1.2.840.10045.2.1'), oid(curveOf('P-256').number)),
         bits(Uint8Array.of(4, ...hash, ...hash)),
       );
-  const algorithm = isRsa ? sequence(oid('1.2.840.113549.1.1.11'), nothing) : sequence(oid('1.2.840.10045.4.3.2'));
+  const algorithm = isRsa ? sequence(oid('1.2.840.113549.1.1.11'), derNull) : sequence(oid('1.2.840.10045.4.3.2'));
   const named = (text?: string) => (text ? parseSubject(text.replace(/^(?!\/)/, '/CN=')) : sequence());
   const alternative = `${isAddress(name) ? 'IP' : 'DNS'}:${name}`;
   const extensions = makeExtensions([['subjectAltName', alternative]], { publicKey, configuration: new Map() });
   if (more.isPublic) extensions.push(sequence(oid(authorityAccess), octets(sequence())));
   const content = sequence(
-    numbered(0, integer(2)),
-    integer(bigOf(hash) >> 129n),
+    contextTag(0, integer(2)),
+    integer(bytesToBigInt(hash) >> 129n),
     algorithm,
     named(issuer ?? subject),
-    sequence(time(from), time(from + (hours * day) / 24)),
+    sequence(derTime(from), derTime(from + (hours * day) / 24)),
     named(subject),
     publicKey,
-    numbered(3, sequence(...extensions)),
+    contextTag(3, sequence(...extensions)),
   );
   return toPem('CERTIFICATE', sequence(content, algorithm, bits(hash)));
 }
@@ -107,18 +107,23 @@ function madeUp({ name, subject, issuer, kind, from, hours, ...more }: OwnCertif
  */
 export function shownChain(text: string, host: string): string {
   const chains = text
-    .split(otherCertificates)
+    .split(certificateChainSeparator)
     .map((one) => one.replace(/^own (.*)$/, (_, terms) => attempt(() => madeUp(JSON.parse(terms))) ?? ''));
   const leaves = chains.map((chain) => certificatesIn(chain)[0]);
   if (chains.length > 1 && leaves.includes(undefined)) return '';
-  return chains.at(leaves.findIndex((leaf) => leaf && !isAddress(host) && isFor(leaf, host, 'DNS')))!;
+  return chains.at(leaves.findIndex((leaf) => leaf && !isAddress(host) && certificateMatchesHost(leaf, host, 'DNS')))!;
 }
 
 /**
  * Checks a server's certificates as `curl` and `wget` do, by issuer, dates and names, but doesn't verify signatures.
  * `authorities` is the user's CA file. Returns undefined if `text` has no real certificates.
  */
-export function checked(process: Process, text: string, host: string, authorities?: string): Handshake | undefined {
+export function checkServerCertificates(
+  process: Process,
+  text: string,
+  host: string,
+  authorities?: string,
+): Handshake | undefined {
   const [leaf, ...others] = certificatesIn(shownChain(text, host));
   if (!leaf) return undefined;
   const given = authorities === undefined ? '' : (process.fs.read(normalizePath(authorities, process.cwd)) ?? '');
@@ -137,7 +142,7 @@ export function checked(process: Process, text: string, host: string, authoritie
     issuer: nameOf(leaf.issuer),
     dates: [dateText(leaf.from), dateText(leaf.until)],
     commonName: hasAlternatives ? undefined : (/(?:^|; )CN=([^;]*)/.exec(nameOf(leaf.subject))?.[1] ?? ''),
-    fits: isFor(leaf, host, hasAlternatives && isAddress(host) ? 'IP Address' : 'DNS'),
+    fits: certificateMatchesHost(leaf, host, hasAlternatives && isAddress(host) ? 'IP Address' : 'DNS'),
     problem: number && { number, text: problems[number] },
   };
 }

@@ -1,6 +1,6 @@
 import type { Certificate } from './certificates';
-import { isFor, isSignedBy, signatureOf } from './certificates';
-import { bitsOf, contentOf, isSame, oidOf, parts } from './der';
+import { certificateMatchesHost, isSignedBy, signatureOf } from './certificates';
+import { bitsOf, derChildren, derContent, isSameBytes, oidOf } from './der';
 import { constraintsOf, extensionOf } from './extensions';
 import { Failure } from './failure';
 import { shapeOf } from './keys';
@@ -41,12 +41,12 @@ const purposes: Readonly<Record<string, string>> = {
 export function isIssuer(issuer: Certificate, issued: Certificate): boolean {
   const own = extensionOf(issuer.extensions, 'subjectKeyIdentifier');
   const named = extensionOf(issued.extensions, 'authorityKeyIdentifier');
-  const [key, serial] = [0x80, 0x82].map((tag) => named && parts(named).find((one) => one[0] === tag));
+  const [key, serial] = [0x80, 0x82].map((tag) => named && derChildren(named).find((one) => one[0] === tag));
   return (
     nameText(issuer.subject).toLowerCase() === nameText(issued.issuer).toLowerCase() &&
     (isOfSwarm(issued) || [undefined, shapeOf(issuer.publicKey).kind].includes(signatureOf(issued)?.[0])) &&
-    (!own || !key || isSame(contentOf(own), contentOf(key))) &&
-    (!serial || isSame(contentOf(serial), contentOf(issuer.serial)))
+    (!own || !key || isSameBytes(derContent(own), derContent(key))) &&
+    (!serial || isSameBytes(derContent(serial), derContent(issuer.serial)))
   );
 }
 
@@ -59,7 +59,7 @@ export function chainOf(
   trusted: readonly Certificate[],
   others: readonly Certificate[],
 ): Certificate[] {
-  const chain = [trusted.find(({ bytes }) => isSame(bytes, leaf.bytes) && isIssuer(leaf, leaf)) ?? leaf];
+  const chain = [trusted.find(({ bytes }) => isSameBytes(bytes, leaf.bytes) && isIssuer(leaf, leaf)) ?? leaf];
   for (let last = leaf; !isIssuer(last, last); last = chain.at(-1)!) {
     const next = [...trusted, ...(trusted.includes(last) ? [] : others)].find(
       (one) => !chain.includes(one) && isIssuer(one, last),
@@ -78,7 +78,7 @@ export async function* problemsOf(
   const { options, process } = work;
   const [leaf, top, height] = [chain[0]!, chain.at(-1)!, chain.length - 1];
   const isPartial =
-    options.has('partial_chain') && chain.some((one) => trusted.some(({ bytes }) => isSame(bytes, one.bytes)));
+    options.has('partial_chain') && chain.some((one) => trusted.some(({ bytes }) => isSameBytes(bytes, one.bytes)));
   if (!isPartial && !isIssuer(top, top)) yield [trusted.includes(top) ? 2 : 20, height];
   else if (!isPartial && !trusted.includes(top)) yield [height > 0 ? 19 : 18, height];
   const purpose = purposes[options.value('purpose') ?? 'any'];
@@ -98,11 +98,13 @@ export async function* problemsOf(
       ? constraintsOf(constraints)
       : { isAuthority: one === top && (one.version === 1 || signs(one)), length: undefined };
     if (depth > 0 && (!isAuthority || signs(one) === false)) yield [79, depth];
-    if (purpose && uses && !parts(uses).map(oidOf).includes(purpose)) yield [26, depth];
+    if (purpose && uses && !derChildren(uses).map(oidOf).includes(purpose)) yield [26, depth];
     if (depth - 1 > (length ?? Infinity)) yield [25, depth];
   }
-  if (options.has('verify_hostname') && !isFor(leaf, options.value('verify_hostname')!, 'DNS')) yield [62, 0];
-  if (options.has('verify_ip') && !isFor(leaf, options.value('verify_ip')!, 'IP Address')) yield [64, 0];
+  if (options.has('verify_hostname') && !certificateMatchesHost(leaf, options.value('verify_hostname')!, 'DNS'))
+    yield [62, 0];
+  if (options.has('verify_ip') && !certificateMatchesHost(leaf, options.value('verify_ip')!, 'IP Address'))
+    yield [64, 0];
   const now = options.has('attime') ? Number(options.number('attime')) * 1_000 : process.clock.now();
   for (const [depth, one] of [...chain.entries()].reverse()) {
     const issuer = chain[depth + 1];
@@ -113,7 +115,7 @@ export async function* problemsOf(
 }
 
 /** Loads the certificates from the files that the given options name. */
-export async function listed(work: Work, ...names: readonly string[]): Promise<Certificate[]> {
+export async function certificatesFromOptions(work: Work, ...names: readonly string[]): Promise<Certificate[]> {
   const found: Certificate[] = [];
   for (const path of names.flatMap((name) => work.options.values(name))) {
     const certificates = await work.certificates((await work.find(path)) ?? new Uint8Array());
@@ -125,7 +127,10 @@ export async function listed(work: Work, ...names: readonly string[]): Promise<C
 /** Implements `openssl verify`. It trusts only the certificates that it is given, and no public authority. */
 async function run(work: Work): Promise<void> {
   const { options, process } = work;
-  const [trusted, others] = [await listed(work, 'CAfile', 'trusted'), await listed(work, 'untrusted')];
+  const [trusted, others] = [
+    await certificatesFromOptions(work, 'CAfile', 'trusted'),
+    await certificatesFromOptions(work, 'untrusted'),
+  ];
   for (const path of options.operands.length > 0 ? options.operands : [undefined]) {
     try {
       const chain = chainOf(await work.certificate(path, 'certificate file'), trusted, others);

@@ -8,13 +8,13 @@ import { readCertificate } from './certificates';
 import type { Configuration } from './configuration';
 import { readConfiguration, usualSettings } from './configuration';
 import type { Der } from './der';
-import { blocksOf, decoded, parts, tags, toPem } from './der';
+import { decoded, derChildren, pemOrDerBlocks, tags, toPem } from './der';
 import { Failure } from './failure';
 import type { Key } from './keys';
 import { readKey } from './keys';
 import { swarmFile, swarmRoot } from './node-certificate';
 import type { Options } from './options';
-import { locked, unlocked } from './passwords';
+import { decryptWithPassword, encryptWithPassword } from './passwords';
 
 export const digestNames = ['md5', 'sha1', 'sha224', 'sha256', 'sha384', 'sha512'] as const;
 /** The options that encrypt a key with a password. In the simulation, all of them use AES-256. */
@@ -102,7 +102,7 @@ export class Work {
   /** Parses all certificates in a file's content. */
   async certificates(file: Uint8Array): Promise<Certificate[]> {
     const found: (Certificate | undefined)[] = [];
-    for (const block of blocksOf(file, /^CERTIFICATE$/))
+    for (const block of pemOrDerBlocks(file, /^CERTIFICATE$/))
       found.push(
         attempt(() => readCertificate(block)) ?? (await swarmRoot(this.process, block, (work) => this.here(work))),
       );
@@ -117,13 +117,13 @@ export class Work {
   async keyIn(file: Uint8Array, path: string | undefined): Promise<Key | undefined> {
     if (decoded(file).includes('Proc-Type: 4,ENCRYPTED'))
       throw new Error("encrypted keys in the old form aren't simulated: those in PKCS #8 are");
-    let [block] = blocksOf(file, /^(?!OPENSSH).*PRIVATE KEY$/);
-    const inner = attempt(() => parts(block)) ?? [];
+    let [block] = pemOrDerBlocks(file, /^(?!OPENSSH).*PRIVATE KEY$/);
+    const inner = attempt(() => derChildren(block)) ?? [];
     if (inner.length === 2 && inner[0]![0] === tags.sequence) {
       const password = (await this.password('passin')) ?? (await this.ask(`Enter pass phrase for ${path}:`, 'passin'));
-      block = await this.here(unlocked(inner, password));
+      block = await this.here(decryptWithPassword(inner, password));
     }
-    return block && attempt(() => parts(block)[0]![0]) === tags.integer ? this.here(readKey(block)) : undefined;
+    return block && attempt(() => derChildren(block)[0]![0]) === tags.integer ? this.here(readKey(block)) : undefined;
   }
 
   key(path: string | undefined, what = 'private key', after = ''): Promise<Key> {
@@ -173,7 +173,7 @@ export class Work {
       (await this.password('pass')) ??
       given ??
       (await this.askTwice('Enter PEM pass phrase:'));
-    return ['ENCRYPTED PRIVATE KEY', await this.here(locked(secret, password))];
+    return ['ENCRYPTED PRIVATE KEY', await this.here(encryptWithPassword(secret, password))];
   }
 
   /** Reads the next line of input, or undefined at the end of input. */

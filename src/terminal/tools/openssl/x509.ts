@@ -1,9 +1,9 @@
 import { attempt } from '../../../api/errors';
 import type { Certificate, Request, Wanted } from './certificates';
-import { day, isFor, isSignedBy, makeCertificate, readRequest } from './certificates';
-import { bigOf, blocksOf, decoded, integer, isSame, pairs, toPem } from './der';
+import { certificateMatchesHost, day, isSignedBy, makeCertificate, readRequest } from './certificates';
+import { bytesToBigInt, decoded, hexPairs, integer, isSameBytes, pemOrDerBlocks, toPem } from './der';
 import { hashes } from './digests';
-import { extensionsText, makeExtensions, replaced } from './extensions';
+import { extensionsText, makeExtensions, mergeExtensions } from './extensions';
 import type { Key } from './keys';
 import { nameText, parseSubject } from './names';
 import { randomBytes } from './passwords';
@@ -16,7 +16,7 @@ export async function requestOf(work: Work, failure: string): Promise<Request> {
   const path = work.options.value('in');
   const file =
     (await work.find(path)) ?? work.fail(`Can't open "${path}" for reading, No such file or directory\n${failure}`);
-  return attempt(() => readRequest(blocksOf(file, /CERTIFICATE REQUEST$/)[0]!)) ?? work.fail(failure);
+  return attempt(() => readRequest(pemOrDerBlocks(file, /CERTIFICATE REQUEST$/)[0]!)) ?? work.fail(failure);
 }
 
 /**
@@ -34,7 +34,7 @@ async function nextSerial(work: Work): Promise<bigint> {
     work.fail(`${path}: No such file or directory`);
   const last = file && decoded(file).trim();
   if (last !== undefined && !/^([\da-f]{2})+$/i.test(last)) work.fail(`Unable to load number from ${path}`);
-  const serial = last ? BigInt(`0x${last}`) + 1n : bigOf(randomBytes(20)) >> 1n;
+  const serial = last ? BigInt(`0x${last}`) + 1n : bytesToBigInt(randomBytes(20)) >> 1n;
   if (path !== undefined && (file || options.has('CAcreateserial')))
     await work.write(path, `${digitsOf(integer(serial))}\n`);
   return serial;
@@ -53,7 +53,7 @@ export async function issue(
   const key = authority
     ? await work.key(options.value('CAkey') ?? options.value('CA'), 'CA private key')
     : (own ?? work.fail('We need a private key to sign with, use -key or -CAkey or -CA with private key'));
-  if (authority && !isSame(authority.publicKey, key.publicKey))
+  if (authority && !isSameBytes(authority.publicKey, key.publicKey))
     work.fail('CA certificate and CA private key do not match');
   const copied = /^copy/.test(options.value('copy_extensions') ?? '') ? request.extensions : [];
   const from = process.clock.now();
@@ -66,7 +66,7 @@ export async function issue(
     authority,
     key,
     digest,
-    extensions: (context) => replaced(copied, extensions(context)),
+    extensions: (context) => mergeExtensions(copied, extensions(context)),
   };
   return work.here(makeCertificate(wanted));
 }
@@ -109,7 +109,7 @@ async function run(work: Work): Promise<void> {
   const { bytes, serial, issuer, subject, from, until, publicKey, extensions } = certificate;
   const style = options.value('nameopt');
   const fits = (option: string, title: string, kind: 'DNS' | 'IP Address') =>
-    `${title} ${options.value(option)} does ${isFor(certificate, options.value(option)!, kind) ? '' : 'NOT '}match certificate\n`;
+    `${title} ${options.value(option)} does ${certificateMatchesHost(certificate, options.value(option)!, kind) ? '' : 'NOT '}match certificate\n`;
   const lines: Readonly<Record<string, () => string>> = {
     serial: () => `serial=${digitsOf(serial)}\n`,
     issuer: () => `issuer=${nameText(issuer, style)}\n`,
@@ -120,7 +120,7 @@ async function run(work: Work): Promise<void> {
     text: () => certificateText(certificate, style),
     pubkey: () => toPem('PUBLIC KEY', publicKey),
     modulus: () => modulusText(publicKey),
-    fingerprint: () => `${work.digest ?? 'SHA1'} Fingerprint=${pairs(hashes[work.digest ?? 'sha1'][1](bytes))}\n`,
+    fingerprint: () => `${work.digest ?? 'SHA1'} Fingerprint=${hexPairs(hashes[work.digest ?? 'sha1'][1](bytes))}\n`,
     ext: () => {
       const found = extensionsText(extensions, 0, options.value('ext')!.split(','));
       if (found === '') work.say('No extensions in certificate\n');

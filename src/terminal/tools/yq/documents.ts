@@ -37,13 +37,23 @@ export function documentsOf(text: string, file: string, numbers: ReadonlyMap<unk
 const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
 
 /** Updates only the values that differ in a document, so that the others keep their comments and formatting. */
-export function change(document: Document, path: readonly (number | string)[], old: unknown, now: unknown): void {
+export function updateYamlValues(
+  document: Document,
+  path: readonly (number | string)[],
+  old: unknown,
+  now: unknown,
+): void {
   if (isSame(old, now)) return;
   const node = document.getIn(path, true);
   if (now === undefined) document.deleteIn(path);
   else if (isRecord(old) && isRecord(now) && isMapping(node)) {
     for (const key of Object.keys({ ...old, ...now }))
-      change(document, [...path, /^\d+$/.test(key) && node.has(Number(key)) ? Number(key) : key], old[key], now[key]);
+      updateYamlValues(
+        document,
+        [...path, /^\d+$/.test(key) && node.has(Number(key)) ? Number(key) : key],
+        old[key],
+        now[key],
+      );
     const order = Object.keys(now);
     if (
       !isSame(
@@ -53,7 +63,8 @@ export function change(document: Document, path: readonly (number | string)[], o
     )
       node.items.sort((a, b) => order.indexOf(String(a.key)) - order.indexOf(String(b.key)));
   } else if (Array.isArray(old) && Array.isArray(now) && isCollection(node)) {
-    if (old.length === now.length) for (const at of old.keys()) change(document, [...path, at], old[at], now[at]);
+    if (old.length === now.length)
+      for (const at of old.keys()) updateYamlValues(document, [...path, at], old[at], now[at]);
     else {
       const known = new Map(old.map((one, at) => [JSON.stringify(one), node.items[at]]));
       node.items = now.map((one) => known.get(JSON.stringify(one)) ?? document.createNode(one));

@@ -3,7 +3,7 @@ import { parse } from 'yaml';
 import type { Filter } from '../../../simulation/unix/jq/syntax';
 
 /** jq definitions of the yq functions that jq lacks or defines differently. */
-export const definitions = `def tag: if type == "number" then (if . == floor then "!!int" else "!!float" end)
+export const yqDefinitions = `def tag: if type == "number" then (if . == floor then "!!int" else "!!float" end)
     else {object: "!!map", array: "!!seq", string: "!!str", boolean: "!!bool", "null": "!!null"}[type] end;
   def _has(key): try has(key) catch false; def has(key): _has(key);
   def _entries: values | to_entries; def to_entries: _entries;
@@ -69,7 +69,7 @@ const foreign = new RegExp(
  * Translates a yq expression to jq. In yq, keys keep their order and may contain dashes or `*`, compared strings are
  * glob patterns, and a missing list is empty.
  */
-export function inJq(expression: string, env: ReadonlyMap<string, string>): string {
+export function yqToJq(expression: string, env: ReadonlyMap<string, string>): string {
   return (
     expression
       .replace(/\beval\(strenv\((\w+)\)\)/g, (_, name) => `(${env.get(name) ?? '.'})`)
@@ -78,9 +78,9 @@ export function inJq(expression: string, env: ReadonlyMap<string, string>): stri
       .replace(foreign, (all, ...rest) => {
         const { map, keys = '*', left, sign, right, old, isText, name, dashed, index } = rest.at(-1);
         if (map !== undefined)
-          return `(${inJq(map, env) || '.'} | .[(values | keys_unsorted[] | select(${testOf(keys)})) // "${keys}"])`;
+          return `(${yqToJq(map, env) || '.'} | .[(values | keys_unsorted[] | select(${testOf(keys)})) // "${keys}"])`;
         if (left)
-          return `(${inJq(left, env)} | ((scalars | values | tostring | ${testOf(right)}) // false) ${sign}= true)`;
+          return `(${yqToJq(left, env)} | ((scalars | values | tostring | ${testOf(right)}) // false) ${sign}= true)`;
         if (old) return `gsub(${old};`;
         if (dashed || index) return dashed ? `."${dashed}"` : `[${index}]`;
         // Scripts written for the Python yq compare `type` with jq's type names.

@@ -7,15 +7,19 @@ import { jsonText, parseJson } from '../../../simulation/unix/jq/json';
 import { Jq } from '../../../simulation/unix/jq/run';
 import { parseJq } from '../../../simulation/unix/jq/syntax';
 import { readOptions } from '../../../simulation/unix/options';
-import { given } from '../../../simulation/unix/programs/given';
-import { change, documentsOf, yamlOf } from './documents';
-import { definitions, inJq, isEdit, numbersIn, withYqRules } from './expression';
+import { readFileOrStdin } from '../../../simulation/unix/programs/given';
+import { documentsOf, updateYamlValues, yamlOf } from './documents';
+import { isEdit, numbersIn, withYqRules, yqDefinitions, yqToJq } from './expression';
 
 /** Runs a jq filter and returns its results, or the error that stopped it. */
 function jq({ env, sim, stderr }: Process, filter: string, input: unknown): unknown[] | Error {
   const world = { next: () => undefined, say: stderr, now: sim.now / second, file: undefined, line: () => 0 };
   try {
-    const program = new Jq(withYqRules(parseJq(`${definitions}\n${filter}`)), new Map([['ENV', new Map(env)]]), world);
+    const program = new Jq(
+      withYqRules(parseJq(`${yqDefinitions}\n${filter}`)),
+      new Map([['ENV', new Map(env)]]),
+      world,
+    );
     return Array.from(program.values(parseJson(JSON.stringify(input))), (value) => JSON.parse(jsonText(value)));
   } catch (error) {
     return new Error(`${messageOf(error)} (jq works out the simulation's expressions)`);
@@ -34,13 +38,13 @@ function resultsOf(
   isInPlace: boolean,
 ): readonly Result[] {
   const [filter, old] = [
-    `def documentIndex: ${index}; def di: ${index}; ${inJq(expression, process.env)}`,
+    `def documentIndex: ${index}; def di: ${index}; ${yqToJq(expression, process.env)}`,
     document.toJS(),
   ];
   const values = jq(process, filter, old);
   if (values instanceof Error) throw values;
   if (values.length === 1 && (isInPlace || isEdit(expression))) {
-    change(document, [], old, values[0]);
+    updateYamlValues(document, [], old, values[0]);
     return [[values[0], []]];
   }
   // Look up the results' paths, to keep their formatting. Strings need none, as they are always printed without quotes.
@@ -102,7 +106,7 @@ export const yq: Program = function* (process) {
   const isJson = format.startsWith('j');
   let [output, isTrue] = ['', false];
   for (const file of files.length > 0 ? files : ['-']) {
-    const text = options.has('n') ? '' : yield* given(process, file);
+    const text = options.has('n') ? '' : yield* readFileOrStdin(process, file);
     if (text === undefined) return 1;
     for (const [index, document] of documentsOf(text, file, numbersIn(expression, process.env)).entries()) {
       const results = resultsOf(process, expression, document, index, options.has('i'));

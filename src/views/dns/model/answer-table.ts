@@ -1,8 +1,8 @@
 import type { DnsHop, DnsReply } from '../../../api';
-import { moment } from '../../model/age';
+import { formatDateTime } from '../../model/age';
 import type { Translate } from '../../model/l10n';
 import type { Asker, NodeAnswer } from '../protocol';
-import { outcomeOf } from './distribution';
+import { dnsOutcome } from './distribution';
 
 /**
  * Picks one container per node to repeat a DNS query. On the original container's node, that is the original. Elsewhere
@@ -27,7 +27,7 @@ export function askersByNode(asker: Asker, containers: readonly Asker[]): Map<st
 /** Formats a DNS answer with its addresses sorted, so that answers can be compared. */
 export function answerText(reply: Pick<DnsReply, 'silent' | 'rcode' | 'answers'>): string {
   const data = reply.silent ? [] : reply.answers.map((answer) => answer.data).sort(byOctets);
-  return data.length > 0 ? data.join(', ') : outcomeOf(reply);
+  return data.length > 0 ? data.join(', ') : dnsOutcome(reply);
 }
 
 const collator = new Intl.Collator('en', { numeric: true });
@@ -38,7 +38,7 @@ export function learnedText(hops: readonly DnsHop[], t: Translate): string {
   const records = hops.flatMap((hop) => (hop.hop === 'record' ? hop.records : []));
   return records
     .map(({ address, learnedFrom, since }) =>
-      t('{0}, learned from {1} at {2}', address, learnedFrom, moment(since).slice(11)),
+      t('{0}, learned from {1} at {2}', address, learnedFrom, formatDateTime(since).slice(11)),
     )
     .join('; ');
 }

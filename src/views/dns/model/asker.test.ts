@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Asker } from '../protocol';
-import { describeAsker, successorOf } from './asker';
+import { describeAsker, nextQueryContainer } from './asker';
 
 const asker = (id: string, name: string, node: string, ...networks: string[]): Asker => ({ id, name, node, networks });
 const db = asker('0', 'db.1.t0', 'n1');
@@ -12,14 +12,14 @@ describe('choosing a successor for a replaced querying container', () => {
 
   it('when the container that sends DNS queries is replaced, the new task in its slot takes over, on any node', () => {
     const next = asker('9', 'web.1.t9', 'n3', 'front');
-    expect(successorOf(last, [db, web2, next])).toBe(next);
-    expect(successorOf(last, [db, web1, next])).toBe(web1);
+    expect(nextQueryContainer(last, [db, web2, next])).toBe(next);
+    expect(nextQueryContainer(last, [db, web1, next])).toBe(web1);
   });
 
   it('if its slot is empty, a DNS query moves to a task of the same service, or else one on the same network', () => {
-    expect(successorOf(last, [db, web2])).toBe(web2);
+    expect(nextQueryContainer(last, [db, web2])).toBe(web2);
     const near = asker('5', 'api.1.t5', 'n3', 'front');
-    expect(successorOf(last, [db, near])).toBe(near);
-    expect(successorOf(last, [db])).toBe(db);
+    expect(nextQueryContainer(last, [db, near])).toBe(near);
+    expect(nextQueryContainer(last, [db])).toBe(db);
   });
 });

@@ -26,7 +26,7 @@ export function describeAsker(id: string, askers: readonly Asker[]): LastAsker {
  * Picks the next container to query from. In order of preference: the same container, the task in the same slot, a task
  * of the same service on the same node, any task of that service, any container on a shared network.
  */
-export function successorOf(last: LastAsker | undefined, askers: readonly Asker[]): Asker | undefined {
+export function nextQueryContainer(last: LastAsker | undefined, askers: readonly Asker[]): Asker | undefined {
   if (!last) return askers[0];
   const { service, slot, node, networks = [] } = last;
   const same = askers.filter(({ name }) => service !== '' && dropLastParts(name, 2) === service);
@@ -41,17 +41,21 @@ export function successorOf(last: LastAsker | undefined, askers: readonly Asker[
 }
 
 /** Returns the container with this name, or else another task of its service. */
-export function replacementOf(container: string, askers: readonly Asker[]): Asker | undefined {
+export function sameOrSiblingContainer(container: string, askers: readonly Asker[]): Asker | undefined {
   const last = { id: '', service: dropLastParts(container, 2), slot: dropLastParts(container, 1), node: '' };
   const own = askers.filter(({ name }) => last.service !== '' && dropLastParts(name, 2) === last.service);
-  return askers.find(({ name }) => name === container) ?? successorOf(last, own);
+  return askers.find(({ name }) => name === container) ?? nextQueryContainer(last, own);
 }
 
 /**
  * Picks a container that shares a network with a service. Prefers `chosen`, then a task of the service's stack, then
  * any other client, then the service's own tasks. For a service without a network, picks one of its own tasks.
  */
-export function askerNear(service: Service, directory: Directory, chosen?: string): Asker | undefined {
+export function pickContainerOnSharedNetwork(
+  service: Service,
+  directory: Directory,
+  chosen?: string,
+): Asker | undefined {
   const networks = directory.memberships(service).map(({ network }) => network.Name);
   const rank = (asker: Asker): number => {
     const own = directory.serviceOf(asker);

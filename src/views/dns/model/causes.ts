@@ -1,6 +1,6 @@
 /** Explains why a DNS name doesn't resolve, and offers a fix for each cause. */
 import type { Service, Trouble } from '../../../api';
-import { closest } from '../../../formats/spelling';
+import { closestSpelling } from '../../../formats/spelling';
 import { shortName as nameInStack, stackLabel } from '../../../stack/convert/namespace';
 import { t } from '../../model/l10n';
 import { isByDesign, troubleText } from '../../model/trouble-text';
@@ -12,7 +12,7 @@ import { shortName } from './names';
 const same = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase();
 const stackOf = (service: Service | undefined): string => service?.Spec.Labels?.[stackLabel] ?? '';
 
-export const askFor = (name: string): Fix => ({ kind: 'ask', label: t('Ask for {0}', name), change: { name } });
+export const lookUpNameFix = (name: string): Fix => ({ kind: 'ask', label: t('Ask for {0}', name), change: { name } });
 
 /** Converts the network problems that the simulation found during a lookup or request to causes for display. */
 export function troubleCauses(troubles: readonly Trouble[] = []): Cause[] {
@@ -23,7 +23,7 @@ export function troubleCauses(troubles: readonly Trouble[] = []): Cause[] {
 }
 
 /** Explains why a name doesn't resolve. Returns undefined if the cluster has no such or similar name. */
-export function whyUnknown(question: string, asker: Asker, directory: Directory): Cause | undefined {
+export function unknownNameCause(question: string, asker: Asker, directory: Directory): Cause | undefined {
   const [, tasks = '', name = ''] = /^(tasks\.)?(.*?)\.?$/is.exec(question)!;
   const near = directory.networksOf(asker);
   const own = directory.serviceOf(asker);
@@ -57,7 +57,7 @@ export function whyUnknown(question: string, asker: Asker, directory: Directory)
     const { Name } = service.Spec;
     const hasName = ({ names, network }: (typeof all)[number]) =>
       names.some((alias) => same(alias, name) || same(`${alias}.${network.Name}`, name));
-    if (shared.some(hasName)) return whyNoTask(service, directory) ?? notLearned(service, asker);
+    if (shared.some(hasName)) return noRunningTaskCause(service, directory) ?? missingGossipCause(service, asker);
     if (shared.length === 0) {
       const cause = noSharedNetwork(service, asker, directory, all.find(hasName)?.network.Name);
       return { ...cause, brief: t('no shared network') };
@@ -65,14 +65,14 @@ export function whyUnknown(question: string, asker: Asker, directory: Directory)
     const text = same(`${stackOf(service)}_${name}`, Name)
       ? t('The stack {0} adds its name as a prefix: from here, the service is called {1}.', stackOf(service), Name)
       : t('On {0}, the network that both share, the service is called {1}.', shared[0]!.network.Name, Name);
-    return { text, brief: t('another name'), fixes: [askFor(tasks + Name)] };
+    return { text, brief: t('another name'), fixes: [lookUpNameFix(tasks + Name)] };
   }
 
   const container = directory.askers.find(
     (candidate) => same(candidate.name, name) || same(shortName(candidate.name), name),
   );
   if (container && !same(container.name, name))
-    return { text: t('The name of a task ends in its ID.'), fixes: [askFor(container.name)] };
+    return { text: t('The name of a task ends in its ID.'), fixes: [lookUpNameFix(container.name)] };
   if (container && !tasks) return whyContainerUnknown(container, asker, directory);
 
   const spelled = name.replace(/[._-]\d+$/, '').replace(/[.-]/g, '_');
@@ -89,7 +89,7 @@ export function whyUnknown(question: string, asker: Asker, directory: Directory)
       stackOf(prefixed.service),
       Name,
     );
-    return { text, brief: t('another name'), fixes: [askFor(tasks + Name)] };
+    return { text, brief: t('another name'), fixes: [lookUpNameFix(tasks + Name)] };
   }
 
   const reachable = ranked.flatMap(({ shared }) =>
@@ -103,14 +103,14 @@ export function whyUnknown(question: string, asker: Asker, directory: Directory)
       (candidate) => suffix !== '' && candidate.startsWith(`${host}.`) && candidate.endsWith(`_${suffix}`),
     ) ??
     prefixed?.service.Spec.Name ??
-    closest(name, [...reachable, ...others]);
+    closestSpelling(name, [...reachable, ...others]);
   return meant === undefined
     ? undefined
-    : { text: t('Did you mean {0}?', tasks + meant), brief: t('misspelt?'), fixes: [askFor(tasks + meant)] };
+    : { text: t('Did you mean {0}?', tasks + meant), brief: t('misspelt?'), fixes: [lookUpNameFix(tasks + meant)] };
 }
 
 /** Explains why a service has no running task. Returns undefined if it has one. */
-export function whyNoTask({ ID, Spec }: Service, { state }: Directory): Cause | undefined {
+export function noRunningTaskCause({ ID, Spec }: Service, { state }: Directory): Cause | undefined {
   const tasks = state.tasksOfService(ID).sort((a, b) => (a.CreatedAt < b.CreatedAt ? 1 : -1));
   if (tasks.some(isRunning)) return undefined;
   if (Spec.Mode?.Replicated?.Replicas === 0) {
@@ -141,7 +141,7 @@ export function whyNoTask({ ID, Spec }: Service, { state }: Directory): Cause | 
   };
 }
 
-export function notLearned({ Spec }: Service, { node }: Asker): Cause {
+export function missingGossipCause({ Spec }: Service, { node }: Asker): Cause {
   return {
     text: t('{0} runs, but {1} knows none of its tasks on the shared network.', Spec.Name, node),
     advice: t('Wait for any update to finish. If the problem remains, check port 7946 between the nodes.'),

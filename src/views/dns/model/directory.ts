@@ -1,7 +1,7 @@
 import ipaddr from 'ipaddr.js';
 import type { NetworkResource, Service, Task } from '../../../api';
 import { isTerminal } from '../../../api';
-import { familyOf, hostOf } from '../../../simulation/network/address';
+import { addressRecordType, stripPrefixLength } from '../../../simulation/network/address';
 import type { ClusterState } from '../../model/cluster-state';
 import { t } from '../../model/l10n';
 import { hostname } from '../../model/rows/node-rows';
@@ -67,8 +67,8 @@ export class Directory {
     };
     for (const service of this.services) {
       for (const { Addr = '', NetworkID } of service.Endpoint.VirtualIPs ?? []) {
-        if (!wanted.has(hostOf(Addr))) continue;
-        const target: Target = { address: hostOf(Addr), kind: 'vip', owner: service.Spec.Name };
+        if (!wanted.has(stripPrefixLength(Addr))) continue;
+        const target: Target = { address: stripPrefixLength(Addr), kind: 'vip', owner: service.Spec.Name };
         offer({ target, service, network: this.network(NetworkID)?.Name ?? '' });
       }
     }
@@ -78,7 +78,7 @@ export class Directory {
       if (wanted.size === 0) break;
       for (const task of this.state.tasksOfService(service.ID))
         for (const { Network, Addresses } of task.NetworksAttachments ?? [])
-          for (const address of (Addresses ?? []).map(hostOf))
+          for (const address of (Addresses ?? []).map(stripPrefixLength))
             if (wanted.has(address))
               offer({ target: this.#taskTarget(service, task, address), service, network: Network.Spec.Name });
     }
@@ -90,7 +90,7 @@ export class Directory {
     const tasks = this.state.tasksOfService(service.ID).filter(isRunning);
     const attachments = tasks.flatMap(({ NetworksAttachments }) => NetworksAttachments ?? []);
     return attachments.flatMap(({ Network, Addresses }) =>
-      Network.Spec.Name === network && Addresses?.[0] ? hostOf(Addresses[0]) : [],
+      Network.Spec.Name === network && Addresses?.[0] ? stripPrefixLength(Addresses[0]) : [],
     );
   }
 
@@ -101,7 +101,7 @@ export class Directory {
     const isIn = ({ Subnet = '' }) =>
       ipaddr.isValid(address) &&
       ipaddr.isValidCIDR(Subnet) &&
-      familyOf(Subnet) === familyOf(address) &&
+      addressRecordType(Subnet) === addressRecordType(address) &&
       ipaddr.parse(address).match(ipaddr.parseCIDR(Subnet));
     const network = this.state.networks.values().find(({ IPAM }) => IPAM?.Config?.some(isIn));
     return network ? t('no known owner on {0}', network.Name) : t('outside the swarm');

@@ -2,18 +2,18 @@ import type { DnsReply } from '../../../api';
 import type { Distribution } from '../protocol';
 
 /** Returns a reply's rcode, `NODATA` for an empty NOERROR, or `silence`. */
-export function outcomeOf(reply: Pick<DnsReply, 'silent' | 'rcode' | 'answers'>): string {
+export function dnsOutcome(reply: Pick<DnsReply, 'silent' | 'rcode' | 'answers'>): string {
   if (reply.silent) return 'silence';
   return reply.rcode === 'NOERROR' && reply.answers.length === 0 ? 'NODATA' : reply.rcode;
 }
 
 /** Counts the replies to a repeated query. Sorts addresses by how often they came first. */
-export function distribute(replies: readonly DnsReply[]): Distribution {
+export function countDnsReplies(replies: readonly DnsReply[]): Distribution {
   const addresses = new Map<string, { first: number; present: number }>();
   const others = new Map<string, number>();
   for (const reply of replies) {
     const data = reply.silent ? [] : reply.answers.map((answer) => answer.data);
-    if (data.length === 0) others.set(outcomeOf(reply), (others.get(outcomeOf(reply)) ?? 0) + 1);
+    if (data.length === 0) others.set(dnsOutcome(reply), (others.get(dnsOutcome(reply)) ?? 0) + 1);
     data.forEach((address, index) => {
       const counts = addresses.get(address) ?? { first: 0, present: 0 };
       counts.present++;

@@ -3,10 +3,10 @@ import type { DnsReply, Trouble } from '../../../api';
 import { t } from '../../model/l10n';
 import { byName } from '../../model/rows/rows';
 import type { Asker, Cause, Finding, Question, Target } from '../protocol';
-import { notLearned, troubleCauses, whyNoTask, whyUnknown } from './causes';
+import { missingGossipCause, noRunningTaskCause, troubleCauses, unknownNameCause } from './causes';
 import { questionName } from './dig';
 import type { Directory } from './directory';
-import { outcomeOf } from './distribution';
+import { dnsOutcome } from './distribution';
 import { shortName } from './names';
 import { isAddress } from './query-input';
 
@@ -25,7 +25,7 @@ export interface QueryContext {
   readonly lookUp: (name: string, type: string) => Promise<readonly string[]>;
 }
 
-export async function findingOf(
+export async function explainDnsReply(
   question: Pick<Question, 'name' | 'type'>,
   { reply, troubles }: { readonly reply: Reply; readonly troubles?: readonly Trouble[] },
   view: QueryContext,
@@ -39,7 +39,7 @@ export async function findingOf(
       : data.length === 0
         ? failure(
             question,
-            outcomeOf(reply),
+            dnsOutcome(reply),
             view,
             known.some(({ isNote }) => !isNote),
           )
@@ -53,7 +53,7 @@ export async function findingOf(
 type Part = Pick<Finding, 'sentence' | 'targets' | 'causes'>;
 
 /** Finds the owners of addresses. Managers list only tasks, so other containers need a reverse lookup. */
-export async function targetsOf(
+export async function findAddressOwners(
   addresses: readonly string[],
   { asker, directory, lookUp }: QueryContext,
 ): Promise<Target[]> {
@@ -80,7 +80,7 @@ async function success(
   const { asker, directory } = view;
   const targets: Target[] = [];
   const causes: Cause[] = [];
-  for (const target of await targetsOf(data.filter(isAddress), view)) {
+  for (const target of await findAddressOwners(data.filter(isAddress), view)) {
     const owner = target.kind === 'vip' && directory.owners([target.address], asker.networks).get(target.address);
     if (!owner) {
       targets.push(target);
@@ -90,9 +90,10 @@ async function success(
     const addresses = view.isExpected
       ? directory.tasksBehind(owner)
       : await view.lookUp(`tasks.${target.owner}.${owner.network}`, 'A');
-    const behind = await targetsOf(addresses, view);
+    const behind = await findAddressOwners(addresses, view);
     targets.push({ ...target, network: owner.network, behind });
-    if (behind.length === 0) causes.push(whyNoTask(owner.service, directory) ?? notLearned(owner.service, asker));
+    if (behind.length === 0)
+      causes.push(noRunningTaskCause(owner.service, directory) ?? missingGossipCause(owner.service, asker));
   }
   const sentence =
     targets.length > 0 ? sentenceOf(name, targets) : t('{0} has the {1} record {2}', name, type, data.join(', '));
@@ -122,7 +123,7 @@ function sentenceOf(name: string, targets: readonly Target[]): string {
 
 async function reverse(address: string, names: readonly string[], view: QueryContext): Promise<Part> {
   const { asker, directory } = view;
-  const target = (await targetsOf([address], view))[0]!;
+  const target = (await findAddressOwners([address], view))[0]!;
   const targets = target.kind === 'unknown' ? [] : [target];
   const belongs = t('{0} belongs to {1}.', address, targets.length > 0 ? ownerText(target) : names.join(', '));
   if (names.length > 0) return { sentence: belongs, targets, causes: [] };
@@ -146,7 +147,7 @@ function failure(
 ): Part {
   const from = shortName(asker.name);
   if (isExpected && outcome === 'NXDOMAIN') {
-    const cause = type === 'A' && !isExplained && whyUnknown(name, asker, directory);
+    const cause = type === 'A' && !isExplained && unknownNameCause(name, asker, directory);
     const unchecked = {
       text: t('Not checked: DNS servers outside the swarm, and containers that aren’t tasks.'),
       isNote: true,
@@ -167,7 +168,7 @@ function failure(
   }
   const sentence = t('{0} doesn’t resolve from {1} ({2}).', name, from, outcome);
   if (isExplained) return { sentence, targets: [], causes: [] };
-  const cause = whyUnknown(name, asker, directory) ?? {
+  const cause = unknownNameCause(name, asker, directory) ?? {
     text: t('No service, alias or container has this name.'),
     advice: /^(NXDOMAIN|NODATA)$/.test(outcome) ? undefined : t('No DNS server outside the swarm answered either.'),
   };

@@ -4,10 +4,10 @@ import { describe, expect, it } from 'vitest';
 import type { DnsReply, Service, Task } from '../../../api';
 import { readFromPage, readQuestion } from '../protocol';
 import { digArguments, questionName } from './dig';
-import { distribute, outcomeOf } from './distribution';
+import { countDnsReplies, dnsOutcome } from './distribution';
 import { knownNames } from './names';
 import { traceText } from './trace-text';
-import { placeText, whyText } from './why-text';
+import { hopReasonText, searchOrderText } from './why-text';
 
 function reply(addresses: string[], extra: Partial<DnsReply> = {}): DnsReply {
   return {
@@ -29,7 +29,7 @@ const t = (message: string, ...values: (string | number | boolean)[]) =>
 
 describe('the distribution of DNS answers', () => {
   it('counts how often each address comes first in DNS answers, and how often it appears', () => {
-    const result = distribute([
+    const result = countDnsReplies([
       reply(['a', 'b']),
       reply(['b', 'a']),
       reply(['b']),
@@ -45,7 +45,7 @@ describe('the distribution of DNS answers', () => {
       { outcome: 'NXDOMAIN', count: 1 },
       { outcome: 'silence', count: 1 },
     ]);
-    expect(outcomeOf(reply([]))).toBe('NODATA');
+    expect(dnsOutcome(reply([]))).toBe('NODATA');
   });
 });
 
@@ -155,7 +155,7 @@ describe("translation of the resolver's reasons", () => {
     const shown = reasons.filter((one) => one !== undefined && !others.test(one));
     expect(shown.length).toBeGreaterThan(8);
     const marked = (text: string) => `«${text}»`;
-    expect(shown.filter((why) => whyText(why!, marked) === why)).toEqual([]);
-    expect(placeText('overlay of the swarm, first; priority 3; then by name', marked)).not.toMatch(/(^|; )[^«]/);
+    expect(shown.filter((why) => hopReasonText(why!, marked) === why)).toEqual([]);
+    expect(searchOrderText('overlay of the swarm, first; priority 3; then by name', marked)).not.toMatch(/(^|; )[^«]/);
   });
 });

@@ -1,6 +1,6 @@
 import { t } from '../../model/l10n';
 import type { Answer } from '../protocol';
-import { endsOf } from './targets';
+import { finalTargets } from './targets';
 
 /** Summarizes a DNS answer in two or three words, for the history list. */
 export function resultText({ finding, outcome, stale, real, question }: Answer): string {
@@ -13,7 +13,7 @@ export function resultText({ finding, outcome, stale, real, question }: Answer):
     const cause = finding?.causes.find(({ isNote }) => !isNote);
     return cause ? (cause.brief ?? t('not found')) : t('not checked');
   }
-  const ends = endsOf(finding);
+  const ends = finalTargets(finding);
   if (finding && !finding.isGood) return ends.length === 0 ? t('no task') : t('has a problem');
   if (ends.length === 0 || question.type === 'PTR') return t('found');
   if (ends.every(({ kind }) => kind === 'task')) return ends.length === 1 ? t('1 task') : t('{0} tasks', ends.length);

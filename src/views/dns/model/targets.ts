@@ -1,10 +1,10 @@
 import type { Finding, Target } from '../protocol';
 
 /** Returns the final targets of a DNS answer, with each VIP replaced by the tasks behind it. */
-export const endsOf = (finding: Finding | undefined): Target[] =>
+export const finalTargets = (finding: Finding | undefined): Target[] =>
   finding?.targets.flatMap((target) => target.behind ?? target) ?? [];
 
-export function missingIn(others: readonly Target[], targets: readonly Target[]): Target[] {
+export function targetsMissingFrom(others: readonly Target[], targets: readonly Target[]): Target[] {
   const known = new Set(others.map(({ address }) => address));
   return targets.filter(({ address }) => !known.has(address));
 }

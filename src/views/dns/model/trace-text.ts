@@ -1,7 +1,7 @@
 import type { DnsHop } from '../../../api';
 import type { Translate } from '../../model/l10n';
 import type { TraceLine } from '../protocol';
-import { hostsText, placeText, storeText, whyText } from './why-text';
+import { hopReasonText, hostsText, keyValueStoreText, searchOrderText } from './why-text';
 
 export type { Translate };
 
@@ -12,7 +12,7 @@ function list(values: readonly string[], none: string): string {
 /** Lists networks in DNS search order, with the reason for each position, or a single reason if all share it. */
 function orderText({ networks, places = [] }: Extract<DnsHop, { hop: 'resolver' }>, t: Translate): string {
   if (networks.length < 2 || places.length === 0) return list(networks, t('none'));
-  const why = places.map((place) => placeText(place, t));
+  const why = places.map((place) => searchOrderText(place, t));
   if (new Set(why).size === 1) return `${networks.join(', ')} (${why[0]})`;
   return networks.map((network, index) => `${network} (${why[index]})`).join(', ');
 }
@@ -93,7 +93,7 @@ function lineOf(hop: DnsHop, node: string, t: Translate): TraceLine {
         title: t('Network {0}', hop.network),
         detail:
           (hop.hit ? t('knows {0}', hop.name) : t('does not know {0}', hop.name)) +
-          (hop.why ? `: ${whyText(hop.why, t)}` : ''),
+          (hop.why ? `: ${hopReasonText(hop.why, t)}` : ''),
       };
     case 'record':
       return {
@@ -122,10 +122,10 @@ function lineOf(hop: DnsHop, node: string, t: Translate): TraceLine {
         title: t('Forwarded'),
         detail: [
           t('to {0}: {1}', list(hop.servers, t('no server')), hop.outcome) +
-            (hop.why ? ` (${whyText(hop.why, t)})` : ''),
+            (hop.why ? ` (${hopReasonText(hop.why, t)})` : ''),
           ...(hop.attempts ?? []).map(
             ({ server, outcome, why, tookMilliseconds }) =>
-              `${server}: ${outcome}${why ? ` (${whyText(why, t)})` : ''}, ${Math.round(tookMilliseconds)} ms`,
+              `${server}: ${outcome}${why ? ` (${hopReasonText(why, t)})` : ''}, ${Math.round(tookMilliseconds)} ms`,
           ),
         ].join('; '),
       };
@@ -137,7 +137,7 @@ function lineOf(hop: DnsHop, node: string, t: Translate): TraceLine {
           (hop.line === undefined ? '' : `${hop.lineNumber}: ${hop.line.replace('\t', ' ')}; `) + hostsText(hop, t),
       };
     case 'key-value store':
-      return { outcome: hop.stored ? 'hit' : 'miss', title: hop.store, detail: storeText(hop, node, t) };
+      return { outcome: hop.stored ? 'hit' : 'miss', title: hop.store, detail: keyValueStoreText(hop, node, t) };
     case 'answer':
       return {
         outcome: hop.rcode === 'NOERROR' ? 'hit' : 'miss',

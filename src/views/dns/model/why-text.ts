@@ -1,11 +1,11 @@
 import type { DnsHop } from '../../../api';
-import { moment } from '../../model/age';
+import { formatDateTime } from '../../model/age';
 import type { Translate } from '../../model/l10n';
 
 type Hop<Kind extends DnsHop['hop']> = Extract<DnsHop, { hop: Kind }>;
 
 /** Translates the engine's fixed reasons for a DNS hop. Returns other reasons unchanged. */
-export function whyText(why: string, t: Translate): string {
+export function hopReasonText(why: string, t: Translate): string {
   switch (why) {
     case 'ingress answers no names':
       return t('ingress resolves no names');
@@ -47,12 +47,12 @@ export function whyText(why: string, t: Translate): string {
 }
 
 /** Translates the reasons for a network's position in the search order. */
-export function placeText(place: string, t: Translate): string {
+export function searchOrderText(place: string, t: Translate): string {
   return place
     .split('; ')
     .map((reason) => {
       const [, priority] = /^priority (-?\d+)$/.exec(reason) ?? [];
-      return priority === undefined ? whyText(reason, t) : t('priority {0}', priority);
+      return priority === undefined ? hopReasonText(reason, t) : t('priority {0}', priority);
     })
     .join('; ');
 }
@@ -62,7 +62,13 @@ export function hostsText(hop: Hop<'hosts-file'>, t: Translate): string {
   const { container = '', network = '', learnedFrom = '', ended } = hop;
   if (hop.stale && ended !== undefined) {
     return [
-      t('stale: the engine of {0} stopped at {1} and left {2} in {3}', learnedFrom, moment(ended), container, network),
+      t(
+        'stale: the engine of {0} stopped at {1} and left {2} in {3}',
+        learnedFrom,
+        formatDateTime(ended),
+        container,
+        network,
+      ),
       t(
         'goes away when the container starts again, or with {0}',
         `docker network disconnect -f ${network} ${container}`,
@@ -83,21 +89,21 @@ export function hostsText(hop: Hop<'hosts-file'>, t: Translate): string {
 }
 
 /** Explains the role of the key-value store in the answer that `node` got (TALK-4). */
-export function storeText(hop: Hop<'key-value store'>, node: string, t: Translate): string {
+export function keyValueStoreText(hop: Hop<'key-value store'>, node: string, t: Translate): string {
   const { waiting } = hop;
   const stored = hop.stored
     ? t('the name is in the store')
     : !waiting
       ? t('the name is not in the store')
       : waiting.node === node
-        ? t('{0} has known the name since {1}, but couldn’t write it to the store', node, moment(waiting.since))
+        ? t('{0} has known the name since {1}, but couldn’t write it to the store', node, formatDateTime(waiting.since))
         : t(
             '{0} has known the name since {1}, but couldn’t write it to the store, so {2} never got it',
             waiting.node,
-            moment(waiting.since),
+            formatDateTime(waiting.since),
             node,
           );
   if (!hop.running)
-    return `${stored}; ${t('the store has been off since {0}; nodes still use their last copy', moment(hop.since))}`;
+    return `${stored}; ${t('the store has been off since {0}; nodes still use their last copy', formatDateTime(hop.since))}`;
   return hop.reachable ? stored : `${stored}; ${t('{0} can’t reach the store, and still uses its last copy', node)}`;
 }

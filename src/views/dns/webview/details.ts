@@ -2,7 +2,7 @@
 
 import { element, make, say } from '../../webview/dom';
 import type { Answer, Distribution } from '../protocol';
-import { tableOf } from './extras';
+import { createTableElement } from './extras';
 import type { Owners } from './finding';
 import { ownersIn, withOwners } from './finding';
 
@@ -34,7 +34,11 @@ function showDistribution(distribution: Distribution | undefined, owners: Owners
   const spread = element('spread');
   spread.replaceChildren();
   if (!distribution) return;
-  const table = tableOf(say('distribution', String(distribution.asked)), ['address', 'cameFirst', 'inAnswers']);
+  const table = createTableElement(say('distribution', String(distribution.asked)), [
+    'address',
+    'cameFirst',
+    'inAnswers',
+  ]);
   for (const { address, first, present } of distribution.addresses) {
     const row = make('tr');
     const label = withOwners(make('th'), address, owners);

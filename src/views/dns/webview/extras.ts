@@ -6,7 +6,7 @@ import type { AnswerTable, FromPage, OpenResolver, Target, WatchState } from '..
 import type { FixRunner } from './finding';
 import { causeView, ownersIn, targetView, truncatedList, withOwners } from './finding';
 
-export function tableOf(caption: string, heads: readonly string[]): HTMLTableElement {
+export function createTableElement(caption: string, heads: readonly string[]): HTMLTableElement {
   const table = make('table');
   const head = make('tr');
   head.append(...heads.map((key) => Object.assign(make('th', '', say(key)), { scope: 'col' })));
@@ -14,14 +14,14 @@ export function tableOf(caption: string, heads: readonly string[]): HTMLTableEle
   return table;
 }
 
-export function everywhereView(
+export function answerTableView(
   { by, question, at, answers }: AnswerTable,
   real: string,
   fixer: FixRunner,
 ): HTMLElement {
   const title = say(by === 'node' ? 'everyNode' : 'fromEveryService', `${question.name} ${question.type}`);
   const hasLearned = by === 'node' && !real;
-  const table = tableOf(`${title} · ${real ? say('expected', real) : at}`, [
+  const table = createTableElement(`${title} · ${real ? say('expected', real) : at}`, [
     by,
     'askedBy',
     'answer',

@@ -1,7 +1,7 @@
 /** Renders a DNS answer as a sentence, causes with fixes, and a diagram: name → VIP → tasks. */
 
 import { make, say } from '../../webview/dom';
-import { endsOf, missingIn } from '../model/targets';
+import { finalTargets, targetsMissingFrom } from '../model/targets';
 import type { Answer, Cause, Finding, Fix, Target } from '../protocol';
 
 export interface FixRunner {
@@ -31,8 +31,10 @@ export function answerView(
   fixer: FixRunner,
 ): HTMLElement[] {
   if (!finding) return [];
-  const ends = endsOf(finding);
-  const [added, removed] = first ? [missingIn(first.ends, ends), missingIn(ends, first.ends)] : [[], []];
+  const ends = finalTargets(finding);
+  const [added, removed] = first
+    ? [targetsMissingFrom(first.ends, ends), targetsMissingFrom(ends, first.ends)]
+    : [[], []];
   const view = findingView(finding, title, fixer, added);
   if (first && (first.result !== result || added.length + removed.length > 0)) {
     const text = first.result === result ? say('changedSince') : say('changedFrom', first.result, result);

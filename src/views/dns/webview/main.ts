@@ -5,7 +5,7 @@ import { shortName } from '../model/names';
 import { formatQueryInput, isAddress, parseQueryInput } from '../model/query-input';
 import type { Answer, Asker, FromPage, Question, ToPage } from '../protocol';
 import { showDetails } from './details';
-import { everywhereView, showResolvers, showWatch } from './extras';
+import { answerTableView, showResolvers, showWatch } from './extras';
 import type { FixRunner } from './finding';
 import { answerView, button, causeView, findingView, ownersIn, withOwners } from './finding';
 import '../../webview/page.css';
@@ -151,7 +151,7 @@ function showResult(): void {
   if (answer?.asker && real) views.push(realView(answer, fixer));
   views[0]?.querySelector('.sentence')?.setAttribute('id', 'summary');
   element('findings').replaceChildren(...views);
-  element('everywhere').replaceChildren(...(everywhere ? [everywhereView(everywhere, real, fixer)] : []));
+  element('everywhere').replaceChildren(...(everywhere ? [answerTableView(everywhere, real, fixer)] : []));
   showDetails(answer);
   element('history-column').hidden = watch !== undefined;
   element('start').hidden = question !== undefined;

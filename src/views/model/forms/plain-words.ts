@@ -57,7 +57,7 @@ const rules: readonly (readonly [RegExp, (...parts: string[]) => string])[] = [
 ];
 
 /** Rewords an engine error for a form. Programs get Docker's own text. */
-export function plainWords(refusal: string): string {
+export function rewordEngineError(refusal: string): string {
   const text = refusal.replace(/^(?:Error response from daemon: )?(?:rpc error: code = \w+ desc = )?/, '');
   // Name the flag in the error, because a typed command may contain several numbers.
   const flag = /^invalid argument ".*" for "(?:-\w, )?(--(?!publish|gateway)[\w-]+)" flag/.exec(text)?.[1];

@@ -12,7 +12,7 @@ import {
 } from './checks';
 import { parsePortList } from './ports';
 import { allSettings, applyForm } from './service-settings';
-import { emptyService, networkRequest, scaled, withMode } from './spec';
+import { emptyService, networkRequest, withMode, withReplicaCount } from './spec';
 import { joinWords } from './units';
 
 describe('quoting of shell words', () => {
@@ -162,7 +162,7 @@ describe('converting form fields to specs', () => {
   });
 
   it("refuses to scale a global service, with the CLI's error message", () => {
-    expect(() => scaled(withMode(emptyService('g'), 'global'), 2)).toThrow(
+    expect(() => withReplicaCount(withMode(emptyService('g'), 'global'), 2)).toThrow(
       'g: scale can only be used with replicated or replicated-job mode',
     );
   });

@@ -1,7 +1,7 @@
 import type { ContainerSpec, HealthConfig, Resources, ServiceSpec, TaskSpec, UpdateConfig } from '../../../api';
 import { formatDuration, parseDuration } from '../../../formats/duration';
 import { formatCpus, formatSize, parseCpus, parseSize } from '../../../formats/size';
-import { quoted, splitWords } from '../../../formats/words';
+import { quoteIfNeeded, splitWords } from '../../../formats/words';
 import { t } from '../l10n';
 import type { Check } from './checks';
 import {
@@ -18,7 +18,7 @@ import {
   checkWords,
 } from './checks';
 import { formatPorts, parsePortList } from './ports';
-import { isGlobal, replicas, scaled } from './spec';
+import { isGlobal, replicas, withReplicaCount } from './spec';
 import { joinWords, parsePairs, splitList } from './units';
 
 export type SettingGroup = 'service' | 'data' | 'network' | 'health' | 'placement' | 'update' | 'restart';
@@ -50,14 +50,14 @@ function withTag(image: string): string {
   return image === '' || image.includes('@') || /:[^/]+$/.test(image) ? image : `${image}:latest`;
 }
 
-export const container = (spec: ServiceSpec): ContainerSpec => spec.TaskTemplate.ContainerSpec ?? {};
+export const serviceContainerSpec = (spec: ServiceSpec): ContainerSpec => spec.TaskTemplate.ContainerSpec ?? {};
 
 function task(spec: ServiceSpec, change: Partial<TaskSpec>): ServiceSpec {
   return { ...spec, TaskTemplate: { ...spec.TaskTemplate, ...change } };
 }
 
-export function inContainer(spec: ServiceSpec, change: Partial<ContainerSpec>): ServiceSpec {
-  return task(spec, { ContainerSpec: { ...container(spec), ...change } });
+export function withContainerFields(spec: ServiceSpec, change: Partial<ContainerSpec>): ServiceSpec {
+  return task(spec, { ContainerSpec: { ...serviceContainerSpec(spec), ...change } });
 }
 
 /**
@@ -120,9 +120,9 @@ export const mainSettings = {
     title: () => t('Image'),
     group: 'service',
     prompt: () => t('Image of the tasks, such as nginx or nginx:1.25'),
-    read: (spec) => container(spec).Image ?? '',
+    read: (spec) => serviceContainerSpec(spec).Image ?? '',
     check: checkImage,
-    write: (text, spec) => inContainer(spec, { Image: withTag(text) }),
+    write: (text, spec) => withContainerFields(spec, { Image: withTag(text) }),
     blame: /image reference|not a valid repository/,
   },
   replicas: {
@@ -133,7 +133,7 @@ export const mainSettings = {
     appliesTo: isReplicated,
     read: (spec) => String(replicas(spec) ?? ''),
     check: (text) => checkCount()(text),
-    write: (text, spec) => scaled(spec, Number(text)),
+    write: (text, spec) => withReplicaCount(spec, Number(text)),
     blame: /replicas/,
   },
   endpointMode: {
@@ -176,10 +176,10 @@ const durationOf = (duration: number | undefined): string => (duration ? formatD
 /** Formats a health check as a shell command, or `none` if disabled. */
 export function healthCommand({ Test: [kind, ...words] = [] }: HealthConfig = {}): string {
   if (kind === 'NONE') return 'none';
-  return (kind === 'CMD' ? words.map(quoted) : words).join(' ');
+  return (kind === 'CMD' ? words.map(quoteIfNeeded) : words).join(' ');
 }
 
-const health = (spec: ServiceSpec): HealthConfig => container(spec).Healthcheck ?? {};
+const health = (spec: ServiceSpec): HealthConfig => serviceContainerSpec(spec).Healthcheck ?? {};
 const isChecked = (spec: ServiceSpec): boolean => health(spec).Test?.[0] !== 'NONE';
 
 function healthTime(field: 'Interval' | 'Timeout' | 'StartPeriod', title: () => string, prompt: () => string): Setting {
@@ -192,7 +192,7 @@ function healthTime(field: 'Interval' | 'Timeout' | 'StartPeriod', title: () => 
     read: (spec) => durationOf(health(spec)[field]),
     check: checkDuration(`ContainerSpec: ${field} in HealthConfig cannot be negative`),
     write: (text, spec) =>
-      inContainer(spec, { Healthcheck: { ...health(spec), [field]: text === '' ? 0 : parseDuration(text) } }),
+      withContainerFields(spec, { Healthcheck: { ...health(spec), [field]: text === '' ? 0 : parseDuration(text) } }),
     blame: new RegExp(`${field} in HealthConfig`),
   };
 }
@@ -204,9 +204,9 @@ export const moreSettings: readonly Setting[] = [
     title: () => t('Environment'),
     group: 'service',
     prompt: () => t('Variables with spaces between them, such as DB=go-demo-db GREETING="good day"'),
-    read: (spec) => joinWords(container(spec).Env ?? []),
+    read: (spec) => joinWords(serviceContainerSpec(spec).Env ?? []),
     check: checkEnv,
-    write: (text, spec) => inContainer(spec, { Env: splitWords(text) }),
+    write: (text, spec) => withContainerFields(spec, { Env: splitWords(text) }),
   },
   {
     key: 'command',
@@ -214,18 +214,18 @@ export const moreSettings: readonly Setting[] = [
     group: 'service',
     prompt: () =>
       t('The program that the container runs, such as /bin/sh -c. Leave it empty to keep the entrypoint of the image.'),
-    read: (spec) => joinWords(container(spec).Command ?? []),
+    read: (spec) => joinWords(serviceContainerSpec(spec).Command ?? []),
     check: checkWords,
-    write: (text, spec) => inContainer(spec, { Command: splitWords(text) }),
+    write: (text, spec) => withContainerFields(spec, { Command: splitWords(text) }),
   },
   {
     key: 'args',
     title: () => t('Args'),
     group: 'service',
     prompt: () => t('Arguments after the image, such as sleep 1000. A stack file calls them "command".'),
-    read: (spec) => joinWords(container(spec).Args ?? []),
+    read: (spec) => joinWords(serviceContainerSpec(spec).Args ?? []),
     check: checkWords,
-    write: (text, spec) => inContainer(spec, { Args: splitWords(text) }),
+    write: (text, spec) => withContainerFields(spec, { Args: splitWords(text) }),
   },
   {
     key: 'healthCmd',
@@ -236,9 +236,11 @@ export const moreSettings: readonly Setting[] = [
     check: () => undefined,
     write: (text, spec) => {
       if (text === healthCommand(health(spec))) return spec;
-      if (text.toLowerCase() === 'none') return inContainer(spec, { Healthcheck: { Test: ['NONE'] } });
+      if (text.toLowerCase() === 'none') return withContainerFields(spec, { Healthcheck: { Test: ['NONE'] } });
       const { Test: _old, ...times } = health(spec);
-      return inContainer(spec, { Healthcheck: { ...(text !== '' && { Test: ['CMD-SHELL', text] }), ...times } });
+      return withContainerFields(spec, {
+        Healthcheck: { ...(text !== '' && { Test: ['CMD-SHELL', text] }), ...times },
+      });
     },
   },
   healthTime(
@@ -264,7 +266,7 @@ export const moreSettings: readonly Setting[] = [
     appliesTo: isChecked,
     read: (spec) => String(health(spec).Retries || ''),
     check: (text) => (/^\d*$/.test(text) ? undefined : t('Enter a whole number.')),
-    write: (text, spec) => inContainer(spec, { Healthcheck: { ...health(spec), Retries: Number(text) } }),
+    write: (text, spec) => withContainerFields(spec, { Healthcheck: { ...health(spec), Retries: Number(text) } }),
   },
   {
     key: 'constraints',
@@ -388,9 +390,9 @@ export const moreSettings: readonly Setting[] = [
     title: () => t('Hostname'),
     group: 'network',
     prompt: () => t('Host name of the containers. Templates work here, such as {0}.', '{{.Node.Hostname}}'),
-    read: (spec) => container(spec).Hostname ?? '',
+    read: (spec) => serviceContainerSpec(spec).Hostname ?? '',
     check: () => undefined,
-    write: (text, spec) => inContainer(spec, { Hostname: text }),
+    write: (text, spec) => withContainerFields(spec, { Hostname: text }),
   },
 ];
 

@@ -57,7 +57,7 @@ export function replicas(spec: ServiceSpec): number | undefined {
 }
 
 /** Returns the spec with another replica count. Throws Docker's error for a global service. */
-export function scaled(spec: ServiceSpec, count: number): ServiceSpec {
+export function withReplicaCount(spec: ServiceSpec, count: number): ServiceSpec {
   if (isGlobal(spec)) {
     throw new Error(`${spec.Name}: scale can only be used with replicated or replicated-job mode`);
   }
@@ -76,6 +76,6 @@ export function withNetwork(spec: ServiceSpec, network: string): ServiceSpec {
 }
 
 /** Increments `ForceUpdate`, which makes every task outdated (ORCH-82). */
-export function forced(spec: ServiceSpec): ServiceSpec {
+export function withForceUpdate(spec: ServiceSpec): ServiceSpec {
   return { ...spec, TaskTemplate: { ...spec.TaskTemplate, ForceUpdate: (spec.TaskTemplate.ForceUpdate ?? 0) + 1 } };
 }

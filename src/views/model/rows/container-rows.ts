@@ -2,7 +2,7 @@ import type { ContainerSummary } from '../../../api';
 import type { ClusterModel } from '../cluster-model';
 import { t } from '../l10n';
 import type { Row } from './rows';
-import { colors, describe } from './rows';
+import { colors, joinDescription } from './rows';
 
 /** Returns the row of a running task's container. */
 export function taskContainers(model: ClusterModel, row: Row): Row[] {
@@ -22,7 +22,7 @@ export function taskContainers(model: ClusterModel, row: Row): Row[] {
         ...(node && { node }),
       },
       label: containerID.slice(0, 12),
-      description: describe(t('container'), node && t('on {0}', node)),
+      description: joinDescription(t('container'), node && t('on {0}', node)),
       icon: { name: 'package', color: colors.good },
       context: ' container running ',
       folding: 'none',
@@ -39,7 +39,7 @@ export function containerRow(under: string, container: ContainerSummary, node: s
     kind: 'container',
     object: { type: 'container', id: container.Id, name, containerID: container.Id, node },
     label: name,
-    description: describe(container.State, container.Image),
+    description: joinDescription(container.State, container.Image),
     icon: { name: 'package', color: running ? colors.good : colors.off },
     context: ` container ${container.State} `,
     folding: 'none',

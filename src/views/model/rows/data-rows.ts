@@ -1,11 +1,11 @@
 import type { Service } from '../../../api';
-import { moment } from '../age';
+import { formatDateTime } from '../age';
 import type { ClusterModel } from '../cluster-model';
-import { dataTypes, isData } from '../data-listing';
+import { dataTypes, isDataType } from '../data-listing';
 import { t } from '../l10n';
-import { escapeMarkdown, facts } from '../markdown';
+import { escapeMarkdown, factsMarkdown } from '../markdown';
 import type { DataType, Row, RowSource } from './rows';
-import { byName, colors, describe } from './rows';
+import { byName, colors, joinDescription } from './rows';
 import { serviceRow, serviceTooltip } from './service-rows';
 
 /** The services that use a secret, config or volume, each with its paths in the containers. */
@@ -63,7 +63,7 @@ export class DataRows implements RowSource {
         kind: 'group',
         label: labels[type],
         description:
-          failure ?? describe(count, type === 'volume' && t('used by services, or on {0}', this.model.nodeName)),
+          failure ?? joinDescription(count, type === 'volume' && t('used by services, or on {0}', this.model.nodeName)),
         icon: failure ? { name: 'warning', color: colors.warn } : { name: icons[type] },
         context: ` ${type}s `,
         folding: 'unfolded',
@@ -72,14 +72,14 @@ export class DataRows implements RowSource {
   }
 
   children({ id, kind, label }: Row): Row[] {
-    if (isData(id)) return this.#objects(id);
-    const users = isData(kind) ? this.#users(kind).get(label) : undefined;
+    if (isDataType(id)) return this.#objects(id);
+    const users = isDataType(kind) ? this.#users(kind).get(label) : undefined;
     return [...(users ?? [])]
       .map(
         ([service, paths]): Row => ({
           ...serviceRow(this.model, service),
           id: `${id}/service:${service.ID}`,
-          description: describe(...paths),
+          description: joinDescription(...paths),
           folding: 'none',
         }),
       )
@@ -88,19 +88,19 @@ export class DataRows implements RowSource {
 
   tooltip({ kind, label, description, object }: Row): string {
     if (kind === 'service') return serviceTooltip(this.model, object?.id ?? '');
-    if (!isData(kind)) return escapeMarkdown(description);
+    if (!isDataType(kind)) return escapeMarkdown(description);
     const { id, created, driver } = this.model.data.named(kind).find(({ name }) => name === label) ?? {};
     const note =
       kind === 'volume' &&
       t('Each node has its own local volumes. This view creates and removes those of {0}.', this.model.nodeName);
-    return facts(
+    return factsMarkdown(
       label,
       [
         ['ID', id === label ? '' : id],
         [t('Driver'), driver],
-        [t('Since'), created && moment(created)],
+        [t('Since'), created && formatDateTime(created)],
       ],
-      describe(description, note),
+      joinDescription(description, note),
     );
   }
 
@@ -120,7 +120,7 @@ export class DataRows implements RowSource {
         kind: type,
         ...(object && { object }),
         label: name,
-        description: describe(usersText(users.get(name)), !object && t('not on {0}', this.model.nodeName)),
+        description: joinDescription(usersText(users.get(name)), !object && t('not on {0}', this.model.nodeName)),
         icon: { name: icons[type], color: users.has(name) ? colors.good : colors.off },
         context: object ? ` ${type} ` : ' elsewhere ',
         folding: users.has(name) ? 'folded' : 'none',

@@ -3,12 +3,12 @@ import { shortList } from '../../../diagnosis/finding';
 import { capitalized } from '../../../formats/words';
 import type { ClusterModel } from '../cluster-model';
 import { t } from '../l10n';
-import { escapeMarkdown, facts } from '../markdown';
+import { escapeMarkdown, factsMarkdown } from '../markdown';
 import { taskContainers } from './container-rows';
 import type { Row, RowSource } from './rows';
-import { byName, colors, describe } from './rows';
+import { byName, colors, joinDescription } from './rows';
 import { serviceRow, serviceTooltip } from './service-rows';
-import { isHistory } from './task-group';
+import { isEndedOrStopping } from './task-group';
 import { nodeName, sortTasks, taskRow, taskTooltip } from './task-rows';
 
 /** The tree of networks, with attached services and their VIPs, and containers and their addresses. */
@@ -53,7 +53,7 @@ export class NetworkRows implements RowSource {
     if (row.kind === 'container' && !row.id.includes('/task:')) return member;
     const network = this.#model.objects.networks.get(row.object?.id ?? '');
     if (row.kind !== 'network' || !network) return '';
-    return facts(network.Name, [
+    return factsMarkdown(network.Name, [
       [t('Network'), network.Id],
       [t('Driver'), network.Driver],
       [t('Scope'), network.Scope],
@@ -76,7 +76,7 @@ export class NetworkRows implements RowSource {
       kind: 'network',
       object: { type: 'network', id: network.Id, name: network.Name },
       label: network.Name,
-      description: describe(
+      description: joinDescription(
         network.Driver,
         subnetOf(network),
         isEncrypted(network) && t('encrypted'),
@@ -126,7 +126,7 @@ export class NetworkRows implements RowSource {
       return {
         ...row,
         id: `${parent.id}/${row.id}`,
-        description: describe(
+        description: joinDescription(
           vip ? t('VIP {0}', vip) : this.#withoutVip(service, there, network),
           dnsNamesText(network, namesOf(service, network)),
         ),
@@ -138,7 +138,7 @@ export class NetworkRows implements RowSource {
   #withoutVip({ Spec }: Service, tasks: readonly Task[], { Id }: NetworkResource): string {
     if (Spec.EndpointSpec?.Mode !== 'dnsrr') return t('no address yet');
     const running = tasks.filter(({ Status }) => Status.State === 'running');
-    return describe(
+    return joinDescription(
       t('DNS round robin'),
       shortList(running.map((task) => addressOf(task, Id)!.split('/')[0]!).sort(byName), 3),
     );
@@ -146,7 +146,7 @@ export class NetworkRows implements RowSource {
 
   #attachedTasks(service: Service, network: string): Task[] {
     const tasks = this.#model.objects.tasksOfService(service.ID);
-    return tasks.filter((task) => !isHistory(task) && addressOf(task, network) !== undefined);
+    return tasks.filter((task) => !isEndedOrStopping(task) && addressOf(task, network) !== undefined);
   }
 
   #tasks(row: Row): Row[] {
@@ -159,7 +159,10 @@ export class NetworkRows implements RowSource {
       const names = [`${made.object?.name}.${task.ID}`, ContainerStatus?.ContainerID?.slice(0, 12) ?? ''];
       const answers =
         State === 'running' ? dnsNamesText(this.#model.objects.networks.get(network), names) : capitalized(State);
-      return { ...made, description: describe(addressOf(task, network), nodeName(this.#model, task.NodeID), answers) };
+      return {
+        ...made,
+        description: joinDescription(addressOf(task, network), nodeName(this.#model, task.NodeID), answers),
+      };
     });
   }
 
@@ -192,7 +195,7 @@ export class NetworkRows implements RowSource {
       kind: 'container',
       object: { type: 'container', id, name, containerID: id, node: this.#model.nodeName },
       label: name,
-      description: describe(address, t('on {0}', this.#model.nodeName), dnsNamesText(network, names)),
+      description: joinDescription(address, t('on {0}', this.#model.nodeName), dnsNamesText(network, names)),
       icon: { name: 'package', color: colors.good },
       context: ' container running ',
       folding: 'none',

@@ -2,12 +2,12 @@ import type { ContainerSummary, Node } from '../../../api';
 import { capitalized } from '../../../formats/words';
 import type { ClusterModel } from '../cluster-model';
 import { t } from '../l10n';
-import { facts } from '../markdown';
+import { factsMarkdown } from '../markdown';
 import { resourceFacts } from '../resources';
 import { containerRow, taskContainers } from './container-rows';
 import type { Row, RowIcon, RowSource } from './rows';
-import { byName, colors, describe } from './rows';
-import { isHistory } from './task-group';
+import { byName, colors, joinDescription } from './rows';
+import { isEndedOrStopping } from './task-group';
 import { sortTasks, taskRow, taskTooltip } from './task-rows';
 
 /** The tree of nodes: role, availability, state, and the tasks on each. */
@@ -37,7 +37,7 @@ export class NodeRows implements RowSource {
     const tasks = this.#model.objects.tasksOfNode(id);
     const rows = sortByService(
       this.#model,
-      tasks.filter((task) => isHistory(task) === past),
+      tasks.filter((task) => isEndedOrStopping(task) === past),
     ).map((task) =>
       taskRow(this.#model, task, { under: row.id, detail: shortImage(task.Spec.ContainerSpec?.Image ?? '') }),
     );
@@ -45,7 +45,7 @@ export class NodeRows implements RowSource {
     const alone = this.#containers(name)
       .map((container) => containerRow(row.id, container, name))
       .sort((a, b) => byName(a.label, b.label));
-    const old = tasks.filter(isHistory).length;
+    const old = tasks.filter(isEndedOrStopping).length;
     return [...rows, ...alone, ...(old > 0 ? [historyRow(row, old)] : [])];
   }
 
@@ -54,11 +54,11 @@ export class NodeRows implements RowSource {
     const node = this.#model.objects.nodes.get(row.object?.id ?? '');
     if (!node || row.kind !== 'node') return '';
     const { Description, Status, Spec, ManagerStatus } = node;
-    return facts(hostname(node), [
+    return factsMarkdown(hostname(node), [
       [t('Node'), node.ID],
       [t('Role'), roleOf(node)],
       [t('Availability'), capitalized(Spec.Availability)],
-      [t('State'), describe(capitalized(Status.State), Status.Message)],
+      [t('State'), joinDescription(capitalized(Status.State), Status.Message)],
       [t('Address'), Status.Addr || ManagerStatus?.Addr],
       [t('Manager status'), ManagerStatus ? managerStatus(node) : undefined],
       [t('Engine'), Description.Engine?.EngineVersion],
@@ -82,7 +82,7 @@ export class NodeRows implements RowSource {
       object: { type: 'node', id: node.ID, name: hostname(node) },
       label: hostname(node),
       // Show only unusual states, and show them first, since a narrow side bar truncates the end.
-      description: describe(
+      description: joinDescription(
         node.Status.State !== 'ready' && capitalized(node.Status.State),
         Availability !== 'active' && capitalized(Availability),
         node.ManagerStatus?.Reachability === 'unreachable' && node.Status.State === 'ready' && t('unreachable'),

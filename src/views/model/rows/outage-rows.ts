@@ -3,7 +3,7 @@ import { outageTexts } from '../connection';
 import { t } from '../l10n';
 import { escapeMarkdown } from '../markdown';
 import type { Row, RowSource } from './rows';
-import { colors, describe } from './rows';
+import { colors, joinDescription } from './rows';
 
 export const outageRowID = 'outage';
 
@@ -40,7 +40,7 @@ export class OutageRows implements RowSource {
       id: outageRowID,
       kind: 'fact',
       label: texts.cause,
-      description: describe(texts.age, t('Diagnose')),
+      description: joinDescription(texts.age, t('Diagnose')),
       icon: { name: 'error', color: colors.bad },
       context: ' outage ',
       folding: 'none',

@@ -56,6 +56,6 @@ const collator = new Intl.Collator('en', { numeric: true });
 export const byName = (a: string, b: string): number => collator.compare(a, b);
 
 /** Joins the non-empty parts of a description. */
-export function describe(...parts: (string | undefined | false)[]): string {
+export function joinDescription(...parts: (string | undefined | false)[]): string {
   return parts.filter((part) => part).join(' · ');
 }

@@ -6,12 +6,12 @@ import { assumedImageAdvice } from '../assumed-images';
 import type { ClusterModel } from '../cluster-model';
 import { formatPorts, portColumn } from '../forms/ports';
 import { t } from '../l10n';
-import { facts } from '../markdown';
+import { factsMarkdown } from '../markdown';
 import { taskContainers } from './container-rows';
 import { historyRow, shortImage } from './node-rows';
 import type { Row, RowIcon, RowSource } from './rows';
-import { byName, colors, describe } from './rows';
-import { isHistory } from './task-group';
+import { byName, colors, joinDescription } from './rows';
+import { isEndedOrStopping } from './task-group';
 import { nodeName, sortTasks, taskRow, taskTooltip } from './task-rows';
 
 /** A flat list of services, each with its tasks. Ended tasks are collapsed. */
@@ -35,9 +35,9 @@ export class ServiceRows implements RowSource {
     const tasks = this.#model.objects.tasksOfService(row.object?.id ?? '');
     const rows = sortTasks(
       this.#model,
-      tasks.filter((task) => isHistory(task) === past),
+      tasks.filter((task) => isEndedOrStopping(task) === past),
     ).map((task) => taskRow(this.#model, task, { under: row.id, detail: nodeName(this.#model, task.NodeID) }));
-    const old = past ? 0 : tasks.filter(isHistory).length;
+    const old = past ? 0 : tasks.filter(isEndedOrStopping).length;
     return old > 0 ? [...rows, historyRow(row, old)] : rows;
   }
 
@@ -70,7 +70,7 @@ export const sickFirst = (model: ClusterModel): Service[] =>
  * Counts a service's tasks on ready nodes. The engine's own counts are only a fallback: they include dead nodes' tasks,
  * and don't count a node as desired while its task awaits a restart.
  */
-export function countsOf(
+export function serviceTaskCounts(
   { health }: ClusterModel,
   { ID, ServiceStatus }: Service,
 ): Pick<ServiceState, 'running' | 'completed' | 'wanted'> {
@@ -80,7 +80,7 @@ export function countsOf(
 
 /** Formats a service's replicas as `2/3` or `0/1 (1 completed)`. */
 export function replicasOf(model: ClusterModel, service: Service): string {
-  const { running, completed, wanted } = countsOf(model, service);
+  const { running, completed, wanted } = serviceTaskCounts(model, service);
   return completed > 0 ? t('{0}/{1} ({2} completed)', running, wanted, completed) : `${running}/${wanted}`;
 }
 
@@ -108,9 +108,9 @@ export function serviceRow(model: ClusterModel, service: Service, note?: string)
     kind: 'service',
     object: { type: 'service', id: service.ID, name: service.Spec.Name },
     label: service.Spec.Name,
-    description: describe(
+    description: joinDescription(
       replicasOf(model, service),
-      reasonOf(model, service) ?? note,
+      serviceProblemText(model, service) ?? note,
       portsOf(service),
       endpointText(model, service),
       shortImage(service.Spec.TaskTemplate.ContainerSpec?.Image ?? ''),
@@ -123,7 +123,7 @@ export function serviceRow(model: ClusterModel, service: Service, note?: string)
 }
 
 /** Summarizes a service's problem or update. A normal start has no text, since the count and icon show it. */
-export function reasonOf({ health }: ClusterModel, service: Service): string | undefined {
+export function serviceProblemText({ health }: ClusterModel, service: Service): string | undefined {
   const state = health.stateOf(service.ID);
   const isStarting = state?.kind === 'changing' && !isUpdating(service);
   const reason = (isStarting ? undefined : state?.reason) ?? health.of(service.ID)?.reason;
@@ -181,7 +181,7 @@ export function serviceTooltip(model: ClusterModel, id: string): string {
     ...(Endpoint.VirtualIPs ?? []).map(
       (vip) => [t('VIP on {0}', networkName(model, vip.NetworkID)), vip.Addr] as const,
     ),
-    [t('Update'), UpdateStatus && describe(updateWord(UpdateStatus.State), UpdateStatus.Message)],
+    [t('Update'), UpdateStatus && joinDescription(updateWord(UpdateStatus.State), UpdateStatus.Message)],
   ] as const;
-  return facts(Spec.Name, lines, isAssumed ? assumedImageAdvice() : '');
+  return factsMarkdown(Spec.Name, lines, isAssumed ? assumedImageAdvice() : '');
 }

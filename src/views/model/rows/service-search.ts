@@ -1,17 +1,17 @@
 import type { Service } from '../../../api';
 import type { ClusterModel } from '../cluster-model';
-import { describe } from './rows';
+import { joinDescription } from './rows';
 import { portsOf } from './service-rows';
-import { isHistory } from './task-group';
+import { isEndedOrStopping } from './task-group';
 
 /** Returns the searchable text of a service: its image, ports and addresses. */
 export function searchText({ objects }: ClusterModel, service: Service): string {
   const ofTasks = objects
     .tasksOfService(service.ID)
-    .filter((task) => !isHistory(task))
+    .filter((task) => !isEndedOrStopping(task))
     .flatMap(({ NetworksAttachments = [] }) => NetworksAttachments.flatMap(({ Addresses = [] }) => Addresses));
   const addresses = [...(service.Endpoint.VirtualIPs ?? []).flatMap(({ Addr }) => Addr ?? []), ...ofTasks];
-  return describe(
+  return joinDescription(
     service.Spec.TaskTemplate.ContainerSpec?.Image?.replace(/@.*/, ''),
     portsOf(service),
     addresses.map((address) => address.split('/')[0]).join(', '),

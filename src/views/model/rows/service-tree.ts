@@ -2,7 +2,7 @@ import type { Service } from '../../../api';
 import type { ClusterModel } from '../cluster-model';
 import { t } from '../l10n';
 import type { Row, RowSource } from './rows';
-import { describe } from './rows';
+import { joinDescription } from './rows';
 import { byServiceName, isSick, serviceRow } from './service-rows';
 import { matchesText } from './service-search';
 import { StackRows, stackNameOf } from './stack-rows';
@@ -106,4 +106,4 @@ export class ServiceTree implements RowSource {
 
 /** Summarizes a filter for the view's title. */
 export const filterText = (filter: ServiceFilter | undefined): string =>
-  describe(filter?.onlySick && t('only sick'), filter?.text && `“${filter.text}”`);
+  joinDescription(filter?.onlySick && t('only sick'), filter?.text && `“${filter.text}”`);

@@ -4,7 +4,7 @@ import { deployStack, loadStack } from '../../../stack';
 import { TrialCluster } from '../../../trials/copy/trial-cluster';
 import { ClusterModel } from '../cluster-model';
 import { serviceTooltip } from './service-rows';
-import { StackRows, stackOf } from './stack-rows';
+import { StackRows, stackNameOfRow } from './stack-rows';
 import { taskTooltip } from './task-rows';
 
 let trial: TrialCluster;
@@ -42,7 +42,7 @@ it("the stack rows list each stack's services by short name, and omit services w
     ['db', 'shop_db'],
     ['web', 'shop_web'],
   ]);
-  expect(services.map(stackOf)).toEqual([undefined, undefined]);
+  expect(services.map(stackNameOfRow)).toEqual([undefined, undefined]);
   expect(rows.children(services[1]!)).toHaveLength(2);
 });
 

@@ -2,10 +2,18 @@ import type { Service } from '../../../api';
 import { shortName, stackLabel } from '../../../stack/convert/namespace';
 import type { ClusterModel } from '../cluster-model';
 import { t } from '../l10n';
-import { facts } from '../markdown';
+import { factsMarkdown } from '../markdown';
 import type { Row, RowIcon, RowSource } from './rows';
-import { byName, colors, describe } from './rows';
-import { byServiceName, countsOf, isSick, reasonOf, ServiceRows, serviceIcon, serviceRow } from './service-rows';
+import { byName, colors, joinDescription } from './rows';
+import {
+  byServiceName,
+  isSick,
+  ServiceRows,
+  serviceIcon,
+  serviceProblemText,
+  serviceRow,
+  serviceTaskCounts,
+} from './service-rows';
 
 const PREFIX = 'stack:';
 /** Stacks start expanded in a swarm with up to this many services. */
@@ -13,7 +21,7 @@ const mostUnfolded = 12;
 
 export const stackNameOf = ({ Spec }: Service): string | undefined => Spec.Labels?.[stackLabel] || undefined;
 
-export function stackOf(row: Row): string | undefined {
+export function stackNameOfRow(row: Row): string | undefined {
   return row.id.startsWith(PREFIX) ? row.id.slice(PREFIX.length) : undefined;
 }
 
@@ -41,7 +49,7 @@ export class StackRows implements RowSource {
           id: `${PREFIX}${name}`,
           kind: 'group',
           label: name,
-          description: describe(stackCount(model, services), this.#sickText(name, services), file),
+          description: joinDescription(stackCount(model, services), this.#sickText(name, services), file),
           icon: stackIcon(model, services),
           context: ` stack ${file === undefined ? '' : 'file '}`,
           folding: isUnfolded ? 'unfolded' : 'folded',
@@ -50,7 +58,7 @@ export class StackRows implements RowSource {
   }
 
   children(row: Row): Row[] {
-    const stack = stackOf(row);
+    const stack = stackNameOfRow(row);
     if (stack === undefined) return this.#services.children(row);
     return (this.#stacks().get(stack) ?? [])
       .sort(byServiceName)
@@ -58,10 +66,10 @@ export class StackRows implements RowSource {
   }
 
   tooltip(row: Row): string {
-    const stack = stackOf(row);
+    const stack = stackNameOfRow(row);
     if (stack === undefined) return this.#services.tooltip(row);
     const services = this.#stacks().get(stack) ?? [];
-    return facts(stack, [
+    return factsMarkdown(stack, [
       [t('Services'), services.map(({ Spec }) => shortName(stack, Spec.Name)).join(', ')],
       [t('Tasks'), stackCount(this.model, services)],
       [t('Sick'), this.#sickText(stack, services)],
@@ -71,8 +79,8 @@ export class StackRows implements RowSource {
 
   #sickText(stack: string, services: readonly Service[]): string {
     const sick = services.filter((service) => isSick(this.model, service)).sort(byServiceName);
-    return describe(
-      ...sick.map((service) => `${shortName(stack, service.Spec.Name)}: ${reasonOf(this.model, service)}`),
+    return joinDescription(
+      ...sick.map((service) => `${shortName(stack, service.Spec.Name)}: ${serviceProblemText(this.model, service)}`),
     );
   }
 
@@ -96,7 +104,7 @@ export class StackRows implements RowSource {
 export function stackCount(model: ClusterModel, services: readonly Service[]): string {
   const sum = { running: 0, wanted: 0 };
   for (const service of services) {
-    const { running, completed, wanted } = countsOf(model, service);
+    const { running, completed, wanted } = serviceTaskCounts(model, service);
     const open = Math.max(0, wanted - completed);
     sum.running += Math.min(running, open);
     sum.wanted += open;

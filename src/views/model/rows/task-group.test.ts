@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Task, TaskState } from '../../../api';
-import { isHistory, TaskGroup } from './task-group';
+import { isEndedOrStopping, TaskGroup } from './task-group';
 
 const states = ['pending', 'starting', 'running', 'shutdown', 'failed', 'remove'] as const satisfies TaskState[];
 
@@ -18,7 +18,7 @@ it("a task group's counts and reservations match its tasks after any additions a
       for (const one of [...tasks, ...tasks]) group.add(one);
       for (const index of gone) group.delete(tasks[index % tasks.length]!);
       const left = [...group];
-      const live = left.filter((one) => !isHistory(one));
+      const live = left.filter((one) => !isEndedOrStopping(one));
       expect(group.all).toBe(left.length);
       expect(group.live).toBe(live.length);
       expect(group.stuck).toBe(live.filter(({ Status }) => Status.Err).length);

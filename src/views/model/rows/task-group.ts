@@ -3,7 +3,7 @@ import { compareTaskStates, isTerminal } from '../../../api';
 import { holdsRoom } from '../../../diagnosis/room';
 
 /** Returns true if a task has ended, or its desired state is past running. */
-export function isHistory(task: Task): boolean {
+export function isEndedOrStopping(task: Task): boolean {
   return isTerminal(task.Status.State) || compareTaskStates(task.DesiredState, 'running') > 0;
 }
 
@@ -52,7 +52,7 @@ export class TaskGroup implements TaskCounts {
   }
 
   #count(task: Task, by: 1 | -1): void {
-    if (!isHistory(task)) {
+    if (!isEndedOrStopping(task)) {
       this.live += by;
       if (task.Status.Err) this.stuck += by;
     }

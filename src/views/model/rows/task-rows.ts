@@ -2,15 +2,15 @@ import type { Service, Task, TaskState } from '../../../api';
 import { isTerminal } from '../../../api';
 import { stateSince } from '../../../diagnosis/observation';
 import { capitalized } from '../../../formats/words';
-import { age, moment } from '../age';
+import { age, formatDateTime } from '../age';
 import { assumedImageAdvice } from '../assumed-images';
 import type { ClusterModel } from '../cluster-model';
 import { formatPorts } from '../forms/ports';
 import { t } from '../l10n';
-import { facts } from '../markdown';
+import { factsMarkdown } from '../markdown';
 import type { Row, RowIcon } from './rows';
-import { byName, colors, describe } from './rows';
-import { isHistory } from './task-group';
+import { byName, colors, joinDescription } from './rows';
+import { isEndedOrStopping } from './task-group';
 
 const stateIcons: Readonly<Record<TaskState, RowIcon>> = {
   new: { name: 'circle-large-outline', color: colors.off },
@@ -62,7 +62,7 @@ export interface TaskRowOptions {
 export function taskRow(model: ClusterModel, task: Task, options: TaskRowOptions): Row {
   const { State, Err } = task.Status;
   const service = model.objects.services.get(task.ServiceID ?? '')?.Spec.Name ?? '';
-  const over = isHistory(task);
+  const over = isEndedOrStopping(task);
   const pendingWhy = over ? undefined : Err || model.waits.of(task);
   const containerID = State === 'running' ? task.Status.ContainerStatus?.ContainerID : undefined;
   const isRestarting = State === 'ready' && !over && model.health.of(task.ServiceID ?? '') !== undefined;
@@ -79,7 +79,7 @@ export function taskRow(model: ClusterModel, task: Task, options: TaskRowOptions
     // A global task's full name ends in its node's ID, so the description shows the node instead.
     label: task.Slot ? `${service}.${task.Slot}` : service || task.ID.slice(0, 12),
     // Show why a task is pending first, since that is more useful than its state.
-    description: describe(
+    description: joinDescription(
       model.health.shortfallOf(task),
       pendingWhy,
       isRestarting ? t('waits to start again') : capitalized(State),
@@ -127,7 +127,7 @@ export function taskTooltip(model: ClusterModel, id: string): string {
     [t('Task'), task.ID],
     [t('State'), capitalized(Status.State)],
     [t('Desired state'), capitalized(task.DesiredState)],
-    [t('Since'), moment(stateSince(task))],
+    [t('Since'), formatDateTime(stateSince(task))],
     [t('Message'), Status.Message],
     [t('Error'), Status.Err],
     [t('Best node'), model.health.shortfallOf(task)],
@@ -141,5 +141,5 @@ export function taskTooltip(model: ClusterModel, id: string): string {
         [attachment.Network.Spec.Name, (attachment.Addresses ?? []).join(', ')] as readonly [string, string],
     ),
   ] as const;
-  return facts(taskName(model, task), lines, remark);
+  return factsMarkdown(taskName(model, task), lines, remark);
 }

@@ -19,7 +19,7 @@ export interface Column {
 }
 
 /** Lays out the time axis. Periods with events get the room, and long idle periods hardly any. */
-export function columns({ start, read, density }: Pick<LabTimeline, 'start' | 'read' | 'density'>): Column[] {
+export function timelineColumns({ start, read, density }: Pick<LabTimeline, 'start' | 'read' | 'density'>): Column[] {
   const from = parseTimestamp(start) / 1_000;
   const until = Math.max(from + 1, parseTimestamp(read) / 1_000);
   const width = (until - from) / bucketCount;

@@ -111,12 +111,12 @@ const causes: Readonly<Record<LabCause, () => string>> = {
 };
 
 /** Returns an event's cause, followed by the engine's own message. */
-export function whyText({ cause, text }: LabEvent): string {
+export function eventCauseText({ cause, text }: LabEvent): string {
   return [cause && causes[cause](), text].filter(Boolean).join(' · ');
 }
 
 /** Names an event's source: the swarm itself, the editor, or a program. */
-export function whoText({ by }: LabEvent): string {
+export function eventSourceText({ by }: LabEvent): string {
   if (by === undefined) return t('Swarm');
   if (by === '') return t('Program');
   if (by.startsWith('Swarmscope')) return t('Editor');
@@ -126,7 +126,7 @@ export function whoText({ by }: LabEvent): string {
 
 const bad = /^(failed|rejected|orphaned|down|paused|rollback_paused|rollback_started)$/;
 
-export function toneOf({ kind, action, refused }: LabEvent): 'asked' | 'bad' | 'plain' {
+export function eventTone({ kind, action, refused }: LabEvent): 'asked' | 'bad' | 'plain' {
   if (refused !== undefined || bad.test(action)) return 'bad';
   return kind === 'request' ? 'asked' : 'plain';
 }

@@ -4,7 +4,7 @@ import { stackLabel } from '../../../stack/convert/namespace';
 import type { ClusterModel } from '../../model/cluster-model';
 import type { Change, ClusterState } from '../../model/cluster-state';
 import { t } from '../../model/l10n';
-import { sharesOf } from '../../model/resources';
+import { nodeReservations } from '../../model/resources';
 import { isEncrypted, subnetOf } from '../../model/rows/network-rows';
 import { hostname, shortImage } from '../../model/rows/node-rows';
 import type { ObjectType } from '../../model/rows/rows';
@@ -18,7 +18,7 @@ import type { SlotMember } from './slots';
 import { Slots, visibilityOf } from './slots';
 
 /** Returns the fields of a `ServiceItem` that come from the diagnosis. */
-export function conditionOf(
+export function serviceHealthFields(
   { health }: ClusterModel,
   service: string,
 ): Pick<ServiceItem, 'running' | 'desired' | 'sickness'> {
@@ -85,10 +85,11 @@ export class Feed {
       }
     }
     for (const id of change.services)
-      if (this.#sentConditions.get(id) !== JSON.stringify(conditionOf(this.#model, id))) this.#dirty.services.add(id);
+      if (this.#sentConditions.get(id) !== JSON.stringify(serviceHealthFields(this.#model, id)))
+        this.#dirty.services.add(id);
     for (const id of change.nodes) {
       const node = this.#objects.nodes.get(id);
-      if (node && this.#sentConditions.get(id) !== JSON.stringify(sharesOf(this.#objects, node)))
+      if (node && this.#sentConditions.get(id) !== JSON.stringify(nodeReservations(this.#objects, node)))
         this.#dirty.nodes.add(id);
     }
     for (const id of change.tasks) this.#dirty.tasks.add(id);
@@ -204,7 +205,7 @@ export class Feed {
   }
 
   #nodeItem(node: Node, key: number): NodeItem {
-    const shares = sharesOf(this.#objects, node);
+    const shares = nodeReservations(this.#objects, node);
     this.#sentConditions.set(node.ID, JSON.stringify(shares));
     return {
       key,
@@ -225,7 +226,7 @@ export class Feed {
     const targets = (Spec.TaskTemplate.Networks ?? Spec.Networks ?? []).map(({ Target = '' }) => Target);
     const update = UpdateStatus?.State;
     const stack = Spec.Labels?.[stackLabel] ?? '';
-    const condition = conditionOf(this.#model, service.ID);
+    const condition = serviceHealthFields(this.#model, service.ID);
     this.#sentConditions.set(service.ID, JSON.stringify(condition));
     return {
       key,

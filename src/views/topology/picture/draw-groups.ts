@@ -4,7 +4,7 @@ import type { Emphasis } from './emphasis';
 import { groupFont, groupInset } from './groups';
 import type { Pen } from './pen';
 import type { Scene } from './scene';
-import { isContrast, mix } from './theme';
+import { isContrast, mixColours } from './theme';
 
 /**
  * Draws the stacks in a node's box, and their services with task counts. Unhealthy services are red and have a warning
@@ -40,7 +40,7 @@ export function drawGroups(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasi
       fill:
         isContrast(theme) || isDown
           ? theme.background
-          : mix(alarm ?? serviceColors(scene, service)[0], theme.lane, 0.24),
+          : mixColours(alarm ?? serviceColors(scene, service)[0], theme.lane, 0.24),
       stroke: isChosen
         ? theme.focus
         : service === hovered

@@ -9,7 +9,7 @@ import type { Emphasis } from './emphasis';
 import { maxCells } from './formats';
 import type { Pen, ShapeName } from './pen';
 import type { Scene } from './scene';
-import { isContrast, mix } from './theme';
+import { isContrast, mixColours } from './theme';
 
 /** The approximate width of a letter in a compact node header, in pixels. */
 const letterWidth = 7;
@@ -31,7 +31,7 @@ export function drawLane(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasis)
 function drawBackground({ theme, selected, hovered }: Scene, pen: Pen, { key, ...rect }: Lane, off = false): void {
   const chosen = key !== 0 && selected === key;
   pen.box(rect.x + 0.5, rect.y + 0.5, rect.width - 1, rect.height - 1, {
-    fill: isContrast(theme) ? theme.background : off ? mix(theme.lane, theme.background, 0.4) : theme.lane,
+    fill: isContrast(theme) ? theme.background : off ? mixColours(theme.lane, theme.background, 0.4) : theme.lane,
     stroke: chosen ? theme.focus : key !== 0 && hovered === key ? theme.quiet : theme.border,
     line: chosen ? 2 : 1,
     dash: off,
@@ -112,7 +112,7 @@ function drawReservations({ theme }: Scene, pen: Pen, node: NodeItem, line: Omit
     const x = line.x + index * (width + gap);
     const part = Math.min(1, reserved / total);
     pen.text(texts[index]!, x, line.y, width, { color: theme.quiet, size: 10 });
-    pen.box(x, line.y + 7, width, 3, { fill: mix(theme.quiet, theme.lane, 0.25) });
+    pen.box(x, line.y + 7, width, 3, { fill: mixColours(theme.quiet, theme.lane, 0.25) });
     if (part > 0)
       pen.box(x, line.y + 7, Math.max(2, width * part), 3, { fill: part < 0.9 ? theme.accent : theme.warn });
   }
@@ -146,7 +146,10 @@ function drawCells(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasis): void
     const [main, second] = serviceColors(scene, key);
     pen.setOpacity(emphasis.service(key));
     const length = Math.max(4, (width * count) / Math.max(most, count));
-    pen.box(x, y, length, chip.height, { fill: isContrast(theme) ? undefined : mix(main, theme.lane, 0.3), radius: 2 });
+    pen.box(x, y, length, chip.height, {
+      fill: isContrast(theme) ? undefined : mixColours(main, theme.lane, 0.3),
+      radius: 2,
+    });
     pen.box(x, y, 4, chip.height, { fill: main });
     if (second !== main) pen.box(x, y + chip.height / 2, 4, chip.height / 2, { fill: second });
     const hasSign = trouble > 0 || graph.isSick(key);
@@ -172,7 +175,7 @@ function drawHeat(scene: Scene, pen: Pen, lane: Lane, node: NodeItem): void {
   const share = count === 0 ? 0 : 0.12 + 0.5 * Math.min(1, count / full);
   const colour = service ? serviceColors(scene, selected)[0] : theme.accent;
   const trouble = nodeTrouble(node);
-  pen.box(x, y, width, height, { fill: mix(colour, theme.lane, share), radius: width > 30 ? 4 : 2 });
+  pen.box(x, y, width, height, { fill: mixColours(colour, theme.lane, share), radius: width > 30 ? 4 : 2 });
   const marked = key === selected || key === hovered;
   if (marked || trouble || isContrast(theme)) {
     pen.box(x + 0.5, y + 0.5, width - 1, height - 1, {
@@ -217,7 +220,7 @@ function drawWaiting(scene: Scene, pen: Pen, lane: Lane): void {
   const { x, y, width, height } = lane;
   pen.setOpacity(scene.path || graph.services.has(scene.selected) ? 0.5 : 1);
   pen.box(x + 0.5, y + 0.5, width - 1, height - 1, {
-    fill: isContrast(theme) ? theme.background : mix(theme.warn, theme.background, 0.08),
+    fill: isContrast(theme) ? theme.background : mixColours(theme.warn, theme.background, 0.08),
     stroke: theme.warn,
     dash: true,
     radius: 6,

@@ -6,7 +6,7 @@ import type { Block, Rect } from './arrangement';
 import type { Pen, ShapeName } from './pen';
 import type { Scene } from './scene';
 import type { Theme } from './theme';
-import { isContrast, mix, serviceColour } from './theme';
+import { isContrast, mixColours, serviceColour } from './theme';
 
 /** Returns the icon for a task's state. Similar states share an icon. */
 function stateShape(task: TaskItem): ShapeName {
@@ -117,8 +117,8 @@ function drawChip(
   const contrast = isContrast(theme);
   const isSick = graph.isSick(task.service);
   pen.box(x + 0.5, y + 0.5, width - 1, height - 1, {
-    fill: contrast ? theme.background : mix(main, theme.lane, over ? 0.07 : 0.2),
-    stroke: isSick ? theme.bad : contrast ? theme.border : mix(main, theme.lane, 0.5),
+    fill: contrast ? theme.background : mixColours(main, theme.lane, over ? 0.07 : 0.2),
+    stroke: isSick ? theme.bad : contrast ? theme.border : mixColours(main, theme.lane, 0.5),
     line: isSick ? 2 : 1,
     dash: over,
     radius: 4,

@@ -3,7 +3,7 @@ import { serviceColors } from './draw-tasks';
 import type { Emphasis } from './emphasis';
 import type { Pen } from './pen';
 import type { Scene } from './scene';
-import { isContrast, mix } from './theme';
+import { isContrast, mixColours } from './theme';
 
 /** Draws the line between the cluster and the outside, with the published ports on it. */
 export function drawEdge(scene: Scene, pen: Pen, emphasis: Emphasis): void {
@@ -38,7 +38,7 @@ export function drawRail(scene: Scene, pen: Pen, rail: Rail, emphasis: Emphasis)
     pen.box(x - 6, y + 2, width + 12, height - 4, {
       fill: isContrast(theme)
         ? undefined
-        : mix(theme.focus, theme.background, !targets?.has(network) ? 0.1 : hovered === network ? 0.4 : 0.18),
+        : mixColours(theme.focus, theme.background, !targets?.has(network) ? 0.1 : hovered === network ? 0.4 : 0.18),
       stroke: targets?.has(network) || selected === network || isContrast(theme) ? theme.focus : undefined,
       dash: (targets?.has(network) ?? false) && hovered !== network,
       radius: 5,
@@ -59,7 +59,7 @@ export function drawRail(scene: Scene, pen: Pen, rail: Rail, emphasis: Emphasis)
       [x + width, middle + 0.5],
     ],
     {
-      stroke: look ? mix(theme.quiet, theme.background, 0.75) : theme.border,
+      stroke: look ? mixColours(theme.quiet, theme.background, 0.75) : theme.border,
       line: look ? 2 : 1,
       dash: look === undefined,
     },
@@ -101,9 +101,11 @@ export function drawPill(scene: Scene, pen: Pen, pill: Pill, port: boolean, alph
   const [main, second] = serviceColors(scene, service);
   const marked = service === selected;
   const isSick = scene.graph.isSick(service);
-  const border = isSick ? theme.bad : isContrast(theme) ? theme.text : mix(main, theme.background, 0.6);
+  const border = isSick ? theme.bad : isContrast(theme) ? theme.text : mixColours(main, theme.background, 0.6);
   pen.box(x + 0.5, y + 0.5, width - 1, height - 1, {
-    fill: isContrast(theme) ? theme.background : mix(isSick ? theme.bad : main, theme.background, isSick ? 0.24 : 0.16),
+    fill: isContrast(theme)
+      ? theme.background
+      : mixColours(isSick ? theme.bad : main, theme.background, isSick ? 0.24 : 0.16),
     stroke: marked ? theme.focus : hovered === service ? theme.text : border,
     line: marked || isSick ? 2 : 1,
     radius: port ? 4 : height / 2,

@@ -7,7 +7,7 @@ import { drawTask } from './draw-tasks';
 import { drawEdge, drawMoreRails, drawRail } from './draw-top';
 import type { Emphasis } from './emphasis';
 import { emphasisOf } from './emphasis';
-import { hasChips, tasksIn } from './hit-areas';
+import { hasChips, tasksInBlock } from './hit-areas';
 import type { Pen } from './pen';
 import type { Scene } from './scene';
 
@@ -34,7 +34,7 @@ function drawTasks(scene: Scene, pen: Pen, lane: Lane, viewport: Rect, emphasis:
   const { graph, motion, now } = scene;
   for (const block of lane.blocks) {
     if (!hasChips(block) || !overlaps(block, viewport)) continue;
-    const tasks = tasksIn(graph, block, emphasis.only);
+    const tasks = tasksInBlock(graph, block, emphasis.only);
     const step = block.chip.height + block.chip.gap;
     // Draw only the visible rows.
     const first = Math.max(0, Math.floor((viewport.y - block.y) / step)) * block.columns;

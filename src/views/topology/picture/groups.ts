@@ -19,7 +19,7 @@ type Groups = { readonly blocks: Block[]; readonly bands: Band[]; readonly heigh
  * Lays out a node's groups. Each stack starts a line with its name, followed by its services and their counts. Services
  * without a stack come last. With `isFlat`, all services have their full names and share the lines.
  */
-export function groupsOf(
+export function layOutTaskGroups(
   graph: TopologyGraph,
   node: number,
   left: number,

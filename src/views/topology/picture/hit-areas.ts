@@ -16,7 +16,7 @@ export interface HitArea extends Rect {
 }
 
 /** Returns a block's tasks in order, filtered by `only`. */
-export function tasksIn(graph: TopologyGraph, block: Block, only?: SearchMatcher): readonly TaskItem[] {
+export function tasksInBlock(graph: TopologyGraph, block: Block, only?: SearchMatcher): readonly TaskItem[] {
   const taskSet = block.service === undefined ? graph.onNode(block.node ?? 0) : graph.ofService(block.service);
   const tasks = taskSet.sorted(graph.order);
   return only ? tasks.filter((task) => only.task(task)) : tasks;
@@ -56,7 +56,7 @@ export function hitAreaAt(
     const column = Math.floor((x - block.x) / (chip.width + chip.gap));
     const row = Math.floor((y - block.y) / (chip.height + chip.gap));
     const index = row * columns + column;
-    const task = column < columns && index < block.count ? tasksIn(graph, block, only)[index] : undefined;
+    const task = column < columns && index < block.count ? tasksInBlock(graph, block, only)[index] : undefined;
     if (task) return { ...chipAt(block, index), key: task.key, kind: 'task' };
   }
   return laneArea(lane);
@@ -89,7 +89,7 @@ export function hitAreasOf(
         areas.push({ ...rectOf(block), key, kind: 'task' });
       const mine = task && (block.service === undefined ? block.node === task.node : block.service === task.service);
       if (!mine || !hasChips(block)) continue;
-      const index = tasksIn(graph, block, only).indexOf(task);
+      const index = tasksInBlock(graph, block, only).indexOf(task);
       if (index >= 0 && index < block.count) areas.push({ ...chipAt(block, index), key, kind: 'task' });
     }
   }
@@ -182,7 +182,7 @@ function nearby(
     for (const block of lane.blocks) {
       if (block.pill) areas.push(pillArea(block.pill, lane));
       if (!hasChips(block)) continue;
-      for (const [index, task] of tasksIn(graph, block, only).slice(0, block.count).entries()) {
+      for (const [index, task] of tasksInBlock(graph, block, only).slice(0, block.count).entries()) {
         const rect = chipAt(block, index);
         if (overlaps(rect, around)) areas.push({ ...rect, key: task.key, kind: 'task' });
       }

@@ -3,8 +3,8 @@ import type { TopologyGraph } from '../model/topology-graph';
 import type { ArrangeOptions, Block, Lane, LaneLayout, Pill } from './arrangement';
 import type { Format } from './formats';
 import { formatNamed, laneGap, margin } from './formats';
-import { blockIn } from './node-lanes';
-import { isWanted, pillWidth } from './top';
+import { layOutTaskBlock } from './node-lanes';
+import { isServiceShown, pillWidth } from './top';
 
 const head = 46;
 const pad = 12;
@@ -35,7 +35,7 @@ export function networkLanes(graph: TopologyGraph, format: Format, options: Arra
     if (!swarm && services.length === 0) continue;
     const { only } = options;
     const wanted =
-      only && !only.object(key) ? services.filter((service) => isWanted(graph, service.key, options)) : services;
+      only && !only.object(key) ? services.filter((service) => isServiceShown(graph, service.key, options)) : services;
     if (only && wanted.length === 0 && !only.object(key)) continue;
     const blocks: Block[] = [];
     let at = y + head;
@@ -57,7 +57,7 @@ export function networkLanes(graph: TopologyGraph, format: Format, options: Arra
       // In the coarsest format, a row shows only the number of tasks.
       const count = isCoarse(format) ? 0 : graph.ofService(service.key).size;
       const look = isCoarse(format) ? formatNamed('marks') : hasNames(format) ? { ...format, chip } : format;
-      const block = blockIn(rest, { ...look, head: 0, pad: 0 }, count, { service: service.key, network: key });
+      const block = layOutTaskBlock(rest, { ...look, head: 0, pad: 0 }, count, { service: service.key, network: key });
       // Centre a single row of tasks vertically if it is less tall than the service's label.
       const lower = Math.max(0, (pillHeight - block.height) / 2);
       blocks.push({ ...block, y: at + lower, pill });

@@ -3,7 +3,7 @@ import type { TopologyGraph } from '../model/topology-graph';
 import type { ArrangeOptions, Block, Lane, LaneLayout } from './arrangement';
 import type { Format } from './formats';
 import { formatNamed, laneGap, margin, maxCells } from './formats';
-import { groupsOf } from './groups';
+import { layOutTaskGroups } from './groups';
 
 /** Lays out a box (lane) for each node, below a box for the tasks that wait for a node. */
 export function nodeLanes(graph: TopologyGraph, format: Format, options: ArrangeOptions, top: number): LaneLayout {
@@ -28,8 +28,8 @@ export function nodeLanes(graph: TopologyGraph, format: Format, options: Arrange
   const contentOf = (index: number, rect: { x: number; y: number; width: number }) => {
     const { key } = nodes[index]!;
     if (format.name === 'groups')
-      return groupsOf(graph, key, rect.x + pad, rect.y + head, rect.width - 2 * pad, options);
-    const block = blockIn(rect, format, counts[index]!, { node: key });
+      return layOutTaskGroups(graph, key, rect.x + pad, rect.y + head, rect.width - 2 * pad, options);
+    const block = layOutTaskBlock(rect, format, counts[index]!, { node: key });
     return { blocks: [block], height: Math.max(block.height, format.chip.height) };
   };
   /** Returns the height of each row of node boxes, which the fullest box determines. */
@@ -76,7 +76,7 @@ function isWanted(graph: TopologyGraph, node: number, { only }: ArrangeOptions):
 }
 
 /** Lays out a grid of tasks, with as many columns as fit, and stretches the tasks' boxes to fill the width. */
-export function blockIn(
+export function layOutTaskBlock(
   lane: { readonly x: number; readonly y: number; readonly width: number },
   { name, chip, head, pad }: Format,
   count: number,
@@ -134,9 +134,9 @@ function heatLanes(nodes: readonly NodeItem[], lanes: Lane[], width: number, y: 
 /** Lays out the tasks without a node: as cards if three rows suffice, otherwise as groups. */
 function waitingLane(graph: TopologyGraph, format: Format, waiting: number, y: number, options: ArrangeOptions): Lane {
   const rect = { kind: 'waiting', key: 0, x: margin, y, width: options.width - 2 * margin } as const;
-  const block = blockIn(rect, { ...formatNamed('cards'), head: 28, pad: 10 }, waiting, { node: 0 });
+  const block = layOutTaskBlock(rect, { ...formatNamed('cards'), head: 28, pad: 10 }, waiting, { node: 0 });
   if (format.chip.height > 20 && waiting <= 3 * block.columns)
     return { ...rect, height: 28 + block.height + 10, blocks: [block] };
-  const { height, ...groups } = groupsOf(graph, 0, margin + 10, y + 28, rect.width - 20, options, true);
+  const { height, ...groups } = layOutTaskGroups(graph, 0, margin + 10, y + 28, rect.width - 20, options, true);
   return { ...rect, ...groups, height: 28 + height + 6 };
 }

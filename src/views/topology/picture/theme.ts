@@ -35,7 +35,7 @@ export function serviceColour(theme: Theme, hue: number): string {
 }
 
 /** Mixes two `#rrggbb` colours. `share` is the fraction of the first. */
-export function mix(a: string, b: string, share: number): string {
+export function mixColours(a: string, b: string, share: number): string {
   const part = (at: number) => {
     const value = (text: string) => Number.parseInt(text.slice(at, at + 2), 16);
     return Math.round(value(a) * share + value(b) * (1 - share))

@@ -12,7 +12,7 @@ const pillGap = 8;
 /** Lays out the published ports, and below them a line (rail) for each network with its services. */
 export function arrangeTop(graph: TopologyGraph, format: Format, options: ArrangeOptions) {
   const { width, height, view, unfolded } = options;
-  const services = graph.sortedServices().filter(({ key }) => isWanted(graph, key, options));
+  const services = graph.sortedServices().filter(({ key }) => isServiceShown(graph, key, options));
   const published = services.flatMap((service) => service.ports.map((port) => ({ service, port })));
   const name = width < 260 ? 80 : width < 560 ? 110 : railName;
   const ports = row(
@@ -139,7 +139,7 @@ function portText({ published, protocol, host }: PortItem): string {
 }
 
 /** Returns true if the diagram shows a service. With a filtering search, the service or one of its tasks must match. */
-export function isWanted(graph: TopologyGraph, service: number, { only }: ArrangeOptions): boolean {
+export function isServiceShown(graph: TopologyGraph, service: number, { only }: ArrangeOptions): boolean {
   if (!only || only.object(service)) return true;
   for (const task of graph.ofService(service)) if (only.task(task)) return true;
   return false;

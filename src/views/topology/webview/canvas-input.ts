@@ -5,7 +5,7 @@ import type { TopologyGraph } from '../model/topology-graph';
 import type { Direction, HitArea } from '../picture/hit-areas';
 import { nextHitArea } from '../picture/hit-areas';
 import type { Drop, FromPage } from '../protocol';
-import { ariaLabelOf, describe } from './labels';
+import { ariaLabelOf, describeDiagramObject } from './labels';
 import type { TopologyCanvas } from './topology-canvas';
 
 const directions: Readonly<Record<string, Direction>> = {
@@ -310,7 +310,7 @@ export class CanvasInput {
   }
 
   #showTip(key: number, event: PointerEvent): void {
-    const { name, facts } = describe(this.#options.graph(), key);
+    const { name, facts } = describeDiagramObject(this.#options.graph(), key);
     this.#tip.replaceChildren(make('strong', '', name), make('span', '', facts.join(' · ')));
     this.#tip.hidden = false;
     const { offsetWidth, offsetHeight } = this.#tip;

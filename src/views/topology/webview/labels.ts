@@ -36,14 +36,14 @@ export function taskSetText({ size, containers: alone }: TaskSet): string {
 function taskFacts(graph: TopologyGraph, task: TaskItem): string[] {
   const node = graph.nodes.get(task.node)?.name;
   const failures = task.failures > 0 ? [say('failures', task.failures)] : [];
-  return [stateText({ graph, say }, task), ...(node ? [node] : []), ...failures, ...addresses(task).slice(0, 2)];
+  return [stateText({ graph, say }, task), ...(node ? [node] : []), ...failures, ...taskAddressTexts(task).slice(0, 2)];
 }
 
-export function addresses(task: TaskItem): string[] {
+export function taskAddressTexts(task: TaskItem): string[] {
   return task.addresses.filter((_, index) => index % 2 === 1).map(addressText);
 }
 
-export function describe(
+export function describeDiagramObject(
   graph: TopologyGraph,
   key: number,
 ): { readonly name: string; readonly facts: readonly string[] } {
@@ -96,6 +96,6 @@ export function ariaLabelOf(graph: TopologyGraph, key: number): string {
         : graph.services.has(key)
           ? 'service'
           : 'network';
-  const { name, facts } = describe(graph, key);
+  const { name, facts } = describeDiagramObject(graph, key);
   return [say(kind), name, ...facts].join(', ');
 }

@@ -6,7 +6,7 @@ import { isStandalone } from '../model/items';
 import type { SearchMatcher } from '../model/query';
 import type { TopologyGraph } from '../model/topology-graph';
 import { stateText } from '../picture/draw-tasks';
-import { addresses, nodeStateText, reservedText, roleText, taskSetText } from './labels';
+import { nodeStateText, reservedText, roleText, taskAddressTexts, taskSetText } from './labels';
 
 const pageSize = 100;
 
@@ -177,7 +177,7 @@ export class Tables {
         { text: graph.taskName(task), key: task.key },
         { text: stateText({ graph, say }, task) },
         { text: graph.nodes.get(task.node)?.name ?? '–' },
-        { text: addresses(task).join(', ') },
+        { text: taskAddressTexts(task).join(', ') },
         { text: task.failures > 0 ? String(task.failures) : '' },
       ]),
       String(wanted.length),
@@ -192,7 +192,7 @@ export class Tables {
           { text: stateText({ graph, say }, container) },
           { text: graph.services.get(container.service)?.image ?? '' },
           { text: graph.nodes.get(container.node)?.name ?? '' },
-          { text: addresses(container).join(', ') },
+          { text: taskAddressTexts(container).join(', ') },
         ]),
       String(containersOn.length),
       selected,

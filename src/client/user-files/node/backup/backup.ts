@@ -11,10 +11,10 @@ import {
   fileOfRun,
   hasEffect,
   maxBackupBytes,
+  readFileState,
   removeRun,
   runsFolder,
-  stateOf,
-  summaryOf,
+  summarizeFileChanges,
 } from './journal';
 
 const followed = (path: string): string => withoutLinks(disk, path);
@@ -83,7 +83,7 @@ export class Backup {
     } catch {
       // Errors are ignored: the journal is complete, and the next run cleans up.
     }
-    return summaryOf(changes).changed.length;
+    return summarizeFileChanges(changes).changed.length;
   }
 
   #removed(path: string): readonly string[] {
@@ -100,7 +100,7 @@ export class Backup {
   #change<Result>(paths: readonly string[], act: () => Result, moved?: ReadonlySet<string>): Result {
     if (paths.some((path) => isAtOrBelow(path, this.#store))) throw this.#storeError();
     const states = [...new Set(paths)]
-      .map((path) => [path, stateOf(path)] as const)
+      .map((path) => [path, readFileState(path)] as const)
       .filter(([path, { kind }]) => kind !== 'device' || moved?.has(path));
     // If another program changed a file after this run did, that version becomes the original.
     const unknown = states.filter(([path, { fingerprint }]) => this.#changes.get(path)?.after !== fingerprint);
@@ -118,7 +118,7 @@ export class Backup {
       return act();
     } finally {
       for (const change of changes) {
-        change.after = stateOf(change.path).fingerprint;
+        change.after = readFileState(change.path).fingerprint;
         this.#appendToJournal(change, { number: change.number, after: change.after });
       }
     }

@@ -29,12 +29,12 @@ export interface FileState {
   readonly links?: number;
 }
 
-export const absent: FileState = { kind: 'none', fingerprint: 'none' };
+export const absentFileState: FileState = { kind: 'none', fingerprint: 'none' };
 
 /** Returns the state of a real path, without following a link at that path. */
-export function stateOf(file: string): FileState {
+export function readFileState(file: string): FileState {
   const stat = disk.stat(file, true);
-  if (!stat) return absent;
+  if (!stat) return absentFileState;
   const { kind, mode, size, modified, target } = stat;
   if (kind === 'link') return { ...stat, kind, fingerprint: `link ${target}` };
   if (kind === 'folder') return { ...stat, kind, fingerprint: `folder ${mode}` };
@@ -86,7 +86,7 @@ export const hasEffect = ({ before, after }: Change): boolean => after !== befor
  * Lists the files that a run changed or deleted, and the files that it created. A folder is listed only if none of its
  * entries is listed.
  */
-export function summaryOf(changes: readonly Change[]): Record<'changed' | 'created', readonly string[]> {
+export function summarizeFileChanges(changes: readonly Change[]): Record<'changed' | 'created', readonly string[]> {
   const pathsOf = (areNew: boolean): string[] => {
     const all = changes.filter((change) => hasEffect(change) && (change.before.kind === 'none') === areNew);
     const folders = new Set(all.map((change) => path.posix.dirname(change.path)));
@@ -105,7 +105,7 @@ function runIds(): string[] {
 }
 
 /** Parses a journal line, tolerating the partial line that a killed run may leave. */
-export function parseLine<Line = RunHeader & Change>(line = ''): Partial<Line> {
+export function parseBackupLine<Line = RunHeader & Change>(line = ''): Partial<Line> {
   try {
     return Object(JSON.parse(line));
   } catch {
@@ -116,12 +116,12 @@ export function parseLine<Line = RunHeader & Change>(line = ''): Partial<Line> {
 function readRun(id: string, isWanted: (folder: string) => boolean): Run | undefined {
   if (!fs.existsSync(fileOfRun(id, 'journal'))) return undefined;
   const lines = fs.readFileSync(fileOfRun(id, 'journal'), 'utf8').split('\n');
-  const { folder, name, started } = parseLine(lines.shift());
+  const { folder, name, started } = parseBackupLine(lines.shift());
   if (typeof folder !== 'string' || typeof name !== 'string' || typeof started !== 'number' || !isWanted(folder))
     return undefined;
   const [byNumber, byPath] = [new Map<number, Change>(), new Map<string, Change>()];
   for (const line of lines) {
-    const { number, path: file, before, after } = parseLine(line);
+    const { number, path: file, before, after } = parseBackupLine(line);
     if (typeof number !== 'number') continue;
     if (typeof file === 'string' && typeof before?.fingerprint === 'string') {
       const change = { number, path: file, before };

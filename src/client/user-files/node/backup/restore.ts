@@ -4,7 +4,7 @@ import { keepFacts } from '../../../../simulation/unix/files';
 import { normalizePath, withoutLinks } from '../../../../simulation/unix/files/paths';
 import { disk, fsPath } from '../disk';
 import type { Change, FileState, Run } from './journal';
-import { absent, fileOfRun, hasEffect, removeRun, stateOf, summaryOf } from './journal';
+import { absentFileState, fileOfRun, hasEffect, readFileState, removeRun, summarizeFileChanges } from './journal';
 import { recoverKilledRestores, Transaction } from './transaction';
 
 /** A file that wasn't restored. */
@@ -25,7 +25,7 @@ export interface RestoreResult {
 const killedRunGrace = 1_000;
 
 const isBehindLink = (path: string): boolean => withoutLinks(disk, path, false) !== path;
-const presentState = (path: string): FileState => (isBehindLink(path) ? absent : stateOf(path));
+const presentState = (path: string): FileState => (isBehindLink(path) ? absentFileState : readFileState(path));
 
 /** Returns true if a path hasn't changed since the run. */
 function isUntouched({ id }: Run, { path, after }: Change, now: FileState): boolean {
@@ -89,7 +89,7 @@ class Restoration {
       const state = this.#pending.get(path)?.before ?? this.#present.get(path)!;
       if (state.kind === 'folder' && (this.#pending.has(path) || isLockedFolder(state))) keepFacts(disk, path, state);
     }
-    const { changed, created } = summaryOf([...this.#pending.values()]);
+    const { changed, created } = summarizeFileChanges([...this.#pending.values()]);
     return { restored: changed, removed: created, left: this.#left };
   }
 
@@ -134,7 +134,9 @@ class Restoration {
     const unclaimed = new Set(this.#pending.keys());
     const pathByInode = new Map([...unclaimed].map((path) => [this.#present.get(path)!.inode, path]));
     // Older journals have no inodes. There, a file counts as written in place only if the run moved no file at all.
-    const mayHaveMoved = this.run.changes.some((change) => change.after === absent.fingerprint && hasEffect(change));
+    const mayHaveMoved = this.run.changes.some(
+      (change) => change.after === absentFileState.fingerprint && hasEffect(change),
+    );
     for (const change of this.#pending.values()) {
       const { path, before } = change;
       if (before.kind !== 'file' && before.kind !== 'device') continue;

@@ -5,7 +5,7 @@ import { keepFacts } from '../../../../simulation/unix/files';
 import { withoutLinks } from '../../../../simulation/unix/files/paths';
 import { disk, fsPath } from '../disk';
 import type { FileState } from './journal';
-import { parseLine, runsFolder } from './journal';
+import { parseBackupLine, runsFolder } from './journal';
 
 /**
  * A line of a transaction's log, written before the step that it describes. Only the fields for that kind of step are
@@ -64,7 +64,7 @@ export function recoverKilledRestores(): string[] {
     if (!run) return [];
     if (isInUse(log, Number(owner))) return [run];
     const lines = attempt(() => fs.readFileSync(log, 'utf8').split('\n')) ?? [];
-    const steps = lines.map((line) => parseLine<Step>(line)).reverse();
+    const steps = lines.map((line) => parseBackupLine<Step>(line)).reverse();
     const isCommitted = steps.some((step) => step.isCommitted);
     for (const step of steps) {
       attempt(() => {

@@ -134,5 +134,5 @@ function lackingScript(process: Process): Failure | undefined {
  * missing file is ignored if `guessed` lists a source of unknown files other than system packages, which add no project
  * files.
  */
-export const failureOf = (process: Process, guessed: ReadonlySet<string>): Failure | undefined =>
+export const buildToolFailure = (process: Process, guessed: ReadonlySet<string>): Failure | undefined =>
   lackingScript(process) ?? ([...guessed].every((source) => source === ofPackages) ? lackingFile(process) : undefined);

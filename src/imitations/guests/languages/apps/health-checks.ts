@@ -1,8 +1,8 @@
 // Runs the application files that a health check or `docker exec` names.
 
 import type { Container } from '../../../../simulation/daemon/containers/container';
-import { isAssumed, isOneOfMany } from '../../../../simulation/daemon/containers/processes/main-process';
-import { contentsOf } from '../../../../simulation/daemon/images/contents';
+import { isInHighSlot, runsUnknownProgram } from '../../../../simulation/daemon/containers/processes/main-process';
+import { imageContents } from '../../../../simulation/daemon/images/contents';
 import type { HttpOutcome, Process, Program } from '../../../../simulation/unix';
 import { looksStandIn } from '../../../../simulation/unix/built-program';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
@@ -13,7 +13,7 @@ import { nodeCommand } from '../node/command';
 import { nodeFile } from '../node/node';
 import { phpCommand, phpProgram } from '../php/server';
 import { programPath, pythonCommand, pythonProgram } from '../python/python';
-import { ofUnknownWork } from './libraries';
+import { unknownFilesMarker } from './libraries';
 
 /** Returns the source of the file that `node` or `python` would run, or undefined if the simulation doesn't have it. */
 function sourceOf(process: Process, argv: readonly string[]): string | undefined {
@@ -34,7 +34,7 @@ export const withPhp = (argv: readonly string[], otherwise: Program): Program =>
  * Returns the program for a command that runs beside a container's first process: `node FILE`, `php FILE`, or an
  * unsimulated package manager, which may install any program.
  */
-export function besideFirst(argv: readonly string[]): Program | undefined {
+export function secondaryProgram(argv: readonly string[]): Program | undefined {
   if (phpCommand(argv)) return withPhp(argv, unsimulated);
   if (/(?:^|\/)(?:emerge|pacman|swupd|tdnf|zypper)$/.test(argv[0] ?? ''))
     return (process) => {
@@ -86,11 +86,11 @@ function holds({ asked, count, ran }: Row, source: string, process: Process): bo
  * Returns a health check that runs one of the application's scripts. If the simulation may have caused a failure, the
  * check runs `guess` instead.
  */
-export const ownCheck = (container: Container, guess: Program): Program =>
+export const scriptHealthCheck = (container: Container, guess: Program): Program =>
   function* (process) {
     const { argv } = process;
     const program = pythonCommand(argv) ? pythonProgram(process) : nodeFile(argv, unsimulated);
-    const source = program && !isOneOfMany(container) ? sourceOf(process, argv) : undefined;
+    const source = program && !isInHighSlot(container) ? sourceOf(process, argv) : undefined;
     if (!program || source === undefined) return yield* finish(guess, process);
     const known = rows.get(container) ?? new Map<string, Row>();
     let row = known.get(argv.join(' '));
@@ -112,7 +112,7 @@ function* resultOf(container: Container, program: Program, source: string, proce
   let output = '';
   const asked: Result['asked'][number][] = [];
   // True if the image's build ran unsimulated programs, whose output files are missing here.
-  const lacksFiles = contentsOf(container.definition).tools.has(ofUnknownWork);
+  const lacksFiles = imageContents(container.definition).tools.has(unknownFilesMarker);
   let [isRefused, isUnknown] = [false, source.includes('::1')];
   const write = (text: string) => {
     output += text;
@@ -123,7 +123,7 @@ function* resultOf(container: Container, program: Program, source: string, proce
     // A failed connection is certain only if the port is known to be closed. The ports of unsimulated servers and of
     // hosts outside the swarm are unknown.
     const isKnown = host.startsWith('127.')
-      ? !isAssumed(container) || container.site?.listens?.(port, host) === false
+      ? !runsUnknownProgram(container) || container.site?.listens?.(port, host) === false
       : /^(?:10|172|192)\./.test(host);
     if (outcome.kind === 'answer' && outcome.status === 404 && lacksFiles) isUnknown = true;
     else if (outcome.kind === 'answer') isRefused ||= outcome.status >= 400;
@@ -143,6 +143,6 @@ function* resultOf(container: Container, program: Program, source: string, proce
     isUnknown ||
     doubtful.test(output) ||
     catches.test(source) ||
-    (looksInside.test(source) && (lacksFiles || isAssumed(container)));
+    (looksInside.test(source) && (lacksFiles || runsUnknownProgram(container)));
   return { status: step.value === 0 || isRefused || !mayBeOurs ? step.value : undefined, output, asked };
 }

@@ -3,7 +3,7 @@
 import type { Container } from '../../../../simulation/daemon/containers/container';
 import { endServer } from '../../../../simulation/daemon/containers/processes/background-server';
 import { isJob } from '../../../../simulation/daemon/containers/processes/command-kinds';
-import { unwrapped } from '../../../../simulation/daemon/containers/processes/entry-scripts';
+import { withoutEntrypointScript } from '../../../../simulation/daemon/containers/processes/entry-scripts';
 import type { Applications, Guest, Server } from '../../../../simulation/daemon/guest';
 import type { ImageDefinition } from '../../../../simulation/daemon/images/definition';
 import { millisecond } from '../../../../simulation/runtime';
@@ -18,9 +18,9 @@ import { nodeLine } from '../node/node';
 import { installsModules } from '../node/npm';
 import { perlLine } from '../perl';
 import { pythonCommand, pythonProgram } from '../python/python';
-import { besideFirst, ownCheck } from './health-checks';
+import { scriptHealthCheck, secondaryProgram } from './health-checks';
 import { inlineServer, takesCode } from './inline-server';
-import { job } from './jobs';
+import { buildToolProgram } from './jobs';
 import { lacksLibrary } from './libraries';
 import { lacksPhpFile, lacksProgram, missingPart } from './missing-parts';
 import { requestCheck } from './request-checks';
@@ -40,7 +40,7 @@ const hasGivenFiles = ({ definition, mounts }: Container): boolean =>
  */
 function serverArgv(container: Container, process: Process, started = container.shellServer): readonly string[] {
   const { definition, argv } = container;
-  const words = withoutRunner(started?.argv ?? unwrapped(definition, argv));
+  const words = withoutRunner(started?.argv ?? withoutEntrypointScript(definition, argv));
   const [file = ''] = words;
   // Looks for the script only if the container has built or mounted files, because a lookup forces each container to
   // create its own file system.
@@ -98,18 +98,23 @@ const applications: Applications = {
     (argv === process.argv && goProgramOf(process, argv, process.cwd) !== undefined) ||
     servers.test([name, ...argv.slice(1)].join(' ')),
   command({ argv, container, first, process }, exec) {
-    if (!first) return besideFirst(argv);
+    if (!first) return secondaryProgram(argv);
     const installer = installerOfPython(argv, container.definition);
     return installer && ((own) => process.serverFor!(installer, exec)!(derive(own, { argv: installer })));
   },
-  healthCheck: ownCheck,
-  job,
+  healthCheck: scriptHealthCheck,
+  job: buildToolProgram,
   check({ container, process, started }) {
     const { argv, definition } = container;
     // Checks a command that a shell started only if the simulation built the image. In other images, the shell may have
     // downloaded or generated the script.
     const inner = definition.complete ? started : undefined;
-    return missingPart(container, process, inner?.argv ?? unwrapped(definition, argv), inner?.cwd ?? process.cwd);
+    return missingPart(
+      container,
+      process,
+      inner?.argv ?? withoutEntrypointScript(definition, argv),
+      inner?.cwd ?? process.cwd,
+    );
   },
   mayRun: ({ container, process }) => mayBeWebApp(process, serverArgv(container, process), true),
   // When a saved swarm is reopened, only Python programs restart at once. Other programs start with the first request.

@@ -1,9 +1,9 @@
 import type { Command } from '../../../../simulation/daemon/guest';
-import { ofSystem } from '../../../../simulation/daemon/images/catalogue/programs';
+import { systemPackageTools } from '../../../../simulation/daemon/images/catalogue/programs';
 import { second } from '../../../../simulation/runtime';
 import type { Program } from '../../../../simulation/unix';
 import { sleep } from '../../../../simulation/unix';
-import { noteImitated, standsIn } from '../../../../simulation/unix/built-program';
+import { markStandIn, noteImitated } from '../../../../simulation/unix/built-program';
 import { ofLibraries, unlisted } from '../../../../simulation/unix/process';
 import { installServers } from '../../../../simulation/unix/programs/packages/yum';
 import { switchModules } from '../../servers/apache/command';
@@ -11,23 +11,29 @@ import { buildGo } from '../go/build';
 import { buildJava } from '../java/build';
 import { buildOutput } from '../node/build-output';
 import { buildPages } from '../node/front-end';
-import { failureOf } from './build-failures';
+import { buildToolFailure } from './build-failures';
 import { withPhp } from './health-checks';
-import { installedBy, leavePackages, ofUnknownWork, pinnedBy, rowsBy } from './libraries';
+import {
+  installedLibraryMarkers,
+  leavePackages,
+  oldReleaseMarkers,
+  unknownFilesMarker,
+  unknownRowsMarkersFor,
+} from './libraries';
 
 const installers =
   /^(?:bundle|cargo|composer|corepack|t?dnf|emerge|gem|git|go|install|microdnf|npm|pacman|pip3?|pipx|pnpm|poetry|rpm|swupd|uv|yarn|yum|zypper)$/;
 
 /** Imitates an installer, a compiler or an unknown tool. Leaves the files and markers that later commands look for. */
-export function job({ container, argv, name }: Command): Program {
+export function buildToolProgram({ container, argv, name }: Command): Program {
   return withPhp(argv, function* (process) {
     const { builds, definition } = container;
-    const failure = builds && !definition.unknown ? failureOf(process, builds.guessed) : undefined;
+    const failure = builds && !definition.unknown ? buildToolFailure(process, builds.guessed) : undefined;
     if (failure) {
       process.stderr(failure.said);
       return failure.code;
     }
-    if (container.mounts.length > 0) standsIn(process);
+    if (container.mounts.length > 0) markStandIn(process);
     else noteImitated(process);
     if (!builds && name === 'git' && argv.includes('clone'))
       process.stderr("git: the simulation doesn't reach the real network: the clone has no files\n");
@@ -41,13 +47,17 @@ export function job({ container, argv, name }: Command): Program {
     switchModules(process);
     if (builds) installServers(process);
     leavePackages(process, builds !== undefined);
-    const libraries = installedBy(process);
+    const libraries = installedLibraryMarkers(process);
     builds?.guessed.add(libraries ? `${name} install` : name);
-    process.addTools([...(libraries ?? [ofUnknownWork]), ...pinnedBy(process), ...rowsBy(process)]);
+    process.addTools([
+      ...(libraries ?? [unknownFilesMarker]),
+      ...oldReleaseMarkers(process),
+      ...unknownRowsMarkersFor(process),
+    ]);
     yield sleep(process.sim, second);
     const isFirst = !definition.anyTool && !container.extraTools?.has('*');
     if (/dnf$|^(?:emerge|pacman|rpm|swupd|yum|zypper)$/.test(name))
-      process.addTools(['*', unlisted, ...argv.filter((word) => ofSystem.test(word))]);
+      process.addTools(['*', unlisted, ...argv.filter((word) => systemPackageTools.test(word))]);
     else if (installers.test(name)) process.addTools(isFirst ? ['*', ofLibraries] : ['*']);
     return 0;
   });

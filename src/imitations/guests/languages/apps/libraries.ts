@@ -1,25 +1,25 @@
-import { contentsOf } from '../../../../simulation/daemon/images/contents';
+import { imageContents } from '../../../../simulation/daemon/images/contents';
 import type { ImageDefinition } from '../../../../simulation/daemon/images/definition';
 import type { Process } from '../../../../simulation/unix';
 import { toolName } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { optionValue } from '../../../../simulation/unix/option-value';
-import { changeProject, leaveModules, projectOf } from '../node/npm';
+import { changeProject, leaveModules, npmProjectFolder } from '../node/npm';
 
 /** The prefix for a library from pip or npm in an image's list of installed programs. */
 const mark = '?+';
 
 /** A marker in the list of installed programs: an unsimulated program may have created files. */
-export const ofUnknownWork = '?files';
+export const unknownFilesMarker = '?files';
 
 /** A marker in the list of installed programs: an unsimulated program may have filled an SQLite database. */
-export const ofUnknownRows = '?rows';
+export const unknownRowsMarker = '?rows';
 
-export const rowsBy = ({ argv }: Process): string[] =>
+export const unknownRowsMarkersFor = ({ argv }: Process): string[] =>
   /^(?:\S*\/)?(?:python[\d.]* (?:\S+\.py|-m (?:alembic|flask)|-c .*(?:db|create_all|sqlite))|(?:alembic|flask|sqlite3) )/s.test(
     argv.join(' '),
   )
-    ? [ofUnknownRows]
+    ? [unknownRowsMarker]
     : [];
 
 /**
@@ -72,7 +72,7 @@ const brings = new Map<string, readonly string[]>([
  * Matches libraries that can be reported as missing: no language image includes them, and no other library in `brings`
  * needs them.
  */
-export const missed =
+export const reportableLibraries =
   /^(?:axios|cors|django|dotenv|express|fastapi|flask|gunicorn|ioredis|mongodb|mongoose|mysql2|pg|psycopg2|pymongo|pymysql|redis|requests|uvicorn)$/;
 
 interface Manifest {
@@ -115,7 +115,7 @@ function wantedOfPip({ cwd, fs }: Process, words: readonly string[]): readonly s
  * Returns a marker for each library that `pip install` pins to a release from before its behaviour change (see
  * `changes`).
  */
-export function pinnedBy(process: Process): readonly string[] {
+export function oldReleaseMarkers(process: Process): readonly string[] {
   const lines = /\bpip3? install\b/.test(process.argv.join(' ')) ? wantedOfPip(process, process.argv) : [];
   const pins = lines.map((line) => /^([\w-]+)(?:\[.*\])? *== *(\d+\.\d+)/.exec(line.toLowerCase()));
   return changes.flatMap(({ library, pinned, release }) => {
@@ -137,7 +137,7 @@ function ofPip(process: Process, words: readonly string[]): readonly string[] | 
  * Returns the prefixed names of the libraries that a command installs, or undefined if the command may do more than
  * that.
  */
-export function installedBy(process: Process): readonly string[] | undefined {
+export function installedLibraryMarkers(process: Process): readonly string[] | undefined {
   const [program = '', verb = 'install', ...words] = process.argv;
   const line = `${toolName(program)} ${verb}`;
   const isOfNpm = /^(?:npm (?:ci|i|install)|(?:pnpm|yarn) (?:add|install))$/.test(line);
@@ -150,11 +150,11 @@ export function installedBy(process: Process): readonly string[] | undefined {
  * installed.
  */
 export function lacksLibrary(name: string, definition: ImageDefinition, extra: Iterable<string> = []): boolean {
-  if (!definition.complete || !missed.test(name)) return false;
-  return [...contentsOf(definition).tools, ...extra].every((tool) => {
+  if (!definition.complete || !reportableLibraries.test(name)) return false;
+  return [...imageContents(definition).tools, ...extra].every((tool) => {
     // System packages such as `python3-flask` provide libraries, too.
     if (!tool.startsWith(mark))
-      return tool !== name && tool !== ofUnknownWork && !/^(?:node|py(?:thon)?\d?)-/.test(tool);
+      return tool !== name && tool !== unknownFilesMarker && !/^(?:node|py(?:thon)?\d?)-/.test(tool);
     const library = tool.slice(mark.length);
     return library !== name && brings.get(library)?.includes(name) === false;
   });
@@ -163,7 +163,7 @@ export function lacksLibrary(name: string, definition: ImageDefinition, extra: I
 /**
  * The prefix of a marker that names the folder where a build installed npm packages, or a globally installed package.
  */
-export const placeMark = '?at-';
+export const installPlacePrefix = '?at-';
 
 /** Leaves the files and markers that show later programs that npm or Composer has installed packages. */
 export function leavePackages(process: Process, isBuild: boolean): void {
@@ -171,8 +171,8 @@ export function leavePackages(process: Process, isBuild: boolean): void {
   const line = [toolName(argv[0] ?? ''), ...argv.slice(1)].join(' ');
   const isOfNpm = /^(?:yarn(?: -\S+)*$|(?:bun|npm|pnpm|yarn) (?:.* )?(?:add|ci|i|install)\b)/.test(line);
   const isGlobal = argv.some((word) => /^(?:-g|(?:--|--location=)?global)$/.test(word));
-  const places = isGlobal ? argv.map((word) => word.replace(/(?<=.)@.*/, '')) : [projectOf(process)];
-  if (isOfNpm && isBuild) process.addTools(places.map((place) => placeMark + place));
+  const places = isGlobal ? argv.map((word) => word.replace(/(?<=.)@.*/, '')) : [npmProjectFolder(process)];
+  if (isOfNpm && isBuild) process.addTools(places.map((place) => installPlacePrefix + place));
   try {
     if (/\bcomposer(?:\.phar)? (?:.* )?(?:create-project|dump-?autoload|i|install|require|update)\b/.test(line)) {
       const path = normalizePath(`${optionValue(argv, '--working-dir', '-d') ?? '.'}/vendor/autoload.php`, cwd);
@@ -180,7 +180,7 @@ export function leavePackages(process: Process, isBuild: boolean): void {
     }
     if (isBuild || isGlobal) return;
     if (isOfNpm) leaveModules(process);
-    if (/^npm (?:init (?:-y|--yes)$|(?:ci|i|install)\b)/.test(line) && projectOf(process) === cwd)
+    if (/^npm (?:init (?:-y|--yes)$|(?:ci|i|install)\b)/.test(line) && npmProjectFolder(process) === cwd)
       changeProject(process);
   } catch {
     // Ignores write errors: in the real image, the folder may belong to this user.

@@ -3,7 +3,7 @@
 import { isAtOrBelow, mountAround } from '../../../../formats/paths';
 import type { Container } from '../../../../simulation/daemon/containers/container';
 import { hasUnlistedFiles, packageFolders } from '../../../../simulation/daemon/containers/files/unknown-files';
-import { contentsOf, resolvedIn } from '../../../../simulation/daemon/images/contents';
+import { imageContents, resolveImagePath } from '../../../../simulation/daemon/images/contents';
 import type { BuildStep, ImageDefinition } from '../../../../simulation/daemon/images/definition';
 import type { Process } from '../../../../simulation/unix';
 import { toolName } from '../../../../simulation/unix';
@@ -12,8 +12,8 @@ import { hasPackages, unlisted } from '../../../../simulation/unix/process';
 import { pythonCommand } from '../python/python';
 import type { Failure } from './build-failures';
 import { interpreters } from './inline-server';
-import { lacksLibrary, manifestIn, missed, ofUnknownWork, placeMark } from './libraries';
-import { applicationOf, scriptOf } from './web-command';
+import { installPlacePrefix, lacksLibrary, manifestIn, reportableLibraries, unknownFilesMarker } from './libraries';
+import { applicationOf, npmScriptOf } from './web-command';
 
 /** Returns true if a BuildKit step can't add PHP files other than those in the build context. */
 function makesNoPhp({ createdBy }: BuildStep): boolean {
@@ -34,9 +34,9 @@ export function lacksPhpFile({ definition, extraTools, mounts }: Container, path
 /** Returns true if a command's program is certainly missing from a built image. */
 export function lacksProgram(command: string, definition: ImageDefinition): boolean {
   if (!definition.complete) return false;
-  const { files, tools } = contentsOf(definition);
+  const { files, tools } = imageContents(definition);
   if (command.includes('/')) {
-    const path = resolvedIn(definition, normalizePath(command, definition.workingDir ?? '/'));
+    const path = resolveImagePath(definition, normalizePath(command, definition.workingDir ?? '/'));
     return !packageFolders.test(path) && !tools.has(unlisted) && !files.has(path);
   }
   const isLanguage =
@@ -50,7 +50,7 @@ export function lacksProgram(command: string, definition: ImageDefinition): bool
 /** Returns true if the simulation knows for certain whether a file exists at this path in a container. */
 function isKnown({ definition, extraTools, mounts }: Container, path: string): boolean {
   if (mounts.some(({ target }) => isAtOrBelow(path, target))) return false;
-  if (definition.complete) return !packageFolders.test(path) && !extraTools?.has(ofUnknownWork);
+  if (definition.complete) return !packageFolders.test(path) && !extraTools?.has(unknownFilesMarker);
   return !hasUnlistedFiles(definition) && definition.servers === undefined;
 }
 
@@ -62,9 +62,9 @@ function hidesModules({ definition, extraTools, mounts }: Container, { env, fs }
   const mount = mountAround(mounts, `${folder}/package.json`);
   if (mount?.type !== 'bind' || mount.assumed || !definition.complete || extraTools?.size || env.has('NODE_PATH'))
     return false;
-  const { tools } = contentsOf(definition);
-  const places = [...tools].filter((tool) => tool.startsWith(`${placeMark}/`));
-  if (places.length === 0 || !places.every((one) => isAtOrBelow(one.slice(placeMark.length), mount.target)))
+  const { tools } = imageContents(definition);
+  const places = [...tools].filter((tool) => tool.startsWith(`${installPlacePrefix}/`));
+  if (places.length === 0 || !places.every((one) => isAtOrBelow(one.slice(installPlacePrefix.length), mount.target)))
     return false;
   // The packages don't count as hidden if a build step may have moved them, or a setting may name another folder for
   // them.
@@ -77,22 +77,24 @@ function hidesModules({ definition, extraTools, mounts }: Container, { env, fs }
   const parts = folder.split('/');
   const paths = parts.map((_, at) => [...parts.slice(0, at + 1), 'node_modules'].join('/'));
   return (
-    !tools.has(ofUnknownWork) && !paths.some((path) => fs.exists(path) || mounts.some(({ target }) => target === path))
+    !tools.has(unknownFilesMarker) &&
+    !paths.some((path) => fs.exists(path) || mounts.some(({ target }) => target === path))
   );
 }
 
 /** Returns the failure of `npm run dev` when a mount hides the script's program or the entry file's libraries. */
 function hiddenByMount(container: Container, process: Process, argv: readonly string[], cwd: string) {
   const { fs } = process;
-  const npm = scriptOf(argv, fs.read(normalizePath('package.json', cwd)) ?? '');
+  const npm = npmScriptOf(argv, fs.read(normalizePath('package.json', cwd)) ?? '');
   const { dependencies, devDependencies, scripts = {} } = manifestIn(process, cwd) ?? {};
   if (!npm || Object.keys(scripts).some((name) => /^pre(?!pare|publish|ttier|view)/.test(name))) return undefined;
   if (!hidesModules(container, process, cwd)) return undefined;
   const [program = ''] = npm.script.split(' ');
   const file = /^node (\S+\.[cm]?js)$/.exec(npm.script)?.[1];
   if (file !== undefined) return lackingScript(container, process, program, file, cwd);
-  const { tools } = contentsOf(container.definition);
-  const isLocal = Object.hasOwn({ ...dependencies, ...devDependencies }, program) && !tools.has(placeMark + program);
+  const { tools } = imageContents(container.definition);
+  const isLocal =
+    Object.hasOwn({ ...dependencies, ...devDependencies }, program) && !tools.has(installPlacePrefix + program);
   if (!isLocal || tools.has(program) || /[;|]/.test(npm.script)) return undefined;
   const line = container.definition.base === 'alpine' ? '' : '1: ';
   return { said: `${npm.heading}sh: ${line}${program}: not found\n`, code: 127 };
@@ -122,7 +124,7 @@ function lackingImport(container: Container, process: Process, file: string): Fa
       const path = normalizePath(name, folder);
       return isKnown(container, path) && !['', '.js', '.json', '.node'].some((end) => fs.exists(path + end));
     }
-    if (isHidden) return missed.test(name);
+    if (isHidden) return reportableLibraries.test(name);
     if (!lacksLibrary(name, definition, extraTools)) return false;
     return !(isPython ? has(name) || has(`${name}.py`) || process.env.has('PYTHONPATH') : isCopied(name));
   };

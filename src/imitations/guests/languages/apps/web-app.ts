@@ -5,26 +5,33 @@ import { millisecond, second } from '../../../../simulation/runtime';
 import { noteUnchecked } from '../../../../simulation/runtime/unchecked';
 import type { HttpRequest, Process, Wait } from '../../../../simulation/unix';
 import { toolName } from '../../../../simulation/unix';
-import { timed } from '../../../../simulation/unix/answer-time';
-import { standsIn } from '../../../../simulation/unix/built-program';
+import { withAnswerDelay } from '../../../../simulation/unix/answer-time';
+import { markStandIn } from '../../../../simulation/unix/built-program';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { pythonAccess } from '../../../../simulation/unix/log-time';
 import { unknownReply } from '../../common/http';
-import { goProgramOf, ownWords } from '../go/build';
+import { goProgramArgv, goProgramOf } from '../go/build';
 import { javaProgramOf } from '../java/build';
 import { JavaScript } from '../node/quickjs';
 import { withoutTypes } from '../node/typescript';
 import { Php, PhpServer, phpCommand } from '../php/server';
 import { programFiles, wholeProgram } from '../python/files';
 import { Python } from '../python/micropython';
-import { failing, givenAnswer, noAnswer, programPath, pythonCommand, surroundings } from '../python/python';
+import {
+  failUnsimulated,
+  httpAnswerFromProgram,
+  noAnswer,
+  programPath,
+  pythonCommand,
+  pythonProcessInfo,
+} from '../python/python';
 import { PythonWork } from '../python/work';
 import { isOpenTo } from '../runtime/bound-address';
 import type { Interpreter } from '../runtime/interpreter';
 import { ProgramError } from '../runtime/interpreter';
 import { interpreterLibrary } from '../runtime/library';
 import { ProgramHost } from '../runtime/program-host';
-import { ofUnknownWork, oldLibraries } from './libraries';
+import { oldLibraries, unknownFilesMarker } from './libraries';
 import type { Application } from './web-command';
 import { applicationOf, endBySignal } from './web-command';
 
@@ -129,7 +136,7 @@ export class WebApp implements Server {
       argv: application.argv ?? [...(file ? [file] : []), ...(application.words ?? [])],
       standsIn: application.language !== 'python' || !file || serving.test(wholeProgram(process, file)),
       loadsAtOnce: isQuiet || application.isAgain,
-      ...surroundings(process, application.isUnbuffered ?? false),
+      ...pythonProcessInfo(process, application.isUnbuffered ?? false),
     };
     const language = application.go
       ? 'Go'
@@ -221,7 +228,7 @@ export class WebApp implements Server {
       return next;
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error;
-      standsIn(process);
+      markStandIn(process);
       return undefined;
     }
   }
@@ -274,7 +281,7 @@ export class WebApp implements Server {
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error;
       this.#loseStart();
-      return this.#isLost ? undefined : yield* failing(process, error.message);
+      return this.#isLost ? undefined : yield* failUnsimulated(process, error.message);
     }
   }
 
@@ -343,7 +350,9 @@ export class WebApp implements Server {
     this.#reply = undefined;
     this.#host.waited = 0;
     try {
-      const [, took] = timed(() => (this.#work ? this.#work.answer(this.#interpreter) : this.#interpreter.answer()));
+      const [, took] = withAnswerDelay(() =>
+        this.#work ? this.#work.answer(this.#interpreter) : this.#interpreter.answer(),
+      );
       this.#busyUntil = Math.max(this.#busyUntil, this.#host.process.sim.now + took);
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error;
@@ -381,7 +390,7 @@ export class WebApp implements Server {
     }
     // If the build had unsimulated steps, a failing page may just lack their output files, so its response can't be
     // trusted.
-    if (kind === 'page fails' && this.#host.process.hasTool(ofUnknownWork)) this.#isDoubtful = true;
+    if (kind === 'page fails' && this.#host.process.hasTool(unknownFilesMarker)) this.#isDoubtful = true;
     if (kind === 'page fails' && (this.#isLost || this.#isDoubtful)) return true;
     if (kind === 'without types') return withoutTypes(String(value));
     if (kind === 'routed') this.#isRouted = true;
@@ -440,7 +449,7 @@ export class WebApp implements Server {
     }
     if (kind === 'status') return this.#isUnknown(Number(value)) ? unknownReply.status : value;
     if (kind !== 'answer') return undefined;
-    this.#reply ??= this.#isUnknown(Number(given.status)) ? unknownReply : givenAnswer(given);
+    this.#reply ??= this.#isUnknown(Number(given.status)) ? unknownReply : httpAnswerFromProgram(given);
     return true;
   }
 
@@ -469,7 +478,7 @@ function openPhp(
   if (printed) {
     process.stdout(printed.body);
     process.sim.after(0, () => ends(printed.status));
-  } else standsIn(process);
+  } else markStandIn(process);
   unknown.add(process);
   return undefined;
 }
@@ -492,7 +501,11 @@ function translated(process: Process, argv: readonly string[], cwd: string): App
       path,
       interpreterLibrary().translateGo(sources, go.values?.[path]),
     ]);
-    return { language: 'javascript', argv: ownWords(argv), go: { main: go.main, texts: Object.fromEntries(texts) } };
+    return {
+      language: 'javascript',
+      argv: goProgramArgv(argv),
+      go: { main: go.main, texts: Object.fromEntries(texts) },
+    };
   } catch (error) {
     throw new ProgramError(messageOf(error));
   }
@@ -523,7 +536,7 @@ const failed = (process: Process, why: string): Server => ({
   answer: () => unknownReply,
   listens: () => false,
   *work() {
-    const status = yield* failing(process, why);
+    const status = yield* failUnsimulated(process, why);
     if (!process.hasUnlistedFiles) return status;
     process.stderr('# The simulation takes this program as running\n');
     return undefined;
@@ -555,11 +568,11 @@ export function openWebApp(
     if (application) return new WebApp(process, cwd, application, isQuiet, ends);
   } catch (error) {
     if (!(error instanceof ProgramError)) throw error;
-    standsIn(process);
+    markStandIn(process);
     const file = pythonApplication(process, argv, cwd)?.file;
     if (file !== undefined && !serving.test(wholeProgram(process, file))) return failed(process, error.message);
   }
-  standsIn(process);
+  markStandIn(process);
   unknown.add(process);
   return undefined;
 }

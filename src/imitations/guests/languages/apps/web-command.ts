@@ -77,7 +77,7 @@ export function withoutRunner(argv: readonly string[]): readonly string[] {
 }
 
 /** Looks up the script that `npm start` or `yarn dev` runs in the text of package.json. */
-export function scriptOf([name = '', ...words]: readonly string[], manifest: string): Application['npm'] {
+export function npmScriptOf([name = '', ...words]: readonly string[], manifest: string): Application['npm'] {
   const wanted = name === 'npm' ? (words[0] === 'run' ? words[1] : words[0]) : words.find((word) => word !== 'run');
   try {
     const { scripts, name: own, version } = JSON.parse(manifest);
@@ -153,7 +153,7 @@ export function applicationOf(
   const [program = '', ...words] = argv;
   let name = toolName(program);
   if (/^(?:npm|yarn|pnpm)$/.test(name)) {
-    const npm = scriptOf([name, ...words], read('package.json') ?? '');
+    const npm = npmScriptOf([name, ...words], read('package.json') ?? '');
     // The server is the script's last command, after any variable assignments.
     const command = npm?.script.replace(/^.*&&/, '').replace(/^\s*(?:cross-env\s+)?(?:\w+=\S*\s+)*/, '');
     const application =

@@ -1,5 +1,5 @@
 import { noteUnchecked } from '../../../../simulation/runtime/unchecked';
-import { marks, packed, unpacked } from '../../../../simulation/unix/built-program';
+import { binaryPrefixes, packSources, unpackSources } from '../../../../simulation/unix/built-program';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import type { Process } from '../../../../simulation/unix/process';
 
@@ -12,7 +12,7 @@ export interface GoProgram {
 }
 
 /** The prefix of every Go binary that the simulation builds. The program's sources follow it. */
-const mark = marks.go;
+const mark = binaryPrefixes.go;
 /** The maximum number of folders in a Go module. A larger program isn't run. */
 const most = 200;
 
@@ -82,7 +82,7 @@ export function buildGo(process: Process): boolean {
   const folder = command === 'install' ? (env.get('GOBIN') ?? `${env.get('GOPATH') ?? '/go'}/bin`) : cwd;
   const target = normalizePath(out ?? own, folder);
   const path = fs.isFolder(target) ? normalizePath(own, target) : target;
-  fs.write(path, packed(mark, { ...program, values: linkedValues(words) }));
+  fs.write(path, packSources(mark, { ...program, values: linkedValues(words) }));
   fs.change(path, { mode: 0o755 });
   return true;
 }
@@ -102,14 +102,14 @@ export function goProgramOf(
   if (name === 'go-wrapper' && words[0] === 'run') return sourcesOf(process, cwd);
   const places = name.includes('/') ? [cwd] : (process.env.get('PATH') ?? '').split(':');
   const found = places.map((folder) => process.fs.read(normalizePath(name, folder))).find((text) => text !== undefined);
-  return unpacked(mark, found);
+  return unpackSources(mark, found);
 }
 
 /**
  * Returns the arguments that a Go program receives, starting with its name. Omits the flags and source files of `go
  * run`.
  */
-export function ownWords(argv: readonly string[]): readonly string[] {
+export function goProgramArgv(argv: readonly string[]): readonly string[] {
   if (argv[0] === 'go-wrapper') return ['app', ...argv.slice(2)];
   if (argv[0] !== 'go') return argv;
   const first = argv.findIndex((word, at) => at > 1 && !word.startsWith('-'));

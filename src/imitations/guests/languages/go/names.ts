@@ -1,5 +1,5 @@
 import type { Part } from '../runtime/syntax';
-import { isFraction } from './operators';
+import { isFloatCode } from './operators';
 
 /** Matches the names that are reserved in JavaScript. */
 const reserved =
@@ -33,7 +33,7 @@ export class Names {
   /** Returns the name of a value's type, if the source code reveals it. */
   typeOf(value: Part | undefined, text = ''): string | undefined {
     if (value?.name === 'VariableName') return this.types.get(this.resolve(value.text));
-    return isFraction(text) ? 'float64' : value?.name === 'TypedLiteral' ? value.values[0]!.text : undefined;
+    return isFloatCode(text) ? 'float64' : value?.name === 'TypedLiteral' ? value.values[0]!.text : undefined;
   }
 
   /** Returns code that copies a value, if its type may be one of the program's structs. */

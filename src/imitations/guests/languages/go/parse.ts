@@ -9,7 +9,7 @@ const forms =
   /"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`[^`]*`|\/\/.*|\/\*[\s\S]*?\*\/|\b(true|false)(?=[ \t\r]*(?:\/\/|\n))|\b(for) +range\b/g;
 
 /** Parses a Go file into a syntax tree. */
-export function parsed(given: string): Part {
+export function parseGo(given: string): Part {
   const source = given.replace(forms, (text, truth, loop) => (truth ? `${text};` : loop ? 'for _ := range' : text));
   return new Part(parser.parse(source).topNode, source);
 }

@@ -1,8 +1,8 @@
 import type { Part } from '../runtime/syntax';
 import { TranslationError } from '../runtime/syntax';
 import { Names } from './names';
-import { baseOf, binary, fraction, inOrder, wordsOf } from './operators';
-import { parsed } from './parse';
+import { baseOperand, flattenExpression, floatMarker, translateBinary, translateByPrecedence } from './operators';
+import { parseGo } from './parse';
 
 const numbers = /^(?:u?int(?:8|16|32|64)?|uintptr|float(?:32|64)|byte|rune)$/;
 const types = /Type$|^TypeName$/;
@@ -28,7 +28,7 @@ class Translator {
   constructor(private readonly values: Readonly<Record<string, string>>) {}
 
   package(sources: readonly string[]): string {
-    const files = sources.map(parsed);
+    const files = sources.map(parseGo);
     const declared = files.flatMap((file) => file.parts);
     const of = (name: string) => declared.filter((one) => one.name === name);
     const specs = (kind: string) => of(kind).flatMap((one) => this.#specs(one));
@@ -312,7 +312,7 @@ class Translator {
     if (targets.length === 1) {
       const value = this.#expression(given[0]!);
       const [target] = targets;
-      return this.#put(target!, operator ? binary(operator, this.#expression(target!), value) : value);
+      return this.#put(target!, operator ? translateBinary(operator, this.#expression(target!), value) : value);
     }
     const name = this.#names.fresh();
     const puts = targets.map((target, index) => this.#put(target, `${name}[${index}]`));
@@ -320,7 +320,7 @@ class Translator {
   }
 
   #put(target: Part, value: string): string {
-    const words = wordsOf(target);
+    const words = flattenExpression(target);
     const operand = words.at(-1) as Part;
     return words.length > 1 ? `_setPointed(${this.#plain(operand)}, ${value});` : this.#putInto(operand, value);
   }
@@ -328,7 +328,7 @@ class Translator {
   #putInto(operand: Part, value: string): string {
     if (operand.text === '_') return `${value};`;
     if (operand.name !== 'IndexExpr') return `${this.#plain(operand)} = ${value};`;
-    return `_put(${this.#plain(baseOf(operand))}, ${this.#expression(operand.values[1]!)}, ${value});`;
+    return `_put(${this.#plain(baseOperand(operand))}, ${this.#expression(operand.values[1]!)}, ${value});`;
   }
 
   #if(one: Part): string {
@@ -427,8 +427,8 @@ class Translator {
 
   /** Translates an expression. With `isChannel`, translates `<-channel` to the channel itself. */
   #expression(one: Part, isChannel = false): string {
-    const whole = inOrder(one, (part, operators) => {
-      const mark = part.name === 'VariableName' && /^float/.test(this.#names.typeOf(part) ?? '') ? fraction : '';
+    const whole = translateByPrecedence(one, (part, operators) => {
+      const mark = part.name === 'VariableName' && /^float/.test(this.#names.typeOf(part) ?? '') ? floatMarker : '';
       return (
         mark +
         operators
@@ -462,9 +462,9 @@ class Translator {
       case 'ParenthesizedExpr':
         return `(${this.#expression(one.values[0]!)})`;
       case 'SelectorExpr':
-        return `${this.#plain(baseOf(one))}.${one.get('FieldName')!.text}`;
+        return `${this.#plain(baseOperand(one))}.${one.get('FieldName')!.text}`;
       case 'IndexExpr':
-        return `_at(${this.#plain(baseOf(one))}, ${this.#expression(one.values[1]!)})`;
+        return `_at(${this.#plain(baseOperand(one))}, ${this.#expression(one.values[1]!)})`;
       case 'SliceExpr': {
         const rest = one.parts.slice(1);
         const [from = '0', to = 'undefined'] = [':', ']'].map((end) => {
@@ -472,7 +472,7 @@ class Translator {
           const value = rest[at - 1];
           return value && !/^[[:]$/.test(value.name) ? this.#expression(value) : undefined;
         });
-        return `_slice(${this.#plain(baseOf(one))}, ${from}, ${to})`;
+        return `_slice(${this.#plain(baseOperand(one))}, ${from}, ${to})`;
       }
       case 'FunctionLiteral':
         return `(${this.#function(one)})`;
@@ -480,7 +480,7 @@ class Translator {
         return this.#literal(this.#typeText(one.values[0]!), one.get('LiteralValue')!);
       case 'TypeAssertion':
       case 'TypeAssertionExpr':
-        return this.#plain(baseOf(one));
+        return this.#plain(baseOperand(one));
       case 'Conversion':
         return this.#expression(one.values.at(-1)!);
       case 'CallExpr':
@@ -521,7 +521,7 @@ class Translator {
    * Translates a call. With `isLater`, the code evaluates the arguments now and returns a function that makes the call.
    */
   #call(one: Part, isLater = false): string {
-    const work = baseOf(one);
+    const work = baseOperand(one);
     const given = one.get('Arguments')!;
     const isSpread = given.has('...');
     const values = given.values;

@@ -1,7 +1,7 @@
 import { parse } from 'yaml';
 import { assumedText } from '../../../../api';
 import { noteUnchecked } from '../../../../simulation/runtime/unchecked';
-import { marks, packed, unpacked } from '../../../../simulation/unix/built-program';
+import { binaryPrefixes, packSources, unpackSources } from '../../../../simulation/unix/built-program';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import type { Process } from '../../../../simulation/unix/process';
 import { toolName } from '../../../../simulation/unix/table';
@@ -17,7 +17,7 @@ export interface JavaProgram {
 }
 
 /** The prefix of every Java archive that the simulation builds. The program's sources follow it. */
-const mark = marks.java;
+const mark = binaryPrefixes.java;
 
 const packageOf = (source: string): string => /^\s*package\s+([\w.]+)/m.exec(source)?.[1] ?? '';
 
@@ -149,7 +149,7 @@ function built(process: Process): readonly Built[] | undefined {
   }
   if (name === 'jar') {
     const program =
-      /^-?-?x/.test(words[0] ?? '') && files[0] ? unpacked<JavaProgram>(mark, fs.read(files[0])) : undefined;
+      /^-?-?x/.test(words[0] ?? '') && files[0] ? unpackSources<JavaProgram>(mark, fs.read(files[0])) : undefined;
     return program && [[program, classesOf(program, normalizePath('BOOT-INF/classes', cwd))]];
   }
   const isMaven = name.startsWith('mvn');
@@ -182,7 +182,7 @@ export function buildJava(process: Process): boolean {
     for (const file of files) {
       fs.makeFolder(normalizePath('..', file));
       // A program in Kotlin, Scala or Groovy isn't run. It is only assumed to be a server.
-      fs.write(file, program.sources.length > 0 ? packed(mark, program) : `${assumedText}\n`);
+      fs.write(file, program.sources.length > 0 ? packSources(mark, program) : `${assumedText}\n`);
     }
   return programs !== undefined;
 }
@@ -204,7 +204,7 @@ export function javaProgramOf(process: Process, argv: readonly string[], cwd: st
   const path = isFile ? main : `${folder}/${main.replaceAll('.', '/')}.class`;
   const text = fs.read(normalizePath(path, cwd));
   if (main.endsWith('.java') && text !== undefined) return { sources: [text], settings: {} };
-  const program = unpacked<JavaProgram>(mark, text);
+  const program = unpackSources<JavaProgram>(mark, text);
   if (!program) return undefined;
   const given = words.flatMap((word) => [...word.matchAll(/^-[-D]([\w.-]+)=(.*)/gs)].map((found) => found.slice(1)));
   return { ...program, options: Object.fromEntries(given), ...(!isFile && { main: main.replace(/^.*\./, '') }) };

@@ -2,7 +2,7 @@ import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { optionValue } from '../../../../simulation/unix/option-value';
 import type { Process } from '../../../../simulation/unix/process';
 import { toolName } from '../../../../simulation/unix/table';
-import { commandsOf } from './front-end';
+import { expandNpmScripts } from './front-end';
 import { compileTypeScript } from './tsc';
 
 /** The stand-in for a NestJS main file. It requires an unsimulated package, so it is assumed to be a server. */
@@ -31,7 +31,7 @@ export function buildOutput(process: Process): void {
   const version = process.env.get('JAVA_VERSION');
   if (runtime) leave(`${runtime}/bin/java`, '\x7fELF', 0o755);
   if (runtime && version) leave(`${runtime}/release`, `JAVA_VERSION="${version}"\n`, 0o644);
-  const commands = commandsOf(process);
+  const commands = expandNpmScripts(process);
   const isNest = /\bnest build\b/.test(commands);
   const call = compiles.exec(commands);
   if (!isNest && !call) return;

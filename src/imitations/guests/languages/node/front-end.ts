@@ -79,7 +79,7 @@ function layoutOf(command: string, process: Process): Layout | undefined {
  * Returns the command line, or for `npm run NAME` and `yarn NAME` the project's script, followed by one line for each
  * script that it calls.
  */
-export function commandsOf(process: Process): string {
+export function expandNpmScripts(process: Process): string {
   const [name = '', ...words] = process.argv;
   if (!/^(?:bun|npm|pnpm|yarn)$/.test(toolName(name))) return process.argv.join(' ');
   const script = words.find((word) => word !== 'run' && !word.startsWith('-')) ?? '';
@@ -102,7 +102,7 @@ const generatedPage = "<!DOCTYPE html>\n<p>The simulation doesn't generate the p
 /** Creates the output folder of a front-end build: the index page and the static files, but no scripts. */
 export function buildPages(process: Process): boolean {
   const { cwd, fs } = process;
-  const layout = layoutOf(commandsOf(process), process);
+  const layout = layoutOf(expandNpmScripts(process), process);
   if (!layout) return false;
   const target = normalizePath(layout.target, cwd);
   const page = layout.page === undefined ? generatedPage : fs.read(normalizePath(layout.page, cwd));

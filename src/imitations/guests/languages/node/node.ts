@@ -11,7 +11,7 @@ import { finish } from '../../../../simulation/unix/run-command';
 import { isOpenTo } from '../runtime/bound-address';
 import { ProgramError } from '../runtime/interpreter';
 import { interpreterLibrary } from '../runtime/library';
-import { forgiven } from '../runtime/missing-package';
+import { missingPackageExitCode } from '../runtime/missing-package';
 import { ProgramHost } from '../runtime/program-host';
 import type { NodeCommand } from './command';
 import { nodeCommand } from './command';
@@ -142,7 +142,7 @@ function* run(process: Process, given: NodeCommand, otherwise?: Program): Run {
   }
   if (failure.includes('InternalError: out of memory')) process.exhaust?.();
   if (failure !== '') stderr(failure);
-  return lacks && failure !== '' ? forgiven(process) : (status ?? 0);
+  return lacks && failure !== '' ? missingPackageExitCode(process) : (status ?? 0);
 }
 
 const isNode = (name: string): boolean => /(?:^|\/)node(?:js)?$/.test(name);

@@ -36,12 +36,12 @@ const otherLocks: Readonly<Record<string, readonly [file: string, text: string]>
 };
 
 /** Returns the folder of the project that an npm, Yarn or pnpm command works on. */
-export const projectOf = ({ argv, cwd }: Process): string =>
+export const npmProjectFolder = ({ argv, cwd }: Process): string =>
   normalizePath(optionValue(argv, '--prefix', '--cwd', '--dir', '-C') ?? '.', cwd);
 
 /** Creates an empty `node_modules` folder, which stands for the installed packages. */
 export function leaveModules(process: Process): void {
-  const path = normalizePath('node_modules', projectOf(process));
+  const path = normalizePath('node_modules', npmProjectFolder(process));
   if (!process.fs.exists(path)) process.fs.makeFolder(path);
 }
 
@@ -81,7 +81,7 @@ function savedBy(argv: readonly string[]): (readonly [name: string, version: str
 export function changeProject(process: Process): boolean {
   const { argv, fs, stdout } = process;
   const [verb = 'install'] = operandsOf(argv);
-  const cwd = verb === 'init' ? process.cwd : projectOf(process);
+  const cwd = verb === 'init' ? process.cwd : npmProjectFolder(process);
   const path = normalizePath('package.json', cwd);
   if (verb === 'init') {
     const text = json(newManifest(process));

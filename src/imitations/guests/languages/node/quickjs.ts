@@ -1,5 +1,5 @@
 import type { Interpreter, ProgramWorld } from '../runtime/interpreter';
-import { chanceOf, dateOf, MeteredProgram, ProgramError } from '../runtime/interpreter';
+import { MeteredProgram, ProgramError, randomSeededByTime, simulatedDateClass } from '../runtime/interpreter';
 
 /** A reference to a value inside the interpreter. */
 type Handle = object;
@@ -50,7 +50,7 @@ export class JavaScript implements Interpreter {
 
   constructor({ make, program, modules }: JavaScriptLibrary, { now, entropy, ask, mostBytes }: ProgramWorld) {
     this.#metered = new MeteredProgram(program);
-    const runtime = make(this.#metered, dateOf(now), { now }, mostBytes).newRuntime();
+    const runtime = make(this.#metered, simulatedDateClass(now), { now }, mostBytes).newRuntime();
     runtime.setMemoryLimit(2 ** 26);
     runtime.setMaxStackSize(2 ** 19);
     runtime.setInterruptHandler(() => ++this.#turns > patience);
@@ -60,7 +60,7 @@ export class JavaScript implements Interpreter {
     const host = context.newFunction('host', (kind, value) =>
       context.newString(ask(context.getString(kind), context.getString(value))),
     );
-    const chance = entropy ?? chanceOf(now());
+    const chance = entropy ?? randomSeededByTime(now());
     const math = context.getProp(context.global, 'Math');
     const random = context.newFunction('random', () => this.#value(`${(chance() % 0x7fffffff) / 0x7fffffff}`));
     context.setProp(math, 'random', random);

@@ -1,8 +1,18 @@
 // A compiled piece of a Perl one-liner. Scalars, conditions, matches and substitutions are supported, but not loops.
 import { numberOf } from '../../../../simulation/unix/awk/values';
-import { matchesOf } from './patterns';
+import { perlMatches } from './patterns';
 import type { Scalar, State } from './values';
-import { isTrue, limited, listed, operators, plain, quotemeta, text, truth, unary } from './values';
+import {
+  isTrue,
+  listFunctions,
+  nullaryFunctions,
+  operators,
+  perlBoolean,
+  quotemeta,
+  repeatWithinLimit,
+  scalarToString,
+  unaryFunctions,
+} from './values';
 
 export interface Code {
   (state: State): Scalar;
@@ -80,7 +90,7 @@ export class Compiler {
       if (used) continue;
       const moment = this.#take(/(?:BEGIN|END)\b/y) as 'BEGIN' | 'END' | undefined;
       if (moment) this[moment].push(this.#block());
-      else if (this.#take(/undef \$\/|\$\/ *= *undef/y)) all.push(({ scalars }) => truth(scalars.delete('/')));
+      else if (this.#take(/undef \$\/|\$\/ *= *undef/y)) all.push(({ scalars }) => perlBoolean(scalars.delete('/')));
       else all.push(this.#statement());
     }
     return (state) => all.reduce<Scalar>((_, code) => code(state), undefined);
@@ -176,15 +186,15 @@ export class Compiler {
   #call(name: string): Code {
     const isOpen = this.#take(/\(/y);
     const closed = (code: Code) => (isOpen ? this.#closed(code) : code);
-    const alone = plain.get(name === 'time' && this.#hasFractions ? 'Time::HiRes::time' : name);
+    const alone = nullaryFunctions.get(name === 'time' && this.#hasFractions ? 'Time::HiRes::time' : name);
     if (alone) return closed(alone);
     const isEmpty = this.#take(end) !== undefined;
-    const ofOne = unary.get(name);
+    const ofOne = unaryFunctions.get(name);
     if (ofOne) {
       const value = isEmpty ? topic : isOpen ? this.#assignment() : this.#binary(4);
       return closed((state) => ofOne(value(state)));
     }
-    const work = listed.get(name) ?? this.#refuse();
+    const work = listFunctions.get(name) ?? this.#refuse();
     const values = isEmpty ? [] : [this.#assignment()];
     while (this.#take(/,/y)) values.push(this.#assignment());
     if (values.some(({ isMatch }) => isMatch)) this.#refuse();
@@ -208,7 +218,7 @@ export class Compiler {
     if (name !== written || !this.#next(/\{/y)) return variable(() => name);
     const word = this.#take(/\w+(?=\})/y);
     const key = this.#closed(word ? () => word : this.#expression(), /\}/y);
-    return variable((state) => `${name}{${text(key(state))}`);
+    return variable((state) => `${name}{${scalarToString(key(state))}`);
   }
 
   /** Returns the text between the next delimiter and its closing counterpart. */
@@ -230,8 +240,8 @@ export class Compiler {
       const change = this.#next(/\\[LQU]/y);
       if (change) {
         const inner = this.#filled(kind, true);
-        const work = change === '\\Q' ? quotemeta : unary.get(change === '\\L' ? 'lc' : 'uc')!;
-        parts.push((state) => work(text(inner(state))));
+        const work = change === '\\Q' ? quotemeta : unaryFunctions.get(change === '\\L' ? 'lc' : 'uc')!;
+        parts.push((state) => work(scalarToString(inner(state))));
       } else if (this.#next(/\$(?![|)]|$)/y) || (kind === 'replacement' && this.#next(/\\(?=[1-9](?!\d))/y)))
         parts.push(this.#variable());
       else {
@@ -241,7 +251,7 @@ export class Compiler {
         parts.push(() => value);
       }
     }
-    return (state) => limited(parts.map((part) => text(part(state))).join(''));
+    return (state) => repeatWithinLimit(parts.map((part) => scalarToString(part(state))).join(''));
   }
 
   #escaped(name: string): string {
@@ -260,20 +270,20 @@ export class Compiler {
     const flags = this.#next(other ? /[gims]*e?[gims]*(?!\w)/y : /[ims]*(?!\w)/y) ?? this.#refuse();
     if (!other) {
       const code: Code = (state) => {
-        const [match] = matchesOf(text(pattern(state)), flags, text(subject(state)));
+        const [match] = perlMatches(scalarToString(pattern(state)), flags, scalarToString(subject(state)));
         state.groups = match?.groups ?? state.groups;
-        return truth(match !== undefined);
+        return perlBoolean(match !== undefined);
       };
       return Object.assign(code, { isMatch: true });
     }
     const replacement = flags.includes('e') ? other.program() : other.#filled('replacement');
     const place = subject.place ?? this.#refuse();
     return (state) => {
-      const [name, old] = [place(state), text(subject(state))];
+      const [name, old] = [place(state), scalarToString(subject(state))];
       let [result, from, count] = ['', 0, 0];
-      for (const match of matchesOf(text(pattern(state)), flags, old)) {
+      for (const match of perlMatches(scalarToString(pattern(state)), flags, old)) {
         state.groups = match.groups;
-        result = limited(result + old.slice(from, match.start) + text(replacement(state)));
+        result = repeatWithinLimit(result + old.slice(from, match.start) + scalarToString(replacement(state)));
         from = match.end;
         count++;
         if (!flags.includes('g')) break;
@@ -287,4 +297,4 @@ export class Compiler {
 const negated =
   (code: Code): Code =>
   (state) =>
-    truth(!isTrue(code(state)));
+    perlBoolean(!isTrue(code(state)));

@@ -1,20 +1,20 @@
 import { messageOf } from '../../../../api/errors';
 import { noteUnchecked } from '../../../../simulation/runtime/unchecked';
-import { parts } from '../../../../simulation/unix/awk/functions';
-import { standsIn } from '../../../../simulation/unix/built-program';
+import { toFields } from '../../../../simulation/unix/awk/functions';
+import { markStandIn } from '../../../../simulation/unix/built-program';
 import { rewrite, whyUnread, writeLike } from '../../../../simulation/unix/files';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { moreInput } from '../../../../simulation/unix/input';
 import { BrokenPipe } from '../../../../simulation/unix/pipe';
 import type { Input, Process, Program } from '../../../../simulation/unix/process';
 import { textInput } from '../../../../simulation/unix/process';
-import { textAt } from '../../../../simulation/unix/programs/given';
+import { readFileText } from '../../../../simulation/unix/programs/given';
 import type { Run } from '../../../../simulation/unix/run-command';
 import { call, derive } from '../../../../simulation/unix/run-command';
 import { toolName } from '../../../../simulation/unix/table';
 import { Compiler } from './compile';
 import type { State } from './values';
-import { Leave, listed, plain, text } from './values';
+import { Leave, listFunctions, nullaryFunctions, scalarToString } from './values';
 
 /** Parses a `perl` command line and compiles its code. Throws if it isn't simulated. */
 function commandOf([, ...words]: readonly string[]) {
@@ -43,9 +43,9 @@ type Command = ReturnType<typeof commandOf>;
 function workOn(line: string, { options, main }: Command, state: State): void {
   const { scalars, lists } = state;
   scalars.set('_', line).set('.', Number(scalars.get('.') ?? 0) + 1);
-  if (options.has('l')) plain.get('chomp')!(state);
+  if (options.has('l')) nullaryFunctions.get('chomp')!(state);
   if (options.has('a') || options.has('F')) {
-    lists.F = parts(text(scalars.get('_')), options.get('F') ?? ' ');
+    lists.F = toFields(scalarToString(scalars.get('_')), options.get('F') ?? ' ');
     while (lists.F.at(-1) === '') lists.F.pop();
   }
   try {
@@ -53,7 +53,7 @@ function workOn(line: string, { options, main }: Command, state: State): void {
   } catch (error) {
     if (!(error instanceof Leave) || error.status !== undefined) throw error;
   }
-  if (options.has('p')) listed.get('print')!([], state);
+  if (options.has('p')) listFunctions.get('print')!([], state);
 }
 
 function* readLines(input: Input, command: Command, state: State): Run<void> {
@@ -78,7 +78,7 @@ function* readFiles(command: Command, state: State): Run<void> {
   const { ARGV: files } = state.lists;
   for (const file of files.length > 0 ? files.splice(0) : ['-']) {
     const path = normalizePath(file, cwd);
-    const content = textAt(fs, path);
+    const content = readFileText(fs, path);
     const suffix = command.options.get('i');
     state.scalars.set('ARGV', file);
     if (file === '-') yield* readLines(stdin, command, state);
@@ -139,7 +139,7 @@ export const perl: Program = function* (process) {
     );
     if (process.outside) return 255;
     // In a container, a program that can't be simulated counts as successful.
-    standsIn(process);
+    markStandIn(process);
     return 0;
   }
 };

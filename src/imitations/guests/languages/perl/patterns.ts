@@ -1,14 +1,14 @@
 // Matches Perl's regular expressions.
 import type { Match } from '../../../../simulation/unix/library/expression';
-import { Expression, endless, native } from '../../../../simulation/unix/library/expression';
+import { Expression, nativeRegExp, nestedQuantifiers } from '../../../../simulation/unix/library/expression';
 
 /** Matches an escape, a character class, or a character whose meaning depends on the flags. */
 const sign = /\\.|\[\^?\]?(?:\[:\w+:\]|\\.|[^\]\\])*\]|[$^.]/gs;
 
 /** Yields the matches of a Perl regular expression in a string. Throws if the expression isn't simulated. */
-export function* matchesOf(given: string, flags: string, text: string): Generator<Match, void> {
+export function* perlMatches(given: string, flags: string, text: string): Generator<Match, void> {
   const inline = /^\(\?([ims]+)\)/.exec(given);
-  if (inline) return yield* matchesOf(given.slice(inline[0].length), flags + inline[1], text);
+  if (inline) return yield* perlMatches(given.slice(inline[0].length), flags + inline[1], text);
   const source = given.replace(sign, (one) => ({ '\\h': '[ \\t]', '\\R': '(?:\\r\\n|[\\n-\\r])' })[one] ?? one);
   const byLines = flags.includes('m');
   // Perl's `$` also matches before a final newline. The simulation's own regex engine can imitate that only for
@@ -21,7 +21,8 @@ export function* matchesOf(given: string, flags: string, text: string): Generato
       if (match.start === 0 || match.start < text.length || !/^\^[^|]*$/.test(source)) yield match;
     return;
   }
-  if (endless.test(source) || /\|[^()]*\)[*+{]/.test(source)) throw new Error('an expression that may never end');
+  if (nestedQuantifiers.test(source) || /\|[^()]*\)[*+{]/.test(source))
+    throw new Error('an expression that may never end');
   const signs: Readonly<Record<string, string>> = {
     $: byLines ? '(?![^\\n])' : '(?=\\n?$)',
     '^': byLines ? '(?:^|(?<=\\n)(?!$))' : '^',
@@ -35,7 +36,7 @@ export function* matchesOf(given: string, flags: string, text: string): Generato
     if (!signs[one] && /^\\(?![bBdDnrsStwWx])[A-Za-z]/.test(one)) throw new Error(one);
     return signs[one] ?? one;
   });
-  for (const match of text.matchAll(native(own, flags.includes('i') ? 'dgi' : 'dg'))) {
+  for (const match of text.matchAll(nativeRegExp(own, flags.includes('i') ? 'dgi' : 'dg'))) {
     const kept = match.indices!.groups?.kept;
     const [start, end] = [kept?.[0] ?? match.index, match.index + match[0].length];
     const groups = match.filter((_, at) => at > 0 && (!kept || match.indices![at] !== kept));

@@ -2,9 +2,9 @@
 import { bytesOf } from '../../../../formats/octets';
 import { second } from '../../../../simulation/runtime';
 import { formatted } from '../../../../simulation/unix/awk/functions';
-import { numberOf, textOf } from '../../../../simulation/unix/awk/values';
+import { awkText, numberOf } from '../../../../simulation/unix/awk/values';
 import type { Process } from '../../../../simulation/unix/process';
-import { floating } from '../../../../simulation/unix/programs/text/printf';
+import { formatPrintfFloat } from '../../../../simulation/unix/programs/text/printf';
 
 export type Scalar = number | string | undefined;
 
@@ -24,15 +24,15 @@ export class Leave {
   constructor(readonly status?: number) {}
 }
 
-const digits = (value: number): string => floating('g', value, 15);
-export const text = (value: Scalar): string => textOf(value, digits);
+const digits = (value: number): string => formatPrintfFloat('g', value, 15);
+export const scalarToString = (value: Scalar): string => awkText(value, digits);
 export const isTrue = (value: Scalar): boolean => Boolean(value) && value !== '0';
-export const truth = (value: boolean): Scalar => (value ? 1 : '');
+export const perlBoolean = (value: boolean): Scalar => (value ? 1 : '');
 
 /** The maximum length of a string, in characters. */
 const longest = 2 ** 26;
 
-export function limited(value: string, times = 1): string {
+export function repeatWithinLimit(value: string, times = 1): string {
   if (value.length * times > longest) throw new Error('a text of more than 64 MiB');
   return value.repeat(times);
 }
@@ -60,43 +60,43 @@ export const operators: Readonly<Record<string, Operator>> = {
   '*': ofNumbers((a, b) => a * b),
   '/': ofNumbers((a, b) => a / divisor(b)),
   '%': ofNumbers((a, b) => Math.trunc(a) - Math.trunc(b) * Math.floor(Math.trunc(a) / divisor(Math.trunc(b)))),
-  '==': ofNumbers((a, b) => truth(a === b)),
-  '!=': ofNumbers((a, b) => truth(a !== b)),
-  '<': ofNumbers((a, b) => truth(a < b)),
-  '>': ofNumbers((a, b) => truth(a > b)),
-  '<=': ofNumbers((a, b) => truth(a <= b)),
-  '>=': ofNumbers((a, b) => truth(a >= b)),
-  eq: (a, b) => truth(text(a) === text(b)),
-  ne: (a, b) => truth(text(a) !== text(b)),
-  '.': (a, b) => limited(text(a) + text(b)),
-  x: (a, b) => limited(text(a), Math.max(0, numberOf(b))),
+  '==': ofNumbers((a, b) => perlBoolean(a === b)),
+  '!=': ofNumbers((a, b) => perlBoolean(a !== b)),
+  '<': ofNumbers((a, b) => perlBoolean(a < b)),
+  '>': ofNumbers((a, b) => perlBoolean(a > b)),
+  '<=': ofNumbers((a, b) => perlBoolean(a <= b)),
+  '>=': ofNumbers((a, b) => perlBoolean(a >= b)),
+  eq: (a, b) => perlBoolean(scalarToString(a) === scalarToString(b)),
+  ne: (a, b) => perlBoolean(scalarToString(a) !== scalarToString(b)),
+  '.': (a, b) => repeatWithinLimit(scalarToString(a) + scalarToString(b)),
+  x: (a, b) => repeatWithinLimit(scalarToString(a), Math.max(0, numberOf(b))),
 };
 
 export const quotemeta = (value: string): string => value.replace(/[^\w\x80-\uffff]/g, '\\$&');
 
 /** Perl functions with one argument, which defaults to `$_`. */
-export const unary = new Map<string, (value: Scalar) => Scalar>([
+export const unaryFunctions = new Map<string, (value: Scalar) => Scalar>([
   ['abs', (value) => Math.abs(numberOf(value))],
   ['chr', (value) => String.fromCharCode(ascii(numberOf(value)))],
-  ['defined', (value) => truth(value !== undefined)],
-  ['exists', (value) => truth(value !== undefined)],
-  ['hex', (value) => Number.parseInt(text(value), 16) || 0],
+  ['defined', (value) => perlBoolean(value !== undefined)],
+  ['exists', (value) => perlBoolean(value !== undefined)],
+  ['hex', (value) => Number.parseInt(scalarToString(value), 16) || 0],
   ['int', (value) => Math.trunc(numberOf(value))],
-  ['lc', (value) => text(value).replace(/[A-Z]+/g, (word) => word.toLowerCase())],
-  ['length', (value) => bytesOf(text(value)).length],
-  ['ord', (value) => ascii(text(value).charCodeAt(0) || 0)],
-  ['uc', (value) => text(value).replace(/[a-z]+/g, (word) => word.toUpperCase())],
+  ['lc', (value) => scalarToString(value).replace(/[A-Z]+/g, (word) => word.toLowerCase())],
+  ['length', (value) => bytesOf(scalarToString(value)).length],
+  ['ord', (value) => ascii(scalarToString(value).charCodeAt(0) || 0)],
+  ['uc', (value) => scalarToString(value).replace(/[a-z]+/g, (word) => word.toUpperCase())],
 ]);
 
-const sprintf = ([format, ...values]: readonly Scalar[]) => formatted(text(format), values, digits);
+const sprintf = ([format, ...values]: readonly Scalar[]) => formatted(scalarToString(format), values, digits);
 
 function print({ scalars, write }: State, values: readonly Scalar[], end: Scalar): Scalar {
-  write([...(values.length > 0 ? values : [scalars.get('_')]), end].map(text).join(''));
+  write([...(values.length > 0 ? values : [scalars.get('_')]), end].map(scalarToString).join(''));
   return 1;
 }
 
 /** Perl functions that take a list of arguments. */
-export const listed = new Map<string, (values: readonly Scalar[], state: State) => Scalar>([
+export const listFunctions = new Map<string, (values: readonly Scalar[], state: State) => Scalar>([
   ['print', (values, state) => print(state, values, state.scalars.get('\\'))],
   ['printf', (values, state) => print(state, [sprintf(values)], '')],
   ['say', (values, state) => print(state, values, '\n')],
@@ -110,7 +110,7 @@ export const listed = new Map<string, (values: readonly Scalar[], state: State) 
 ]);
 
 /** Perl functions without arguments. */
-export const plain = new Map<string, (state: State) => Scalar>([
+export const nullaryFunctions = new Map<string, (state: State) => Scalar>([
   ['Time::HiRes::time', ({ process }) => process.sim.now / second],
   ['time', ({ process }) => Math.floor(process.sim.now / second)],
   ['shift', ({ lists }) => lists.ARGV.shift()],
@@ -123,7 +123,7 @@ export const plain = new Map<string, (state: State) => Scalar>([
   [
     'chomp',
     ({ scalars }) => {
-      const line = text(scalars.get('_'));
+      const line = scalarToString(scalars.get('_'));
       const count = Number(scalars.has('/') && line.endsWith('\n'));
       scalars.set('_', line.slice(0, line.length - count));
       return count;

@@ -2,16 +2,16 @@ import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
 import { noteUnchecked } from '../../../../simulation/runtime/unchecked';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { sleep, toolName } from '../../../../simulation/unix';
-import { timed } from '../../../../simulation/unix/answer-time';
+import { withAnswerDelay } from '../../../../simulation/unix/answer-time';
 import { looksStandIn } from '../../../../simulation/unix/built-program';
 import { clientPort } from '../../../../simulation/unix/capture';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { optionValue } from '../../../../simulation/unix/option-value';
 import { formattedTime } from '../../../../simulation/unix/programs/system/date';
 import type { Run } from '../../../../simulation/unix/run-command';
-import { askedPath, below, typeOf } from '../../common/site';
+import { askedPath, joinWithin, mediaTypeOfFile } from '../../common/site';
 import { JavaScript } from '../node/quickjs';
-import { givenAnswer } from '../python/python';
+import { httpAnswerFromProgram } from '../python/python';
 import type { Interpreter } from '../runtime/interpreter';
 import { ProgramError } from '../runtime/interpreter';
 import { interpreterLibrary } from '../runtime/library';
@@ -110,7 +110,7 @@ export class Php {
       throw new ProgramError(`${value} isn't simulated`);
     }
     if (kind !== 'answer') return undefined;
-    this.#reply = givenAnswer(given);
+    this.#reply = httpAnswerFromProgram(given);
     return true;
   }
 }
@@ -132,7 +132,7 @@ export function* phpProgram(process: Process, words: readonly string[]): Run<num
   const file = normalizePath(argv[0]!, cwd);
   const source = fs.read(file);
   if (source === undefined || looksStandIn(source)) return undefined;
-  const [printed, took] = timed(() => new Php(process, 'cli', { argv, cwd }).page(file));
+  const [printed, took] = withAnswerDelay(() => new Php(process, 'cli', { argv, cwd }).page(file));
   // A failure counts as unknown in two cases: the script slept, while the simulated swarm couldn't advance, or it
   // couldn't open a file that an unsimulated step may have created.
   if (!printed || (printed.status !== 0 && (took > 0 || printed.body.includes('Failed opening')))) return undefined;
@@ -210,12 +210,13 @@ export class PhpServer implements Server {
   #reply(request: HttpRequest): HttpReply {
     const { fs } = this.process;
     const name = askedPath(request);
-    const place = below(this.#root, name);
+    const place = joinWithin(this.#root, name);
     const indexes = [place, this.#root].flatMap((folder) => [`${folder}/index.php`, `${folder}/index.html`]);
     const file = [place, ...indexes].map((path) => normalizePath(path)).find((path) => fs.read(path) !== undefined);
     if (file === undefined)
       return { status: 404, body: `The requested resource ${name} was not found on this server.` };
-    if (!file.endsWith('.php')) return { status: 200, headers: { 'content-type': typeOf(file) }, body: fs.read(file)! };
+    if (!file.endsWith('.php'))
+      return { status: 200, headers: { 'content-type': mediaTypeOfFile(file) }, body: fs.read(file)! };
     return this.#php.answer(file, request);
   }
 }

@@ -1,4 +1,4 @@
-import { tokens } from './tokens';
+import { pythonTokens } from './tokens';
 
 /**
  * A scope: a function, a class or the file's top level. Its code can wait only if the interpreter can suspend and
@@ -78,7 +78,7 @@ const isName = (text: string) => /^\.?[A-Za-z_][\w.]*$/.test(text) && !keywords.
 /** Splits a program into tokens. The contents of an f-string's braces count as code. */
 function tokensOf(text: string): Token[] {
   const found: Token[] = [];
-  for (const [token] of text.matchAll(tokens)) {
+  for (const [token] of text.matchAll(pythonTokens)) {
     const isText = /^["']/.test(token);
     if (!isText || !/^(?:f|fr|rf)$/i.test(found.at(-1)?.text ?? '')) found.push({ text: token, isText });
     else
@@ -86,7 +86,7 @@ function tokensOf(text: string): Token[] {
         if (!/^\{[^{]/.test(part)) found.push({ text: part, isText: true });
         else {
           found.push({ text: '{', isText: true });
-          for (const [inner] of part.slice(1, -1).matchAll(tokens))
+          for (const [inner] of part.slice(1, -1).matchAll(pythonTokens))
             found.push({ text: inner, isText: /^["']/.test(inner) });
           found.push({ text: '}', isText: true });
         }
@@ -354,14 +354,14 @@ class Source {
 const withoutListen = (text: string): string =>
   text.replace(/^([ \t]*)for (\w+) in ([\w.]+)\.listen\(\) *:/gm, '$1while ($2 := $3.next_message()):');
 
-/** The number of lines that `waitingPrograms` adds at the start of a file whose top level blocks. */
-export const linesBefore = 2;
+/** The number of lines that `makeSuspendable` adds at the start of a file whose top level blocks. */
+export const addedLineCount = 2;
 
 /**
  * Rewrites Python files so that the interpreter can suspend and resume every blocking call. Blocking functions become
  * generators. So does the top level of the `main` file, and of each module that sleeps while it loads.
  */
-export function waitingPrograms(
+export function makeSuspendable(
   files: readonly (readonly [path: string, text: string])[],
   main: string | undefined,
 ): (readonly [path: string, text: string])[] {

@@ -1,5 +1,5 @@
 // Rewrites Python's f-strings into forms that MicroPython accepts.
-import { tokens } from './tokens';
+import { pythonTokens } from './tokens';
 
 /**
  * Rewrites one f-string field. MicroPython ends the expression at any colon outside `[...]`, can't format dates, and
@@ -7,7 +7,7 @@ import { tokens } from './tokens';
  */
 function plainField(field: string, quote: string): string {
   let depth = 0;
-  const end = [...field.matchAll(tokens)].find(({ 0: token, index }) => {
+  const end = [...field.matchAll(pythonTokens)].find(({ 0: token, index }) => {
     depth += Number(/^[([]$/.test(token)) - Number(/^[)\]]$/.test(token));
     return depth === 0 && /^(?::|![rs])/.test(field.slice(index, index + 2));
   })?.index;
@@ -34,7 +34,7 @@ const plainString = (text: string, isRaw: boolean): string =>
  */
 export function withPlainFields(program: string): string {
   if (!/\b(?:f|fr|rf)["']/i.test(program)) return program;
-  const parts = program.match(tokens) ?? [];
+  const parts = program.match(pythonTokens) ?? [];
   /** The token indexes of the plain strings in the current run of adjacent string literals. */
   let beside: number[] = [];
   let hasFields = false;

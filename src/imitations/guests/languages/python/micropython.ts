@@ -1,8 +1,14 @@
 import { messageOf } from '../../../../api/errors';
 import type { Process } from '../../../../simulation/unix/process';
 import type { Interpreter, ProgramWorld } from '../runtime/interpreter';
-import { chanceOf, dateOf, MeteredProgram, OverBudget, ProgramError } from '../runtime/interpreter';
-import { waitingPrograms } from './calls';
+import {
+  MeteredProgram,
+  OverBudget,
+  ProgramError,
+  randomSeededByTime,
+  simulatedDateClass,
+} from '../runtime/interpreter';
+import { makeSuspendable } from './calls';
 import { fromPython2 } from './python-2';
 import { preparedPython } from './text';
 
@@ -55,7 +61,7 @@ export class Python implements Interpreter {
     // Freezes the clock during setup. Otherwise each written file would read it, and each read takes simulated time.
     const began = now();
     let frozen: number | undefined = began;
-    const chance = entropy ?? chanceOf(frozen);
+    const chance = entropy ?? randomSeededByTime(frozen);
     const getRandomValues = (numbers: Uint32Array | Uint8Array) => {
       for (const at of numbers.keys()) numbers[at] = chance();
       return numbers;
@@ -72,7 +78,7 @@ export class Python implements Interpreter {
     this.#program = new MeteredProgram(program);
     this.#own = make(
       globals,
-      dateOf(() => frozen ?? now()),
+      simulatedDateClass(() => frozen ?? now()),
       silent,
     )({ program: this.#program, heapsize: heap, mostBytes, stdout });
     this.#own.registerJsModule('_host', { ask });
@@ -96,7 +102,7 @@ export class Python implements Interpreter {
     const programs = [...files].map(
       ([path, text]) => [path, preparedPython(isOld ? fromPython2(text) : text)] as const,
     );
-    for (const [path, text] of waitingPrograms(programs, main)) this.#write(path, text);
+    for (const [path, text] of makeSuspendable(programs, main)) this.#write(path, text);
     this.#run(`import sys\nsys.path.insert(0, '${home}')\nimport _site`);
     frozen = undefined;
   }

@@ -31,7 +31,7 @@ function* unlessSignalled(read: Run<string>, signal: Wait, isSignalled: () => bo
  * Returns a generator function that reads the next statement. It returns `{}` at the end of input, and null if a signal
  * interrupts it.
  */
-export function statementsOf(process: Process) {
+export function statementReader(process: Process) {
   const { env } = process;
   let typed = '';
   return function* (signal: Wait, isSignalled: () => boolean): Run<{ readonly text?: string } | null> {

@@ -1,4 +1,4 @@
-import { tokens } from './tokens';
+import { pythonTokens } from './tokens';
 
 /**
  * Matches the prefixes that Python 3 dropped from built-ins and methods, as in `xrange`, `raw_input` and `iteritems`.
@@ -18,7 +18,7 @@ export function fromPython2(text: string): string {
   let [done, depth] = ['', 0];
   /** The arguments read so far, while inside a `print` statement. */
   let rest: string | undefined;
-  for (const [token] of text.matchAll(tokens)) {
+  for (const [token] of text.matchAll(pythonTokens)) {
     if (/^[([{]$/.test(token)) depth++;
     if (/^[)\]}]$/.test(token)) depth--;
     if (rest !== undefined && depth === 0 && /^(?:[;#]|\s*\n)/.test(token) && !rest.endsWith('\\')) {

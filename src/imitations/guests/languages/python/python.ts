@@ -1,6 +1,6 @@
 import { assumedText } from '../../../../api';
 import { noteUnchecked } from '../../../../simulation/runtime/unchecked';
-import { standsIn } from '../../../../simulation/unix/built-program';
+import { markStandIn } from '../../../../simulation/unix/built-program';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { readAll } from '../../../../simulation/unix/input';
 import { pythonAccess } from '../../../../simulation/unix/log-time';
@@ -12,7 +12,7 @@ import type { HttpRequest } from '../../../../simulation/unix/programs/http/http
 import type { Run } from '../../../../simulation/unix/run-command';
 import { ProgramError } from '../runtime/interpreter';
 import { interpreterLibrary } from '../runtime/library';
-import { forgiven } from '../runtime/missing-package';
+import { missingPackageExitCode } from '../runtime/missing-package';
 import { ProgramHost } from '../runtime/program-host';
 import { programFiles } from './files';
 import { jsonTool } from './json-tool';
@@ -52,7 +52,7 @@ export function pythonCommand([name = '', ...words]: readonly string[]): PythonC
  * Describes the process for `_system.py`. Python buffers its output unless it goes to a terminal or unbuffered mode is
  * on.
  */
-export const surroundings = (process: Process, isUnbuffered: boolean) => ({
+export const pythonProcessInfo = (process: Process, isUnbuffered: boolean) => ({
   env: Object.fromEntries(process.env),
   hostname: hostnameOf(process),
   user: process.user || 'root',
@@ -80,11 +80,11 @@ const reasonOf = (why: string): string =>
 /**
  * Prints why a program can't be run, and fails. A program in an endless loop keeps running instead, as it really would.
  */
-export function* failing(process: Process, why: string): Run {
+export function* failUnsimulated(process: Process, why: string): Run {
   const reason = reasonOf(why);
   // An ordinary Python traceback needs no further explanation.
   const isTold = why.startsWith('Traceback') && !why.includes('Unknown');
-  if (!isTold) standsIn(process);
+  if (!isTold) markStandIn(process);
   process.stderr(isTold ? why : `python: the simulation can't run this program: ${reason}\n`);
   if (reason.includes('computes for longer')) yield forever;
   return 1;
@@ -94,7 +94,12 @@ export function* failing(process: Process, why: string): Run {
 export const noAnswer: HttpAnswer = { status: 502, headers: {}, body: '', raw: '' };
 
 /** Converts the response that a program reports to an `HttpAnswer`. */
-export function givenAnswer({ status, headers, spellings, body }: Readonly<Record<string, unknown>>): HttpAnswer {
+export function httpAnswerFromProgram({
+  status,
+  headers,
+  spellings,
+  body,
+}: Readonly<Record<string, unknown>>): HttpAnswer {
   const texts = Object.entries(Object(headers)).map(([name, text]) => [name, String(text)]);
   if (body === null) return noAnswer;
   const names = Array.isArray(spellings) ? spellings.map(String) : undefined;
@@ -124,7 +129,7 @@ function* run(process: Process, command: PythonCommand): Run {
   const argv = [code === undefined ? (command.file ?? path ?? '-') : '-c', ...command.words];
   const folder = path === undefined ? process.cwd : path.replace(/\/[^/]*$/, '') || '/';
   const program = {
-    ...surroundings(process, command.isUnbuffered),
+    ...pythonProcessInfo(process, command.isUnbuffered),
     file,
     title,
     plain,
@@ -146,7 +151,7 @@ function* run(process: Process, command: PythonCommand): Run {
     } else if (kind === 'request') return { client: '127.0.0.1', ...asked, python: 'Python/3.13.3', server: '' };
     else if (kind === 'access' && asked?.isProbe) return true;
     else if (kind === 'lacks') lacking = String(value);
-    else if (kind === 'answer') reply ??= givenAnswer(given);
+    else if (kind === 'answer') reply ??= httpAnswerFromProgram(given);
     else return work.answerTo(kind, value);
     return true;
   });
@@ -169,7 +174,7 @@ function* run(process: Process, command: PythonCommand): Run {
       } catch (error) {
         if (!(error instanceof ProgramError)) throw error;
         if (work.status === undefined) {
-          standsIn(process);
+          markStandIn(process);
           reply ??= {
             status: 200,
             headers: {},
@@ -186,10 +191,10 @@ function* run(process: Process, command: PythonCommand): Run {
       if (port !== undefined) stop ??= process.listen?.(port, answer);
     });
     process.stderr(work.failure ?? '');
-    return work.isDoubtful ? forgiven(process) : (status ?? 0);
+    return work.isDoubtful ? missingPackageExitCode(process) : (status ?? 0);
   } catch (error) {
     if (!(error instanceof ProgramError)) throw error;
-    return yield* failing(process, lacking || error.message);
+    return yield* failUnsimulated(process, lacking || error.message);
   } finally {
     stop?.();
     host.subscribers.close();

@@ -15,7 +15,7 @@ function compiled(expression: string, marks: number) {
  * Returns each match of a regular expression as `[preceding text, groups, start]`. A final entry holds the remaining
  * text.
  */
-export function matchesOf(expression: string, flags: string, text: string): readonly (readonly unknown[])[] {
+export function pythonMatches(expression: string, flags: string, text: string): readonly (readonly unknown[])[] {
   const { RE2JS } = shellLibrary();
   const marks = (flags.includes('i') ? RE2JS.CASE_INSENSITIVE : 0) | (flags.includes('s') ? RE2JS.DOTALL : 0);
   const matcher = compiled(flags.includes('m') ? `(?m)${expression}` : expression, marks).matcher(text);

@@ -1,11 +1,11 @@
 import { withPlainFields } from './f-strings';
-import { tokens } from './tokens';
+import { pythonTokens } from './tokens';
 
 /** Splits code at its top-level commas, stopping at the first unmatched closing bracket. */
 function partsOf(text: string): readonly string[] {
   const parts = [''];
   let depth = 0;
-  for (const [token] of text.matchAll(tokens)) {
+  for (const [token] of text.matchAll(pythonTokens)) {
     if (/^[)\]}]$/.test(token) && depth-- === 0) break;
     if (/^[([{]$/.test(token)) depth++;
     if (token === ',' && depth === 0) parts.push('');
@@ -17,7 +17,7 @@ function partsOf(text: string): readonly string[] {
 /** Splits code into statements, each on one line and without comments. */
 function linesOf(text: string): readonly string[] {
   let depth = 0;
-  const plain = text.replace(tokens, (token) => {
+  const plain = text.replace(pythonTokens, (token) => {
     depth += Number(/^[([{]$/.test(token)) - Number(/^[)\]}]$/.test(token));
     if (token.startsWith('#')) return '';
     return depth > 0 || /^["']/.test(token) ? token.replaceAll('\n', ' ') : token;
@@ -28,7 +28,7 @@ function linesOf(text: string): readonly string[] {
 /** Rewrites dictionary unpacking such as `{**a, 'b': 1}`, which MicroPython can't parse. Line numbers don't change. */
 function withoutSpreading(text: string): string {
   if (!/[{,]\s*\*\*/.test(text)) return text;
-  const parts = text.match(tokens) ?? [];
+  const parts = text.match(pythonTokens) ?? [];
   const open: { readonly at: number; isSpread?: boolean; spreads?: true }[] = [];
   let before = '';
   for (const [at, token] of parts.entries()) {
@@ -57,7 +57,7 @@ const collections: Readonly<Record<string, string>> = { '[': 'list', '(': 'tuple
  */
 function withoutStars(text: string): string {
   if (!/[[({,]\s*\*[^*]/.test(text)) return text;
-  const parts = text.match(tokens) ?? [];
+  const parts = text.match(pythonTokens) ?? [];
   const open: { readonly at: number; isValue: boolean; readonly changes: [at: number, text: string][] }[] = [];
   let before = '';
   for (const [at, token] of parts.entries()) {
@@ -129,7 +129,7 @@ function telling(given: string): string {
 }
 
 /** Maps a line number in the rewritten program to the line in the original. */
-export function givenLine(given: string, line: number): number {
+export function originalLineNumber(given: string, line: number): number {
   const before = preparedPython(given).split('\n', line);
   return line - before.filter((one) => /^\s*@_typed\(/.test(one)).length;
 }

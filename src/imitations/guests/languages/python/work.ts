@@ -2,16 +2,16 @@ import { millisecond, second } from '../../../../simulation/runtime';
 import type { Wait } from '../../../../simulation/unix/process';
 import { either, sleep } from '../../../../simulation/unix/process';
 import { connect } from '../../../../simulation/unix/programs/network/connection';
-import { signalled } from '../../../../simulation/unix/programs/processes/kill';
+import { signalIfPermitted } from '../../../../simulation/unix/programs/processes/kill';
 import type { Run } from '../../../../simulation/unix/run-command';
 import type { Interpreter } from '../runtime/interpreter';
 import { interpreterLibrary } from '../runtime/library';
 import type { Command } from '../runtime/program-commands';
-import { Commands, ran } from '../runtime/program-commands';
+import { Commands, runChildCommand } from '../runtime/program-commands';
 import type { ProgramHost } from '../runtime/program-host';
-import { linesBefore } from './calls';
-import { statementsOf } from './prompt';
-import { givenLine } from './text';
+import { addedLineCount } from './calls';
+import { statementReader } from './prompt';
+import { originalLineNumber } from './text';
 
 /** Matches errors that may occur only because the simulated Python lacks features of the real one. */
 const doubtful =
@@ -115,8 +115,8 @@ export class PythonWork {
         const { process } = this.host;
         const entry = process.processes.get(Number(Object(value)[0]));
         if (!entry) return noSuchProcess;
-        if (!signalled(process, entry, 0)) return notPermitted;
-        process.sim.after(0, () => signalled(process, entry, Number(Object(value)[1])));
+        if (!signalIfPermitted(process, entry, 0)) return notPermitted;
+        process.sim.after(0, () => signalIfPermitted(process, entry, Number(Object(value)[1])));
         return 0;
       }
       case 'failed':
@@ -171,7 +171,7 @@ export class PythonWork {
         this.#wake = undefined;
       };
     };
-    const statement = statementsOf(process);
+    const statement = statementReader(process);
     for (;;) {
       const wait = this.#wait;
       this.#wait = undefined;
@@ -188,7 +188,7 @@ export class PythonWork {
         if (!staysToHear || !this.serves() || this.#heard.length === 0) process.signals.handler = undefined;
         if (!this.serves()) return undefined;
         if (this.#signals.length === 0) yield signal;
-      } else if (wait[0] === 'command') this.#came = yield* ran(process, Object(wait[1]) as Command);
+      } else if (wait[0] === 'command') this.#came = yield* runChildCommand(process, Object(wait[1]) as Command);
       else if (wait[0] === 'job')
         yield either(this.#commands.end(Number(Object(wait[1])[0]), Object(wait[1])[1]), signal);
       else if (wait[0] === 'statement') this.#came = yield* statement(signal, () => this.#signals.length > 0);
@@ -228,7 +228,7 @@ export class PythonWork {
         return [];
       const own = path === title;
       const whole = own ? source : (this.host.process.fs.read(path) ?? '');
-      const at = givenLine(whole, Number(number) - (isMoved ? linesBefore : 0));
+      const at = originalLineNumber(whole, Number(number) - (isMoved ? addedLineCount : 0));
       const told = whole.split('\n')[at - 1]?.trim();
       lastLine = told ?? '';
       const isUnread = inner === undefined && last.startsWith('SyntaxError');

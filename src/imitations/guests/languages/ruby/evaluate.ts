@@ -2,9 +2,18 @@
 // Ruby's own parser, parses it.
 import * as ruby from '@ruby/prism/src/nodes.js';
 import { parsePrism } from '@ruby/prism/src/parsePrism.js';
-import { formatted, sent } from './methods';
+import { callRubyMethod, rubyFormat } from './methods';
 import type { Block, RubyWorld, Value } from './values';
-import { isObject, isSame, isTrue, limited, listOf, numbers, objectOf, textOf } from './values';
+import {
+  checkRubySize,
+  inclusiveRange,
+  isObject,
+  isSame,
+  isTrue,
+  rubyObjectOf,
+  rubyToArray,
+  rubyToString,
+} from './values';
 
 type Node = ruby.Node;
 
@@ -66,7 +75,7 @@ function assign(target: Node, scope: Scope, value: Value = null): Value {
   if (target instanceof ruby.LocalVariableTargetNode) return write(target, scope, value);
   if (!(target instanceof ruby.MultiTargetNode || target instanceof ruby.MultiWriteNode) || target.rest)
     throw unknown(target);
-  for (const [at, one] of target.lefts.entries()) assign(one, scope, listOf(value)[at]);
+  for (const [at, one] of target.lefts.entries()) assign(one, scope, rubyToArray(value)[at]);
   return value;
 }
 
@@ -87,14 +96,14 @@ function blockOf({ parameters: given, body }: ruby.BlockNode | ruby.LambdaNode, 
   return (...values) => {
     const scope = { run: outer.run, locals: new Map(), outer };
     const spreads = values.length === 1 && Array.isArray(values[0]) && (parameters?.requireds.length ?? 0) > 1;
-    bind(parameters, scope, spreads ? listOf(values[0]) : values);
+    bind(parameters, scope, spreads ? rubyToArray(values[0]) : values);
     return until('next', () => valueAt(body, scope));
   };
 }
 
 const valuesAt = (nodes: readonly Node[] | undefined, scope: Scope): Value[] =>
   (nodes ?? []).flatMap((one) =>
-    one instanceof ruby.SplatNode ? listOf(valueAt(one.expression, scope)) : [valueAt(one, scope)],
+    one instanceof ruby.SplatNode ? rubyToArray(valueAt(one.expression, scope)) : [valueAt(one, scope)],
   );
 
 const isFloat = (node: Node | null | undefined): boolean =>
@@ -112,10 +121,11 @@ function called(node: ruby.CallNode, scope: Scope): Value {
   const text = receiver ? self : scope.run.self;
   const added = typeof text === 'string' && scope.run.names.get(`String#${name}`);
   if (typeof added === 'function') return added(text!, ...values);
-  if (!receiver && name === 'printf') return sent(self, 'print', [formatted(textOf(values[0]), values.slice(1))]);
-  if (!receiver && /^(?:format|sprintf)$/.test(name)) return formatted(textOf(values[0]), values.slice(1));
+  if (!receiver && name === 'printf')
+    return callRubyMethod(self, 'print', [rubyFormat(rubyToString(values[0]), values.slice(1))]);
+  if (!receiver && /^(?:format|sprintf)$/.test(name)) return rubyFormat(rubyToString(values[0]), values.slice(1));
   const method = name === '/' && (isFloat(receiver) || isFloat(given?.[0])) ? 'fdiv' : name;
-  const result = until('break', () => sent(self, method, values, block));
+  const result = until('break', () => callRubyMethod(self, method, values, block));
   if (name !== '<<' || typeof self !== 'string') return result;
   // Strings are immutable here, so `<<` assigns the longer string to the variable.
   let first = receiver;
@@ -125,7 +135,7 @@ function called(node: ruby.CallNode, scope: Scope): Value {
 }
 
 const joined = ({ parts }: { parts: Node[] }, scope: Scope): string =>
-  parts.map((part) => textOf(valueAt(part, scope))).join('');
+  parts.map((part) => rubyToString(valueAt(part, scope))).join('');
 
 function fits(pattern: Value, value: Value): boolean {
   if (isObject(pattern) && pattern.find) return typeof value === 'string' && pattern.find(value, 0) !== undefined;
@@ -172,8 +182,8 @@ on([ruby.FalseNode], () => false);
 on([ruby.IntegerNode, ruby.FloatNode], ({ value }) => Number(value));
 on([ruby.StringNode, ruby.SymbolNode], ({ unescaped }) => unescaped.value);
 on([ruby.InterpolatedStringNode, ruby.InterpolatedSymbolNode], joined);
-on([ruby.XStringNode], ({ unescaped }, { run }) => sent(run.kernel, '`', [unescaped.value]));
-on([ruby.InterpolatedXStringNode], (node, scope) => sent(scope.run.kernel, '`', [joined(node, scope)]));
+on([ruby.XStringNode], ({ unescaped }, { run }) => callRubyMethod(run.kernel, '`', [unescaped.value]));
+on([ruby.InterpolatedXStringNode], (node, scope) => callRubyMethod(scope.run.kernel, '`', [joined(node, scope)]));
 on([ruby.RegularExpressionNode], (node, { run }) => run.regexp(node.unescaped.value, node.isIgnoreCase()));
 on([ruby.InterpolatedRegularExpressionNode], (node, scope) =>
   scope.run.regexp(joined(node, scope), node.isIgnoreCase()),
@@ -185,14 +195,14 @@ on([ruby.HashNode, ruby.KeywordHashNode], ({ elements }, scope) => {
   const all = elements.flatMap((one) =>
     one instanceof ruby.AssocNode
       ? [valuesAt([one.key, one.value], scope)]
-      : listOf(valueAt((one as ruby.AssocSplatNode).value, scope)),
+      : rubyToArray(valueAt((one as ruby.AssocSplatNode).value, scope)),
   );
   return new Map(all as [Value, Value][]);
 });
 on([ruby.RangeNode], (node, scope) => {
   const [from, to] = [valueAt(node.left, scope), valueAt(node.right, scope)];
   if (typeof from !== 'number' || typeof to !== 'number' || from < 0 || to < 0) throw unknown(node);
-  return numbers(from, to - Number(node.isExcludeEnd()));
+  return inclusiveRange(from, to - Number(node.isExcludeEnd()));
 });
 
 on([ruby.LocalVariableReadNode, ruby.GlobalVariableReadNode, ruby.InstanceVariableReadNode], read);
@@ -212,12 +222,13 @@ on(
 );
 on(
   [ruby.LocalVariableOperatorWriteNode, ruby.GlobalVariableOperatorWriteNode, ruby.InstanceVariableOperatorWriteNode],
-  (node, scope) => write(node, scope, sent(read(node, scope), node.binaryOperator, [valueAt(node.value, scope)])),
+  (node, scope) =>
+    write(node, scope, callRubyMethod(read(node, scope), node.binaryOperator, [valueAt(node.value, scope)])),
 );
 on([ruby.IndexOrWriteNode], ({ receiver, arguments_, value }, scope) => {
   const [self, keys] = [valueAt(receiver, scope), valuesAt(arguments_?.arguments_, scope)];
-  const known = sent(self, '[]', keys);
-  return isTrue(known) ? known : sent(self, '[]=', [...keys, valueAt(value, scope)]);
+  const known = callRubyMethod(self, '[]', keys);
+  return isTrue(known) ? known : callRubyMethod(self, '[]=', [...keys, valueAt(value, scope)]);
 });
 on([ruby.MultiWriteNode], (node, scope) => assign(node, scope, valueAt(node.value, scope)));
 on([ruby.DefinedNode], ({ value }, scope) => {
@@ -229,7 +240,7 @@ on([ruby.CallNode], called);
 on([ruby.BlockNode, ruby.LambdaNode], blockOf);
 on([ruby.BlockArgumentNode], ({ expression }, scope) => {
   const value = valueAt(expression, scope);
-  return typeof value === 'string' ? (self = null) => sent(self, value, []) : value;
+  return typeof value === 'string' ? (self = null) => callRubyMethod(self, value, []) : value;
 });
 
 function invoked({ parameters, body }: ruby.DefNode, run: Run, values: readonly Value[]): Value {
@@ -260,7 +271,7 @@ on([ruby.ModuleNode], (node, scope) => {
     one.name,
     (values: Value[]) => invoked(one, { ...scope.run, self }, values),
   ]);
-  const self: Value = objectOf(Object.fromEntries(methods));
+  const self: Value = rubyObjectOf(Object.fromEntries(methods));
   return write(node, scope, self);
 });
 
@@ -288,7 +299,7 @@ on([ruby.CaseNode], ({ predicate, conditions, elseClause }, scope) => {
 });
 on([ruby.ForNode], ({ index, collection, statements }, scope) =>
   until('break', () => {
-    for (const one of listOf(valueAt(collection, scope))) {
+    for (const one of rubyToArray(valueAt(collection, scope))) {
       assign(index, scope, one);
       until('next', () => valueAt(statements, scope));
     }
@@ -322,7 +333,7 @@ function valueAt(node: Node | null, scope: Scope): Value {
     if (--scope.run.budget.left < 0) throw new Error('the file takes too long');
     const rule = rules.get(node.constructor);
     if (!rule) throw unknown(node);
-    return limited(rule(node as never, scope));
+    return checkRubySize(rule(node as never, scope));
   } catch (thrown) {
     if (!(thrown instanceof Error) || thrown instanceof Placed) throw thrown;
     throw placed(scope.run.file, node.location.startLine(), thrown.message);

@@ -1,11 +1,11 @@
 // The methods of Ruby's built-in types that configuration files use.
 import type { Block, Hash, Methods, Value } from './values';
-import { inspected, isObject, isSame, isTrue, listOf, methodOf, numbers, textOf } from './values';
+import { inclusiveRange, isObject, isSame, isTrue, methodOf, rubyInspect, rubyToArray, rubyToString } from './values';
 
 /** Returns an argument if it has the receiver's type, and otherwise throws: Ruby doesn't add a number to a string. */
 function like<Kind extends Value>(self: Kind, value: Value = null): Kind {
   if (typeof value === typeof self && value !== null) return value as Kind;
-  throw new Error(`${inspected(value)} isn't a ${Array.isArray(self) ? 'list' : typeof self}`);
+  throw new Error(`${rubyInspect(value)} isn't a ${Array.isArray(self) ? 'list' : typeof self}`);
 }
 
 const compared = (one: Value, other: Value): number =>
@@ -19,13 +19,13 @@ const comparisons: Methods<number | string> = {
 };
 
 /** Implements Ruby's `format` for `%s`, `%d` and `%x`, with widths. */
-export function formatted(form: string, values: readonly Value[]): string {
+export function rubyFormat(form: string, values: readonly Value[]): string {
   const left = [...values];
   return form.replace(/%(0?)(\d{0,3})(.)/g, (whole, zero: string, width: string, kind: string) => {
     if (kind === '%') return kind;
     if (!'sdx'.includes(kind)) throw new Error(`the format ${whole} isn't simulated`);
     const value = left.shift();
-    const text = kind === 's' ? textOf(value) : Math.trunc(Number(value)).toString(kind === 'x' ? 16 : 10);
+    const text = kind === 's' ? rubyToString(value) : Math.trunc(Number(value)).toString(kind === 'x' ? 16 : 10);
     return text.padStart(Number(width), zero || ' ');
   });
 }
@@ -56,16 +56,16 @@ const ofNumber: Methods<number> = {
   'positive?': (self) => self > 0,
   'even?': (self) => self % 2 === 0,
   'odd?': (self) => self % 2 !== 0,
-  times: (self, _, block) => each(numbers(0, self - 1), block),
-  upto: (self, [to], block) => each(numbers(self, like(self, to)), block),
-  downto: (self, [to], block) => each(numbers(like(self, to), self).reverse(), block),
+  times: (self, _, block) => each(inclusiveRange(0, self - 1), block),
+  upto: (self, [to], block) => each(inclusiveRange(self, like(self, to)), block),
+  downto: (self, [to], block) => each(inclusiveRange(like(self, to), self).reverse(), block),
 };
 
 /** Finds the first match of a string or regular expression at or after `from`. */
 function found(text: string, wanted: Value = null, from = 0) {
   if (isObject(wanted) && wanted.find) return from > text.length ? undefined : wanted.find(text, from);
   const start = from > text.length ? -1 : text.indexOf(like(text, wanted), from);
-  return start < 0 ? undefined : { start, end: start + textOf(wanted).length, groups: [textOf(wanted)] };
+  return start < 0 ? undefined : { start, end: start + rubyToString(wanted).length, groups: [rubyToString(wanted)] };
 }
 
 function allFound(text: string, wanted: Value | undefined) {
@@ -101,7 +101,7 @@ const ofText: Methods<string> = {
   '+': (self, [other]) => self + like(self, other),
   '<<': (self, [other]) => self + like(self, other),
   '*': (self, [count]) => self.repeat(like(0, count)),
-  '%': (self, [values]) => formatted(self, listOf(values)),
+  '%': (self, [values]) => rubyFormat(self, rubyToArray(values)),
   '[]': part,
   '=~': (self, [wanted]) => found(self, wanted)?.start ?? null,
   '!~': (self, [wanted]) => !found(self, wanted),
@@ -122,7 +122,7 @@ const ofText: Methods<string> = {
   downcase: (self) => self.toLowerCase(),
   upcase: (self) => self.toUpperCase(),
   capitalize: (self) => self.charAt(0).toUpperCase() + self.slice(1).toLowerCase(),
-  rjust: (self, [width, fill = ' ']) => self.padStart(like(0, width), textOf(fill)),
+  rjust: (self, [width, fill = ' ']) => self.padStart(like(0, width), rubyToString(fill)),
   lines: (self) => self.match(/.*\n|.+/g) ?? [],
   sub: replacing(1),
   gsub: replacing(Number.POSITIVE_INFINITY),
@@ -133,10 +133,11 @@ const ofText: Methods<string> = {
 };
 
 const test = (block: Block | undefined) => (one: Value) => isTrue(block ? block(one) : one);
-const pairs = (list: Value[]): Hash => new Map(list.map((pair) => listOf(pair) as [Value, Value]));
+const pairs = (list: Value[]): Hash => new Map(list.map((pair) => rubyToArray(pair) as [Value, Value]));
 const indexed = (list: Value[], first: Value = 0): Value[] => list.map((one, at) => [one, like(0, first) + at]);
 const mapped = (list: Value[], _: Value[], block?: Block): Value[] => list.map((one) => (block ? block(one) : one));
-const dig = (self: Value, keys: Value[]): Value => keys.reduce((at, key) => at && sent(at, '[]', [key]), self);
+const dig = (self: Value, keys: Value[]): Value =>
+  keys.reduce((at, key) => at && callRubyMethod(at, '[]', [key]), self);
 
 function pushed(list: Value[], more: Value[]): Value[] {
   list.push(...more);
@@ -149,18 +150,19 @@ const ofList: Methods<Value[]> = {
     self.splice(like(0, at), 1, value);
     return value;
   },
-  '+': (self, [other]) => [...self, ...listOf(other)],
-  '-': (self, [other]) => self.filter((one) => !listOf(other).some((two) => isSame(one, two))),
+  '+': (self, [other]) => [...self, ...rubyToArray(other)],
+  '-': (self, [other]) => self.filter((one) => !rubyToArray(other).some((two) => isSame(one, two))),
   '<<': pushed,
   push: pushed,
   append: pushed,
-  concat: (self, [other]) => pushed(self, listOf(other)),
+  concat: (self, [other]) => pushed(self, rubyToArray(other)),
   each: (self, _, block) => each(self, block),
-  each_with_index: (self, _, block) => each(indexed(self), block && ((pair) => block(...listOf(pair)))),
-  with_index: (self, [first], block) => indexed(self, first).map((pair) => (block ? block(...listOf(pair)) : pair)),
+  each_with_index: (self, _, block) => each(indexed(self), block && ((pair) => block(...rubyToArray(pair)))),
+  with_index: (self, [first], block) =>
+    indexed(self, first).map((pair) => (block ? block(...rubyToArray(pair)) : pair)),
   map: mapped,
   collect: mapped,
-  flat_map: (self, _, block) => mapped(self, _, block).flatMap(listOf),
+  flat_map: (self, _, block) => mapped(self, _, block).flatMap(rubyToArray),
   select: (self, _, block) => self.filter(test(block)),
   reject: (self, _, block) => self.filter((one) => !test(block)(one)),
   find: (self, _, block) => self.find(test(block)) ?? null,
@@ -178,7 +180,7 @@ const ofList: Methods<Value[]> = {
   sort: (self, _, block) => (block ? undefined : self.toSorted(compared)),
   min: (self) => self.toSorted(compared)[0] ?? null,
   max: (self) => self.toSorted(compared).at(-1) ?? null,
-  join: (self, [between]) => self.map((one) => textOf(one)).join(textOf(between)),
+  join: (self, [between]) => self.map((one) => rubyToString(one)).join(rubyToString(between)),
   to_a: (self) => self,
   to_h: (self, _, block) => pairs(mapped(self, _, block)),
   dup: (self) => [...self],
@@ -191,7 +193,7 @@ const ofHash: Methods<Hash> = {
   '[]': (self, [key = null]) => self.get(key) ?? null,
   '[]=': (self, [key = null, value = null]) => self.set(key, value).get(key),
   fetch(self, [key = null, other], block) {
-    if (!self.has(key) && other === undefined && !block) throw new Error(`key not found: ${inspected(key)}`);
+    if (!self.has(key) && other === undefined && !block) throw new Error(`key not found: ${rubyInspect(key)}`);
     return self.has(key) ? self.get(key) : block ? block(key) : other;
   },
   'key?': has,
@@ -204,7 +206,7 @@ const ofHash: Methods<Hash> = {
   each_value: (self, _, block) => each([...self.values()], block),
   select: (self, _, block) => pairs([...self].filter(test(block))),
   reject: (self, _, block) => pairs([...self].filter((one) => !test(block)(one))),
-  merge: (self, others) => pairs([self, ...others].flatMap(listOf)),
+  merge: (self, others) => pairs([self, ...others].flatMap(rubyToArray)),
   dup: (self) => new Map(self),
   dig,
 };
@@ -213,12 +215,12 @@ const ofAll: Methods<Value> = {
   '==': (self, [other]) => isSame(self, other),
   'eql?': (self, [other]) => isSame(self, other),
   '===': (self, [other]) => isSame(self, other),
-  'is_a?': (self, [kind = null]) => sent(kind, 'has?', [self]),
+  'is_a?': (self, [kind = null]) => callRubyMethod(kind, 'has?', [self]),
   '!=': (self, [other]) => !isSame(self, other),
   '!': (self) => !isTrue(self),
   'nil?': (self) => self === null,
-  to_s: (self) => textOf(self),
-  inspect: inspected,
+  to_s: (self) => rubyToString(self),
+  inspect: rubyInspect,
   freeze: (self) => self,
   dup: (self) => self,
 };
@@ -226,7 +228,7 @@ const ofAll: Methods<Value> = {
 const ofNil: Methods<null> = { to_i: () => 0, to_a: () => [], '=~': () => null };
 
 /** Calls a method on a Ruby value. Throws if the method isn't simulated. */
-export function sent(self: Value, name: string, values: Value[], block?: Block): Value {
+export function callRubyMethod(self: Value, name: string, values: Value[], block?: Block): Value {
   const by = <Self>(methods: Methods<Self>, receiver: Self) => methodOf(methods, name)?.(receiver, values, block);
   let result: Value | undefined;
   if (self === null) result = by(ofNil, self);
@@ -234,14 +236,14 @@ export function sent(self: Value, name: string, values: Value[], block?: Block):
   else if (typeof self === 'string') result = by(ofText, self);
   else if (typeof self === 'function') result = name === 'call' ? self(...values) : undefined;
   else if (self instanceof Map && methodOf(ofHash, name)) result = by(ofHash, self);
-  else if (self instanceof Map || Array.isArray(self)) result = by(ofList, listOf(self));
-  else if (isObject(self) && self.find && typeof values[0] === 'string') return sent(values[0], name, [self]);
+  else if (self instanceof Map || Array.isArray(self)) result = by(ofList, rubyToArray(self));
+  else if (isObject(self) && self.find && typeof values[0] === 'string') return callRubyMethod(values[0], name, [self]);
   else if (isObject(self) && !methodOf(ofAll, name)) result = self.send(name, values, block);
   if (result === undefined) result = by(ofAll, self);
   if (result !== undefined) return result;
   throw new Error(
     self === null
       ? `undefined method \`${name}' for nil`
-      : `\`${name}' of ${inspected(self).slice(0, 40)} isn't simulated`,
+      : `\`${name}' of ${rubyInspect(self).slice(0, 40)} isn't simulated`,
   );
 }

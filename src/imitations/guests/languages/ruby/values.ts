@@ -40,14 +40,16 @@ export const methodOf = <Self>(methods: Methods<Self>, name: string): Methods<Se
   Object.hasOwn(methods, name) ? methods[name] : undefined;
 
 /** Creates a Ruby object from a table of methods. */
-export const objectOf = (methods: Readonly<Record<string, (values: Value[], block?: Block) => Value>>): RubyObject => ({
+export const rubyObjectOf = (
+  methods: Readonly<Record<string, (values: Value[], block?: Block) => Value>>,
+): RubyObject => ({
   send: (name, values, block) => (Object.hasOwn(methods, name) ? methods[name]!(values, block) : undefined),
 });
 
 /** Formats a value like Ruby's `inspect`. */
-export function inspected(value: Value): string {
-  if (Array.isArray(value)) return `[${value.map(inspected).join(', ')}]`;
-  if (value instanceof Map) return `{${[...value].map((pair) => pair.map(inspected).join('=>')).join(', ')}}`;
+export function rubyInspect(value: Value): string {
+  if (Array.isArray(value)) return `[${value.map(rubyInspect).join(', ')}]`;
+  if (value instanceof Map) return `{${[...value].map((pair) => pair.map(rubyInspect).join('=>')).join(', ')}}`;
   return value === null
     ? 'nil'
     : typeof value === 'object' || typeof value === 'function'
@@ -56,28 +58,28 @@ export function inspected(value: Value): string {
 }
 
 /** Converts a value to a string like Ruby's `to_s`. */
-export const textOf = (value: Value = null): string =>
-  typeof value === 'string' ? value : value === null ? '' : (isObject(value) && value.asText) || inspected(value);
+export const rubyToString = (value: Value = null): string =>
+  typeof value === 'string' ? value : value === null ? '' : (isObject(value) && value.asText) || rubyInspect(value);
 
 export const isSame = (one: Value = null, other: Value = null): boolean =>
-  one === other || ((Array.isArray(one) || one instanceof Map) && inspected(one) === inspected(other));
+  one === other || ((Array.isArray(one) || one instanceof Map) && rubyInspect(one) === rubyInspect(other));
 
 /** Converts a value to an array like Ruby's `Array(value)`. */
-export const listOf = (value: Value = null): Value[] =>
+export const rubyToArray = (value: Value = null): Value[] =>
   Array.isArray(value) ? value : value instanceof Map ? [...value] : value === null ? [] : [value];
 
 /** Converts parsed YAML or JSON to a Ruby value. */
-export function fromPlain(data: unknown): Value {
-  if (Array.isArray(data)) return data.map(fromPlain);
+export function rubyValueOf(data: unknown): Value {
+  if (Array.isArray(data)) return data.map(rubyValueOf);
   if (typeof data !== 'object' || data === null) return (data ?? null) as Value;
-  return new Map(Object.entries(data).map(([key, one]) => [key.replace(/^:/, ''), fromPlain(one)]));
+  return new Map(Object.entries(data).map(([key, one]) => [key.replace(/^:/, ''), rubyValueOf(one)]));
 }
 
 /** The maximum length of an array or string. */
 const largest = 100_000;
 
 /** Returns the value, or throws if it is an array or string that is too long. */
-export function limited<Kind extends Value>(value: Kind): Kind {
+export function checkRubySize<Kind extends Value>(value: Kind): Kind {
   if ((typeof value === 'string' || Array.isArray(value)) && value.length > largest) throw tooLarge();
   return value;
 }
@@ -85,7 +87,7 @@ export function limited<Kind extends Value>(value: Kind): Kind {
 const tooLarge = () => new Error(`a list or text has more than ${largest} members`);
 
 /** Returns the integers from `from` to `to`, inclusive. */
-export function numbers(from: number, to: number): number[] {
+export function inclusiveRange(from: number, to: number): number[] {
   if (to - from >= largest) throw tooLarge();
   return Array.from({ length: to - from + 1 }, (_, index) => from + index);
 }

@@ -100,7 +100,7 @@ export class OverBudget extends ProgramError {
 }
 
 /** Returns a random number generator seeded with the time, so that a replay gets the same numbers. */
-export function chanceOf(now: number): () => number {
+export function randomSeededByTime(now: number): () => number {
   let chance = (Math.floor(now) % 0x7fffffff) + 1;
   return () => {
     chance = (chance * 48_271) % 0x7fffffff;
@@ -109,7 +109,7 @@ export function chanceOf(now: number): () => number {
 }
 
 /** Returns a `Date` class whose `now` reads the simulation's clock. */
-export function dateOf(now: () => number): DateConstructor {
+export function simulatedDateClass(now: () => number): DateConstructor {
   return class extends Date {
     static override now = now;
   } as unknown as DateConstructor;

@@ -44,12 +44,12 @@ function prepared(process: Process, { shell, argv, input, env, cwd, shown }: Com
 }
 
 /** Runs a command for a program, and returns its exit code and output. */
-export function* ran(process: Process, command: Command): Run<object> {
+export function* runChildCommand(process: Process, command: Command): Run<object> {
   const found = prepared(process, command);
   return found ? { status: yield* call(found.inner), ...found.written } : { missing: true };
 }
 
-/** The number of loop and pipeline iterations that `ranAtOnce` allows without any simulated time passing. */
+/** The number of loop and pipeline iterations that `runChildCommandAtOnce` allows without any simulated time passing. */
 const freeTurns = 1_000;
 const atOnce: Wait = (resume) => {
   resume();
@@ -60,7 +60,7 @@ const atOnce: Wait = (resume) => {
  * Runs a command for a program that can't be suspended, such as a server in a request handler. Returns undefined if the
  * command takes time.
  */
-export function ranAtOnce(process: Process, command: Command): object | undefined {
+export function runChildCommandAtOnce(process: Process, command: Command): object | undefined {
   const found = prepared(process, command);
   if (!found) return { missing: true };
   const { inner, written } = found;

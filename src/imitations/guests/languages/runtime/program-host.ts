@@ -8,26 +8,26 @@ import { parseAllDocuments, stringify } from 'yaml';
 import { messageOf } from '../../../../api/errors';
 import { databaseProtocols } from '../../../../api/lab-http';
 import { Template, TemplateError } from '../../../../formats/template';
-import { hostOf } from '../../../../simulation/network/address';
+import { stripPrefixLength } from '../../../../simulation/network/address';
 import { comesInTime, delayAnswer } from '../../../../simulation/unix/answer-time';
-import { standsIn } from '../../../../simulation/unix/built-program';
+import { markStandIn } from '../../../../simulation/unix/built-program';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { hostnameOf, usualMachine } from '../../../../simulation/unix/machine';
-import { limitOf } from '../../../../simulation/unix/memory';
+import { containerMemoryLimit } from '../../../../simulation/unix/memory';
 import type { Process } from '../../../../simulation/unix/process';
 import { bcryptOf } from '../../../../simulation/unix/programs/accounts/passwords';
-import { addressesOf, hostAddresses } from '../../../../simulation/unix/programs/dns/dns-client';
+import { hostAddresses, resolveHostAddresses } from '../../../../simulation/unix/programs/dns/dns-client';
 import { databaseQuery, httpRequest } from '../../../../simulation/unix/programs/http/http';
 import { parseUrl } from '../../../../simulation/unix/programs/http/http-client';
 import { KeptConnections } from '../../../../simulation/unix/programs/http/kept-connections';
 import { interfacesOf, routeFor, subnetOf } from '../../../../simulation/unix/programs/network/interfaces';
 import type { Run } from '../../../../simulation/unix/run-command';
 import { Sqlite } from '../../servers/sql/sqlite';
-import { matchesOf } from '../python/regexp';
+import { pythonMatches } from '../python/regexp';
 import type { ProgramWorld } from './interpreter';
 import { ProgramError } from './interpreter';
 import type { Command } from './program-commands';
-import { ranAtOnce } from './program-commands';
+import { runChildCommandAtOnce } from './program-commands';
 import { ProgramSubscribers } from './program-subscribers';
 
 /** The maximum number of milliseconds that a program may wait within one call into the interpreter. */
@@ -122,13 +122,13 @@ export class ProgramHost implements ProgramWorld {
    * itself.
    */
   get mostBytes(): number {
-    return 2 * Math.min(limitOf(this.process), largestHeap) + 2 ** 24;
+    return 2 * Math.min(containerMemoryLimit(this.process), largestHeap) + 2 ** 24;
   }
 
   readonly ask = (kind: string, text: string): string => {
     const value = JSON.parse(text) as unknown;
     const given = Object(value) as Given;
-    if (kind === 'lacks' || kind === 'doubts') standsIn(this.process);
+    if (kind === 'lacks' || kind === 'doubts') markStandIn(this.process);
     return JSON.stringify(this.more(kind, given, value) ?? this.#answerTo(kind, given, value) ?? null);
   };
 
@@ -155,18 +155,18 @@ export class ProgramHost implements ProgramWorld {
         this.#looks = 0;
         return this.#wait(Number(value) * 1_000);
       case 'machine': {
-        const addresses = (sandbox?.endpoints ?? []).map((one) => hostOf(one.address)).filter(Boolean);
-        const outer = hostOf(sandbox?.gatewayEndpoint?.address ?? '') || addresses[0];
+        const addresses = (sandbox?.endpoints ?? []).map((one) => stripPrefixLength(one.address)).filter(Boolean);
+        const outer = stripPrefixLength(sandbox?.gatewayEndpoint?.address ?? '') || addresses[0];
         return { hostname: hostnameOf(this.process), addresses, outer, cpus: machine.cpus, memory: machine.memory };
       }
       case 'addresses':
         return hostAddresses(this.process, String(value));
       case 'interfaces':
         return interfacesOf(this.process).flatMap(({ name, address: cidr, mac }) =>
-          cidr === '' ? [] : [{ name, address: hostOf(cidr), netmask: subnetOf(cidr).mask, mac, cidr }],
+          cidr === '' ? [] : [{ name, address: stripPrefixLength(cidr), netmask: subnetOf(cidr).mask, mac, cidr }],
         );
       case 'at once':
-        return ranAtOnce(this.process, value as Command);
+        return runChildCommandAtOnce(this.process, value as Command);
       case 'template':
         return filled(String(given[0]), given[1]);
       case 'source':
@@ -234,7 +234,7 @@ export class ProgramHost implements ProgramWorld {
       case 'as yaml':
         return stringify(given[0], { ...likePyYaml, sortMapEntries: given[1] === true });
       case 'matches':
-        return matchesOf(String(given[0]), String(given[1]), String(given[2]));
+        return pythonMatches(String(given[0]), String(given[1]), String(given[2]));
       case 'server': {
         const id = Number(Object(given.headers).subscriber);
         const told = id ? this.subscribers.send(id, () => this.#server(given)) : this.#server(given);
@@ -315,7 +315,11 @@ export class ProgramHost implements ProgramWorld {
     const kept = this.#sessions.get(session) ?? new KeptConnections();
     if (session) this.#sessions.set(session, kept);
     const open = target && kept.addressOf(target);
-    const [address] = open ? [open] : mayWait ? yield* addressesOf(process, host) : hostAddresses(process, host);
+    const [address] = open
+      ? [open]
+      : mayWait
+        ? yield* resolveHostAddresses(process, host)
+        : hostAddresses(process, host);
     if (!target || address === undefined) return { failure: `Failed to resolve '${host || url}'` };
     const asked = { host, ...Object(headers) };
     const request = httpRequest(target.path, {

@@ -9,17 +9,17 @@ import { hostAddresses, httpRequest } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { optionValue } from '../../../../simulation/unix/option-value';
 import { isLoggedIn } from '../../../../simulation/unix/programs/accounts/passwords';
-import { ownCertificate, wantsTls } from '../../../../simulation/unix/programs/http/http';
+import { goPlainHttpError, ownCertificate } from '../../../../simulation/unix/programs/http/http';
 import { statusText } from '../../../../simulation/unix/programs/http/http-client';
-import { passedHeaders, passOn } from '../../common/forward';
-import { ofGo, parsePath, withoutHandshake } from '../../common/http';
-import { Turns } from '../../common/round-robin';
-import { askedHost, askedPath, below, headersOfFile, typeOf } from '../../common/site';
+import { forwardToUpstreams, passedHeaders } from '../../common/forward';
+import { goResponse, parsePath, withoutHandshake } from '../../common/http';
+import { WeightedRoundRobin } from '../../common/round-robin';
+import { askedHost, askedPath, headersOfFile, joinWithin, mediaTypeOfFile } from '../../common/site';
 import { KeepAlive } from '../../common/upstreams';
 import type { CaddySite, Directive } from './caddyfile';
-import { partsOf, readCaddyfiles, unknownDirective } from './caddyfile';
+import { parseSiteAddress, readCaddyfiles, unknownDirective } from './caddyfile';
 import { caddyfileOf } from './labels';
-import { fitsHost, fitsStars, meantFor, reachedIn, withMatchers } from './matchers';
+import { matchesSiteHost, matchesWildcards, matchingDirectives, reachedDirectives, withMatchers } from './matchers';
 
 /** A response. `isError` marks Caddy's own errors, which `handle_errors` may replace. */
 type Reply = HttpReply & { readonly isError?: boolean };
@@ -151,12 +151,12 @@ function withoutHeaders(reply: Reply, fields: readonly (readonly string[])[]): R
   const { isError, headers = {} } = reply;
   if (isError) return reply;
   const isGone = (name: string) =>
-    fields.some(([one = '']) => one.startsWith('-') && fitsStars(one.slice(1).toLowerCase(), name));
+    fields.some(([one = '']) => one.startsWith('-') && matchesWildcards(one.slice(1).toLowerCase(), name));
   return { ...reply, headers: Object.fromEntries(Object.entries(headers).filter(([name]) => !isGone(name))) };
 }
 
 const fieldsOf = (request: HttpRequest, block: readonly Directive[]): (readonly string[])[] =>
-  meantFor(request, block, 'header').flatMap(({ rest, lines }) => [rest, ...lines.map(({ words }) => words)]);
+  matchingDirectives(request, block, 'header').flatMap(({ rest, lines }) => [rest, ...lines.map(({ words }) => words)]);
 
 const readsLabels = ({ argv }: Process): boolean => argv.includes('docker-proxy');
 
@@ -173,7 +173,7 @@ export const caddyTrouble = (process: Process): string | undefined =>
 
 /** Imitates Caddy, configured by its container's Caddyfile or by the labels of other services and containers. */
 export class Caddy implements Server {
-  readonly #turns = new Turns();
+  readonly #turns = new WeightedRoundRobin();
   #kept: KeepAlive | undefined;
   /** The Caddyfile text that was loaded last. */
   #text: string | undefined;
@@ -229,7 +229,7 @@ export class Caddy implements Server {
     // Skips matchers, sockets, placeholders and port ranges, which don't name a single server.
     return places
       .filter((place) => /^(?:https?:\/\/)?[\w.-]+(?::\d+)?$/.test(place))
-      .map(partsOf)
+      .map(parseSiteAddress)
       .map(({ scheme, host, port }) => ({ host, port: Number(port ?? (scheme === 'https' ? 443 : 80)), declaredAt }));
   }
 
@@ -240,7 +240,7 @@ export class Caddy implements Server {
   certificates(port: number, request: HttpRequest): string {
     const name = askedHost(request);
     const site = this.#sites.find(({ addresses }) =>
-      addresses.some((one) => one.isSecure && one.port === port && one.host && fitsHost(one.host, name)),
+      addresses.some((one) => one.isSecure && one.port === port && one.host && matchesSiteHost(one.host, name)),
     );
     const text = this.#text ?? '';
     const isLocal = /(?:^|\.)localhost$|\.(?:internal|local)$|^[\d.]+$/.test(name) || /^\s*local_certs\b/m.test(text);
@@ -263,11 +263,11 @@ export class Caddy implements Server {
     const all = sites.flatMap(({ addresses }) => addresses);
     const text = this.#text ?? '';
     const isSure = !/^\s*auto_https\s+off/m.test(text) && all.some((one) => one.isSecure && one.port === port);
-    if (isSure && request.isPlain) return ofGo(400, wantsTls);
+    if (isSure && request.isPlain) return goResponse(400, goPlainHttpError);
     const { tls } = request;
     // If the client sends no server name, Caddy looks for a certificate for its own IP address.
     const certifies = ({ host, port: at }: (typeof all)[number]) =>
-      host === '' ? at === port : tls?.name ? fitsHost(host, tls.name) : /^[\d.]+$/.test(host);
+      host === '' ? at === port : tls?.name ? matchesSiteHost(host, tls.name) : /^[\d.]+$/.test(host);
     // When Caddy is configured by labels, a base Caddyfile that isn't read here may define more host names.
     const knowsAll = isSure && !addsNames.test(text) && !readsLabels(this.process);
     if (knowsAll && tls && !all.some(certifies)) return withoutHandshake('internal error');
@@ -278,26 +278,26 @@ export class Caddy implements Server {
     const host = askedHost(request);
     const places = sites
       .flatMap(({ addresses, directives }) => addresses.map((address) => ({ ...address, directives })))
-      .filter((one) => fitsHost(one.host, host))
+      .filter((one) => matchesSiteHost(one.host, host))
       .sort((a, b) => b.host.replace('*', '').length - a.host.replace('*', '').length);
     const site = places.find((one) => one.port === port);
     // HTTPS redirects take precedence over a catch-all site. Without a catch-all site, all names are redirected.
     const secure = site ? places : sites.flatMap(({ addresses }) => addresses).filter((one) => one.host);
     const redirects = !/^\s*auto_https\s+(?:off|disable_redirects)/m.test(this.#text ?? '');
     if (port === 80 && !site?.host && redirects && secure.some(({ isSecure }) => isSecure))
-      return ofGo(308, '', { ...own, connection: 'close', location: `https://${host}${request.path}` });
+      return goResponse(308, '', { ...own, connection: 'close', location: `https://${host}${request.path}` });
     const asked = {
       ...request,
       headers: { ...request.headers, 'x-forwarded-proto': site?.isSecure ? 'https' : 'http' },
     };
-    const { isError, ...reply }: Reply = (site && this.#serve(site.directives, asked)) ?? ofGo(200, '', own);
+    const { isError, ...reply }: Reply = (site && this.#serve(site.directives, asked)) ?? goResponse(200, '', own);
     if (!site || !isError) return reply;
     const handler = site.directives.find(
       ({ words: [name, ...codes] }) =>
         name === 'handle_errors' &&
-        (codes.length === 0 || codes.some((code) => fitsStars(code.replace('xx', '*'), String(reply.status)))),
+        (codes.length === 0 || codes.some((code) => matchesWildcards(code.replace('xx', '*'), String(reply.status)))),
     );
-    const root = meantFor(request, site.directives, 'root')[0]?.rest[0];
+    const root = matchingDirectives(request, site.directives, 'root')[0]?.rest[0];
     const page =
       handler && this.#serve(withMatchers(handler.block, site.directives), { ...asked, error: reply.status }, root);
     return page && !page.isError ? page : reply;
@@ -314,17 +314,17 @@ export class Caddy implements Server {
    */
   #act(block: readonly Directive[], given: Asked, above: string, isRoute: boolean): Reply | undefined {
     let request = given;
-    const reached = () => (isRoute ? reachedIn(block, request) : block);
-    const all = (...names: readonly string[]) => meantFor(request, reached(), ...names);
+    const reached = () => (isRoute ? reachedDirectives(block, request) : block);
+    const all = (...names: readonly string[]) => matchingDirectives(request, reached(), ...names);
     const fill = (text: string) => filled(text, request, this.process.hostname);
-    const root = meantFor(request, block, 'root')[0]?.rest[0] ?? above;
+    const root = matchingDirectives(request, block, 'root')[0]?.rest[0] ?? above;
     const set = Object.fromEntries(
       fieldsOf(request, block).flatMap(([name, value]) =>
         name && value !== undefined ? [[name.replace(/^[+>?]/, '').toLowerCase(), fill(value)]] : [],
       ),
     );
     const reply = (status: number, headers: HttpReply['headers'], body = ''): Reply =>
-      ofGo(status, body, { ...own, ...headers, ...set });
+      goResponse(status, body, { ...own, ...headers, ...set });
     const [moved] = all('redir');
     if (moved) {
       const [to = '/', code = ''] = moved.rest;
@@ -340,7 +340,7 @@ export class Caddy implements Server {
     for (const { words } of reached().filter((one) => one.words[0] === 'try_files')) {
       const { fs } = this.process;
       const isThere = (path: string) =>
-        fs.exists(below(root, path)) && fs.isFolder(below(root, path)) === path.endsWith('/');
+        fs.exists(joinWithin(root, path)) && fs.isFolder(joinWithin(root, path)) === path.endsWith('/');
       const found = words
         .slice(1)
         .map(fill)
@@ -404,7 +404,7 @@ export class Caddy implements Server {
   ): Reply {
     const goesOn = lines.some(({ words }) => avoidsFailures.test(words[0] ?? ''));
     const places = upstreams.flatMap((text) => {
-      const { scheme, host, port } = partsOf(text);
+      const { scheme, host, port } = parseSiteAddress(text);
       const [address] = /^[\d.]+$/.test(host) ? [host] : hostAddresses(this.process, host || 'localhost');
       // An upstream whose name doesn't resolve still gets its share of requests, unless Caddy is configured to skip
       // failing upstreams.
@@ -432,14 +432,14 @@ export class Caddy implements Server {
         lines.flatMap(({ words }) => (words[0] === name ? [words.slice(1)] : [])),
         (text) => filled(text.replace('{upstream_hostport}', upstream), request, this.process.hostname),
       );
-    const failure: Reply = { ...ofGo(502, '', { ...own, ...set }), isError: true };
+    const failure: Reply = { ...goResponse(502, '', { ...own, ...set }), isError: true };
     this.#kept ??= new KeepAlive(this.process, {
       proxy: 'Caddy',
       idleLimit: 120,
       setting: 'transport http { keepalive off }',
     });
     const closes = lines.some(({ block }) => block?.some(({ words }) => words.join(' ') === 'keepalive off'));
-    return passOn(
+    return forwardToUpstreams(
       closes ? this.process : { hostname: this.process.hostname, http: this.#kept.http.bind(this.#kept) },
       'caddy',
       order,
@@ -460,15 +460,15 @@ export class Caddy implements Server {
     reply: (status: number, headers: HttpReply['headers'], body?: string) => Reply,
   ): Reply {
     const { fs } = this.process;
-    const place = below(root, askedPath(request));
-    const file = fs.isFolder(place) ? below(place, 'index.html') : place;
+    const place = joinWithin(root, askedPath(request));
+    const file = fs.isFolder(place) ? joinWithin(place, 'index.html') : place;
     const body = fs.read(file);
     if (body === undefined) return { ...reply(404, {}), isError: true };
     const vary = 'Accept-Encoding';
     if (!request.error && !/^(?:GET|HEAD)$/.test(request.method))
       return { ...reply(405, { allow: 'GET, HEAD', vary }), isError: true };
     const tag = (modified: number, size: number) => modified.toString(36) + size.toString(36);
-    const type = typeOf(file)
+    const type = mediaTypeOfFile(file)
       .replace('application/javascript', 'text/javascript')
       .replace(/^text\/.*/, '$&; charset=utf-8');
     return reply(request.error ?? 200, { ...headersOfFile(this.process, file, tag), 'content-type': type, vary }, body);

@@ -36,13 +36,13 @@ function blockOf(lines: string[]): Directive[] {
 }
 
 /** Splits an address like `https://example.com:8443` into scheme, host and port. Each may be missing. */
-export function partsOf(text: string) {
+export function parseSiteAddress(text: string) {
   const [, scheme, host = '', port] = /^(?:(https?):\/\/)?([^:/]*)(?::(\d+))?/.exec(text) ?? [];
   return { scheme, host, port };
 }
 
 function addressOf(text: string): Address {
-  const { scheme, host, port } = partsOf(text);
+  const { scheme, host, port } = parseSiteAddress(text);
   const isPlain = scheme === 'http' || host === '' || (port !== undefined && port !== '443');
   return { host: host.toLowerCase(), port: Number(port ?? (isPlain ? 80 : 443)), isSecure: !isPlain };
 }

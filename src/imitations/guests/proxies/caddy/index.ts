@@ -1,7 +1,7 @@
 import { hasUnknownSettings } from '../../../../simulation/daemon/containers/files/unknown-files';
 import type { FailedStart, Guest, GuestHost } from '../../../../simulation/daemon/guest';
 import { caddyPassword } from '../../../../simulation/unix/programs/accounts/passwords';
-import { failsWith, isCustom } from '../../common/start';
+import { failedStartWith, mayHaveCustomFiles } from '../../common/start';
 import { Caddy, caddyCommand, caddyTrouble, hasCaddyfile, isPlainCaddy } from './caddy';
 
 const open = ({ process, neighbours }: GuestHost) =>
@@ -9,9 +9,9 @@ const open = ({ process, neighbours }: GuestHost) =>
 
 function check(host: GuestHost): FailedStart | undefined {
   const { container, process } = host;
-  if (!isCustom(container)) return undefined;
+  if (!mayHaveCustomFiles(container)) return undefined;
   host.keep(open(host));
-  return failsWith(!hasUnknownSettings(container) && isPlainCaddy(container) && caddyTrouble(process));
+  return failedStartWith(!hasUnknownSettings(container) && isPlainCaddy(container) && caddyTrouble(process));
 }
 
 export const caddy: Guest = {

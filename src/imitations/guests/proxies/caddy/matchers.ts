@@ -1,7 +1,7 @@
 import type { HttpRequest } from '../../../../simulation/unix';
 import { parsePath } from '../../common/http';
 import { askedHost, askedPath } from '../../common/site';
-import { isWithin, patternOf } from '../haproxy/rules';
+import { isAddressInNetwork, regexOrNoMatch } from '../haproxy/rules';
 import type { Directive } from './caddyfile';
 
 /** A directive that matches a request, split into its matcher, its other arguments and its block. */
@@ -12,11 +12,11 @@ interface Meant {
 }
 
 /** Returns true if a host name matches a site's name, such as `*.example.com`. */
-export const fitsHost = (wanted: string, host: string): boolean =>
+export const matchesSiteHost = (wanted: string, host: string): boolean =>
   wanted === '' || wanted === host || (wanted.startsWith('*.') && host.replace(/^[^.]+/, '*') === wanted);
 
 /** Returns true if a text matches a wildcard pattern, such as `/api/*` or `*.css`. */
-export const fitsStars = (wanted: string, text: string): boolean =>
+export const matchesWildcards = (wanted: string, text: string): boolean =>
   new RegExp(`^${wanted.replace(/[^\w*]/g, '\\$&').replace(/\*+/g, '.*')}$`).test(text);
 
 const privateRanges = ['10.0.0.0/8', '127.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16'];
@@ -33,16 +33,18 @@ function holds(condition: Directive, request: HttpRequest): boolean {
     case 'not':
       return !holdAll(conditionsOf(condition), request);
     case 'path':
-      return values.some((one) => fitsStars(one.toLowerCase(), askedPath(request).toLowerCase()));
+      return values.some((one) => matchesWildcards(one.toLowerCase(), askedPath(request).toLowerCase()));
     case 'path_regexp':
-      return patternOf(second ?? first).test(askedPath(request));
+      return regexOrNoMatch(second ?? first).test(askedPath(request));
     case 'host':
-      return values.some((one) => fitsHost(one, askedHost(request)));
+      return values.some((one) => matchesSiteHost(one, askedHost(request)));
     case 'method':
       return values.includes(request.method);
     case 'header': {
       const given = headers[first.replace('!', '').toLowerCase()];
-      return given === undefined ? first.startsWith('!') : !first.startsWith('!') && fitsStars(second ?? '*', given);
+      return given === undefined
+        ? first.startsWith('!')
+        : !first.startsWith('!') && matchesWildcards(second ?? '*', given);
     }
     case 'query': {
       const { query } = parsePath(request.path);
@@ -54,7 +56,7 @@ function holds(condition: Directive, request: HttpRequest): boolean {
     case 'remote_ip':
       return values
         .flatMap((one) => (one === 'private_ranges' ? privateRanges : one))
-        .some((one) => isWithin(client, one));
+        .some((one) => isAddressInNetwork(client, one));
     default:
       return false;
   }
@@ -73,12 +75,16 @@ function holdAll(conditions: readonly Directive[], request: HttpRequest): boolea
 
 /** Returns true if a request matches a path, or a named matcher such as `@api`. */
 function fits(matcher: string, block: readonly Directive[], request: HttpRequest): boolean {
-  if (matcher.startsWith('/')) return fitsStars(matcher, askedPath(request));
+  if (matcher.startsWith('/')) return matchesWildcards(matcher, askedPath(request));
   return holdAll(block.filter(({ words }) => words[0] === matcher).flatMap(conditionsOf), request);
 }
 
 /** Returns a block's directives that have one of these names and match the request, longest path first. */
-export function meantFor(request: HttpRequest, block: readonly Directive[], ...names: readonly string[]): Meant[] {
+export function matchingDirectives(
+  request: HttpRequest,
+  block: readonly Directive[],
+  ...names: readonly string[]
+): Meant[] {
   const found = block.flatMap(({ words: [name = '', ...rest], block: lines }): Meant[] => {
     if (!names.includes(name)) return [];
     const [matcher = ''] = rest;
@@ -109,11 +115,11 @@ function answers(line: Directive, block: readonly Directive[], request: HttpRequ
     ? line.block.some((one) => answers(one, withMatchers(line.block, block), request))
     : /^(?:abort|error|file_server|redir|respond|reverse_proxy)$/.test(name) &&
       !line.block.some(({ words }) => words[0] === 'pass_thru');
-  return isFinal && meantFor(request, withMatchers([line], block), name).length > 0;
+  return isFinal && matchingDirectives(request, withMatchers([line], block), name).length > 0;
 }
 
 /** Returns a `route`'s directives up to the first that responds to the request, plus its named matchers. */
-export function reachedIn(route: readonly Directive[], request: HttpRequest): readonly Directive[] {
+export function reachedDirectives(route: readonly Directive[], request: HttpRequest): readonly Directive[] {
   const last = route.findIndex((line) => answers(line, route, request));
   return last < 0 ? route : withMatchers(route.slice(0, last + 1), route);
 }

@@ -1,18 +1,27 @@
-import { listOf, textOf } from '../../../../formats/json';
+import { arrayOrEmpty, jsonScalarText } from '../../../../formats/json';
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
-import { hostOf } from '../../../../simulation/network/address';
+import { stripPrefixLength } from '../../../../simulation/network/address';
 import { second, timestamp } from '../../../../simulation/runtime';
 import type { HttpRequest, Process, Wait } from '../../../../simulation/unix';
 import { base64, hostAddresses, sleep } from '../../../../simulation/unix';
 import { isAddress } from '../../../../simulation/unix/programs/dns/dns-client';
 import { json, parsePath, unknownApi } from '../../common/http';
 import type { Fields } from '../../common/json-file';
-import { fieldsOf, objectIn } from '../../common/json-file';
+import { fieldsOf, parseObjectOrEmpty } from '../../common/json-file';
 import type { ToolReply } from '../../common/tools';
 import { toolAnswer, toolRequest } from '../../common/tools';
 import type { Member } from './members';
-import { askAgent, idOf, joinTargets, membersText, othersOf, selfOf, tableOf, votersOf } from './members';
-import { goFlags, hasUi, joinNames, needsOthers } from './settings';
+import {
+  askAgent,
+  consulNodeId,
+  consulTable,
+  joinTargets,
+  membersText,
+  otherConsulMembers,
+  ownConsulMember,
+  votersOf,
+} from './members';
+import { goFlags, hasUi, joinNames, lacksConsulServers } from './settings';
 
 /** Matches the API paths that a real Consul agent serves. */
 const realPaths =
@@ -54,7 +63,7 @@ export class Consul implements Server {
   ) {
     const kept = known === undefined && !this.#inMemory ? process.fs.read(file) : undefined;
     // Earlier Swarmscope releases stored only the array of key-value pairs.
-    const state = fieldsOf(known ?? objectIn(kept?.startsWith('[') ? `{"pairs":${kept}}` : kept));
+    const state = fieldsOf(known ?? parseObjectOrEmpty(kept?.startsWith('[') ? `{"pairs":${kept}}` : kept));
     this.#index = Number(state.index) || 1;
     this.#isLed = known !== undefined && state.isLed !== false;
     this.#take(state);
@@ -76,12 +85,12 @@ export class Consul implements Server {
   #share(others = this.#others): number {
     const { process } = this;
     if (others.size === 0) return 0;
-    const self = selfOf(process);
-    const peers = [self.Address, ...(process.sandbox?.endpoints.map((one) => hostOf(one.address)) ?? [])];
+    const self = ownConsulMember(process);
+    const peers = [self.Address, ...(process.sandbox?.endpoints.map((one) => stripPrefixLength(one.address)) ?? [])];
     this.#servers = Math.max(this.#servers, [self, ...others.values()].filter(({ Server }) => Server).length);
     for (const address of others.keys()) {
       const answer = askAgent(process, address, sharing, '/', JSON.stringify({ ...this.state, peers }));
-      this.#take({ ...objectIn(answer), peers: [address] });
+      this.#take({ ...parseObjectOrEmpty(answer), peers: [address] });
     }
     this.#save();
     this.#logLeader();
@@ -97,11 +106,11 @@ export class Consul implements Server {
   }
 
   get #others(): ReadonlyMap<string, Member> {
-    return othersOf(this.process, [...this.#peers, ...joinTargets(this.process)]);
+    return otherConsulMembers(this.process, [...this.#peers, ...joinTargets(this.process)]);
   }
 
   get #members(): readonly Member[] {
-    return [selfOf(this.process), ...this.#others.values()].sort((a, b) => (a.Node < b.Node ? -1 : 1));
+    return [ownConsulMember(this.process), ...this.#others.values()].sort((a, b) => (a.Node < b.Node ? -1 : 1));
   }
 
   get #voters(): readonly Member[] {
@@ -110,10 +119,10 @@ export class Consul implements Server {
 
   /** Merges the addresses and the newer keys from a stored state or from another agent. */
   #take({ pairs, peers, servers }: Fields): void {
-    for (const address of listOf(peers).map(textOf)) if (isAddress(address)) this.#peers.add(address);
-    this.#servers = Math.max(this.#servers, Number(textOf(servers)) || 0);
-    for (const [name, given, at] of listOf(pairs).map(listOf)) {
-      const [key, time] = [textOf(name), Number(textOf(at)) || 0];
+    for (const address of arrayOrEmpty(peers).map(jsonScalarText)) if (isAddress(address)) this.#peers.add(address);
+    this.#servers = Math.max(this.#servers, Number(jsonScalarText(servers)) || 0);
+    for (const [name, given, at] of arrayOrEmpty(pairs).map(arrayOrEmpty)) {
+      const [key, time] = [jsonScalarText(name), Number(jsonScalarText(at)) || 0];
       if (time <= (this.#changed.get(key) ?? -1)) continue;
       const pair = given ? pairOf(fieldsOf(given)) : undefined;
       this.#set(key, pair, time);
@@ -134,14 +143,14 @@ export class Consul implements Server {
       argv?.slice(1).join(' ') ?? request.path.slice(4),
     );
     if (isOfServers) this.#share();
-    if (isOfServers && needsOthers(this.process, this.#servers) && this.#voters.length === 0) {
+    if (isOfServers && lacksConsulServers(this.process, this.#servers) && this.#voters.length === 0) {
       const err = 'Error querying Consul agent: Unexpected response code: 500 (No cluster leader)\n';
       return argv ? toolAnswer({ err, code: 1 }) : { status: 500, body: 'No cluster leader' };
     }
     if (argv) return toolAnswer(this.#tool(argv.slice(1)));
     if (path.startsWith('/v1/kv/')) return this.#keyValue(path.slice('/v1/kv/'.length), query, request);
     if (request.method === sharing) {
-      this.#take(objectIn(request.body));
+      this.#take(parseObjectOrEmpty(request.body));
       this.#save();
       this.#logLeader();
       return json(200, this.state);
@@ -154,13 +163,13 @@ export class Consul implements Server {
       case '/v1/status/peers':
         return json(200, this.#voters.map(raftAddress));
       case '/v1/catalog/datacenters':
-        return json(200, [selfOf(this.process).Datacenter]);
+        return json(200, [ownConsulMember(this.process).Datacenter]);
       case '/v1/catalog/services':
         return json(200, { consul: [] });
       case '/v1/catalog/nodes':
         return json(
           200,
-          this.#members.map((one) => ({ ID: idOf(one), ...one })),
+          this.#members.map((one) => ({ ID: consulNodeId(one), ...one })),
         );
       case '/v1/agent/members':
         return json(
@@ -168,7 +177,7 @@ export class Consul implements Server {
           this.#members.map(({ Node, Address }) => ({ Name: Node, Addr: Address, Port: 8_301, Status: 1 })),
         );
       case '/v1/agent/self': {
-        const member = selfOf(this.process);
+        const member = ownConsulMember(this.process);
         const { Datacenter, Node, Server } = member;
         return json(200, {
           Config: { Datacenter, NodeName: Node, Server },
@@ -199,33 +208,33 @@ export class Consul implements Server {
       case 'reload':
         return { out: 'Configuration reload triggered\n' };
       case 'version':
-        return { out: `Consul v${selfOf(this.process).Build}\n` };
+        return { out: `Consul v${ownConsulMember(this.process).Build}\n` };
       case 'leave':
         return { out: 'Graceful leave complete\n', err: 'consul leave: the simulated agent goes on\n' };
       case 'join': {
         const names = goFlags([action, ...words]).operands;
         const addresses = names.flatMap((name) => hostAddresses(this.process, name.split(':')[0]!));
         const count = addresses.filter((address) => askAgent(this.process, address, 'GET', '/v1/agent/self')).length;
-        this.#share(othersOf(this.process, addresses));
+        this.#share(otherConsulMembers(this.process, addresses));
         if (count === 0) return error('Failed to join any nodes.');
         return { out: `Successfully joined cluster by contacting ${count} nodes.\n` };
       }
       case 'catalog datacenters':
-        return { out: `${selfOf(this.process).Datacenter}\n` };
+        return { out: `${ownConsulMember(this.process).Datacenter}\n` };
       case 'catalog nodes': {
-        const rows = this.#members.map((one) => [one.Node, idOf(one).slice(0, 8), one.Address, one.Datacenter]);
-        return { out: tableOf([['Node', 'ID', 'Address', 'DC'], ...rows]) };
+        const rows = this.#members.map((one) => [one.Node, consulNodeId(one).slice(0, 8), one.Address, one.Datacenter]);
+        return { out: consulTable([['Node', 'ID', 'Address', 'DC'], ...rows]) };
       }
       case 'operator raft': {
         if (key !== 'list-peers')
           return error(`consul operator raft ${key}: the simulated agent doesn't know this command`);
         const stateAt = (at: number) => [at === 0 ? 'leader' : 'follower', 'true', '3'];
-        const rows = this.#voters.map((one, at) => [one.Node, idOf(one), raftAddress(one), ...stateAt(at)]);
+        const rows = this.#voters.map((one, at) => [one.Node, consulNodeId(one), raftAddress(one), ...stateAt(at)]);
         if (rows.length === 0) return error('Error getting peers: Unexpected response code: 500 (No cluster leader)');
-        return { out: tableOf([['Node', 'ID', 'Address', 'State', 'Voter', 'RaftProtocol'], ...rows]) };
+        return { out: consulTable([['Node', 'ID', 'Address', 'State', 'Voter', 'RaftProtocol'], ...rows]) };
       }
       case 'info': {
-        const { Node, Server, Build } = selfOf(this.process);
+        const { Node, Server, Build } = ownConsulMember(this.process);
         const members = this.#members;
         const { 0: leader, length: count } = votersOf(this.process, members, this.#servers);
         const ofServer = `\tleader = ${leader?.Node === Node}\n\tleader_addr = ${leader ? raftAddress(leader) : ''}\n`;
@@ -349,9 +358,9 @@ export class Consul implements Server {
 }
 
 function pairOf({ value, flags, createIndex, modifyIndex }: Fields): Pair {
-  const number = (given: unknown) => Number(textOf(given)) || 0;
+  const number = (given: unknown) => Number(jsonScalarText(given)) || 0;
   return {
-    value: textOf(value),
+    value: jsonScalarText(value),
     flags: number(flags),
     createIndex: number(createIndex),
     modifyIndex: number(modifyIndex),

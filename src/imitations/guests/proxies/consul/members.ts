@@ -1,11 +1,11 @@
-import { listOf, textOf } from '../../../../formats/json';
+import { arrayOrEmpty, jsonScalarText } from '../../../../formats/json';
 import { alignTabs } from '../../../../formats/tabs';
-import { hostOf } from '../../../../simulation/network/address';
+import { stripPrefixLength } from '../../../../simulation/network/address';
 import { sha256 } from '../../../../simulation/swarm/ca/sha256';
 import type { Process } from '../../../../simulation/unix';
 import { hostAddresses, httpRequest } from '../../../../simulation/unix';
-import { fieldsOf, objectIn } from '../../common/json-file';
-import { flags, isSet, joinNames } from './settings';
+import { fieldsOf, parseObjectOrEmpty } from '../../common/json-file';
+import { agentSettingValues, isAgentFlagSet, joinNames } from './settings';
 
 /** The maximum number of addresses that an agent contacts. */
 const most = 200;
@@ -19,18 +19,19 @@ export interface Member {
 }
 
 /** Returns an agent's own member record, built from its flags and configuration. */
-export function selfOf(process: Process): Member {
+export function ownConsulMember(process: Process): Member {
   const { env, hostname, sandbox } = process;
   const own = ['advertise', 'bind']
-    .flatMap((name) => flags(process, name, `${name}_addr`))
+    .flatMap((name) => agentSettingValues(process, name, `${name}_addr`))
     .find((one) => /^[1-9][\d.]+$/.test(one));
-  const address = own ?? (sandbox?.endpoints ?? []).map((one) => hostOf(one.address)).find(Boolean) ?? '127.0.0.1';
-  const isAlone = isSet(process, 'dev');
+  const address =
+    own ?? (sandbox?.endpoints ?? []).map((one) => stripPrefixLength(one.address)).find(Boolean) ?? '127.0.0.1';
+  const isAlone = isAgentFlagSet(process, 'dev');
   return {
-    Node: flags(process, 'node', 'node_name')[0] ?? hostname,
+    Node: agentSettingValues(process, 'node', 'node_name')[0] ?? hostname,
     Address: isAlone ? '127.0.0.1' : address,
-    Server: isAlone || isSet(process, 'server') || isSet(process, 'bootstrap'),
-    Datacenter: flags(process, 'datacenter')[0] ?? 'dc1',
+    Server: isAlone || isAgentFlagSet(process, 'server') || isAgentFlagSet(process, 'bootstrap'),
+    Datacenter: agentSettingValues(process, 'datacenter')[0] ?? 'dc1',
     Build: env.get('CONSUL_VERSION') ?? '1.15.4',
   };
 }
@@ -50,18 +51,22 @@ export function askAgent(process: Process, address: string, method: string, path
 }
 
 /** Finds the cluster's other agents, keyed by address: the `known` ones that respond, and their peers. */
-export function othersOf(process: Process, known: Iterable<string>): ReadonlyMap<string, Member> {
+export function otherConsulMembers(process: Process, known: Iterable<string>): ReadonlyMap<string, Member> {
   const found = new Map<string, Member>();
-  const { Node: own } = selfOf(process);
+  const { Node: own } = ownConsulMember(process);
   // The loop also visits the addresses that are added while it runs.
   const addresses = new Set(known);
   for (const address of addresses) {
-    const { Member: member, Peers: peers } = objectIn(askAgent(process, address, 'GET', '/v1/agent/self'));
+    const { Member: member, Peers: peers } = parseObjectOrEmpty(askAgent(process, address, 'GET', '/v1/agent/self'));
     const { Node, Address, Server, Datacenter, Build } = fieldsOf(member);
     if (typeof Node !== 'string' || Node === own || [...found.values()].some((one) => one.Node === Node)) continue;
-    const texts = { Address: textOf(Address), Datacenter: textOf(Datacenter), Build: textOf(Build) };
+    const texts = {
+      Address: jsonScalarText(Address),
+      Datacenter: jsonScalarText(Datacenter),
+      Build: jsonScalarText(Build),
+    };
     found.set(address, { Node, Server: Server === true, ...texts });
-    for (const peer of listOf(peers)) if (addresses.size < most) addresses.add(textOf(peer));
+    for (const peer of arrayOrEmpty(peers)) if (addresses.size < most) addresses.add(jsonScalarText(peer));
   }
   return found;
 }
@@ -72,26 +77,26 @@ export function othersOf(process: Process, known: Iterable<string>): ReadonlyMap
  */
 export function votersOf(process: Process, members: readonly Member[], seen: number): readonly Member[] {
   const servers = members.filter(({ Server }) => Server);
-  const expected = Number(flags(process, 'bootstrap-expect')[0] ?? 1);
+  const expected = Number(agentSettingValues(process, 'bootstrap-expect')[0] ?? 1);
   const isLed = Math.max(seen, servers.length) >= expected && 2 * servers.length > expected;
   return !isLed ? [] : servers.sort((a, b) => (a.Address < b.Address ? -1 : 1));
 }
 
-export const idOf = ({ Node }: Member): string =>
+export const consulNodeId = ({ Node }: Member): string =>
   sha256(Node).replace(/(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5');
 
-export const tableOf = (rows: readonly (readonly string[])[]): string =>
+export const consulTable = (rows: readonly (readonly string[])[]): string =>
   alignTabs(rows.map((row) => `${row.join('\t')}\n`).join(''), { least: 0, padding: 2 });
 
 export function membersText(process: Process, members: readonly Member[]): string {
-  const [major = 1, minor = 0] = selfOf(process).Build.split('.').map(Number);
+  const [major = 1, minor = 0] = ownConsulMember(process).Build.split('.').map(Number);
   const isNew = major > 1 || minor >= 11;
   const rows = members.map(({ Node, Address, Server, Datacenter, Build }) => {
     const kind = Server ? 'server' : 'client';
     const parts = isNew ? ['default', Server ? '<all>' : '<default>'] : [Server ? '<all>' : '<default>'];
     return [Node, `${Address}:8301`, 'alive', kind, Build, '2', Datacenter, ...parts];
   });
-  return tableOf([
+  return consulTable([
     `Node Address Status Type Build Protocol DC ${isNew ? 'Partition ' : ''}Segment`.split(' '),
     ...rows,
   ]);

@@ -21,13 +21,14 @@ function given(argv: readonly string[], name: string): string[] {
 }
 
 /** Returns a flag's values, followed by those of the equivalent configuration key. */
-export function flags(process: Process, name: string, key = name.replaceAll('-', '_')): string[] {
+export function agentSettingValues(process: Process, name: string, key = name.replaceAll('-', '_')): string[] {
   const found = settingsOf(process).matchAll(new RegExp(`\\b${key}"?\\s*[:=]\\s*(\\[[^\\]]*|"[^"]*|\\w+)`, 'g'));
   return [...given(process.argv, name), ...[...found].flatMap(([, text]) => text!.match(/[^\s",[]+/g) ?? [])];
 }
 
-export const isSet = (process: Process, name: string): boolean =>
-  process.argv.some((word) => new RegExp(`^--?${name}$`).test(word)) || flags(process, name).includes('true');
+export const isAgentFlagSet = (process: Process, name: string): boolean =>
+  process.argv.some((word) => new RegExp(`^--?${name}$`).test(word)) ||
+  agentSettingValues(process, name).includes('true');
 
 export const hasUi = (process: Process): boolean => /-dev\b|\bui/.test(process.argv.join(' ') + settingsOf(process));
 
@@ -45,18 +46,20 @@ function followsJoins(process: Process): boolean {
  * Returns true if a Consul agent's lack of a leader is certainly due to too few servers. It is uncertain if servers may
  * leave the cluster or join at another address, which the simulation may miss.
  */
-export function needsOthers(process: Process, seen: number): boolean {
-  const expected = Number(flags(process, 'bootstrap-expect')[0]);
-  if (!(expected > 1) || isSet(process, 'leave_on_terminate')) return false;
+export function lacksConsulServers(process: Process, seen: number): boolean {
+  const expected = Number(agentSettingValues(process, 'bootstrap-expect')[0]);
+  if (!(expected > 1) || isAgentFlagSet(process, 'leave_on_terminate')) return false;
   return (
     seen >= expected ||
-    (followsJoins(process) && (seen > 1 || flags(process, 'advertise', 'advertise_addr').length === 0))
+    (followsJoins(process) && (seen > 1 || agentSettingValues(process, 'advertise', 'advertise_addr').length === 0))
   );
 }
 
 /** Returns the hosts that an agent is configured to join, without their ports. */
 export const joinNames = (process: Process): readonly string[] =>
-  [...flags(process, 'join', 'start_join'), ...flags(process, 'retry-join')].map((one) => one.replace(/:\d+$/, ''));
+  [...agentSettingValues(process, 'join', 'start_join'), ...agentSettingValues(process, 'retry-join')].map((one) =>
+    one.replace(/:\d+$/, ''),
+  );
 
 /** Parses flags as Go does: they end at the first operand. */
 export function goFlags(words: readonly string[]) {

@@ -25,7 +25,7 @@ defaults
 
 /** Builds the haproxy.cfg that the real proxy would generate, with the services sorted by ACL name. */
 export function haproxyConfig(services: readonly ProxyService[]): string {
-  const ordered = inOrder(services);
+  const ordered = sortedByAclName(services);
   const ports = [80, 443, ...new Set(ordered.map((service) => service.srcPort).filter((port) => port > 0))];
   const binds = [...new Set(ports)].map((port) => `    bind *:${port}`);
   const rules = ordered.flatMap((service) => {
@@ -52,6 +52,6 @@ backend ${service.serviceName}-be
 }
 
 /** Sorts services by ACL name. A request goes to the first service in this order that matches. */
-export function inOrder(services: readonly ProxyService[]): ProxyService[] {
+export function sortedByAclName(services: readonly ProxyService[]): ProxyService[] {
   return [...services].sort((a, b) => (a.aclName < b.aclName ? -1 : a.aclName > b.aclName ? 1 : 0));
 }

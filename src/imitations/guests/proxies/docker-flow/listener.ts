@@ -4,7 +4,7 @@ import { second } from '../../../../simulation/runtime';
 import type { HttpRequest, Process, Wait } from '../../../../simulation/unix';
 import { hostAddresses, httpRequest, sleep } from '../../../../simulation/unix';
 import { json } from '../../common/http';
-import { pauseOf } from '../../common/site';
+import { workInterval } from '../../common/site';
 
 const api = '/v1/docker-flow-swarm-listener';
 
@@ -37,7 +37,7 @@ export class FlowListener implements Server {
     stdout('Starting Docker Flow: Swarm Listener\nStarting iterations\n');
     for (;;) {
       this.#look();
-      yield sleep(sim, pauseOf(Number(env.get('DF_INTERVAL')) * second, 5 * second));
+      yield sleep(sim, workInterval(Number(env.get('DF_INTERVAL')) * second, 5 * second));
     }
   }
 

@@ -60,7 +60,7 @@ export function readService(query: ReadonlyMap<string, string>): ProxyService {
 }
 
 /** Returns true if a request matches the service's port, domain and path, as far as the service specifies them. */
-export function serves(service: ProxyService, port: number, host: string, path: string): boolean {
+export function matchesProxyService(service: ProxyService, port: number, host: string, path: string): boolean {
   if (service.srcPort !== 0 && service.srcPort !== port) return false;
   const name = host.split(':')[0]!.toLowerCase();
   if (service.serviceDomain.length > 0 && !service.serviceDomain.some((domain) => domain.toLowerCase() === name))

@@ -1,12 +1,12 @@
-import { listOf, parsed } from '../../../../formats/json';
+import { arrayOrEmpty, tryParseJson } from '../../../../formats/json';
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
-import { hostOf } from '../../../../simulation/network/address';
+import { stripPrefixLength } from '../../../../simulation/network/address';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { hostAddresses, httpRequest } from '../../../../simulation/unix';
 import { json, parsePath } from '../../common/http';
-import { haproxyConfig, inOrder } from './haproxy-cfg';
+import { haproxyConfig, sortedByAclName } from './haproxy-cfg';
 import type { ProxyService } from './proxy-service';
-import { ProxyRequestError, readService, serves } from './proxy-service';
+import { matchesProxyService, ProxyRequestError, readService } from './proxy-service';
 
 const configFile = '/cfg/haproxy.cfg';
 const api = '/v1/docker-flow-proxy';
@@ -116,8 +116,8 @@ export class FlowProxy implements Server {
   #forward(port: number, request: HttpRequest): HttpReply {
     const { path } = parsePath(request.path);
     const me = this.process.hostname;
-    const service = inOrder([...this.#services.values()]).find((one) =>
-      serves(one, port, request.headers.host ?? '', path),
+    const service = sortedByAclName([...this.#services.values()]).find((one) =>
+      matchesProxyService(one, port, request.headers.host ?? '', path),
     );
     if (!service) return { ...unavailable, hops: [`haproxy on ${me}: no rule fits ${path}, 503`] };
     const { serviceName, outboundHostname } = service;
@@ -154,7 +154,7 @@ export class FlowProxy implements Server {
   #tellOthers(query: ReadonlyMap<string, string>, request: HttpRequest): string[] {
     const asked = query.get('distribute');
     if (asked === 'false' || (asked !== 'true' && this.#variable('CONSUL_ADDRESS') === '')) return [];
-    const own = new Set(this.process.sandbox?.endpoints.map((endpoint) => hostOf(endpoint.address)));
+    const own = new Set(this.process.sandbox?.endpoints.map((endpoint) => stripPrefixLength(endpoint.address)));
     const peers = hostAddresses(this.process, `tasks.${this.#variable('SERVICE_NAME') || 'proxy'}`).sort();
     const separator = request.path.includes('?') ? '&' : '?';
     const rest = request.path.replace(/([?&])distribute=[^&]*/, '$1');
@@ -186,7 +186,7 @@ export class FlowProxy implements Server {
     if (names?.status !== 200) return;
     for (const key of asList(names.body)) {
       const pair = key.endsWith('/route') ? this.#ask('GET', `/v1/kv/${key}?raw`) : undefined;
-      const service = pair?.status === 200 ? storedService(parsed(pair.body)) : undefined;
+      const service = pair?.status === 200 ? storedService(tryParseJson(pair.body)) : undefined;
       if (service) this.#services.set(service.serviceName, service);
     }
   }
@@ -197,7 +197,7 @@ export class FlowProxy implements Server {
     const [address] = host === '' ? [] : hostAddresses(this.process, host);
     const request = httpRequest('/v1/docker-flow-swarm-listener/get-services');
     const outcome = address === undefined ? undefined : this.process.http(address, apiPort, request);
-    for (const fields of outcome?.kind === 'answer' ? listOf(parsed(outcome.body)) : []) {
+    for (const fields of outcome?.kind === 'answer' ? arrayOrEmpty(tryParseJson(outcome.body)) : []) {
       const service = storedService(fields);
       if (service) this.#services.set(service.serviceName, service);
     }
@@ -234,7 +234,7 @@ function splitAddress(text: string): { readonly host: string; readonly port: num
 }
 
 function asList(text: string): string[] {
-  const value = parsed(text);
+  const value = tryParseJson(text);
   return Array.isArray(value) ? value.filter((item) => typeof item === 'string') : [];
 }
 

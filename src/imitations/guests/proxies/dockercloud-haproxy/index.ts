@@ -1,7 +1,7 @@
 import type { Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
-import { variablesOf } from '../../../../simulation/daemon/containers/network/neighbours';
+import { envToRecord } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { Guest } from '../../../../simulation/daemon/guest';
-import { hostOf } from '../../../../simulation/network/address';
+import { stripPrefixLength } from '../../../../simulation/network/address';
 import { second } from '../../../../simulation/runtime';
 import type { Store } from '../../../../simulation/swarm/store';
 import type { Process, Wait } from '../../../../simulation/unix';
@@ -33,14 +33,14 @@ function haproxyOfServices(process: Process, neighbours: Neighbours): string {
   const store = seenSwarm(process, neighbours);
   const networks = sandbox?.endpoints.filter((one) => one.networkName !== 'ingress').map((one) => one.networkID);
   const services = (store ? [...store.all('service')] : []).flatMap(({ ID, Spec }) => {
-    const given = variablesOf(Spec.TaskTemplate.ContainerSpec?.Env);
+    const given = envToRecord(Spec.TaskTemplate.ContainerSpec?.Env);
     const check = given.HEALTH_CHECK || env.get('HEALTH_CHECK') || 'check inter 2000 rise 2 fall 3';
     const servers = (store ? [...store.tasksOfService(ID).values()] : []).flatMap((task) => {
       const address = task.NetworksAttachments?.find(({ Network }) => networks?.includes(Network.ID))?.Addresses?.[0];
       const name = `${Spec.Name}.${task.Slot ?? 0}.${task.ID}`;
       const words = given.COOKIE ? `cookie ${name} ${check}` : check;
       return address && task.DesiredState === 'running'
-        ? listOf(given.SERVICE_PORTS).map((port) => `server ${name} ${hostOf(address)}:${port} ${words}`)
+        ? listOf(given.SERVICE_PORTS).map((port) => `server ${name} ${stripPrefixLength(address)}:${port} ${words}`)
         : [];
     });
     const hosts = listOf(given.VIRTUAL_HOST).map((text) => /^(?:(\w+):\/\/)?([^:/]*)(?::(\d+))?(.*)/.exec(text)!);

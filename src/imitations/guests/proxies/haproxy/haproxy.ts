@@ -6,12 +6,22 @@ import { hostAddresses } from '../../../../simulation/unix';
 import { clientPort } from '../../../../simulation/unix/capture';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { logTime } from '../../../../simulation/unix/log-time';
-import { base64, givenCookies } from '../../../../simulation/unix/programs/http/http-client';
-import { passOn } from '../../common/forward';
-import { Turns } from '../../common/round-robin';
-import { askedPath, checkRequest } from '../../common/site';
+import { base64, splitSetCookie } from '../../../../simulation/unix/programs/http/http-client';
+import { forwardToUpstreams } from '../../common/forward';
+import { WeightedRoundRobin } from '../../common/round-robin';
+import { askedPath, healthCheckRequest } from '../../common/site';
 import type { Line, Section } from './rules';
-import { cookiesOf, exported, isWithin, linesOf, Passage, page, unauthorized, withHeader, wordAfter } from './rules';
+import {
+  cookiesOf,
+  haproxyPage,
+  isAddressInNetwork,
+  keywordArguments,
+  metricsPlaceholder,
+  Passage,
+  unauthorized,
+  withHeader,
+  wordAfter,
+} from './rules';
 import { Addresses, serversOf, slotsOf } from './servers';
 import type { Row } from './statistics';
 import { metrics, statistics } from './statistics';
@@ -58,7 +68,7 @@ function sectionsOf(text: string): readonly Section[] {
 const hidesRequests = (words: readonly string[]): boolean =>
   words.some((word) => /^(?:emerg|alert|crit|err|warning|notice)$/.test(word)) && !words.includes('info');
 
-const unavailable = page(503, 'Service Unavailable', 'No server is available to handle this request.');
+const unavailable = haproxyPage(503, 'Service Unavailable', 'No server is available to handle this request.');
 
 const closed: HttpReply = { status: 200, body: '', raw: '' };
 
@@ -88,7 +98,7 @@ function withCookie(
   manner: readonly string[],
   isHeld: boolean,
 ): HttpRequest['headers'] {
-  const given = givenCookies(headers['set-cookie']);
+  const given = splitSetCookie(headers['set-cookie']);
   const isOwn = (text: string) => text.startsWith(`${name}=`);
   const marks = ['HttpOnly', 'Secure'].filter((mark) => manner.includes(mark.toLowerCase()));
   const inserted = isHeld && manner.includes('indirect') ? [] : [[`${name}=${value}`, 'path=/', ...marks].join('; ')];
@@ -106,7 +116,7 @@ function withCookie(
 export class Haproxy implements Server {
   #sections: readonly Section[] = [];
   #text: string | undefined;
-  readonly #turns = new Turns();
+  readonly #turns = new WeightedRoundRobin();
   readonly #addresses = new Addresses();
   /** The number of requests so far, keyed by `PROXY/SERVER`. */
   readonly #counts = new Map<string, number>();
@@ -261,7 +271,7 @@ export class Haproxy implements Server {
     const own = this.#setting(frontend, 'log');
     const logs =
       own?.[0] === 'global'
-        ? this.#sections.flatMap((one) => (one.kind === 'global' ? linesOf(one, 'log') : []))
+        ? this.#sections.flatMap((one) => (one.kind === 'global' ? keywordArguments(one, 'log') : []))
         : [own ?? []];
     const log = logs.find((words) => /^(?:stdout|stderr|fd@[12])$/.test(words[0] ?? '') && !hidesRequests(words));
     if (!log || !this.#setting(frontend, 'option', 'httplog') || this.#setting(frontend, 'log-format')) return;
@@ -277,14 +287,17 @@ export class Haproxy implements Server {
   #route(port: number, frontend: Section, passage: Passage): HttpReply {
     const { hostname } = this.process;
     const { request } = passage;
-    const isSecure = linesOf(frontend, 'bind').some((words) => words[0]?.endsWith(`:${port}`) && words.includes('ssl'));
+    const isSecure = keywordArguments(frontend, 'bind').some(
+      (words) => words[0]?.endsWith(`:${port}`) && words.includes('ssl'),
+    );
     const facts = { dst_port: port, ssl_fc: Number(isSecure), fe_name: frontend.name, hostname };
     for (const [name, value] of Object.entries(facts)) passage.facts.set(name, String(value));
-    if (this.#setting(frontend, 'monitor-uri')?.[0] === askedPath(request)) return page(200, 'OK', 'Service ready.');
+    if (this.#setting(frontend, 'monitor-uri')?.[0] === askedPath(request))
+      return haproxyPage(200, 'OK', 'Service ready.');
     const early = this.#enter(frontend, passage);
     if (early) return early;
     const [name = frontend.name] =
-      linesOf(frontend, 'use_backend').find((words) => passage.holds(words, frontend)) ??
+      keywordArguments(frontend, 'use_backend').find((words) => passage.holds(words, frontend)) ??
       this.#setting(frontend, 'default_backend') ??
       [];
     const backend = this.#sections.find((one) => /^(?:backend|listen)$/.test(one.kind) && one.name === name);
@@ -296,12 +309,12 @@ export class Haproxy implements Server {
   /** Returns the response from a section's own rules or statistics page, or undefined if the request continues. */
   #enter(section: Section, passage: Passage): HttpReply | undefined {
     const reply = this.#readsHttp(section) ? passage.enter(section) : undefined;
-    if (reply === exported) return metrics(passage.request.isProbe ? [] : this.#rows());
+    if (reply === metricsPlaceholder) return metrics(passage.request.isProbe ? [] : this.#rows());
     const { path, headers } = passage.request;
     const place = this.#setting(section, 'stats', 'uri')?.[0];
     if (reply || !(place ?? this.#setting(section, 'stats', 'enable')) || !path.startsWith(place ?? '/haproxy?stats'))
       return reply;
-    const logins = linesOf(section, 'stats').filter(([word]) => word === 'auth');
+    const logins = keywordArguments(section, 'stats').filter(([word]) => word === 'auth');
     if (logins.length > 0 && !logins.some(([, login = '']) => headers.authorization === `Basic ${base64(login)}`))
       return unauthorized(this.#setting(section, 'stats', 'realm')?.[0] ?? 'HAProxy Statistics');
     passage.facts.set('srv_name', '<STATS>');
@@ -337,7 +350,7 @@ export class Haproxy implements Server {
     if (!check && !isShown) return 'UP';
     const sent = this.#setting(backend, 'http-check', 'send') ?? [];
     const path = wordAfter(sent, 'uri') ?? check?.find((word) => word.startsWith('/')) ?? '/';
-    const outcome = this.process.http(address, port, checkRequest(path, address));
+    const outcome = this.process.http(address, port, healthCheckRequest(path, address));
     if (outcome.kind !== 'answer') return 'DOWN';
     const [kind, wanted = ''] = this.#setting(backend, 'http-check', 'expect') ?? [];
     // The check passes if the simulation doesn't know the server's pages or can't evaluate the `expect` rule.
@@ -375,11 +388,11 @@ export class Haproxy implements Server {
     if (forwarding) {
       const name = wordAfter(forwarding, 'header')?.toLowerCase() ?? 'x-forwarded-for';
       const except = wordAfter(forwarding, 'except');
-      if (!(except && isWithin(client, except)) && !(forwarding.includes('if-none') && headers[name]))
+      if (!(except && isAddressInNetwork(client, except)) && !(forwarding.includes('if-none') && headers[name]))
         headers = withHeader(headers, name, client);
     }
     const failure = sections.length > 0 ? unavailable : closed;
-    return passOn(this.process, 'haproxy', tried, { ...request, headers }, failure, (given, server) => {
+    return forwardToUpstreams(this.process, 'haproxy', tried, { ...request, headers }, failure, (given, server) => {
       passage.facts.set('srv_name', server.name).set('srv_id', server.id);
       const { connection: _, ...others } = given.headers ?? {};
       const passed = sections.length > 0 ? { ...given, headers: others } : given;

@@ -1,6 +1,6 @@
 import { hasUnknownSettings } from '../../../../simulation/daemon/containers/files/unknown-files';
 import type { Guest, GuestHost } from '../../../../simulation/daemon/guest';
-import { failsWith, isCustom } from '../../common/start';
+import { failedStartWith, mayHaveCustomFiles } from '../../common/start';
 import { Haproxy, haproxyCheck } from './haproxy';
 
 /** Loads the configuration and resolves its servers. Returns the error message, if any. */
@@ -18,7 +18,7 @@ export const haproxy: Guest = {
   servers: {
     haproxy: {
       open: ({ process }) => new Haproxy(process),
-      check: (host) => failsWith(isCustom(host.container) && read(host)),
+      check: (host) => failedStartWith(mayHaveCustomFiles(host.container) && read(host)),
       reload: { signals: [1, 12], read },
     },
   },

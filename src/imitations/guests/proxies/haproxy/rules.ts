@@ -1,5 +1,5 @@
 import type { HttpReply } from '../../../../simulation/daemon/guest';
-import { overlaps } from '../../../../simulation/network/ipam';
+import { cidrsOverlap } from '../../../../simulation/network/ipam';
 import type { HttpRequest } from '../../../../simulation/unix';
 import { isLoggedIn } from '../../../../simulation/unix/programs/accounts/passwords';
 import { parsePath } from '../../common/http';
@@ -19,16 +19,16 @@ export interface Section {
 type Headers = Readonly<Record<string, string>>;
 
 /** Returns the arguments of each line that starts with `keyword`. */
-export const linesOf = ({ lines }: Pick<Section, 'lines'>, keyword: string): string[][] =>
+export const keywordArguments = ({ lines }: Pick<Section, 'lines'>, keyword: string): string[][] =>
   lines.flatMap(({ words: [first, ...rest] }) => (first === keyword ? [rest] : []));
 
 export const wordAfter = (words: readonly string[], word: string): string | undefined =>
   words[words.indexOf(word) + 1 || -1];
 
-export const isWithin = (address: string, network: string): boolean =>
-  overlaps(network.includes('/') ? network : `${network}/32`, `${address}/32`);
+export const isAddressInNetwork = (address: string, network: string): boolean =>
+  cidrsOverlap(network.includes('/') ? network : `${network}/32`, `${address}/32`);
 
-export const page = (status: number, title: string, text: string, more: Headers = {}): HttpReply => ({
+export const haproxyPage = (status: number, title: string, text: string, more: Headers = {}): HttpReply => ({
   status,
   headers: { 'cache-control': 'no-cache', 'content-type': 'text/html', ...more },
   spellings: ['WWW-Authenticate'],
@@ -36,12 +36,12 @@ export const page = (status: number, title: string, text: string, more: Headers 
 });
 
 export const unauthorized = (realm: string): HttpReply =>
-  page(401, 'Unauthorized', 'You need a valid user and password to access this content.', {
+  haproxyPage(401, 'Unauthorized', 'You need a valid user and password to access this content.', {
     'www-authenticate': `Basic realm="${realm}"`,
   });
 
 /** A placeholder response that HAProxy replaces with its metrics page. */
-export const exported: HttpReply = { status: 200, body: '' };
+export const metricsPlaceholder: HttpReply = { status: 200, body: '' };
 
 export const withHeader = (headers: Headers, name: string, value: string): Headers => ({
   ...headers,
@@ -73,7 +73,7 @@ const short: Readonly<Record<string, string>> = {
   ST: 'status',
 };
 
-export function patternOf(text: string): RegExp {
+export function regexOrNoMatch(text: string): RegExp {
   try {
     return new RegExp(text);
   } catch {
@@ -121,7 +121,9 @@ export class Passage {
       str: () => argument,
       env: () => this.env.get(argument),
       http_auth: () => {
-        const users = this.sections.filter((one) => one.name === argument).flatMap((one) => linesOf(one, 'user'));
+        const users = this.sections
+          .filter((one) => one.name === argument)
+          .flatMap((one) => keywordArguments(one, 'user'));
         const lines = users.map(([user, kind, secret]) => `${user}:${kind === 'password' ? '' : '{PLAIN}'}${secret}`);
         if (lines.some((line) => /:\$[56]\$/.test(line))) this.ignores('passwords with SHA-2');
         return String(Number(isLoggedIn(lines, request.headers.authorization)));
@@ -157,13 +159,13 @@ export class Passage {
     const isSmall = rest.includes('-i');
     const [own, others] = isSmall ? [value.toLowerCase(), values.map((one) => one.toLowerCase())] : [value, values];
     return others.some((one) => {
-      if (what === 'src') return isWithin(own, one);
+      if (what === 'src') return isAddressInNetwork(own, one);
       if (sign === 'beg') return own.startsWith(one);
       if (sign === 'end') return own.endsWith(one);
       if (sign === 'sub') return own.includes(one);
       if (sign === 'dom') return `.${own.replace(/:\d+$/, '')}.`.includes(`.${one}.`);
       if (sign === 'dir') return `${own}/`.includes(`/${one.replace(/^\/|\/$/g, '')}/`);
-      return sign === 'reg' ? patternOf(one).test(own) : own === one;
+      return sign === 'reg' ? regexOrNoMatch(one).test(own) : own === one;
     });
   }
 
@@ -179,7 +181,7 @@ export class Passage {
       (group.match(/!?\s*\{[^}]*\}|(?:! )?\S+/g) ?? []).every((one) => {
         const name = one.replace(/^[!\s]+/, '');
         const own = name.startsWith('{') ? name.slice(1, -1) : (builtIn[name] ?? name.replace(/^METH_/, 'method '));
-        const named = linesOf(section, 'acl').flatMap(([acl, ...test]) => (acl === name ? [test] : []));
+        const named = keywordArguments(section, 'acl').flatMap(([acl, ...test]) => (acl === name ? [test] : []));
         const tests = named.length > 0 ? named : [own.trim().split(/\s+/)];
         return tests.some((test) => this.#fits(test)) !== one.startsWith('!');
       }),
@@ -200,7 +202,7 @@ export class Passage {
 
   /** If the pattern matches, replaces the whole text, not only the matching part. */
   #replaced(text: string, pattern: string, replacement = ''): string {
-    const found = patternOf(pattern).exec(text);
+    const found = regexOrNoMatch(pattern).exec(text);
     return found ? this.#filled(replacement).replace(/\\(\d)/g, (_, at) => found[at] ?? '') : text;
   }
 
@@ -208,14 +210,14 @@ export class Passage {
    * Applies a section's `http-request` rules, then its `redirect` lines. Returns a response if a rule ends the request.
    */
   enter(section: Section): HttpReply | undefined {
-    for (const words of linesOf(section, 'http-request')) {
+    for (const words of keywordArguments(section, 'http-request')) {
       if (!this.holds(words, section)) continue;
       if (words[0] === 'allow') break;
       const reply = this.#apply(words, section);
       if (reply) return reply;
     }
     for (const words of this.#oldRules(section, 'req')) if (this.holds(words, section)) this.#apply(words, section);
-    const moved = linesOf(section, 'redirect').find((words) => this.holds(words, section));
+    const moved = keywordArguments(section, 'redirect').find((words) => this.holds(words, section));
     return moved && this.#apply(['redirect', ...moved], section);
   }
 
@@ -239,14 +241,14 @@ export class Passage {
     else if (action === 'set-path') this.request = { ...request, path: this.#filled(first) + query };
     else if (action === 'replace-path')
       this.request = { ...request, path: this.#replaced(path, first, second) + query };
-    else if (action === 'use-service' && first === 'prometheus-exporter') return exported;
+    else if (action === 'use-service' && first === 'prometheus-exporter') return metricsPlaceholder;
     else if (action === 'auth') return unauthorized(after('realm') ?? section.name);
     else if (action === 'deny')
       return {
-        ...page(403, 'Forbidden', 'Request forbidden by administrative rules.'),
+        ...haproxyPage(403, 'Forbidden', 'Request forbidden by administrative rules.'),
         ...(Number(after('deny_status')) && { status: Number(after('deny_status')), body: '' }),
         ...(after('deny_status') === '429' &&
-          page(429, 'Too Many Requests', 'You have sent too many requests in a given amount of time.')),
+          haproxyPage(429, 'Too Many Requests', 'You have sent too many requests in a given amount of time.')),
       };
     else if (action === 'return')
       return {
@@ -268,7 +270,7 @@ export class Passage {
   /** Applies a section's `http-response` rules to a server's response. */
   leave(section: Section, reply: HttpReply): HttpReply {
     this.#reply = reply;
-    for (const words of [...linesOf(section, 'http-response'), ...this.#oldRules(section, 'rsp')]) {
+    for (const words of [...keywordArguments(section, 'http-response'), ...this.#oldRules(section, 'rsp')]) {
       if (!this.holds(words, section)) continue;
       const headers = this.#headers(this.#reply.headers ?? {}, words);
       const spellings: string[] = [...(this.#reply.spellings ?? []), words[1] ?? ''];

@@ -1,9 +1,9 @@
 import type { Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
-import { variablesOf } from '../../../../simulation/daemon/containers/network/neighbours';
+import { envToRecord } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { Guest, HttpReply, Server } from '../../../../simulation/daemon/guest';
-import { hostOf } from '../../../../simulation/network/address';
+import { stripPrefixLength } from '../../../../simulation/network/address';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
-import { failsWith } from '../../common/start';
+import { failedStartWith } from '../../common/start';
 import { Nginx } from '../nginx/nginx';
 
 const file = '/etc/nginx/conf.d/default.conf';
@@ -50,10 +50,10 @@ class NginxProxy implements Server {
     const { env, fs, sandbox } = this.process;
     const networks = sandbox?.endpoints.filter((one) => one.networkName !== 'ingress').map((one) => one.networkID);
     const routes = this.neighbours.settings().flatMap(({ env, ports, endpoints }) => {
-      const given = variablesOf(env);
+      const given = envToRecord(env);
       const near = endpoints.find(({ networkID, address }) => address && networks?.includes(networkID));
       const port = Number(given.VIRTUAL_PORT) || (ports.length === 1 ? ports[0] : 80);
-      const server = near && `server ${hostOf(near.address)}:${port};`;
+      const server = near && `server ${stripPrefixLength(near.address)}:${port};`;
       const hosts = given.VIRTUAL_HOST?.match(/[^,\s]+/g) ?? [];
       return hosts.map((host) => ({ host, path: given.VIRTUAL_PATH || '/', server, given }));
     });
@@ -127,7 +127,7 @@ export const nginxProxy: Guest = {
   servers: {
     'nginx-proxy': {
       open: ({ process, neighbours }) => new NginxProxy(process, neighbours),
-      check: ({ process, neighbours }) => failsWith(new NginxProxy(process, neighbours).trouble),
+      check: ({ process, neighbours }) => failedStartWith(new NginxProxy(process, neighbours).trouble),
     },
   },
 };

@@ -1,17 +1,17 @@
 // The rules by which nginx refuses a request.
 
 import type { HttpReply } from '../../../../simulation/daemon/guest';
-import { overlaps } from '../../../../simulation/network/ipam';
+import { cidrsOverlap } from '../../../../simulation/network/ipam';
 import type { Micros } from '../../../../simulation/runtime';
 import { second } from '../../../../simulation/runtime';
 import type { Process } from '../../../../simulation/unix';
 import { delayAnswer } from '../../../../simulation/unix/answer-time';
 import { isLoggedIn } from '../../../../simulation/unix/programs/accounts/passwords';
-import { all, valueIn } from './conf';
+import { namedArgument, nginxDirectivesNamed } from './conf';
 import { logError } from './log';
 import type { Question, Scope } from './request';
-import { expanded, inherited, setting } from './request';
-import { page } from './response';
+import { directiveArguments, expandNginxVariables, inheritedDirectives } from './request';
+import { nginxStatusPage } from './response';
 
 /** Refuses requests that are too large or too frequent, and clients that aren't authorized. */
 export class Access {
@@ -23,32 +23,33 @@ export class Access {
   /** Returns the error response if a request is refused. `ask` runs the subrequest for `auth_request`. */
   refusal(question: Question, own: Scope, ask: (path: string) => HttpReply): HttpReply | undefined {
     const { method } = question.request;
-    const [{ args = [method], block = [] } = {}] = all(own[0], 'limit_except');
+    const [{ args = [method], block = [] } = {}] = nginxDirectivesNamed(own[0], 'limit_except');
     const isFree = args.includes(method) || (method === 'HEAD' && args.includes('GET'));
     const scope = isFree ? own : [block, ...own];
     const early = this.#ofSize(question, scope) ?? this.#ofRate(question, scope);
     if (early) return early;
     const byAddress = this.#ofAddress(question, scope);
-    const isEnough = setting(scope, 'satisfy')?.[0] === 'any' && setting(scope, 'auth_basic') !== undefined;
+    const isEnough =
+      directiveArguments(scope, 'satisfy')?.[0] === 'any' && directiveArguments(scope, 'auth_basic') !== undefined;
     if (byAddress === 'allow' && isEnough) return undefined;
     if (byAddress === 'deny' && !isEnough) return this.#refuse(question, 403, 'access forbidden by rule');
     const refusal = this.#ofPassword(question, scope);
-    const [path = 'off'] = setting(scope, 'auth_request') ?? [];
+    const [path = 'off'] = directiveArguments(scope, 'auth_request') ?? [];
     if (refusal || path === 'off') return refusal;
     const { status } = ask(path);
-    if (status === 401 || status === 403) return page(status);
+    if (status === 401 || status === 403) return nginxStatusPage(status);
     return status < 300 ? undefined : this.#refuse(question, 500, `auth request unexpected status: ${status}`);
   }
 
   #refuse(question: Question, status: number, why: string): HttpReply {
     logError(this.process, question, why);
-    return page(status);
+    return nginxStatusPage(status);
   }
 
   #ofSize(question: Question, scope: Scope): HttpReply | undefined {
     const { length } = question.request.body;
     const [, most, unit = ''] =
-      /^(\d+)([kmg])?/.exec(setting(scope, 'client_max_body_size')?.[0]?.toLowerCase() ?? '1m') ?? [];
+      /^(\d+)([kmg])?/.exec(directiveArguments(scope, 'client_max_body_size')?.[0]?.toLowerCase() ?? '1m') ?? [];
     if (!(Number(most) > 0 && length > Number(most) * 1_024 ** ' kmg'.indexOf(unit || ' '))) return undefined;
     return this.#refuse(question, 413, `client intended to send too large body: ${length} bytes`);
   }
@@ -56,26 +57,30 @@ export class Access {
   /** Applies `limit_req`. A request counts only once, even if it is redirected internally to other locations. */
   #ofRate(question: Question, scope: Scope): HttpReply | undefined {
     const limits =
-      question.request.isProbe || question.variables.has('limit_req_status') ? [] : inherited(scope, 'limit_req');
+      question.request.isProbe || question.variables.has('limit_req_status')
+        ? []
+        : inheritedDirectives(scope, 'limit_req');
     for (const { args } of limits) {
-      const zone = valueIn(args, 'zone');
+      const zone = namedArgument(args, 'zone');
       const [key = '', ...about] =
-        all(question.http, 'limit_req_zone').find((one) => valueIn(one.args, 'zone').split(':')[0] === zone)?.args ??
-        [];
-      const client = expanded(key, question, this.process);
-      const rate = Number.parseInt(valueIn(about, 'rate'), 10) / (valueIn(about, 'rate').endsWith('m') ? 60 : 1);
+        nginxDirectivesNamed(question.http, 'limit_req_zone').find(
+          (one) => namedArgument(one.args, 'zone').split(':')[0] === zone,
+        )?.args ?? [];
+      const client = expandNginxVariables(key, question, this.process);
+      const rate =
+        Number.parseInt(namedArgument(about, 'rate'), 10) / (namedArgument(about, 'rate').endsWith('m') ? 60 : 1);
       if (client === '' || !(rate > 0)) continue;
       const { now } = this.process.sim;
       const before = this.#buckets.get(`${zone} ${client}`);
       const excess = before ? Math.max(0, before.excess - (rate * (now - before.at)) / second + 1) : 0;
-      const isOver = excess > Number(valueIn(args, 'burst'));
+      const isOver = excess > Number(namedArgument(args, 'burst'));
       question.variables.set('limit_req_status', isOver ? 'REJECTED' : 'PASSED');
       if (isOver) {
-        const status = Number(setting(scope, 'limit_req_status')?.[0] ?? 503);
+        const status = Number(directiveArguments(scope, 'limit_req_status')?.[0] ?? 503);
         return this.#refuse(question, status, `limiting requests, excess: ${excess.toFixed(3)} by zone "${zone}"`);
       }
       this.#buckets.set(`${zone} ${client}`, { excess, at: now });
-      if (!args.includes('nodelay')) delayAnswer(((excess - Number(valueIn(args, 'delay'))) / rate) * 1_000);
+      if (!args.includes('nodelay')) delayAnswer(((excess - Number(namedArgument(args, 'delay'))) / rate) * 1_000);
     }
     return undefined;
   }
@@ -86,19 +91,19 @@ export class Access {
       .map((block) => block.filter(({ name }) => name === 'allow' || name === 'deny'))
       .find(({ length }) => length > 0);
     return rules?.find(({ args: [who = ''] }) =>
-      /^[\d.]+\/\d+$/.test(who) ? overlaps(who, `${client}/32`) : who === 'all' || who === client,
+      /^[\d.]+\/\d+$/.test(who) ? cidrsOverlap(who, `${client}/32`) : who === 'all' || who === client,
     )?.name;
   }
 
   #ofPassword({ request }: Question, scope: Scope): HttpReply | undefined {
-    const realm = setting(scope, 'auth_basic')?.[0];
-    const file = setting(scope, 'auth_basic_user_file')?.[0];
+    const realm = directiveArguments(scope, 'auth_basic')?.[0];
+    const file = directiveArguments(scope, 'auth_basic_user_file')?.[0];
     if (realm === undefined || realm === 'off' || file === undefined) return undefined;
     const { authorization } = request.headers;
     const users = this.process.fs.read(file.startsWith('/') ? file : `/etc/nginx/${file}`);
-    if (authorization && users === undefined) return page(403);
+    if (authorization && users === undefined) return nginxStatusPage(403);
     if (isLoggedIn(users?.split('\n') ?? [], authorization)) return undefined;
     const challenge = { 'content-type': 'text/html', 'www-authenticate': `Basic realm="${realm}"` };
-    return { ...page(401), headers: challenge, spellings: ['WWW-Authenticate'] };
+    return { ...nginxStatusPage(401), headers: challenge, spellings: ['WWW-Authenticate'] };
   }
 }

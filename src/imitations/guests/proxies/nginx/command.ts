@@ -2,7 +2,7 @@ import type { Process, Program } from '../../../../simulation/unix';
 import { toolName } from '../../../../simulation/unix';
 import { formattedTime } from '../../../../simulation/unix/programs/system/date';
 import { readConfiguration } from './conf';
-import { emergency } from './log';
+import { emergMessage } from './log';
 import { configurationOf, Nginx } from './nginx';
 
 /** Returns the error that would stop nginx from starting with its current files, or undefined. */
@@ -11,7 +11,7 @@ function trouble(process: Process): string | undefined {
     new Nginx(process).checkSurroundings();
     return undefined;
   } catch (error) {
-    return emergency(process, error);
+    return emergMessage(process, error);
   }
 }
 

@@ -14,7 +14,7 @@ export interface Directive {
 type Readable = Pick<Files, 'isFolder' | 'list' | 'read'>;
 
 /** Returns a block's directives that have the given name. */
-export const all = (block: readonly Directive[] | undefined, name: string): readonly Directive[] =>
+export const nginxDirectivesNamed = (block: readonly Directive[] | undefined, name: string): readonly Directive[] =>
   (block ?? []).filter((one) => one.name === name);
 
 /** An error in the configuration that stops nginx from starting, with nginx's own message. */
@@ -189,5 +189,5 @@ function included(files: Readable, pattern: string): readonly string[] {
 }
 
 /** Returns the value of a `NAME=VALUE` argument, or an empty string. */
-export const valueIn = (args: readonly string[], name: string): string =>
+export const namedArgument = (args: readonly string[], name: string): string =>
   args.find((word) => word.startsWith(`${name}=`))?.slice(name.length + 1) ?? '';

@@ -1,13 +1,13 @@
 // Imitates the nginx image's entry script, which runs scripts and fills in templates before nginx starts.
 
 import type { Container } from '../../../../simulation/daemon/containers/container';
-import { scriptOf } from '../../../../simulation/daemon/containers/processes/last-commands';
+import { scriptRunBy } from '../../../../simulation/daemon/containers/processes/last-commands';
 import type { Process, Program } from '../../../../simulation/unix';
 import { toolName } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import type { Run } from '../../../../simulation/unix/run-command';
 import { call, derive, finish } from '../../../../simulation/unix/run-command';
-import { expression } from './request';
+import { nginxRegex } from './request';
 
 const folder = '/docker-entrypoint.d';
 const ofResolvers = '15-local-resolvers.envsh';
@@ -34,7 +34,7 @@ function fillTemplates(process: Process, keeps = false): number {
   const from = normalizePath(setting('TEMPLATE_DIR', '/etc/nginx/templates'), cwd);
   const to = normalizePath(setting('OUTPUT_DIR', '/etc/nginx/conf.d'), cwd);
   const suffix = setting('TEMPLATE_SUFFIX', '.template');
-  const filter = expression(setting('FILTER', ''));
+  const filter = nginxRegex(setting('FILTER', ''));
   if (!fs.isFolder(from)) return 0;
   if (!fs.isFolder(to) || fs.isReadOnly?.(to) || fs.denies?.(to, 2)) {
     log(process, `${ofTemplates}: ERROR: ${from} exists, but ${to} is not writable`);
@@ -91,7 +91,7 @@ function* source(process: Process, path: string): Run {
  */
 function callsScripts({ argv, config }: Container, { fs, cwd }: Process): boolean {
   const read = (word: string) => fs.read(normalizePath(word, cwd));
-  return [argv, config.Cmd ?? []].some((words) => /^[^#\n]*docker-entrypoint\.d/m.test(scriptOf(words, read) ?? ''));
+  return [argv, config.Cmd ?? []].some((words) => /^[^#\n]*docker-entrypoint\.d/m.test(scriptRunBy(words, read) ?? ''));
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { Process } from '../../../../simulation/unix';
-import { isAssumed } from '../../common/json-file';
+import { isInAssumedMount } from '../../common/json-file';
 import { logError } from './log';
 import type { Question } from './request';
 
@@ -28,7 +28,7 @@ export function checkFolders(
 
 /** Returns `$realpath_root`. If nginx's own container lacks the folder, logs an error and returns an empty string. */
 export function realRoot(process: Process, question: Question, root: string): string {
-  if (root.includes('$') || process.fs.exists(root) || isAssumed(process, root)) return root;
+  if (root.includes('$') || process.fs.exists(root) || isInAssumedMount(process, root)) return root;
   logError(process, question, `realpath() "${root}" failed (2: No such file or directory)`, undefined, 'crit');
   return '';
 }

@@ -2,19 +2,19 @@ import { usualArgv } from '../../../../simulation/daemon/containers/configuratio
 import type { Container } from '../../../../simulation/daemon/containers/container';
 import { hasUnknownSettings } from '../../../../simulation/daemon/containers/files/unknown-files';
 import { endServer } from '../../../../simulation/daemon/containers/processes/background-server';
-import { unwrapped } from '../../../../simulation/daemon/containers/processes/entry-scripts';
-import { isOneOfMany } from '../../../../simulation/daemon/containers/processes/main-process';
+import { withoutEntrypointScript } from '../../../../simulation/daemon/containers/processes/entry-scripts';
+import { isInHighSlot } from '../../../../simulation/daemon/containers/processes/main-process';
 import { notFoundLine } from '../../../../simulation/daemon/containers/processes/wrapped-failure';
 import type { FailedStart, Guest, GuestHost, GuestServer, Start } from '../../../../simulation/daemon/guest';
 import { installedServer } from '../../../../simulation/daemon/images/catalogue/packages';
 import type { Program } from '../../../../simulation/unix';
-import { isCustom, isOfficial, rootLacks } from '../../common/start';
+import { isOfficial, mayHaveCustomFiles, rootLacks } from '../../common/start';
 import { isNginxCommand, nginxCommand } from './command';
 import { ConfigurationError } from './conf';
 import { afterStartScripts, runStartScripts } from './entry-script';
-import { emergency } from './log';
+import { emergMessage } from './log';
 import { configurationOf, leavesDaemon, Nginx } from './nginx';
-import { isQuiet, nginxStartLog } from './start';
+import { hidesNotices, nginxStartLog } from './start';
 
 /**
  * Loads the configuration and returns its error message, if any. With `keeps`, later file changes take effect only
@@ -34,14 +34,15 @@ function read(host: GuestHost, keeps = true): string | undefined {
     const isElsewhere =
       !configurationOf(process.argv).startsWith('/etc/nginx/') && container.mounts.some(({ assumed }) => assumed);
     if ((isUnknown || isElsewhere) && !(error instanceof ConfigurationError)) return undefined;
-    return emergency(process, error);
+    return emergMessage(process, error);
   }
 }
 
 function check(host: GuestHost, start: Start): FailedStart | undefined {
   const { container, process } = host;
   const { argv, definition } = container;
-  const said = (argv !== usualArgv(definition) || isCustom(container)) && read(host, !isOneOfMany(container));
+  const said =
+    (argv !== usualArgv(definition) || mayHaveCustomFiles(container)) && read(host, !isInHighSlot(container));
   if (said) return { said };
   if (isOfficial(host, start, 'nginx') && rootLacks(host, 'CHOWN'))
     return { said: 'nginx: [emerg] chown("/var/cache/nginx/client_temp", 101) failed (1: Operation not permitted)\n' };
@@ -52,7 +53,8 @@ function check(host: GuestHost, start: Start): FailedStart | undefined {
       ? { said: `${script}: exec: line 47: illegal option ${flag.slice(0, 2)}\n`, code: 2 }
       : { said: `${notFoundLine(container, flag)}\n`, code: 127 };
   // Without `daemon off;`, the command exits and its container stops.
-  const leaves = leavesDaemon(unwrapped(definition, process.argv), process) && !hasUnknownSettings(container);
+  const leaves =
+    leavesDaemon(withoutEntrypointScript(definition, process.argv), process) && !hasUnknownSettings(container);
   return leaves ? { said: '', code: 0 } : undefined;
 }
 
@@ -68,7 +70,7 @@ const server: GuestServer = {
   check,
   log(usual, { container, process }, part) {
     if (part === 'logs') return usual && nginxStartLog(usual, container, process);
-    return part === 'stopLogs' && isQuiet(container, process) ? '' : usual;
+    return part === 'stopLogs' && hidesNotices(container, process) ? '' : usual;
   },
   reload: { signals: [1], read },
   beforeExec: read,

@@ -1,6 +1,6 @@
 import type { HttpRequest } from '../../../../simulation/unix';
 import type { Directive } from './conf';
-import { all } from './conf';
+import { nginxDirectivesNamed } from './conf';
 
 export const keepAliveTerms = {
   proxy: 'nginx',
@@ -9,7 +9,7 @@ export const keepAliveTerms = {
 };
 
 /** Returns the suggested directives that make nginx resolve a name at run time. */
-export const resolving = (host: string, port: number): string =>
+export const runtimeResolverAdvice = (host: string, port: number): string =>
   `resolver 127.0.0.11 valid=5s; set $backend ${host}; proxy_pass http://$backend:${port}; (in every location that names ${host})`;
 
 /**
@@ -22,5 +22,5 @@ export function keepsAlive(
   { headers }: HttpRequest,
 ): boolean {
   const { connection = version === '1.1' ? 'keep-alive' : 'close' } = headers;
-  return all(upstream?.block, 'keepalive').length > 0 && !/close/i.test(connection);
+  return nginxDirectivesNamed(upstream?.block, 'keepalive').length > 0 && !/close/i.test(connection);
 }

@@ -1,18 +1,21 @@
 // The addresses and ports that nginx's servers listen on.
 import type { Directive } from './conf';
-import { all } from './conf';
+import { nginxDirectivesNamed } from './conf';
 
-const placesOf = ({ block }: Directive): readonly string[] => all(block, 'listen').map(({ args: [text = ''] }) => text);
+const placesOf = ({ block }: Directive): readonly string[] =>
+  nginxDirectivesNamed(block, 'listen').map(({ args: [text = ''] }) => text);
 
 export const serversAt = (port: number, block: readonly Directive[]): readonly Directive[] =>
-  all(block, 'server').filter((server) => {
+  nginxDirectivesNamed(block, 'server').filter((server) => {
     const ports = placesOf(server).map((text) => Number(/(?:^|:)(\d+)$/.exec(text)?.[1] ?? 80));
     return ports.length === 0 ? port === 80 : ports.includes(port);
   });
 
 /** Returns true if a server has `listen ... http2` on a port. That enables HTTP/2 for all servers on the port. */
 export const listensForHttp2 = (port: number, { block }: Directive): boolean =>
-  all(block, 'listen').some(({ args }) => args.includes('http2') && args[0]?.split(':').at(-1) === String(port));
+  nginxDirectivesNamed(block, 'listen').some(
+    ({ args }) => args.includes('http2') && args[0]?.split(':').at(-1) === String(port),
+  );
 
 export function isOpenTo(client: string, server: Directive): boolean {
   const places = placesOf(server);
@@ -29,7 +32,7 @@ export function isOpenTo(client: string, server: Directive): boolean {
  */
 export const mayHaveIPv6 = (server: Directive): boolean =>
   placesOf(server).some((text) => /^(?:\[|localhost)/.test(text)) ||
-  (all(server.block, 'server_name')[0]?.args.join() === 'localhost' &&
-    all(server.block, 'location').every(({ block = [] }) =>
+  (nginxDirectivesNamed(server.block, 'server_name')[0]?.args.join() === 'localhost' &&
+    nginxDirectivesNamed(server.block, 'location').every(({ block = [] }) =>
       block.every(({ name }) => name === 'root' || name === 'index'),
     ));

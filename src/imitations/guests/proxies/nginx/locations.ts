@@ -1,17 +1,17 @@
 // Finds the location for a request, and runs the directives that rewrite it.
 import type { HttpReply } from '../../../../simulation/daemon/guest';
 import type { Process } from '../../../../simulation/unix';
-import { typeOf } from '../../common/site';
+import { mediaTypeOfFile } from '../../common/site';
 import type { Directive } from './conf';
-import { all } from './conf';
+import { nginxDirectivesNamed } from './conf';
 import type { Question } from './request';
-import { expanded, expression, remember, setting } from './request';
-import { page } from './response';
+import { directiveArguments, expandNginxVariables, nginxRegex, storeCaptures } from './request';
+import { nginxStatusPage } from './response';
 
 /** Returns the location that matches a request's path, preceded by the locations that enclose it. */
 export function locationOf(question: Question, block: readonly Directive[]): readonly Directive[] {
   const { uri } = question;
-  const locations = all(block, 'location');
+  const locations = nginxDirectivesNamed(block, 'location');
   const found = (one: Directive): readonly Directive[] => [one, ...locationOf(question, one.block ?? [])];
   const exact = locations.find(({ args: [sign, path] }) => sign === '=' && path === uri);
   if (exact) return found(exact);
@@ -23,9 +23,9 @@ export function locationOf(question: Question, block: readonly Directive[]): rea
   for (const one of locations) {
     const [sign = '', source = ''] = one.args;
     if (sign !== '~' && sign !== '~*') continue;
-    const match = expression(source, sign === '~*')?.exec(uri);
+    const match = nginxRegex(source, sign === '~*')?.exec(uri);
     if (!match) continue;
-    remember(match, question);
+    storeCaptures(match, question);
     return found(one);
   }
   return best ? found(best) : [];
@@ -42,7 +42,8 @@ export function runRewrites(
 ): HttpReply | 'again' | undefined {
   let isChanged = false;
   for (const { name, args, block: inner } of block) {
-    if (name === 'set') question.variables.set((args[0] ?? '').slice(1), expanded(args[1] ?? '', question, process));
+    if (name === 'set')
+      question.variables.set((args[0] ?? '').slice(1), expandNginxVariables(args[1] ?? '', question, process));
     else if (name === 'if' && inner && holds(process, args, question)) {
       question.scope = [inner, ...question.scope!];
       const done = runRewrites(process, question, inner);
@@ -50,22 +51,29 @@ export function runRewrites(
     } else if (name === 'return') {
       const [first = '', second] = args;
       const status = /^\d+$/.test(first) ? Number(first) : 302;
-      const text = expanded(second ?? (status === 302 && !/^\d+$/.test(first) ? first : ''), question, process);
-      if (status >= 301 && status <= 308 && status !== 304) return page(status, text);
-      if (second === undefined && status >= 300) return page(status);
-      const type = typeOf(question.uri, setting(question.scope!, 'default_type')?.[0] ?? 'text/plain');
+      const text = expandNginxVariables(
+        second ?? (status === 302 && !/^\d+$/.test(first) ? first : ''),
+        question,
+        process,
+      );
+      if (status >= 301 && status <= 308 && status !== 304) return nginxStatusPage(status, text);
+      if (second === undefined && status >= 300) return nginxStatusPage(status);
+      const type = mediaTypeOfFile(
+        question.uri,
+        directiveArguments(question.scope!, 'default_type')?.[0] ?? 'text/plain',
+      );
       return { status, headers: status === 204 ? {} : { 'content-type': type }, body: text };
     } else if (name === 'rewrite') {
-      const match = expression(args[0] ?? '')?.exec(question.uri);
+      const match = nginxRegex(args[0] ?? '')?.exec(question.uri);
       if (!match) continue;
-      remember(match, question);
-      const target = expanded(args[1] ?? '', question, process);
+      storeCaptures(match, question);
+      const target = expandNginxVariables(args[1] ?? '', question, process);
       const status =
         args[2] === 'permanent' ? 301 : args[2] === 'redirect' || /^https?:/.test(target) ? 302 : undefined;
       const [uri = '/', more] = target.split(/\?(.*)/s);
       // The request's query string is kept, unless the target ends in a question mark.
       const query = [more?.replace(/\?$/, ''), target.endsWith('?') ? '' : question.args].filter(Boolean).join('&');
-      if (status) return page(status, query ? `${uri}?${query}` : uri);
+      if (status) return nginxStatusPage(status, query ? `${uri}?${query}` : uri);
       Object.assign(question, { uri, args: query });
       if (args[2] !== undefined) return args[2] === 'last' ? 'again' : undefined;
       isChanged = true;
@@ -80,10 +88,10 @@ function holds(process: Process, args: readonly string[], question: Question): b
   words[words.length - 1] = words.at(-1)!.replace(/\)$/, '');
   const [left = '', sign, ...rest] = words.filter((word) => word !== '');
   if (/^!?-[fde]$/.test(left)) {
-    const there = process.fs.exists(expanded(sign ?? '', question, process));
+    const there = process.fs.exists(expandNginxVariables(sign ?? '', question, process));
     return left.startsWith('!') ? !there : there;
   }
-  const value = expanded(left, question, process);
+  const value = expandNginxVariables(left, question, process);
   const other = rest.join(' ');
   switch (sign) {
     case undefined:
@@ -93,6 +101,6 @@ function holds(process: Process, args: readonly string[], question: Question): b
     case '!=':
       return value !== other;
     default:
-      return (expression(other, sign.includes('*'))?.test(value) ?? false) !== sign.startsWith('!');
+      return (nginxRegex(other, sign.includes('*'))?.test(value) ?? false) !== sign.startsWith('!');
   }
 }

@@ -6,9 +6,9 @@ import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { addToLog } from '../../../../simulation/unix/log-file';
 import { byteLength } from '../../../../simulation/unix/programs/http/http-client';
 import { formattedTime } from '../../../../simulation/unix/programs/system/date';
-import { all } from './conf';
+import { nginxDirectivesNamed } from './conf';
 import type { Question } from './request';
-import { expanded, inherited, setting, variable } from './request';
+import { builtInVariable, directiveArguments, expandNginxVariables, inheritedDirectives } from './request';
 
 const combined =
   '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent"';
@@ -26,7 +26,7 @@ const isLink = ({ env, fs }: Process, file: string): boolean =>
  * Formats an `[emerg]` startup error. It appears twice if the default error log, which adds a date, goes to the
  * container's output.
  */
-export function emergency(process: Process, error: unknown): string {
+export function emergMessage(process: Process, error: unknown): string {
   const { pid, sim } = process;
   const { message } = error as Error;
   const dated = `${formattedTime(sim.now, '%Y/%m/%d %H:%M:%S')} [emerg] ${pid}#${pid}: ${message}\n`;
@@ -74,15 +74,18 @@ export function logAnswer(process: Process, question: Question, { status, body }
     body_bytes_sent: String(request.method === 'HEAD' ? 0 : byteLength(body)),
     request_time: '0.001',
   };
-  const logs = inherited(scope, 'access_log').map(({ args }) => args);
+  const logs = inheritedDirectives(scope, 'access_log').map(({ args }) => args);
   if (logs.some(([file]) => file === 'off')) return;
   for (const [file = '/var/log/nginx/access.log', ...words] of logs.length > 0 ? logs : [[]]) {
     const format = words.find((word) => !word.includes('=')) ?? 'combined';
     const condition = words.find((word) => word.startsWith('if='))?.slice(3);
-    if (condition && /^0?$/.test(expanded(condition, question, process, own))) continue;
-    const [, ...parts] = all(http, 'log_format').find(({ args }) => args[0] === format)?.args ?? [format, combined];
+    if (condition && /^0?$/.test(expandNginxVariables(condition, question, process, own))) continue;
+    const [, ...parts] = nginxDirectivesNamed(http, 'log_format').find(({ args }) => args[0] === format)?.args ?? [
+      format,
+      combined,
+    ];
     const how = parts[0]?.startsWith('escape=') ? parts.shift() : undefined;
-    const filled = (name: string) => escaped(expanded(name, question, process, own), how);
+    const filled = (name: string) => escaped(expandNginxVariables(name, question, process, own), how);
     writeLine(process, request, file, `${parts.join('').replace(/\$(?:\{\w+\}|\w+)/g, filled)}\n`, 'stdout');
   }
 }
@@ -93,13 +96,13 @@ export function logError(process: Process, question: Question, why: string, more
   if (request.isProbe && !request.check) return;
   const about = [
     `client: ${request.client ?? '127.0.0.1'}`,
-    `server: ${variable('server_name', question, process)}`,
+    `server: ${builtInVariable('server_name', question, process)}`,
     `request: "${request.method} ${request.path} ${question.protocol}"`,
     ...(more === undefined ? [] : [more]),
     `host: "${request.headers.host ?? ''}"`,
   ];
   const time = formattedTime(process.sim.now, '%Y/%m/%d %H:%M:%S');
-  const [file = '/var/log/nginx/error.log'] = setting(question.scope ?? [], 'error_log') ?? [];
+  const [file = '/var/log/nginx/error.log'] = directiveArguments(question.scope ?? [], 'error_log') ?? [];
   writeLine(process, request, file, `${time} [${level}] 29#29: *1 ${why}, ${about.join(', ')}\n`, 'stderr');
 }
 

@@ -1,6 +1,6 @@
 // Errors that nginx finds in a syntactically valid configuration.
 import type { Directive } from './conf';
-import { all, ConfigurationError } from './conf';
+import { ConfigurationError, nginxDirectivesNamed } from './conf';
 
 /** Directives that are allowed only once per block, but often repeated by mistake. */
 const single =
@@ -38,18 +38,20 @@ const pathOf = ({ args }: Directive): string | undefined =>
 function mistakeOf(one: Directive, before: readonly Directive[], around: Directive | undefined): string | undefined {
   const { name, args, block } = one;
   const [first = ''] = args;
-  if (single.test(name) && all(before, name).length > 0) return `"${name}" directive is duplicate`;
+  if (single.test(name) && nginxDirectivesNamed(before, name).length > 0) return `"${name}" directive is duplicate`;
   switch (name) {
     case 'proxy_pass':
       return mistakeOfProxy(one, around);
     case 'location':
-      return pathOf(one) !== undefined && all(before, name).some((other) => pathOf(other) === pathOf(one))
+      return pathOf(one) !== undefined &&
+        nginxDirectivesNamed(before, name).some((other) => pathOf(other) === pathOf(one))
         ? `duplicate location "${args.at(-1)}"`
         : undefined;
     case 'listen':
       return first.includes('$') ? `host not found in "${first}" of the "listen" directive` : undefined;
     case 'upstream':
-      if (all(before, name).some((other) => other.args[0] === first)) return `duplicate upstream "${first}"`;
+      if (nginxDirectivesNamed(before, name).some((other) => other.args[0] === first))
+        return `duplicate upstream "${first}"`;
       return block?.length === 0 ? 'no servers are inside upstream' : undefined;
     case 'client_max_body_size':
       return /^\d+[kmg]?$/i.test(first) ? undefined : `"${name}" directive invalid value`;
@@ -70,8 +72,8 @@ function checkBlock(block: readonly Directive[], around?: Directive): void {
 
 /** Checks that each port has at most one default server, and that each TLS port has a certificate. */
 function checkPorts(http: readonly Directive[]): void {
-  const lines = all(http, 'server').flatMap(({ block = [] }) =>
-    all(block, 'listen').map((line) => ({
+  const lines = nginxDirectivesNamed(http, 'server').flatMap(({ block = [] }) =>
+    nginxDirectivesNamed(block, 'listen').map((line) => ({
       line,
       block,
       place: line.args[0]!.replace(/^(?:\*:)?(?=\d+$)/, '0.0.0.0:'),
@@ -93,8 +95,8 @@ function checkPorts(http: readonly Directive[]): void {
  * them.
  */
 function checkNames(directives: readonly Directive[]): void {
-  const formats = ['combined', ...all(directives, 'log_format').map(({ args }) => args[0])];
-  for (const one of all(directives, 'access_log')) {
+  const formats = ['combined', ...nginxDirectivesNamed(directives, 'log_format').map(({ args }) => args[0])];
+  for (const one of nginxDirectivesNamed(directives, 'access_log')) {
     const [, format = 'combined'] = one.args;
     if (!formats.includes(format)) throw new ConfigurationError(`unknown log format "${format}"`, one);
   }
@@ -125,7 +127,7 @@ export function checkHttp(http: readonly Directive[], isExtended: boolean): void
   checkBlock(http);
   const directives = everyOne(http);
   // An included file that the simulation lacks may define the missing parts.
-  if (all(directives, 'include').length > 0) return;
+  if (nginxDirectivesNamed(directives, 'include').length > 0) return;
   checkPorts(http);
   if (!isExtended) checkNames(directives);
 }

@@ -4,19 +4,19 @@ import { usualPorts } from '../../../../simulation/daemon/images/catalogue/progr
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { httpRequest } from '../../../../simulation/unix';
 import { withoutHandshake } from '../../common/http';
-import { askedHost, below, headersOfFile, isOfRootAlone, typeOf } from '../../common/site';
+import { askedHost, headersOfFile, isReadableOnlyByRoot, joinWithin, mediaTypeOfFile } from '../../common/site';
 import { fastcgi } from '../../languages/php/server';
 import { Access } from './access';
 import type { Directive } from './conf';
-import { all, commandLine, readConfiguration } from './conf';
+import { commandLine, nginxDirectivesNamed, readConfiguration } from './conf';
 import { checkFolders, realRoot } from './folders';
 import { isOpenTo, listensForHttp2, mayHaveIPv6, serversAt } from './listen';
 import { locationOf, runRewrites } from './locations';
 import { logAnswer, logError } from './log';
 import { checkHttp } from './mistakes';
 import type { Question, Scope } from './request';
-import { expanded, expression, inherited, remember, setting } from './request';
-import { fixedPages, ownNames, page, plainRequest, withHeaders } from './response';
+import { directiveArguments, expandNginxVariables, inheritedDirectives, nginxRegex, storeCaptures } from './request';
+import { fixedPages, nginxHeaderNames, nginxStatusPage, plainRequest, withHeaders } from './response';
 import { Upstreams } from './upstreams';
 
 /** Returns the configuration file given with `nginx -c`, or the default file. */
@@ -68,12 +68,12 @@ export class Nginx implements Server {
       });
     const main = readConfiguration(process.fs, mainFile, { isAdded: () => this.#isExtended });
     this.#access = new Access(process);
-    if (all(main, 'events').length === 0) throw new Error('no "events" section in configuration');
-    const inside = (name: string) => all(main, name).flatMap(({ block }) => block ?? []);
+    if (nginxDirectivesNamed(main, 'events').length === 0) throw new Error('no "events" section in configuration');
+    const inside = (name: string) => nginxDirectivesNamed(main, name).flatMap(({ block }) => block ?? []);
     this.#http = inside('http');
     this.#stream = inside('stream');
     this.upstreams = new Upstreams(process, [...this.#http, ...this.#stream]);
-    this.#pidFile = /\bpid +([^\s;]+)/.exec(argv.join(' '))?.[1] ?? all(main, 'pid')[0]?.args[0];
+    this.#pidFile = /\bpid +([^\s;]+)/.exec(argv.join(' '))?.[1] ?? nginxDirectivesNamed(main, 'pid')[0]?.args[0];
   }
 
   /**
@@ -84,14 +84,14 @@ export class Nginx implements Server {
     checkHttp(this.#http, this.#isExtended);
     this.upstreams.checkHosts();
     this.#checkCertificates();
-    checkFolders(this.process, all(this.#http, 'client_body_temp_path')[0]?.args[0], this.#pidFile);
+    checkFolders(this.process, nginxDirectivesNamed(this.#http, 'client_body_temp_path')[0]?.args[0], this.#pidFile);
   }
 
   #checkCertificates(): void {
     const { fs, machine } = this.process;
     const isMounted = (path: string) => machine?.mounts.some(({ target }) => path.startsWith(`${target}/`)) ?? false;
-    for (const server of all(this.#http, 'server')) {
-      for (const one of all(server.block, 'ssl_certificate')) {
+    for (const server of nginxDirectivesNamed(this.#http, 'server')) {
+      for (const one of nginxDirectivesNamed(server.block, 'ssl_certificate')) {
         const [path = ''] = one.args;
         if (!path.startsWith('/') || path.includes('$') || fs.exists(path) || isMounted(path)) continue;
         throw new Error(`cannot load certificate "${path}": BIO_new_file() failed (No such file or directory)`);
@@ -118,7 +118,7 @@ export class Nginx implements Server {
   /** Returns the server block whose name matches the host, or else the port's default server. */
   #server(port: number, host: string): Directive {
     const servers = this.#servers(port);
-    const names = (one: Directive) => all(one.block, 'server_name').flatMap(({ args }) => args);
+    const names = (one: Directive) => nginxDirectivesNamed(one.block, 'server_name').flatMap(({ args }) => args);
     const fits = (test: (name: string) => boolean) => servers.find((one) => names(one).some(test));
     return (
       fits((name) => name.toLowerCase() === host) ??
@@ -128,8 +128,10 @@ export class Nginx implements Server {
           (name.startsWith('.') && `.${host}`.endsWith(name)),
       ) ??
       fits((name) => name.endsWith('.*') && host.startsWith(name.slice(0, -1))) ??
-      fits((name) => name.startsWith('~') && (expression(name.slice(1))?.test(host) ?? false)) ??
-      servers.find(({ block }) => all(block, 'listen').some(({ args }) => args.includes('default_server'))) ??
+      fits((name) => name.startsWith('~') && (nginxRegex(name.slice(1))?.test(host) ?? false)) ??
+      servers.find(({ block }) =>
+        nginxDirectivesNamed(block, 'listen').some(({ args }) => args.includes('default_server')),
+      ) ??
       servers[0]!
     );
   }
@@ -140,18 +142,21 @@ export class Nginx implements Server {
     // Returns undefined for a `stream` server, which passes on whatever protocol its client uses.
     if (servers.length === 0) return undefined;
     return servers.some(
-      ({ block = [] }) => all(block, 'listen').some(isSecure) || setting([block, this.#http], 'ssl')?.[0] === 'on',
+      ({ block = [] }) =>
+        nginxDirectivesNamed(block, 'listen').some(isSecure) ||
+        directiveArguments([block, this.#http], 'ssl')?.[0] === 'on',
     );
   }
 
   /** Returns true if an on/off directive is on for the server that the client names in its TLS handshake. */
   #isOn(name: string, port: number, host: string): boolean {
-    return setting([this.#server(port, host).block ?? [], this.#http], name)?.[0] === 'on';
+    return directiveArguments([this.#server(port, host).block ?? [], this.#http], name)?.[0] === 'on';
   }
 
   certificateFile(port: number, request: HttpRequest): string | undefined {
     if (!this.speaksTls(port) || this.#isOn('ssl_reject_handshake', port, askedHost(request))) return undefined;
-    const [path] = setting([this.#server(port, askedHost(request)).block ?? [], this.#http], 'ssl_certificate') ?? [];
+    const [path] =
+      directiveArguments([this.#server(port, askedHost(request)).block ?? [], this.#http], 'ssl_certificate') ?? [];
     return path?.replace(/^(?!\/)/, '/etc/nginx/');
   }
 
@@ -180,10 +185,12 @@ export class Nginx implements Server {
       variables: new Map(),
       hops: [],
     };
-    const patterns = all(server.block, 'server_name').flatMap(({ args }) => args.filter((one) => one.startsWith('~')));
-    const match = patterns.map((one) => expression(one.slice(1))?.exec(host)).find(Boolean);
-    if (match) remember(match, question);
-    const isTold = setting([server.block ?? [], this.#http], 'server_tokens')?.[0] !== 'off';
+    const patterns = nginxDirectivesNamed(server.block, 'server_name').flatMap(({ args }) =>
+      args.filter((one) => one.startsWith('~')),
+    );
+    const match = patterns.map((one) => nginxRegex(one.slice(1))?.exec(host)).find(Boolean);
+    if (match) storeCaptures(match, question);
+    const isTold = directiveArguments([server.block ?? [], this.#http], 'server_tokens')?.[0] !== 'off';
     const version = isTold && this.process.env.get('NGINX_VERSION');
     const name = version ? `nginx/${version}` : 'nginx';
     question.scope = [server.block ?? [], this.#http];
@@ -195,7 +202,7 @@ export class Nginx implements Server {
     const { 'last-modified': modified, location, ...others } = reply.headers ?? {};
     // Makes a relative `Location` absolute with the port that nginx listens on, which may differ from the published
     // port.
-    const isAbsolute = setting(question.scope ?? [], 'absolute_redirect')?.[0] !== 'off';
+    const isAbsolute = directiveArguments(question.scope ?? [], 'absolute_redirect')?.[0] !== 'off';
     const { scheme } = question;
     const own =
       isAbsolute &&
@@ -212,7 +219,13 @@ export class Nginx implements Server {
       ...(location && !own && { location }),
       ...others,
     };
-    return { ...reply, headers, spellings: [...(reply.spellings ?? []), ...ownNames], tls, hops: question.hops };
+    return {
+      ...reply,
+      headers,
+      spellings: [...(reply.spellings ?? []), ...nginxHeaderNames],
+      tls,
+      hops: question.hops,
+    };
   }
 
   /** Finds the location for a request and builds the response. `named` selects an `@` location instead. */
@@ -222,23 +235,25 @@ export class Nginx implements Server {
     question.scope = outer;
     const early = named ? undefined : runRewrites(this.process, question, server.block ?? []);
     if (early && early !== 'again') return this.#finished(question, outer, early, turn);
-    const locations = all(server.block, 'location');
+    const locations = nginxDirectivesNamed(server.block, 'location');
     const blocks = named
       ? locations.filter(({ args }) => args[0] === named)
       : [...locationOf(question, server.block ?? [])].reverse();
     const [location] = blocks;
-    if (named && !location) return page(500);
+    if (named && !location) return nginxStatusPage(500);
     // A proxy location for `/api/` redirects `/api` to `/api/`.
-    const proxy = locations.find(({ args, block }) => args.at(-1) === `${uri}/` && all(block, 'proxy_pass').length > 0);
+    const proxy = locations.find(
+      ({ args, block }) => args.at(-1) === `${uri}/` && nginxDirectivesNamed(block, 'proxy_pass').length > 0,
+    );
     if (proxy && !named && location?.args.at(-1) !== uri)
-      return page(301, `${uri}/${question.args && `?${question.args}`}`);
+      return nginxStatusPage(301, `${uri}/${question.args && `?${question.args}`}`);
     // A location inherits from the blocks around it. An `if` whose condition is true overrides them all.
     const scope = [...blocks.map(({ block }) => block ?? []), ...outer];
     question.scope = scope;
-    if (turn === 0 && question.uri === uri && all(location?.block, 'internal').length > 0)
-      return this.#finished(question, scope, page(404), turn);
+    if (turn === 0 && question.uri === uri && nginxDirectivesNamed(location?.block, 'internal').length > 0)
+      return this.#finished(question, scope, nginxStatusPage(404), turn);
     const done = location && runRewrites(this.process, question, location.block ?? []);
-    if (done === 'again') return turn < mostTurns ? this.#respond(question, turn + 1) : page(500);
+    if (done === 'again') return turn < mostTurns ? this.#respond(question, turn + 1) : nginxStatusPage(500);
     for (const { name, args } of question.request.isProbe ? [] : scope.flat()) {
       if (!ignored.test(name) || args[0] === 'off' || this.#told.has(name)) continue;
       this.#told.add(name);
@@ -261,15 +276,15 @@ export class Nginx implements Server {
   /** Adds the configured headers to a response, or replaces it with its `error_page`. */
   #finished(question: Question, scope: Scope, found: HttpReply, turn: number): HttpReply {
     const reply = found.status === 200 && question.status ? { ...found, status: question.status } : found;
-    const pages = inherited(scope, 'error_page');
+    const pages = inheritedDirectives(scope, 'error_page');
     const { args = [] } = pages.find(({ args }) => args.slice(0, -1).includes(String(reply.status))) ?? {};
     const isTaken = question.isPassed
-      ? setting(scope, 'proxy_intercept_errors')?.[0] === 'on'
+      ? directiveArguments(scope, 'proxy_intercept_errors')?.[0] === 'on'
       : reply.body.includes('<center>nginx');
     if (args.length === 0 || !isTaken || turn >= mostTurns) return withHeaders(this.process, question, scope, reply);
-    const target = expanded(args.at(-1)!, question, this.process);
+    const target = expandNginxVariables(args.at(-1)!, question, this.process);
     const given = args.find((word) => word.startsWith('='))?.slice(1);
-    if (!/^[/@]/.test(target)) return page(/^30[1378]$/.test(given ?? '') ? Number(given) : 302, target);
+    if (!/^[/@]/.test(target)) return nginxStatusPage(/^30[1378]$/.test(given ?? '') ? Number(given) : 302, target);
     const [named, uri] = target.startsWith('@') ? [target, question.uri] : [undefined, target];
     const request = named ? question.request : { ...question.request, method: 'GET', body: '' };
     const status = given === '' ? undefined : Number(given ?? reply.status);
@@ -278,48 +293,50 @@ export class Nginx implements Server {
 
   #content(question: Question, location: Directive | undefined, scope: Scope, turn: number): HttpReply {
     const inside = scope.slice(0, scope.indexOf(location?.block ?? []) + 1);
-    const pass = all(inside.flat(), 'proxy_pass')[0];
+    const pass = nginxDirectivesNamed(inside.flat(), 'proxy_pass')[0];
     if (pass) return this.upstreams.proxy(question, location!, pass, scope);
     const fixed = location?.block?.find(({ name }) => fixedPages.has(name));
     if (fixed) return fixedPages.get(fixed.name)!;
-    const toPhp = all(location?.block, 'fastcgi_pass')[0];
+    const toPhp = nginxDirectivesNamed(location?.block, 'fastcgi_pass')[0];
     if (toPhp) return this.#askPhp(question, toPhp, scope);
-    const toUwsgi = all(location?.block, 'uwsgi_pass')[0]?.args[0];
+    const toUwsgi = nginxDirectivesNamed(location?.block, 'uwsgi_pass')[0]?.args[0];
     if (toUwsgi) return this.upstreams.passTo(question, 'uwsgi', toUwsgi.replace(/^uwsgi:\/\//, ''), question.request);
-    const attempts = setting(scope, 'try_files');
+    const attempts = directiveArguments(scope, 'try_files');
     if (!attempts) return this.#file(question, location, scope, turn);
     for (const attempt of attempts.slice(0, -1)) {
-      const uri = expanded(attempt, question, this.process);
+      const uri = expandNginxVariables(attempt, question, this.process);
       const place = this.#place(uri, location, scope);
       const isThere = uri.endsWith('/') ? this.process.fs.isFolder(place) : this.process.fs.read(place) !== undefined;
       // In `try_files`, a trailing slash only marks a folder and isn't part of the path.
       const found = attempt.endsWith('/') ? uri.slice(0, -1) || '/' : uri;
       if (isThere) return this.#file(Object.assign(question, { uri: found }), location, scope, turn);
     }
-    const last = expanded(attempts.at(-1) ?? '=404', question, this.process);
-    if (last.startsWith('=')) return page(Number(last.slice(1)) || 404);
-    if (turn >= mostTurns) return page(500);
+    const last = expandNginxVariables(attempts.at(-1) ?? '=404', question, this.process);
+    if (last.startsWith('=')) return nginxStatusPage(Number(last.slice(1)) || 404);
+    if (turn >= mostTurns) return nginxStatusPage(500);
     if (last.startsWith('@')) return this.#respond(question, turn + 1, last);
     const [uri, args = ''] = last.split(/\?(.*)/s);
     return this.#respond(Object.assign(question, { uri, args }), turn + 1);
   }
 
   #place(uri: string, location: Directive | undefined, scope: Scope): string {
-    const alias = all(location?.block, 'alias')[0]?.args[0];
-    if (alias !== undefined) return below(alias, uri.slice(location!.args.at(-1)!.length));
-    return below(setting(scope, 'root')?.[0] ?? '/etc/nginx/html', uri);
+    const alias = nginxDirectivesNamed(location?.block, 'alias')[0]?.args[0];
+    if (alias !== undefined) return joinWithin(alias, uri.slice(location!.args.at(-1)!.length));
+    return joinWithin(directiveArguments(scope, 'root')?.[0] ?? '/etc/nginx/html', uri);
   }
 
   /** Passes a request to PHP-FPM over FastCGI. */
   #askPhp(question: Question, pass: Directive, scope: Scope): HttpReply {
     const { request, uri } = question;
-    const root = setting(scope, 'root')?.[0] ?? '/etc/nginx/html';
-    const own = scope.flatMap((block) => all(block, 'fastcgi_param')).find(({ args }) => args[0] === 'SCRIPT_FILENAME');
+    const root = directiveArguments(scope, 'root')?.[0] ?? '/etc/nginx/html';
+    const own = scope
+      .flatMap((block) => nginxDirectivesNamed(block, 'fastcgi_param'))
+      .find(({ args }) => args[0] === 'SCRIPT_FILENAME');
     const name = own?.args[1] ?? '$document_root$fastcgi_script_name';
-    const file = expanded(name, question, this.process, {
+    const file = expandNginxVariables(name, question, this.process, {
       document_root: root,
       realpath_root: name.includes('realpath_root') ? realRoot(this.process, question, root) : root,
-      fastcgi_script_name: uri.endsWith('/') ? uri + (setting(scope, 'fastcgi_index')?.[0] ?? '') : uri,
+      fastcgi_script_name: uri.endsWith('/') ? uri + (directiveArguments(scope, 'fastcgi_index')?.[0] ?? '') : uri,
     });
     const headers = { ...request.headers, [fastcgi.file]: file, [fastcgi.client]: request.client ?? '127.0.0.1' };
     const asked = httpRequest(request.path, { method: request.method, headers, body: request.body });
@@ -330,37 +347,37 @@ export class Nginx implements Server {
     const { fs } = this.process;
     const { uri } = question;
     const place = this.#place(uri, location, scope);
-    if (fs.isFolder(place) && !uri.endsWith('/')) return page(301, `${uri}/`);
-    const indexes = uri.endsWith('/') ? (setting(scope, 'index') ?? ['index.html']) : [];
-    const files = uri.endsWith('/') ? indexes.map((name) => below(place, name)) : [place];
+    if (fs.isFolder(place) && !uri.endsWith('/')) return nginxStatusPage(301, `${uri}/`);
+    const indexes = uri.endsWith('/') ? (directiveArguments(scope, 'index') ?? ['index.html']) : [];
+    const files = uri.endsWith('/') ? indexes.map((name) => joinWithin(place, name)) : [place];
     const file = files.find((one) => fs.read(one) !== undefined);
     const index = uri.endsWith('/') && file !== undefined ? indexes[files.indexOf(file)] : undefined;
     if (index !== undefined && turn < mostTurns)
       return this.#respond(Object.assign(question, { uri: uri + index }), turn + 1);
     const { method } = question.request;
-    if (!/^(?:GET|HEAD)$/.test(method) && (file !== undefined || method !== 'POST')) return page(405);
-    if (file !== undefined && isOfRootAlone(this.process, file, configurationOf(this.process.argv))) {
+    if (!/^(?:GET|HEAD)$/.test(method) && (file !== undefined || method !== 'POST')) return nginxStatusPage(405);
+    if (file !== undefined && isReadableOnlyByRoot(this.process, file, configurationOf(this.process.argv))) {
       logError(this.process, question, `open() "${file}" failed (13: Permission denied)`);
-      return page(403);
+      return nginxStatusPage(403);
     }
     if (file !== undefined) {
-      const type = typeOf(file, setting(scope, 'default_type')?.[0] ?? 'text/plain');
+      const type = mediaTypeOfFile(file, directiveArguments(scope, 'default_type')?.[0] ?? 'text/plain');
       const tag = (modified: number, size: number) => `${Math.floor(modified / 1e6).toString(16)}-${size.toString(16)}`;
       const headers: Record<string, string> = { 'content-type': type, ...headersOfFile(this.process, file, tag) };
       const isKnown = !question.status && question.request.headers['if-none-match'] === headers.etag;
       return { status: isKnown ? 304 : 200, headers, spellings: ['ETag'], body: isKnown ? '' : fs.read(file)! };
     }
     if (uri.endsWith('/') && fs.isFolder(place)) {
-      if (setting(scope, 'autoindex')?.[0] === 'on') {
+      if (directiveArguments(scope, 'autoindex')?.[0] === 'on') {
         const lines = fs.list(place).map((name) => `<a href="${name}">${name}</a>\n`);
         const body = `<html>\r\n<head><title>Index of ${uri}</title></head>\r\n<body>\r\n<h1>Index of ${uri}</h1><hr><pre><a href="../">../</a>\r\n${lines.join('')}</pre><hr></body>\r\n</html>\r\n`;
         return { status: 200, headers: { 'content-type': 'text/html' }, body };
       }
       logError(this.process, question, `directory index of "${place}/" is forbidden`);
-      return page(403);
+      return nginxStatusPage(403);
     }
     const failure = uri.endsWith('/') ? `"${files[0]}" is not found` : `open() "${files[0]}" failed`;
     logError(this.process, question, `${failure} (2: No such file or directory)`);
-    return page(404);
+    return nginxStatusPage(404);
   }
 }

@@ -1,14 +1,14 @@
 import type { HttpReply } from '../../../../simulation/daemon/guest';
-import { hostOf } from '../../../../simulation/network/address';
-import { overlaps } from '../../../../simulation/network/ipam';
+import { stripPrefixLength } from '../../../../simulation/network/address';
+import { cidrsOverlap } from '../../../../simulation/network/ipam';
 import { hashText } from '../../../../simulation/runtime/hash';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { clientPort } from '../../../../simulation/unix/capture';
 import { logTime } from '../../../../simulation/unix/log-time';
-import { chance } from '../../../../simulation/unix/programs/chance';
+import { seededRandomNumbers } from '../../../../simulation/unix/programs/chance';
 import { askedHost } from '../../common/site';
 import type { Directive } from './conf';
-import { all } from './conf';
+import { nginxDirectivesNamed } from './conf';
 
 /** Nested blocks of directives, innermost first. */
 export type Scope = readonly (readonly Directive[])[];
@@ -36,7 +36,7 @@ export interface Question {
   readonly hops: string[];
 }
 
-export function expression(text: string, ignoreCase = false): RegExp | undefined {
+export function nginxRegex(text: string, ignoreCase = false): RegExp | undefined {
   try {
     return new RegExp(text.replace(/\(\?<(\w+)>/g, '(?<$1>').replace(/\(\?P</g, '(?<'), ignoreCase ? 'i' : '');
   } catch {
@@ -45,17 +45,17 @@ export function expression(text: string, ignoreCase = false): RegExp | undefined
 }
 
 /** Returns a directive's arguments from the innermost block that has it. */
-export function setting(scope: Scope, name: string): readonly string[] | undefined {
+export function directiveArguments(scope: Scope, name: string): readonly string[] | undefined {
   for (const block of scope) {
-    const found = all(block, name)[0];
+    const found = nginxDirectivesNamed(block, name)[0];
     if (found) return found.args;
   }
   return undefined;
 }
 
 /** Returns all directives with this name from the innermost block that has any. */
-export const inherited = (scope: Scope, name: string): readonly Directive[] =>
-  scope.map((block) => all(block, name)).find(({ length }) => length > 0) ?? [];
+export const inheritedDirectives = (scope: Scope, name: string): readonly Directive[] =>
+  scope.map((block) => nginxDirectivesNamed(block, name)).find(({ length }) => length > 0) ?? [];
 
 /**
  * Evaluates `split_clients` for a key. The simulation uses its own hash, so a key may get another value than in nginx.
@@ -74,15 +74,15 @@ function placeOf({ block = [] }: Directive, address: string): string {
   const networks = block
     .filter(({ name }) => /^[\d.]+(?:\/\d+)?$/.test(name) && /^[\d.]+$/.test(address))
     .map(({ name, args }) => ({ network: name.includes('/') ? name : `${name}/32`, args }))
-    .filter(({ network }) => overlaps(network, `${address}/32`))
+    .filter(({ network }) => cidrsOverlap(network, `${address}/32`))
     .sort((a, b) => Number(b.network.split('/')[1]) - Number(a.network.split('/')[1]));
-  return (networks[0] ?? all(block, 'default')[0])?.args[0] ?? '';
+  return (networks[0] ?? nginxDirectivesNamed(block, 'default')[0])?.args[0] ?? '';
 }
 
 /**
  * Expands the variables in a text, including those from `map`, `geo` and `split_clients`. Unknown variables are empty.
  */
-export function expanded(
+export function expandNginxVariables(
   text: string,
   question: Question,
   process: Process,
@@ -94,22 +94,25 @@ export function expanded(
     const map = question.http.find(
       (one) => /^(?:geo|map|split_clients)$/.test(one.name) && one.args.at(-1) === `$${name}`,
     );
-    if (known !== undefined || !map) return known ?? variable(name, question, process);
+    if (known !== undefined || !map) return known ?? builtInVariable(name, question, process);
     const inner = { ...more, [name]: '' };
-    const value = expanded(map.args.at(-2) ?? '$remote_addr', question, process, inner);
+    const value = expandNginxVariables(map.args.at(-2) ?? '$remote_addr', question, process, inner);
     if (map.name !== 'map') return (map.name === 'geo' ? placeOf : shareOf)(map, value);
     const fits = ({ name: key }: Directive) => {
-      const match = key.startsWith('~') && expression(key.replace(/^~\*?/, ''), key[1] === '*')?.exec(value);
-      if (match) remember(match, question);
+      const match = key.startsWith('~') && nginxRegex(key.replace(/^~\*?/, ''), key[1] === '*')?.exec(value);
+      if (match) storeCaptures(match, question);
       return match;
     };
-    const line = all(map.block, value)[0] ?? map.block?.find(fits) ?? all(map.block, 'default')[0];
-    return expanded(line?.args[0] ?? '', question, process, inner);
+    const line =
+      nginxDirectivesNamed(map.block, value)[0] ??
+      map.block?.find(fits) ??
+      nginxDirectivesNamed(map.block, 'default')[0];
+    return expandNginxVariables(line?.args[0] ?? '', question, process, inner);
   });
 }
 
 /** Stores a regex match's groups as the variables `$1`, `$2` and so on, and named groups under their names. */
-export function remember(match: RegExpExecArray, { variables }: Question): void {
+export function storeCaptures(match: RegExpExecArray, { variables }: Question): void {
   for (const [index, text = ''] of match.entries()) variables.set(String(index), text);
   for (const [name, text = ''] of Object.entries(match.groups ?? {})) variables.set(name, text);
 }
@@ -136,7 +139,7 @@ function userOf(authorization = ''): string {
 }
 
 /** Returns the value of a built-in nginx variable, or an empty string for an unknown one. */
-export function variable(
+export function builtInVariable(
   name: string,
   { request, port, protocol, scheme, uri, args, server, scope }: Question,
   process: Process,
@@ -146,7 +149,7 @@ export function variable(
   const { 'x-forwarded-for': forwarded } = headers;
   switch (name) {
     case 'host':
-      return host || (all(server.block, 'server_name')[0]?.args[0] ?? '');
+      return host || (nginxDirectivesNamed(server.block, 'server_name')[0]?.args[0] ?? '');
     case 'uri':
     case 'document_uri':
       return uri;
@@ -175,18 +178,20 @@ export function variable(
     case 'server_port':
       return String(port);
     case 'server_name':
-      return all(server.block, 'server_name')[0]?.args[0] ?? '';
+      return nginxDirectivesNamed(server.block, 'server_name')[0]?.args[0] ?? '';
     case 'server_addr': {
       const ends = process.sandbox?.endpoints.filter((one) => one.address !== '') ?? [];
-      const near = client.startsWith('127.') ? undefined : ends.find((one) => overlaps(one.address, `${client}/32`));
-      return client.startsWith('127.') ? '127.0.0.1' : hostOf((near ?? ends[0])?.address ?? '');
+      const near = client.startsWith('127.')
+        ? undefined
+        : ends.find((one) => cidrsOverlap(one.address, `${client}/32`));
+      return client.startsWith('127.') ? '127.0.0.1' : stripPrefixLength((near ?? ends[0])?.address ?? '');
     }
     case 'request_id': {
-      const next = chance(process.sim.now, port);
+      const next = seededRandomNumbers(process.sim.now, port);
       return Array.from({ length: 16 }, () => (next() & 0xff).toString(16).padStart(2, '0')).join('');
     }
     case 'document_root':
-      return setting(scope ?? [], 'root')?.[0] ?? '/etc/nginx/html';
+      return directiveArguments(scope ?? [], 'root')?.[0] ?? '/etc/nginx/html';
     case 'hostname':
       return process.hostname;
     case 'server_protocol':

@@ -4,7 +4,7 @@ import type { HttpReply } from '../../../../simulation/daemon/guest';
 import type { Process } from '../../../../simulation/unix';
 import { httpDate, statusText } from '../../../../simulation/unix/programs/http/http-client';
 import type { Question, Scope } from './request';
-import { expanded, inherited, setting } from './request';
+import { directiveArguments, expandNginxVariables, inheritedDirectives } from './request';
 
 const titles: Readonly<Record<number, string>> = { 302: 'Found', 401: 'Authorization Required' };
 
@@ -21,10 +21,10 @@ export const fixedPages: ReadonlyMap<string, HttpReply> = new Map([
 ]);
 
 /** The headers whose names nginx always capitalises like this, however the upstream server spelled them. */
-export const ownNames = ['Server', 'Date', 'Content-Type', 'Content-Length', 'Transfer-Encoding', 'Connection'];
+export const nginxHeaderNames = ['Server', 'Date', 'Content-Type', 'Content-Length', 'Transfer-Encoding', 'Connection'];
 
 /** Returns nginx's built-in page for a status code. */
-export function page(status: number, location?: string): HttpReply {
+export function nginxStatusPage(status: number, location?: string): HttpReply {
   const title = `${status} ${titles[status] ?? statusText(status, 'nginx')}`;
   return {
     status,
@@ -37,20 +37,22 @@ const plainText = 'The plain HTTP request was sent to HTTPS port';
 
 /** The response to plain HTTP on a TLS port. `error_page` sees status 497, and the client gets 400. */
 export const plainRequest: HttpReply = {
-  ...page(400),
+  ...nginxStatusPage(400),
   status: 497,
-  body: page(400).body.replace('Bad Request', plainText).replace('<hr>', `<center>${plainText}</center>\r\n<hr>`),
+  body: nginxStatusPage(400)
+    .body.replace('Bad Request', plainText)
+    .replace('<hr>', `<center>${plainText}</center>\r\n<hr>`),
 };
 
 const hours: Readonly<Record<string, number>> = { m: 1 / 60, h: 1, d: 24, w: 168, M: 720, y: 8_760 };
 
 /** Applies the `sub_filter` replacements to a response body. */
 function filtered(process: Process, question: Question, scope: Scope, { body, headers }: HttpReply): string {
-  const types = ['text/html', ...(setting(scope, 'sub_filter_types') ?? [])];
+  const types = ['text/html', ...(directiveArguments(scope, 'sub_filter_types') ?? [])];
   if (!types.includes('*') && !types.includes(headers?.['content-type']?.split(';')[0] ?? '')) return body;
-  const flags = setting(scope, 'sub_filter_once')?.[0] === 'off' ? 'gi' : 'i';
-  return inherited(scope, 'sub_filter').reduce((text, { args }) => {
-    const [old = '', next = ''] = args.map((word) => expanded(word, question, process));
+  const flags = directiveArguments(scope, 'sub_filter_once')?.[0] === 'off' ? 'gi' : 'i';
+  return inheritedDirectives(scope, 'sub_filter').reduce((text, { args }) => {
+    const [old = '', next = ''] = args.map((word) => expandNginxVariables(word, question, process));
     return old ? text.replace(new RegExp(old.replace(/[^\w\s]/g, '\\$&'), flags), () => next) : text;
   }, body);
 }
@@ -58,18 +60,19 @@ function filtered(process: Process, question: Question, scope: Scope, { body, he
 /** Applies `charset`, `expires`, `add_header` and `sub_filter` to a response. */
 export function withHeaders(process: Process, question: Question, scope: Scope, reply: HttpReply): HttpReply {
   const headers = { ...reply.headers };
-  const [charset = 'off'] = setting(scope, 'charset') ?? [];
+  const [charset = 'off'] = directiveArguments(scope, 'charset') ?? [];
   if (charset !== 'off' && /^text\/(?:html|plain|xml)$|javascript$/.test(headers['content-type'] ?? ''))
     headers['content-type'] += `; charset=${charset}`;
-  const [, count, unit = ''] = /^(-?\d+)(\w?)$/.exec(setting(scope, 'expires')?.[0]?.replace('max', '10y') ?? '') ?? [];
+  const [, count, unit = ''] =
+    /^(-?\d+)(\w?)$/.exec(directiveArguments(scope, 'expires')?.[0]?.replace('max', '10y') ?? '') ?? [];
   if (count && reply.status < 400) {
     const age = Math.round(Number(count) * (hours[unit] ? hours[unit] * 3_600 : 1));
     headers.expires = httpDate(process.sim.now + age * 1e6);
     headers['cache-control'] = age < 0 ? 'no-cache' : `max-age=${age}`;
   }
   const spellings = [...(reply.spellings ?? [])];
-  for (const { args } of inherited(scope, 'add_header')) {
-    const [name, value] = [args[0]!.toLowerCase(), expanded(args[1] ?? '', question, process)];
+  for (const { args } of inheritedDirectives(scope, 'add_header')) {
+    const [name, value] = [args[0]!.toLowerCase(), expandNginxVariables(args[1] ?? '', question, process)];
     if (!value || (reply.status >= 400 && args[2] !== 'always')) continue;
     spellings.push(args[0]!);
     // A repeated header is stored once, with its values joined.

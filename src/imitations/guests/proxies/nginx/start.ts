@@ -14,7 +14,7 @@ function aboutSite({ mounts, task }: Container, process: Process): readonly stri
 }
 
 /** Returns true if a build, a mount or a config supplies an nginx.conf whose log level hides notices. */
-export function isQuiet({ definition, mounts, task }: Container, process: Process): boolean {
+export function hidesNotices({ definition, mounts, task }: Container, process: Process): boolean {
   const text = (definition.steps || task?.files || mounts.length > 0) && process.fs.read('/etc/nginx/nginx.conf');
   return Boolean(text) && !/\berror_log\s+\S+\s+(?:debug|info|notice)\b/.test(`${text} ${process.argv}`);
 }
@@ -25,7 +25,7 @@ export function nginxStartLog(whole: string, container: Container, process: Proc
     container.definition.base === 'alpine'
       ? whole.replace(/gcc \S+ \(Debian \S+\)/, 'gcc 14.2.0 (Alpine 14.2.0)')
       : whole;
-  const usual = isQuiet(container, process) ? own.replace(/^(\{\{stderr\}\})?.*\[notice\].*\n/gm, '$1') : own;
+  const usual = hidesNotices(container, process) ? own.replace(/^(\{\{stderr\}\})?.*\[notice\].*\n/gm, '$1') : own;
   if (!process.argv[0]?.endsWith('docker-entrypoint.sh'))
     return usual.replace(/^(?:\/docker-entrypoint|10-listen).*\n/gm, '');
   const lines = aboutSite(container, process)?.map((line) => `${ipv6}${line}\n`);

@@ -11,16 +11,16 @@ import {
   kernelTimeout,
 } from '../../../../simulation/unix/programs/network/connection';
 import { passedHeaders } from '../../common/forward';
-import { Turns } from '../../common/round-robin';
+import { WeightedRoundRobin } from '../../common/round-robin';
 import { KeepAlive, noteCachedAddress } from '../../common/upstreams';
 import type { Directive } from './conf';
-import { all, ConfigurationError, valueIn } from './conf';
-import { Failures, timeIn } from './failures';
-import { keepAliveTerms, keepsAlive, resolving } from './keep-alive';
+import { ConfigurationError, namedArgument, nginxDirectivesNamed } from './conf';
+import { parseNginxDuration, UpstreamFailures } from './failures';
+import { keepAliveTerms, keepsAlive, runtimeResolverAdvice } from './keep-alive';
 import { logError, refuseUrl } from './log';
 import type { Question, Scope } from './request';
-import { expanded, inherited, noteUpstream, setting } from './request';
-import { page } from './response';
+import { directiveArguments, expandNginxVariables, inheritedDirectives, noteUpstream } from './request';
+import { nginxStatusPage } from './response';
 import { throughSocket } from './socket';
 
 const connectTimeout = 60 * second;
@@ -33,8 +33,8 @@ const placeOf = (scheme: string, authority: string): string =>
 /** nginx's upstream servers: resolves their addresses, balances among them and forwards requests. */
 export class Upstreams {
   readonly #kept: KeepAlive;
-  readonly #turns = new Turns();
-  readonly #failures = new Failures();
+  readonly #turns = new WeightedRoundRobin();
+  readonly #failures = new UpstreamFailures();
   /** The upstream server of the latest connection, for each `stream` proxy. */
   readonly #connected = new Map<string, { readonly address: string; readonly port: number }>();
   /** The addresses that host names resolved to when nginx loaded its configuration. */
@@ -96,7 +96,8 @@ export class Upstreams {
     const walk = (block: readonly Directive[]): void => {
       for (const one of block) {
         if (/^(?:proxy|fastcgi)_pass$/.test(one.name)) check(one, one.args[0] ?? '');
-        if (one.name === 'upstream') for (const server of all(one.block, 'server')) check(server, server.args[0] ?? '');
+        if (one.name === 'upstream')
+          for (const server of nginxDirectivesNamed(one.block, 'server')) check(server, server.args[0] ?? '');
         else if (one.block) walk(one.block);
       }
     };
@@ -115,22 +116,24 @@ export class Upstreams {
       const [written = ''] = args;
       const url = written.replace(
         /\$\{?(\w+)\}?/g,
-        (whole, variable) => all(scope, 'set').findLast((set) => set.args[0] === `$${variable}`)?.args[1] ?? whole,
+        (whole, variable) =>
+          nginxDirectivesNamed(scope, 'set').findLast((set) => set.args[0] === `$${variable}`)?.args[1] ?? whole,
       );
       const [, scheme = '', authority] =
         /^(?:(\w+):\/\/)?([\w.-]+(?::\d+)?)(?:$|\/|\$(?:request_)?uri)/.exec(url) ?? [];
       if (!authority) return [];
       const group = this.#upstream(authority);
       const isLookedUp = !group && written.includes('$') && !this.#fixed.has(placeOf(scheme, authority));
-      const servers = group ? all(group.block, 'server') : [{ ...directive, args: [authority] }];
+      const servers = group ? nginxDirectivesNamed(group.block, 'server') : [{ ...directive, args: [authority] }];
       return servers.flatMap(({ args: [place = '', ...options], file, line }): Backend[] => {
         const [host = '', given] = place.split(':');
         if (host === 'unix' || options.includes('down')) return [];
         const port = Number(given) || (group ? 80 : (usualPorts[scheme] ?? 80));
         const addresses = isLookedUp || options.includes('resolve') ? undefined : this.#found.get(host);
-        const lacksResolver = isLookedUp && !/^[\d.]+$/.test(host) && all(scope, 'resolver').length === 0;
+        const lacksResolver =
+          isLookedUp && !/^[\d.]+$/.test(host) && nginxDirectivesNamed(scope, 'resolver').length === 0;
         const error = lacksResolver ? `no resolver defined to resolve ${host}` : undefined;
-        const kept = addresses && { addresses, setting: resolving(host, port) };
+        const kept = addresses && { addresses, setting: runtimeResolverAdvice(host, port) };
         return [{ host, port, declaredAt: `${file}:${line}`, kept, error }];
       });
     });
@@ -138,7 +141,7 @@ export class Upstreams {
 
   /** Forwards a request for a `stream` server, which passes bytes on unchanged, to databases too. */
   passOn({ block }: Directive, request: HttpRequest): HttpReply {
-    const authority = all(block, 'proxy_pass')[0]?.args[0] ?? '';
+    const authority = nginxDirectivesNamed(block, 'proxy_pass')[0]?.args[0] ?? '';
     const open = request.isSequel && this.#connected.get(authority);
     for (const { address, port } of open ? [open] : this.#backends(authority, 0, () => request.client ?? '')) {
       const outcome = address === undefined ? undefined : this.process.http(address, port, request);
@@ -150,22 +153,22 @@ export class Upstreams {
   }
 
   #upstream(name: string): Directive | undefined {
-    return all(this.directives, 'upstream').find(({ args }) => args[0] === name);
+    return nginxDirectivesNamed(this.directives, 'upstream').find(({ args }) => args[0] === name);
   }
 
   proxy(question: Question, location: Directive, pass: Directive, scope: Scope): HttpReply {
-    const url = expanded(pass.args[0] ?? '', question, this.process).replace(/\/\/unix:[^:]*:?/, '//unix');
+    const url = expandNginxVariables(pass.args[0] ?? '', question, this.process).replace(/\/\/unix:[^:]*:?/, '//unix');
     const [, scheme = 'http', authority = '', path] = /^(https?):\/\/([^/?]+)(.*)$/.exec(url) ?? [];
-    if (authority === '') return page(refuseUrl(this.process, question, url));
+    if (authority === '') return nginxStatusPage(refuseUrl(this.process, question, url));
     const { request, uri, args } = question;
     const prefix = location.args[0]!.startsWith('~') ? '' : location.args.at(-1)!;
     const query = args === '' ? '' : `?${args}`;
     const hasVariables = (pass.args[0] ?? '').includes('$');
     const host = authority.replace(/:\d+$/, '');
     const isLookedUp = hasVariables && !this.#fixed.has(placeOf(scheme, authority));
-    if (isLookedUp && !/^[\d.]+$/.test(host) && !this.#upstream(host) && !setting(scope, 'resolver')) {
+    if (isLookedUp && !/^[\d.]+$/.test(host) && !this.#upstream(host) && !directiveArguments(scope, 'resolver')) {
       logError(this.process, question, `no resolver defined to resolve ${host}`);
-      return page(502);
+      return nginxStatusPage(502);
     }
     const rest = (from: number) => encodeURI(uri.slice(from)) + query;
     const target = !path ? rest(0) : hasVariables ? path : path + rest(prefix.length);
@@ -173,18 +176,23 @@ export class Upstreams {
     const headers: Record<string, string> = { ...given, host: authority, connection: 'close' };
     for (const {
       args: [name = '', value = ''],
-    } of inherited(scope, 'proxy_set_header')) {
-      const text = expanded(value, question, this.process, { proxy_host: authority });
+    } of inheritedDirectives(scope, 'proxy_set_header')) {
+      const text = expandNginxVariables(value, question, this.process, { proxy_host: authority });
       if (text === '') delete headers[name.toLowerCase()];
       else headers[name.toLowerCase()] = text;
     }
     const sent = httpRequest(target, { method: request.method, headers, body: request.body, isProbe: request.isProbe });
     const reply = this.passTo(question, scheme, authority, sent, isLookedUp);
     const passed = { ...reply.headers };
-    for (const { args } of all(scope.flat(), 'proxy_hide_header')) delete passed[args[0]!.toLowerCase()];
-    const [from = 'default', to = ''] = setting(scope, 'proxy_redirect') ?? [];
+    for (const { args } of nginxDirectivesNamed(scope.flat(), 'proxy_hide_header'))
+      delete passed[args[0]!.toLowerCase()];
+    const [from = 'default', to = ''] = directiveArguments(scope, 'proxy_redirect') ?? [];
     const [old, next] =
-      from !== 'default' ? [from, expanded(to, question, this.process)] : path ? [url, prefix] : [`${url}/`, '/'];
+      from !== 'default'
+        ? [from, expandNginxVariables(to, question, this.process)]
+        : path
+          ? [url, prefix]
+          : [`${url}/`, '/'];
     if (passed.location?.startsWith(old)) passed.location = next + passed.location.slice(old.length);
     return { ...reply, headers: passed };
   }
@@ -193,13 +201,18 @@ export class Upstreams {
   passTo(question: Question, scheme: string, authority: string, sent: HttpRequest, isVariable = false): HttpReply {
     const { hops } = question;
     const me = `nginx on ${this.process.hostname}`;
-    const fill = (key: string) => expanded(key, question, this.process);
+    const fill = (key: string) => expandNginxVariables(key, question, this.process);
     const servers = this.#backends(authority, usualPorts[scheme] ?? 80, fill, isVariable);
     if (servers.length === 0) logError(this.process, question, 'no live upstreams while connecting to upstream');
-    const keeps = keepsAlive(this.#upstream(authority), setting(question.scope ?? [], 'proxy_http_version')?.[0], sent);
+    const keeps = keepsAlive(
+      this.#upstream(authority),
+      directiveArguments(question.scope ?? [], 'proxy_http_version')?.[0],
+      sent,
+    );
     const patience =
-      timeIn(setting(question.scope ?? [], `${scheme === 'fastcgi' ? scheme : 'proxy'}_connect_timeout`)?.[0]) ??
-      connectTimeout;
+      parseNginxDuration(
+        directiveArguments(question.scope ?? [], `${scheme === 'fastcgi' ? scheme : 'proxy'}_connect_timeout`)?.[0],
+      ) ?? connectTimeout;
     let status = 502;
     for (const { host, address, port } of servers) {
       if (host === 'unix') return throughSocket(this.process, scheme, sent, hops);
@@ -209,7 +222,7 @@ export class Upstreams {
         continue;
       }
       hops.push(`${me}: passes it on to ${host} at ${address}, port ${port}`);
-      noteCachedAddress(this.process, 'nginx', host, address, resolving(host, port));
+      noteCachedAddress(this.process, 'nginx', host, address, runtimeResolverAdvice(host, port));
       const outcome = (keeps ? this.#kept : this.process).http(address, port, {
         ...sent,
         isConfigured: true,
@@ -228,7 +241,7 @@ export class Upstreams {
       noteUpstream(question, `${address}:${port}`, { status });
       if (outcome.kind === 'unreachable' && outcome.broken) {
         logError(this.process, question, 'upstream timed out (110: Connection timed out) while reading upstream');
-        return page(504);
+        return nginxStatusPage(504);
       }
       delayAnswer(took / millisecond);
       const what = failure === 'timeout' ? 'upstream timed out' : 'connect() failed';
@@ -236,7 +249,7 @@ export class Upstreams {
       const place = `upstream: "${scheme}://${address}:${port}${scheme === 'fastcgi' ? '' : sent.path}"`;
       logError(this.process, question, `${what} (${why}) while connecting to upstream`, place);
     }
-    return page(status);
+    return nginxStatusPage(status);
   }
 
   /**
@@ -245,7 +258,7 @@ export class Upstreams {
    */
   #backends(authority: string, usual: number, fill: (key: string) => string, isVariable = false) {
     const upstream = this.#upstream(authority);
-    const lines = upstream ? all(upstream.block, 'server').map(({ args }) => args) : [[authority]];
+    const lines = upstream ? nginxDirectivesNamed(upstream.block, 'server').map(({ args }) => args) : [[authority]];
     const listed = lines.flatMap((args) => {
       const [host = '', port] = (args[0] ?? '').split(':');
       // Names from variables are resolved for each request.
@@ -258,8 +271,11 @@ export class Upstreams {
     const isCounted = listed.length > 1 && (upstream !== undefined || !isVariable);
     const servers = listed.filter((one) => !isCounted || !this.#failures.isOut(authority, one, this.process.sim.now));
     const usuals = servers.filter(({ args }) => !args.includes('backup'));
-    const weights = usuals.map(({ args }) => Math.max(1, Math.floor(Number(valueIn(args, 'weight'))) || 1));
-    const key = all(upstream?.block, 'ip_hash').length > 0 ? '$remote_addr' : all(upstream?.block, 'hash')[0]?.args[0];
+    const weights = usuals.map(({ args }) => Math.max(1, Math.floor(Number(namedArgument(args, 'weight'))) || 1));
+    const key =
+      nginxDirectivesNamed(upstream?.block, 'ip_hash').length > 0
+        ? '$remote_addr'
+        : nginxDirectivesNamed(upstream?.block, 'hash')[0]?.args[0];
     const shares = key ? usuals.flatMap((one, at) => Array<typeof one>(Math.min(100, weights[at]!)).fill(one)) : [];
     const first = key
       ? shares[(hashText(fill(key)) >>> 0) % shares.length]

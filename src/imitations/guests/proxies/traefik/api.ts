@@ -2,9 +2,9 @@ import type { HttpReply } from '../../../../simulation/daemon/guest';
 import { goError, json, parsePath } from '../../common/http';
 import { shownFields } from './fields';
 import type { Router, Routes, Service } from './routes';
-import { normalized } from './rule';
+import { normalizeTraefikName } from './rule';
 import type { Setup } from './setup';
-import { has } from './setup';
+import { hasTraefikOption } from './setup';
 
 /** The Traefik state that the API shows in addition to the routes. */
 export interface Overview {
@@ -32,7 +32,7 @@ export function providersPage(
   });
   const frontends = routes.routers.map(({ entryPoints, options, firstRule, priority, rule: later, service }, at) => {
     const rule = firstRule ?? later.replace(/\(`(.*)`\)/, ':$1');
-    const name = `frontend-${normalized(`${rule}-${at}`)}`;
+    const name = `frontend-${normalizeTraefikName(`${rule}-${at}`)}`;
     const frontend = {
       entryPoints: options.has('entrypoints') ? entryPoints : usualEntryPoints,
       backend: backendOf(service),
@@ -98,8 +98,8 @@ function listsOf(routes: Routes, state: Overview) {
     api: true,
     dashboard: settings.get('api.dashboard') !== 'false',
     noop: true,
-    ping: has(settings, 'ping'),
-    prometheus: has(settings, 'metrics.prometheus'),
+    ping: hasTraefikOption(settings, 'ping'),
+    prometheus: hasTraefikOption(settings, 'metrics.prometheus'),
   }).flatMap(([name, isThere]) => (isHttp && isThere ? `${name}@internal` : []));
   const services = [...routes.services].map(([name, service]) => {
     const { sticky, server: _, ...rest } = shownFields('loadBalancer', service.options, 'loadbalancer.');
@@ -172,12 +172,14 @@ export function apiPage(url: string, routes: Routes, ofTcp: Routes, state: Overv
         warnings: list.filter(({ status }) => status === 'warning').length,
         errors: list.filter(({ status }) => status === 'disabled').length,
       }));
-    const metrics = has(options, 'metrics.prometheus') ? 'Prometheus' : '';
+    const metrics = hasTraefikOption(options, 'metrics.prometheus') ? 'Prometheus' : '';
     return json(200, {
       http: counts(http),
       tcp: counts(tcp),
-      features: { tracing: '', metrics, accessLog: has(options, 'accesslog') },
-      providers: ['Docker', 'Swarm', 'File'].filter((one) => has(options, `providers.${one.toLowerCase()}`)),
+      features: { tracing: '', metrics, accessLog: hasTraefikOption(options, 'accesslog') },
+      providers: ['Docker', 'Swarm', 'File'].filter((one) =>
+        hasTraefikOption(options, `providers.${one.toLowerCase()}`),
+      ),
     });
   }
   return /^\/api\/(?:providers|udp)\b/.test(path)

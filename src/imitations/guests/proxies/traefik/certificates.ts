@@ -2,11 +2,15 @@ import { millisecond } from '../../../../simulation/runtime';
 import { hashText } from '../../../../simulation/runtime/hash';
 import type { Process } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
-import { certificatesIn, otherCertificates, ownCertificate } from '../../../../simulation/unix/programs/http/http';
+import {
+  certificateChainSeparator,
+  certificatesIn,
+  ownCertificate,
+} from '../../../../simulation/unix/programs/http/http';
 import { routesInFiles } from './files';
 import type { Routes } from './routes';
 import type { Setup } from './setup';
-import { has, isOn } from './setup';
+import { hasTraefikOption, isTraefikOptionOn } from './setup';
 
 /** Matches host names for which no public CA issues certificates. */
 const isPrivate = /\.(?:example|internal|invalid|lan|local|localhost|test)$|^[^.]*$|^[\d.]+$/;
@@ -39,16 +43,18 @@ export function certificatesOf(process: Process, setup: Setup, host: string, ofH
   const { isKnown, isRead, options, version } = setup;
   const settings = [...options];
   const hasOwnAuthority = settings.some(([key, value]) => key.endsWith('.caserver') && !value.includes('letsencrypt'));
-  const isResolved = has(options, 'certificatesresolvers') && (hasOwnAuthority || !isPrivate.test(host));
+  const isResolved = hasTraefikOption(options, 'certificatesresolvers') && (hasOwnAuthority || !isPrivate.test(host));
   const isStaging = settings.some(([key, value]) => key.endsWith('.caserver') && value.includes('staging'));
-  const hasOnlyFlags = version >= 200 && !isRead && has(options, 'entrypoints') && !has(options, 'configfile');
+  const hasOnlyFlags =
+    version >= 200 && !isRead && hasTraefikOption(options, 'entrypoints') && !hasTraefikOption(options, 'configfile');
   const files = routesInFiles(process, options).map(({ labels }) => Object.entries(labels));
   const isUnknown =
     !(isKnown || hasOnlyFlags) ||
     (isResolved && (hasOwnAuthority || isStaging || !asksFor(host, options, ofHttp))) ||
     settings.some(([key]) => /^providers\.(?!docker|file|providersthrottle|swarm)/.test(key)) ||
-    (has(options, 'providers.file') && (files.length === 0 || files.some((labels) => labels[0]?.[0] === 'traefik'))) ||
-    ofTcp.routers.some((router) => isOn(router.options, 'tls.passthrough'));
+    (hasTraefikOption(options, 'providers.file') &&
+      (files.length === 0 || files.some((labels) => labels[0]?.[0] === 'traefik'))) ||
+    ofTcp.routers.some((router) => isTraefikOptionOn(router.options, 'tls.passthrough'));
   const given = (kind: RegExp) =>
     files
       .flat()
@@ -61,5 +67,5 @@ export function certificatesOf(process: Process, setup: Setup, host: string, ofH
   const [usual = made] = given(/\.default\.defaultcertificate\.certfile$/i);
   const last = isResolved ? fetched(host, from, process.sim.now / millisecond) : usual;
   const all = [...given(/^traefik\.tls\.certificates\.\d+\.certfile$/i), last];
-  return isUnknown || all.includes('') ? '' : all.join(otherCertificates);
+  return isUnknown || all.includes('') ? '' : all.join(certificateChainSeparator);
 }

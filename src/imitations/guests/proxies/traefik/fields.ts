@@ -51,7 +51,7 @@ const groups = new Map(
   }),
 );
 
-export const listOf = (text = ''): string[] => text.split(',').flatMap((one) => one.trim() || []);
+export const splitCommaList = (text = ''): string[] => text.split(',').flatMap((one) => one.trim() || []);
 
 /** Returns Traefik's error for an invalid label name. Traefik then ignores all of the service's labels. */
 export function faultOfLabel(label: string): string | undefined {
@@ -80,7 +80,7 @@ export function shownFields(group: string, options: ReadonlyMap<string, string>,
     if (mark === '*' || (value === undefined && inner.length === 0)) return [];
     if (mark === '{}')
       return [[name, Object.fromEntries(inner.map(([one, text]) => [headerName(one.slice(key.length + 1)), text]))]];
-    if (mark === '[]') return [[name, listOf(value)]];
+    if (mark === '[]') return [[name, splitCommaList(value)]];
     if (mark) return [[name, mark === '#' ? Number(value) : value?.toLowerCase() === 'true']];
     if (!groups.has(name)) return [[name, value]];
     return value === 'false' ? [] : [[name, shownFields(name, options, `${key}.`)]];

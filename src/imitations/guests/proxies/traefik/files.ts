@@ -3,7 +3,7 @@ import { parse } from 'yaml';
 import { isAtOrBelow } from '../../../../formats/paths';
 import type { Process } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
-import { filledFile } from './rule';
+import { expandFileTemplate } from './rule';
 
 const isRead = /\.(?:ya?ml|toml)$/;
 
@@ -76,7 +76,7 @@ export function routesInFiles(process: Process, options: ReadonlyMap<string, str
   return paths.flatMap((path) => {
     const text = process.fs.read(path) ?? '';
     if (word && !word.test(text)) return [];
-    const settings = readSettings(process, path, filledFile(text, process.env));
+    const settings = readSettings(process, path, expandFileTemplate(text, process.env));
     return { name: path, labels: Object.fromEntries(named(settings ?? '', 'traefik')) };
   });
 }

@@ -1,6 +1,6 @@
 import type { Guest, GuestServer } from '../../../../simulation/daemon/guest';
 import { millisecond } from '../../../../simulation/runtime';
-import { failsWith } from '../../common/start';
+import { failedStartWith } from '../../common/start';
 import type { Tool } from '../../common/tools';
 import { outsideBuilds, serverTool } from '../../common/tools';
 import { settingsPath } from './files';
@@ -14,7 +14,7 @@ const server: GuestServer = {
     if (warning && !trouble) process.stdout(warning);
     // The versions that reject the `swarmMode` flag also reject that setting in a file.
     const refusal = container.definition.refuses?.find(({ any }) => any?.includes('providers.docker.swarmmode'));
-    return failsWith(hasSwarmMode && refusal ? refusal.log.replace('FLAG', 'FILE') : trouble);
+    return failedStartWith(hasSwarmMode && refusal ? refusal.log.replace('FLAG', 'FILE') : trouble);
   },
   log(usual, { container, process, neighbours, image }, part) {
     if (part !== 'logs') return usual;

@@ -6,10 +6,10 @@ import type { Backend, LabelRoute } from '../../../../simulation/daemon/guest';
 import type { Process } from '../../../../simulation/unix';
 import { parseUrl } from '../../../../simulation/unix/programs/http/http-client';
 import type { Protocol, Router, Routes } from './routes';
-import { faultOf, routesOf, unchained } from './routes';
-import { normalized } from './rule';
+import { expandChains, routerError, routesOf } from './routes';
+import { normalizeTraefikName } from './rule';
 import type { Setup } from './setup';
-import { has, isOn } from './setup';
+import { hasTraefikOption, isTraefikOptionOn } from './setup';
 import { apiRefusal } from './version';
 
 /**
@@ -18,11 +18,11 @@ import { apiRefusal } from './version';
  */
 export function labelRoutes(process: Process, neighbours: Neighbours, setup: Setup) {
   const { options, isKnown, entryPoints } = setup;
-  const provider = has(options, 'providers.swarm') ? 'swarm' : 'docker';
+  const provider = hasTraefikOption(options, 'providers.swarm') ? 'swarm' : 'docker';
   const setting = (name: string) => options.get(`providers.${provider}.${name}`);
   const isRemote = !/^(?:unix:|$)/.test(setting('endpoint') ?? '');
   const lacksAccess =
-    (provider === 'docker' && !isOn(options, 'providers.docker.swarmmode')) ||
+    (provider === 'docker' && !isTraefikOptionOn(options, 'providers.docker.swarmmode')) ||
     (!isRemote && (!neighbours.swarm('here') || !process.machine?.mounts.some(({ type }) => type === 'bind')));
   const read: Partial<Record<Protocol, Routes>> = {};
 
@@ -40,17 +40,18 @@ export function labelRoutes(process: Process, neighbours: Neighbours, setup: Set
     if (router) {
       const isServed = router.entryPoints.some((entryPoint) => entryPoints.has(entryPoint));
       const error = isServed
-        ? faultOf(router, routes, process, setup)
+        ? routerError(router, routes, process, setup)
         : `entry point "${router.entryPoints[0]}" doesn't exist`;
       if (!error) return backendsOf(router, routes);
       // Reports no error if the missing part may come from another provider, a mounted file or a hidden password.
       const owner = /@(\w+)" does not exist$/.exec(error)?.[1];
-      const mayBeElsewhere = owner !== undefined && owner !== provider && has(options, `providers.${owner}`);
+      const mayBeElsewhere =
+        owner !== undefined && owner !== provider && hasTraefikOption(options, `providers.${owner}`);
       return mayBeElsewhere || /^open |BasicUser/.test(error) || error.includes(hiddenValue) ? undefined : { error };
     }
     const complaint = routes.complaints.find(
       ({ container, routerName, message }) =>
-        container === normalized(service) || routerName === name || message === `Skip container ${service}`,
+        container === normalizeTraefikName(service) || routerName === name || message === `Skip container ${service}`,
     );
     if (complaint) return { error: complaint.error ?? complaint.message! };
     if (setting('constraints') !== undefined) return undefined;
@@ -66,9 +67,11 @@ export function labelRoutes(process: Process, neighbours: Neighbours, setup: Set
 }
 
 function backendsOf(router: Router, routes: Routes): LabelRoute | undefined {
-  const redirects = unchained(routes, router.middlewares).some((name) => {
+  const redirects = expandChains(routes, router.middlewares).some((name) => {
     const middleware = routes.middlewares.get(name)!;
-    return has(middleware, 'redirectregex') || (has(middleware, 'redirectscheme') && !router.tls);
+    return (
+      hasTraefikOption(middleware, 'redirectregex') || (hasTraefikOption(middleware, 'redirectscheme') && !router.tls)
+    );
   });
   if (redirects || router.service.endsWith('@internal')) return { backends: [] };
   const { urls, hosts } = routes.services.get(router.service)!;

@@ -5,10 +5,10 @@ import { addToLog } from '../../../../simulation/unix/log-file';
 import { logTime } from '../../../../simulation/unix/log-time';
 import { byteLength } from '../../../../simulation/unix/programs/http/http-client';
 import { askedHost } from '../../common/site';
-import { listOf } from './fields';
+import { splitCommaList } from './fields';
 import type { Complaint } from './routes';
 import type { Setup } from './setup';
-import { has, isOn } from './setup';
+import { hasTraefikOption, isTraefikOptionOn } from './setup';
 
 /** The path that a request took through Traefik, for the logs. */
 export interface Way {
@@ -22,8 +22,10 @@ export interface Way {
 }
 
 /** Returns true if a status code is in a list such as `404,500-599`. */
-export const isAmong = (status: number, ranges: string | undefined): boolean =>
-  listOf(ranges).some((range) => status >= Number.parseInt(range, 10) && status <= Number(range.split('-').at(-1)));
+export const isStatusInRanges = (status: number, ranges: string | undefined): boolean =>
+  splitCommaList(ranges).some(
+    (range) => status >= Number.parseInt(range, 10) && status <= Number(range.split('-').at(-1)),
+  );
 
 /** Traefik's error log, access log and request counters. */
 export class TraefikLog {
@@ -78,7 +80,8 @@ export class TraefikLog {
   request(request: HttpRequest, reply: HttpReply, way: Way): void {
     const { options, version } = this.setup;
     const isOwn = version >= 300 && [way.router, way.service].some((name) => name?.endsWith('@internal'));
-    const takes = (group: string) => has(options, group) && (!isOwn || isOn(options, `${group}.addinternals`));
+    const takes = (group: string) =>
+      hasTraefikOption(options, group) && (!isOwn || isTraefikOptionOn(options, `${group}.addinternals`));
     const count = (counts: Map<string, number>, labels: string) => counts.set(labels, (counts.get(labels) ?? 0) + 1);
     const [code, method] = [`code="${reply.status}"`, `method="${request.method}",protocol="http"`];
     if (takes('metrics')) count(this.#counts.entrypoint, `${code},entrypoint="${way.entryPoint}",${method}`);
@@ -86,7 +89,7 @@ export class TraefikLog {
     if (!takes('accesslog')) return;
     const line = this.#line(request, reply, way);
     const wanted = options.get('accesslog.filters.statuscodes');
-    if (wanted === undefined || isAmong(reply.status, wanted)) this.#write('accesslog', line);
+    if (wanted === undefined || isStatusInRanges(reply.status, wanted)) this.#write('accesslog', line);
   }
 
   /** Formats an access log line. The JSON format has only the common fields. */

@@ -6,12 +6,12 @@ import { hostAddresses } from '../../../../simulation/unix';
 import { basicAccount, isLoggedIn } from '../../../../simulation/unix/programs/accounts/passwords';
 import { byteLength, parseUrl, statusText } from '../../../../simulation/unix/programs/http/http-client';
 import { passedHeaders } from '../../common/forward';
-import { ofGo } from '../../common/http';
+import { goResponse } from '../../common/http';
 import { askedHost } from '../../common/site';
-import { listOf } from './fields';
-import { isFrom, pattern } from './rule';
+import { splitCommaList } from './fields';
+import { goRegex, isClientInRange } from './rule';
 import type { Options } from './setup';
-import { isOn } from './setup';
+import { isTraefikOptionOn } from './setup';
 
 /** A request passing through the middlewares. */
 export interface Passage {
@@ -26,11 +26,11 @@ export interface Passage {
 }
 
 /** Returns a response whose body is just the status text. */
-export const plain = (status: number, headers?: Record<string, string>): HttpReply =>
-  ofGo(status, statusText(status), headers);
+export const statusTextResponse = (status: number, headers?: Record<string, string>): HttpReply =>
+  goResponse(status, statusText(status), headers);
 
 export const redirect = ({ method }: HttpRequest, location: string, isPermanent: boolean): HttpReply =>
-  plain(method === 'GET' ? (isPermanent ? 301 : 302) : isPermanent ? 308 : 307, { location });
+  statusTextResponse(method === 'GET' ? (isPermanent ? 301 : 302) : isPermanent ? 308 : 307, { location });
 
 export function urlWith(request: HttpRequest, scheme: string, port = ''): string {
   const isUsual = port === '' || port === (scheme === 'https' ? '443' : '80');
@@ -53,7 +53,7 @@ const securing: Readonly<Record<string, readonly [header: string, value?: string
 };
 
 function replaced(text: string, options: Options, kind: string): string {
-  const wanted = options.has(`${kind}.regex`) && pattern(options.get(`${kind}.regex`)!);
+  const wanted = options.has(`${kind}.regex`) && goRegex(options.get(`${kind}.regex`)!);
   return wanted
     ? text.replace(wanted, (options.get(`${kind}.replacement`) ?? '').replace(/\$\{(\d)\}/g, '$$0$1'))
     : text;
@@ -71,8 +71,8 @@ function setHeaders(options: Options, { request: { headers }, added, isSecure }:
     if (value && value !== 'false') added[name] = usual ?? value;
   }
   const age = options.get('headers.stsseconds');
-  const more = `${isOn(options, 'headers.stsincludesubdomains') ? '; includeSubDomains' : ''}${isOn(options, 'headers.stspreload') ? '; preload' : ''}`;
-  if (age && (isSecure || isOn(options, 'headers.forcestsheader')))
+  const more = `${isTraefikOptionOn(options, 'headers.stsincludesubdomains') ? '; includeSubDomains' : ''}${isTraefikOptionOn(options, 'headers.stspreload') ? '; preload' : ''}`;
+  if (age && (isSecure || isTraefikOptionOn(options, 'headers.forcestsheader')))
     added['strict-transport-security'] = `max-age=${age}${more}`;
 }
 
@@ -82,22 +82,22 @@ function shareAcrossOrigins(options: Options, passage: Passage): HttpReply | und
   const isGiven = ([key, value]: readonly [string, string]) =>
     /^headers\.(?:accesscontrol|addvaryheader)/.test(key) && !/^(?:false|0|)$/i.test(value);
   if (![...options].some(isGiven)) return undefined;
-  const list = (name: string) => listOf(options.get(`headers.accesscontrol${name}`));
+  const list = (name: string) => splitCommaList(options.get(`headers.accesscontrol${name}`));
   const { origin = '', 'access-control-request-method': wanted } = request.headers;
   const isPreflight = request.method === 'OPTIONS' && origin && wanted;
   const all = {
-    'allow-credentials': isOn(options, 'headers.accesscontrolallowcredentials') && 'true',
+    'allow-credentials': isTraefikOptionOn(options, 'headers.accesscontrolallowcredentials') && 'true',
     'allow-origin':
       [...list('alloworiginlist'), ...list('alloworigin')].find((one) => one === '*' || one === origin) ??
-      (list('alloworiginlistregex').some((one) => pattern(one)?.test(origin)) && origin),
+      (list('alloworiginlistregex').some((one) => goRegex(one)?.test(origin)) && origin),
     'allow-headers': isPreflight && list('allowheaders').join(),
     'allow-methods': isPreflight && list('allowmethods').join(),
     'max-age': isPreflight && (list('maxage')[0] ?? '0'),
     'expose-headers': !isPreflight && list('exposeheaders').join(),
   };
   for (const [name, value] of Object.entries(all)) if (value) passage.added[`access-control-${name}`] = value;
-  if (isPreflight) return ofGo(200, '');
-  passage.variesByOrigin ||= isOn(options, 'headers.addvaryheader');
+  if (isPreflight) return goResponse(200, '');
+  passage.variesByOrigin ||= isTraefikOptionOn(options, 'headers.addvaryheader');
   return undefined;
 }
 
@@ -105,16 +105,16 @@ function shareAcrossOrigins(options: Options, passage: Passage): HttpReply | und
 function askedForLeave(process: Process, options: Options, { request }: Passage): HttpReply | undefined {
   const server = parseUrl(options.get('forwardauth.address') ?? '');
   const [address] = server ? hostAddresses(process, server.host) : [];
-  if (!server || !address) return ofGo(500, '');
+  if (!server || !address) return goResponse(500, '');
   const { method, path, headers } = request;
   const outcome = process.http(address, server.port, {
     ...{ method: 'GET', path: server.path, body: '', isConfigured: true },
     headers: { ...headers, host: server.authority, 'x-forwarded-method': method, 'x-forwarded-uri': path },
   });
-  if (outcome.kind !== 'answer') return ofGo(500, '');
+  if (outcome.kind !== 'answer') return goResponse(500, '');
   if (outcome.status >= 300)
     return { status: outcome.status, headers: passedHeaders(outcome.headers), body: outcome.body };
-  for (const name of listOf(options.get('forwardauth.authresponseheaders')?.toLowerCase()))
+  for (const name of splitCommaList(options.get('forwardauth.authresponseheaders')?.toLowerCase()))
     headers[name] = outcome.headers[name] ?? '';
   return undefined;
 }
@@ -122,8 +122,8 @@ function askedForLeave(process: Process, options: Options, { request }: Passage)
 function changePath(options: Options, { request }: Passage): void {
   let [path = '', query = ''] = request.path.split(/(\?.*)/s);
   const prefixes = [
-    ...listOf(options.get('stripprefix.prefixes')),
-    ...listOf(options.get('stripprefixregex.regex')).flatMap((one) => pattern(one)?.exec(path)?.[0] || []),
+    ...splitCommaList(options.get('stripprefix.prefixes')),
+    ...splitCommaList(options.get('stripprefixregex.regex')).flatMap((one) => goRegex(one)?.exec(path)?.[0] || []),
   ];
   const prefix = prefixes.find((one) => path.startsWith(one));
   if (prefix) {
@@ -162,12 +162,12 @@ export class Middlewares {
     const preflight = shareAcrossOrigins(options, passage);
     if (preflight) return preflight;
     const isSecure = passage.isSecure || request.headers['x-forwarded-proto'] === 'https';
-    if (this.version < 300 && isOn(options, 'headers.sslredirect') && !isSecure) {
+    if (this.version < 300 && isTraefikOptionOn(options, 'headers.sslredirect') && !isSecure) {
       const [status, location] = [
-        isOn(options, 'headers.ssltemporaryredirect') ? 307 : 301,
+        isTraefikOptionOn(options, 'headers.ssltemporaryredirect') ? 307 : 301,
         `https://${options.get('headers.sslhost') ?? request.headers.host}${request.path}`,
       ];
-      return ofGo(status, `<a href="${location}">${statusText(status)}</a>.\n\n`, {
+      return goResponse(status, `<a href="${location}">${statusText(status)}</a>.\n\n`, {
         'content-type': 'text/html; charset=utf-8',
         location,
       });
@@ -182,7 +182,7 @@ export class Middlewares {
       return redirect(
         request,
         next,
-        isOn(options, 'redirectscheme.permanent') || isOn(options, 'redirectregex.permanent'),
+        isTraefikOptionOn(options, 'redirectscheme.permanent') || isTraefikOptionOn(options, 'redirectregex.permanent'),
       );
     changePath(options, passage);
     return this.#refusal(name, key, options, passage);
@@ -192,22 +192,25 @@ export class Middlewares {
     const { process } = this;
     const { request } = passage;
     if (byteLength(request.body) > (Number(options.get('buffering.maxrequestbodybytes')) || Number.POSITIVE_INFINITY))
-      return plain(413);
+      return statusTextResponse(413);
     if (key.startsWith('basicauth.')) {
       const file = options.get('basicauth.usersfile');
-      const users = [...listOf(options.get('basicauth.users')), ...((file && process.fs.read(file)) ?? '').split('\n')];
+      const users = [
+        ...splitCommaList(options.get('basicauth.users')),
+        ...((file && process.fs.read(file)) ?? '').split('\n'),
+      ];
       passage.user = basicAccount(request.headers.authorization ?? '')?.[0] || undefined;
       if (isLoggedIn(users, request.headers.authorization)) {
         const field = options.get('basicauth.headerfield');
         if (field) request.headers[field.toLowerCase()] = passage.user ?? '';
-        if (isOn(options, 'basicauth.removeheader')) delete request.headers.authorization;
+        if (isTraefikOptionOn(options, 'basicauth.removeheader')) delete request.headers.authorization;
         return undefined;
       }
       const realm = `Basic realm="${options.get('basicauth.realm') ?? 'traefik'}"`;
-      return ofGo(401, '401 Unauthorized\n', { 'content-type': 'text/plain', 'www-authenticate': realm });
+      return goResponse(401, '401 Unauthorized\n', { 'content-type': 'text/plain', 'www-authenticate': realm });
     }
-    const ranges = listOf(options.get('ipallowlist.sourcerange') ?? options.get('ipwhitelist.sourcerange'));
-    if (ranges.length > 0 && !ranges.some((range) => isFrom(request, range))) return plain(403);
+    const ranges = splitCommaList(options.get('ipallowlist.sourcerange') ?? options.get('ipwhitelist.sourcerange'));
+    if (ranges.length > 0 && !ranges.some((range) => isClientInRange(request, range))) return statusTextResponse(403);
     const average = Number(options.get('ratelimit.average'));
     if (!(average > 0)) return undefined;
     const [, count = 1, unit = 's'] = /^(\d+)([smh])?$/.exec(options.get('ratelimit.period') ?? '') ?? [];
@@ -216,7 +219,7 @@ export class Middlewares {
     const rested = Math.max(now, this.#rested.get(name + request.client) ?? 0) + pause;
     const wait = rested - now - Number(options.get('ratelimit.burst') ?? 1) * pause;
     if (wait > 1)
-      return plain(429, {
+      return statusTextResponse(429, {
         'retry-after': String(Math.ceil(wait / second)),
         'x-retry-in': formatDuration(Math.round(wait * 1_000)),
       });

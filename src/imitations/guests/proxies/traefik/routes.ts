@@ -2,17 +2,17 @@
 
 import { proxyPasses } from '../../../../api';
 import type { Labelled, Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
-import { hostOf } from '../../../../simulation/network/address';
+import { stripPrefixLength } from '../../../../simulation/network/address';
 import type { Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
-import { checkRequest } from '../../common/site';
-import { faultOfLabel, listOf } from './fields';
+import { healthCheckRequest } from '../../common/site';
+import { faultOfLabel, splitCommaList } from './fields';
 import { routesInFiles } from './files';
 import { withFrontends } from './frontends';
 import type { Rule, Syntax } from './rule';
-import { defaultRule, meetsConstraints, normalized, ofVersion1, readRule, serviceName } from './rule';
+import { convertV1Rule, defaultRule, meetsConstraints, normalizeTraefikName, readRule, serviceName } from './rule';
 import type { Options, Setup } from './setup';
-import { has, isOn, ownLabels } from './setup';
+import { hasTraefikOption, isTraefikOptionOn, ownLabels } from './setup';
 import type { Host } from './tasks';
 import { hostsInSwarm } from './tasks';
 import { apiRefusal, refusesMixedLabels } from './version';
@@ -56,7 +56,7 @@ export interface Routes {
 export type Complaint = Readonly<Record<string, string>>;
 
 /** Qualifies a name that has no `@provider` with the provider of `user`, the name of the object that refers to it. */
-export const qualified = (name: string, user: string): string =>
+export const withProviderSuffix = (name: string, user: string): string =>
   name.includes('@') ? name : name + user.slice(user.lastIndexOf('@'));
 
 /** Returns the routers, middlewares or services that labels define. Traefik ignores case in label keys. */
@@ -82,7 +82,7 @@ function groupsOf(
 function addressOf(process: Process, neighbours: Neighbours, name: string, wanted?: string): readonly string[] {
   const endpoints = wanted ? neighbours.settings().find((one) => one.name === name)?.endpoints : [];
   const { address } = endpoints?.find(({ networkName }) => networkName === wanted) ?? {};
-  if (address) return [hostOf(address)];
+  if (address) return [stripPrefixLength(address)];
   return [
     ...hostAddresses(process, name).filter((one) => neighbours.addressesOf(name).includes(one)),
     ...neighbours.addressesOf(name),
@@ -94,7 +94,7 @@ function mayRead(process: Process, endpoint: string, paths: readonly string[]): 
   const [, host, port = 2375] = /^(?:http|tcp):\/\/([^:/]+)(?::(\d+))?/.exec(endpoint) ?? [];
   const [address] = host === undefined ? [] : hostAddresses(process, host);
   if (address === undefined) return false;
-  const outcome = process.http(address, Number(port), checkRequest('/_ping', address));
+  const outcome = process.http(address, Number(port), healthCheckRequest('/_ping', address));
   const proxy = outcome.kind === 'answer' ? outcome.proxy : undefined;
   return !proxy || paths.every((path) => proxyPasses(proxy, 'GET', path));
 }
@@ -122,7 +122,7 @@ function seenBy(process: Process, neighbours: Neighbours, provider: Provider, se
  */
 const meaningOf = (options: Options): string =>
   [...options]
-    .map(([key, value]) => `${key}=${listOf(value.toLowerCase())}`)
+    .map(([key, value]) => `${key}=${splitCommaList(value.toLowerCase())}`)
     .filter((one) => !/^loadbalancer\.(?:server\.|passhostheader=true)|(?<!passhostheader)=false$/.test(one))
     .sort()
     .join();
@@ -168,7 +168,7 @@ class Gathered {
     const { options: settings, isKnown, syntax, version } = this.setup;
     const isTcp = this.protocol === 'tcp';
     const all = [...this.setup.entryPoints.keys()].filter((one) => one !== 'traefik').sort();
-    const preferred = all.filter((one) => isOn(settings, `entrypoints.${one.toLowerCase()}.asdefault`));
+    const preferred = all.filter((one) => isTraefikOptionOn(settings, `entrypoints.${one.toLowerCase()}.asdefault`));
     for (const [name, options] of this.groups(labels, 'middlewares', provider)) {
       this.#note('Middleware', name, usual.owner, meaningOf(options));
       this.middlewares.set(name, options);
@@ -176,15 +176,15 @@ class Gathered {
     for (const [name, options] of own) {
       const rule = options.get('rule') || (isTcp ? '' : usual.rule);
       if (isTcp && rule === '') continue;
-      const named = listOf(isKnown ? options.get('entrypoints') : options.get('entrypoints')?.toLowerCase());
+      const named = splitCommaList(isKnown ? options.get('entrypoints') : options.get('entrypoints')?.toLowerCase());
       const form = /^v[23]$/.exec(options.get('rulesyntax') ?? '')?.[0] as Syntax | undefined;
       const known = {
         rule,
         priority: Number(options.get('priority')) || (isTcp && rule === 'HostSNI(`*`)' ? -1 : rule.length),
         entryPoints: [named, preferred].find((list) => list.length > 0) ?? all,
-        middlewares: listOf(options.get('middlewares')).map((one) => qualified(one, name)),
-        tls: has(options, 'tls'),
-        service: qualified(options.get('service')?.trim() || usual.service, name),
+        middlewares: splitCommaList(options.get('middlewares')).map((one) => withProviderSuffix(one, name)),
+        tls: hasTraefikOption(options, 'tls'),
+        service: withProviderSuffix(options.get('service')?.trim() || usual.service, name),
       };
       this.#note('Router', name, usual.owner, JSON.stringify(known));
       const fits = readRule(rule, form ?? syntax, version);
@@ -215,8 +215,10 @@ class Gathered {
 function atEntryPoints(router: Router, { options }: Setup): Router[] {
   const copies = router.entryPoints.flatMap((entryPoint) => {
     const prefix = `entrypoints.${entryPoint.toLowerCase()}.http.`;
-    const first = listOf(options.get(`${prefix}middlewares`)).map((one) => qualified(one, router.name));
-    const secures = has(options, `${prefix}tls`);
+    const first = splitCommaList(options.get(`${prefix}middlewares`)).map((one) =>
+      withProviderSuffix(one, router.name),
+    );
+    const secures = hasTraefikOption(options, `${prefix}tls`);
     if (first.length === 0 && !secures) return [];
     const ofTls = [...options].filter(([key]) => !router.tls && key.startsWith(`${prefix}tls`));
     return {
@@ -251,8 +253,8 @@ function addLabelled(
   const seconds = Number(amount) * ({ ms: 0.001, m: 60, h: 3_600 }[unit] ?? 1) || 15;
   const { seen, store } = seenBy(process, neighbours, engine, setting);
   for (const { name, labels: written, port: exposed, runs, isUnwell } of seen) {
-    const usual = normalized(serviceName(name, written));
-    const labels = isKnown ? written : withFrontends(written, usual, ofVersion1);
+    const usual = normalizeTraefikName(serviceName(name, written));
+    const labels = isKnown ? written : withFrontends(written, usual, convertV1Rule);
     const label = (wanted: string) =>
       Object.entries(labels).find(([one]) => one.toLowerCase() === `traefik.${wanted}`)?.[1];
     const ofFirst = (wanted: string) => (isKnown ? undefined : label(wanted));
@@ -343,7 +345,7 @@ export function routesOf(process: Process, neighbours: Neighbours, setup: Setup,
     found.add(labels, '@file');
   }
   for (const engine of ['@docker', '@swarm'] as const)
-    if (setup.isKnown ? has(setup.options, `providers.${engine.slice(1)}`) : engine === '@docker')
+    if (setup.isKnown ? hasTraefikOption(setup.options, `providers.${engine.slice(1)}`) : engine === '@docker')
       addLabelled(process, neighbours, setup, protocol, engine, found);
   found.dropConflicts();
   const routers = [...found.routers.values()].flatMap((one) => (protocol === 'http' ? atEntryPoints(one, setup) : one));
@@ -352,10 +354,12 @@ export function routesOf(process: Process, neighbours: Neighbours, setup: Setup,
 }
 
 /** Expands `chain` middlewares into their members. A chain that includes itself isn't expanded again. */
-export function unchained(routes: Routes, names: readonly string[], above: readonly string[] = []): string[] {
+export function expandChains(routes: Routes, names: readonly string[], above: readonly string[] = []): string[] {
   return names.flatMap((name) => {
-    const inner = listOf(routes.middlewares.get(name)?.get('chain.middlewares')).map((one) => qualified(one, name));
-    return inner.length === 0 || above.includes(name) ? name : unchained(routes, inner, [...above, name]);
+    const inner = splitCommaList(routes.middlewares.get(name)?.get('chain.middlewares')).map((one) =>
+      withProviderSuffix(one, name),
+    );
+    return inner.length === 0 || above.includes(name) ? name : expandChains(routes, inner, [...above, name]);
   });
 }
 
@@ -371,7 +375,7 @@ function faultOfTcpRule({ rule, tls }: Router): string | undefined {
 }
 
 /** Returns the reason why Traefik disables a router, or undefined if the router works. */
-export function faultOf(
+export function routerError(
   router: Router,
   routes: Routes,
   { fs }: Process,
@@ -379,18 +383,18 @@ export function faultOf(
 ): string | undefined {
   const ofRule = routes.protocol === 'tcp' ? faultOfTcpRule(router) : typeof router.fits === 'string' && router.fits;
   if (ofRule) return ofRule;
-  for (const name of unchained(routes, router.middlewares)) {
+  for (const name of expandChains(routes, router.middlewares)) {
     const options = routes.middlewares.get(name);
     if (!options) return `middleware "${name}" does not exist`;
     if (new Set([...options.keys()].map((key) => key.split('.')[0])).size > 1)
       return 'cannot create middleware: multi-types middleware not supported, consider declaring two different pieces of middleware instead';
-    const user = listOf(options.get('basicauth.users')).find((one) => one.split(':').length !== 2);
+    const user = splitCommaList(options.get('basicauth.users')).find((one) => one.split(':').length !== 2);
     if (user) return `error parsing BasicUser: ${user}`;
     const file = options.get('basicauth.usersfile');
     if (file && fs.read(file) === undefined) return `open ${file}: no such file or directory`;
   }
   if (router.service.endsWith('@internal')) {
-    if (/^(?:api|dashboard)@/.test(router.service) && isKnown && !has(options, 'api'))
+    if (/^(?:api|dashboard)@/.test(router.service) && isKnown && !hasTraefikOption(options, 'api'))
       return `${router.service.replace(/@.*/, '')} is not enabled`;
     return /^(?:acme-http|api|dashboard|noop|ping|prometheus|rest)@/.test(router.service)
       ? undefined

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { httpRequest } from '../../../../simulation/unix';
-import { defaultRule, ofVersion1, readRule } from './rule';
+import { convertV1Rule, defaultRule, readRule } from './rule';
 
 const fits = (rule: string, path = '/', host = 'a.test') => {
   const read = readRule(rule);
@@ -13,7 +13,7 @@ it("Traefik's rule parser evaluates rules of versions 1, 2 and 3, and rejects in
   expect(fits('Host(`a.test`) && !PathPrefix(`/api`)', '/api/1')).toBe(false);
   expect(fits('HostRegexp(`{sub:[a-z]+}.test`) && Headers(`X-V`, `2`)')).toBe(true);
   expect(fits('HostRegexp(`^.+\\.test$`)', '/', 'other')).toBe(false);
-  expect(fits(ofVersion1('Host:a.test,b.test;PathPrefixStrip:/x'), '/x/1')).toBe(true);
+  expect(fits(convertV1Rule('Host:a.test,b.test;PathPrefixStrip:/x'), '/x/1')).toBe(true);
   expect(fits('PathRegexp(`\\.png$`) && !ClientIP(`10.0.0.0/8`)', '/a/b.png')).toBe(true);
   expect(readRule('Host(`a`, `b`)', 'v3')).toContain('unexpected number of parameters; got 2');
   expect(readRule('Headers(`a`, `b`)', 'v3')).toContain('unsupported function: Headers');

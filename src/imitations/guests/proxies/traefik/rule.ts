@@ -1,6 +1,6 @@
 import type { TemplateFunction } from '../../../../formats/template';
 import { Template } from '../../../../formats/template';
-import { overlaps } from '../../../../simulation/network/ipam';
+import { cidrsOverlap } from '../../../../simulation/network/ipam';
 import type { HttpRequest } from '../../../../simulation/unix';
 import { askedHost, askedPath } from '../../common/site';
 
@@ -10,7 +10,7 @@ export type Rule = (request: HttpRequest) => boolean;
 export type Syntax = 'v2' | 'v3';
 
 /** Compiles a Go regular expression. Returns undefined if it is invalid. */
-export function pattern(text: string): RegExp | undefined {
+export function goRegex(text: string): RegExp | undefined {
   try {
     return new RegExp(text.replace('(?i)', ''), text.includes('(?i)') ? 'i' : '');
   } catch {
@@ -28,12 +28,12 @@ const ofTemplate = (text: string, stop: string): string =>
   );
 
 /** Returns true if the client's address equals `range` or lies within it. */
-export const isFrom = ({ client = '127.0.0.1' }: HttpRequest, range: string): boolean =>
-  range === client || overlaps(range, `${client}/32`);
+export const isClientInRange = ({ client = '127.0.0.1' }: HttpRequest, range: string): boolean =>
+  range === client || cidrsOverlap(range, `${client}/32`);
 
 const parameter = ({ path }: HttpRequest, name: string) => new URLSearchParams(path.split('?')[1]).get(name);
 const fitsPattern = (text: string | null | undefined, value = ''): boolean =>
-  typeof text === 'string' && pattern(value)?.test(text) === true;
+  typeof text === 'string' && goRegex(value)?.test(text) === true;
 const headerFits = ({ headers }: HttpRequest, name: string, value?: string): boolean =>
   fitsPattern(headers[name.toLowerCase()], value);
 
@@ -53,7 +53,7 @@ const ofThird: Matchers<HttpRequest> = {
   headerregexp: headerFits,
   query: (request, name, value) => parameter(request, name) === (value ?? ''),
   queryregexp: (request, name, value) => fitsPattern(parameter(request, name), value),
-  clientip: isFrom,
+  clientip: isClientInRange,
 };
 const ofSecond: Matchers<HttpRequest> = {
   host: hasHost,
@@ -69,7 +69,7 @@ const ofSecond: Matchers<HttpRequest> = {
       const [name = '', value] = pair?.split('=') ?? [];
       return !pair || fitsPattern(parameter(request, name), value ? `^${ofTemplate(value, '&')}$` : '');
     }),
-  clientip: isFrom,
+  clientip: isClientInRange,
 };
 /** Since Traefik 3.7, a leading `*` matches the first label of a host name. */
 const withWildcards: Matchers<HttpRequest> = {
@@ -186,7 +186,7 @@ function readCondition<Subject>(text: string, known: Matchers<Subject>, takesLis
 }
 
 /** Converts a Traefik 1 rule such as `Host:a.test,b.test;PathPrefix:/x` to the syntax of later versions. */
-export function ofVersion1(text: string): string {
+export function convertV1Rule(text: string): string {
   return text
     .split(';')
     .map((part) => {
@@ -197,7 +197,7 @@ export function ofVersion1(text: string): string {
 }
 
 /** Replaces non-alphanumeric characters with `-`, as Traefik does for router, host and service names. */
-export const normalized = (name: string): string => name.replace(/[^a-zA-Z0-9]+/g, '-');
+export const normalizeTraefikName = (name: string): string => name.replace(/[^a-zA-Z0-9]+/g, '-');
 
 const ofTexts = (run: (...texts: string[]) => string, count = 2): TemplateFunction => ({
   parameters: Array<'string'>(count).fill('string'),
@@ -205,7 +205,7 @@ const ofTexts = (run: (...texts: string[]) => string, count = 2): TemplateFuncti
   run: (...values) => run(...(values as string[])),
 });
 const functions = {
-  normalize: ofTexts(normalized, 1),
+  normalize: ofTexts(normalizeTraefikName, 1),
   trimPrefix: ofTexts((prefix, text) => (text.startsWith(prefix) ? text.slice(prefix.length) : text)),
   trimSuffix: ofTexts((suffix, text) => (text.endsWith(suffix) ? text.slice(0, text.length - suffix.length) : text)),
   replace: ofTexts((old, fresh, text) => text.replaceAll(old, fresh), 3),
@@ -215,7 +215,7 @@ const functions = {
  * Expands a file of the file provider as a Go template. Returns it unchanged if it needs a function that isn't
  * simulated.
  */
-export function filledFile(text: string, env: ReadonlyMap<string, string>): string {
+export function expandFileTemplate(text: string, env: ReadonlyMap<string, string>): string {
   const more = { env: ofTexts((name) => env.get(name) ?? '', 1), default: ofTexts((usual, given) => given || usual) };
   try {
     return text.includes('{{') ? new Template(text, { functions: { ...functions, ...more } }).execute({}) : text;
@@ -229,7 +229,7 @@ export function filledFile(text: string, env: ReadonlyMap<string, string>): stri
  */
 export function serviceName(name: string, labels: Readonly<Record<string, string>>, joint = '-'): string {
   const parts = ['service', 'project'].map((part) => labels[`com.docker.compose.${part}`]);
-  return parts.every(Boolean) ? parts.map((part) => normalized(part!)).join(joint) : name;
+  return parts.every(Boolean) ? parts.map((part) => normalizeTraefikName(part!)).join(joint) : name;
 }
 
 /**
@@ -243,7 +243,7 @@ export function defaultRule(
   labels: Readonly<Record<string, string>>,
 ): string {
   const domain = labels['traefik.domain'] ?? usualDomain;
-  const host = serviceName(normalized(name), labels, domain ? '.' : '-');
+  const host = serviceName(normalizeTraefikName(name), labels, domain ? '.' : '-');
   if (template === undefined) return `Host(\`${host}${domain ? `.${domain}` : ''}\`)`;
   try {
     const data = { Name: serviceName(name, labels), ContainerName: name, ServiceName: name, Labels: labels };

@@ -2,17 +2,18 @@
 import type { Process } from '../../../../simulation/unix';
 import { settingsFile } from './files';
 import type { Syntax } from './rule';
-import { normalized } from './rule';
+import { normalizeTraefikName } from './rule';
 import { releaseOf } from './version';
 
 /** Settings, keyed by lower-case name. */
 export type Options = ReadonlyMap<string, string>;
 
 /** Returns true if a setting or group with this name is present and isn't `false`. */
-export const has = (options: Options, name: string): boolean =>
+export const hasTraefikOption = (options: Options, name: string): boolean =>
   options.get(name) !== 'false' && [...options.keys()].some((key) => key === name || key.startsWith(`${name}.`));
 
-export const isOn = (options: Options, name: string): boolean => /^(?:1|t|true)$/i.test(options.get(name) ?? '');
+export const isTraefikOptionOn = (options: Options, name: string): boolean =>
+  /^(?:1|t|true)$/i.test(options.get(name) ?? '');
 
 export interface Setup {
   readonly options: Options;
@@ -55,18 +56,18 @@ function givenSettings({ argv, env }: Process): (readonly [string, string])[] {
 function versionOf(options: Options, image: string): number | undefined {
   const [major = 0, minor = 0] = releaseOf(image).version.split('.').map(Number);
   const tagged = /(?:^|\/)traefik(?::v?\d|:latest|@|$)/.test(image) ? major * 100 + minor : 0;
-  if (has(options, 'docker')) return 107;
-  if (has(options, 'providers.swarm')) return major === 3 ? 300 + minor : 304;
+  if (hasTraefikOption(options, 'docker')) return 107;
+  if (hasTraefikOption(options, 'providers.swarm')) return major === 3 ? 300 + minor : 304;
   if (options.has('providers.docker.swarmmode')) return major === 2 ? 200 + minor : 211;
-  return tagged >= (has(options, 'providers') ? 200 : 100) ? tagged : undefined;
+  return tagged >= (hasTraefikOption(options, 'providers') ? 200 : 100) ? tagged : undefined;
 }
 
 /**
  * Returns the entry point of one of Traefik's built-in pages, or undefined if Traefik creates no router for the page.
  */
 function placeOf(options: Options, page: 'api' | 'metrics.prometheus' | 'ping'): string | undefined {
-  if (page === 'api') return isOn(options, 'api.insecure') ? 'traefik' : undefined;
-  return has(options, page) && !isOn(options, `${page}.manualrouting`)
+  if (page === 'api') return isTraefikOptionOn(options, 'api.insecure') ? 'traefik' : undefined;
+  return hasTraefikOption(options, page) && !isTraefikOptionOn(options, `${page}.manualrouting`)
     ? (options.get(`${page}.entrypoint`) ?? 'traefik')
     : undefined;
 }
@@ -79,7 +80,7 @@ export function setupOf(process: Process, image: string): Setup {
   const written = inFile && !both.some(([name]) => /^docker(?:$|\.)/i.test(name)) ? inFile : both;
   const options = new Map(written.map(([name, value]) => [name.toLowerCase(), value]));
   const version = versionOf(options, image);
-  const isKnown = has(options, 'providers') && version !== 107;
+  const isKnown = hasTraefikOption(options, 'providers') && version !== 107;
   const entryPoints = new Map<string, number>();
   for (const [name, value] of written) {
     const [, entryPoint] = /^entrypoints\.([^.]+)\.address$/i.exec(name) ?? [];
@@ -88,7 +89,7 @@ export function setupOf(process: Process, image: string): Setup {
   if ([...entryPoints.keys()].every((name) => name === 'traefik')) entryPoints.set('http', 80);
   const isNeeded =
     !isKnown ||
-    isOn(options, 'providers.rest.insecure') ||
+    isTraefikOptionOn(options, 'providers.rest.insecure') ||
     (['api', 'metrics.prometheus', 'ping'] as const).some((page) => placeOf(options, page) === 'traefik');
   if (isNeeded && !entryPoints.has('traefik')) entryPoints.set('traefik', 8_080);
   const isOld = (version ?? 0) < 300 || options.get('core.defaultrulesyntax') === 'v2';
@@ -131,7 +132,7 @@ export function ownLabels({ options, entryPoints, version }: Setup): Record<stri
     const to = own('to') ?? '';
     const port = entryPoints.get(to) ?? /^:(\d+)$/.exec(to)?.[1];
     if (port === undefined) continue;
-    const name = normalized(`${entryPoint}-to-${to}`);
+    const name = normalizeTraefikName(`${entryPoint}-to-${to}`);
     route(name, entryPoint, '/', {
       ...{
         service: 'noop@internal',

@@ -1,6 +1,6 @@
 // Traefik's periodic listing of a swarm's tasks, and the address that it picks for each.
 import type { Trouble } from '../../../../api';
-import { hostOf } from '../../../../simulation/network/address';
+import { stripPrefixLength } from '../../../../simulation/network/address';
 import type { Micros } from '../../../../simulation/runtime';
 import { parseTimestamp, second } from '../../../../simulation/runtime';
 import { hashText } from '../../../../simulation/runtime/hash';
@@ -75,7 +75,7 @@ export function hostsInSwarm(process: Process, store: Store, name: string, disco
   const choose = (owner: string, addresses: readonly (readonly [networkID: string, address?: string])[]): Host[] => {
     const all = addresses.flatMap(([id, address]) => {
       const { Name = '', Ingress } = store.get('network', id)?.Spec ?? {};
-      return address && !Ingress ? [{ network: Name, address: hostOf(address), isShared: own.has(id) }] : [];
+      return address && !Ingress ? [{ network: Name, address: stripPrefixLength(address), isShared: own.has(id) }] : [];
     });
     // Without a matching network label, Traefik takes the first entry of a Go map, whose order is random.
     const named = all.find(({ network }) => network === wanted);

@@ -9,26 +9,26 @@ import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
 import { parseUrl } from '../../../../simulation/unix/programs/http/http-client';
 import { passedHeaders } from '../../common/forward';
-import { goError, json, ofGo, parsePath } from '../../common/http';
-import { Turns } from '../../common/round-robin';
-import { askedHost, checkRequest } from '../../common/site';
+import { goError, goResponse, json, parsePath } from '../../common/http';
+import { WeightedRoundRobin } from '../../common/round-robin';
+import { askedHost, healthCheckRequest } from '../../common/site';
 import type { ToolReply } from '../../common/tools';
 import { toolAnswer, toolRequest } from '../../common/tools';
 import { KeepAlive } from '../../common/upstreams';
 import { apiPage, providersPage } from './api';
 import { certificatesOf } from './certificates';
-import { listOf } from './fields';
+import { splitCommaList } from './fields';
 import { folderFault, routesInFiles } from './files';
 import { labelRoutes } from './label-routes';
 import type { Way } from './log';
-import { isAmong, TraefikLog } from './log';
+import { isStatusInRanges, TraefikLog } from './log';
 import type { Passage } from './middlewares';
-import { Middlewares, plain, redirect, urlWith } from './middlewares';
+import { Middlewares, redirect, statusTextResponse, urlWith } from './middlewares';
 import type { Protocol, Router, Routes, Service } from './routes';
-import { faultOf, labelPrefix, qualified, routesOf, unchained } from './routes';
-import { isFrom } from './rule';
+import { expandChains, labelPrefix, routerError, routesOf, withProviderSuffix } from './routes';
+import { isClientInRange } from './rule';
 import type { Options, Setup } from './setup';
-import { has, isOn, setupOf } from './setup';
+import { hasTraefikOption, isTraefikOptionOn, setupOf } from './setup';
 import { apiRefusal, releaseOf, startLines } from './version';
 
 /** The valid fields of an entry point and of the Docker and Swarm providers, in Traefik 2 and 3. */
@@ -51,7 +51,9 @@ function marksOf(options: Options): string {
     `Path=${own('path') ?? '/'}`,
     own('domain') && `Domain=${own('domain')!.replace(/^\./, '')}`,
     Number(own('maxage')) && `Max-Age=${Math.max(0, Number(own('maxage')))}`,
-    ...['HttpOnly', 'Secure'].filter((mark) => isOn(options, `loadbalancer.sticky.cookie.${mark.toLowerCase()}`)),
+    ...['HttpOnly', 'Secure'].filter((mark) =>
+      isTraefikOptionOn(options, `loadbalancer.sticky.cookie.${mark.toLowerCase()}`),
+    ),
     ...['Lax', 'None', 'Strict'].flatMap((one) => (own('samesite') === one.toLowerCase() ? `SameSite=${one}` : [])),
   ];
   return marks.filter(Boolean).join('; ');
@@ -70,7 +72,7 @@ export class Traefik implements Server {
   readonly #setup: Setup;
   readonly #options: Options;
   readonly #turns = new Map<string, number>();
-  readonly #shares = new Turns();
+  readonly #shares = new WeightedRoundRobin();
   readonly #middlewares: Middlewares;
   readonly #log: TraefikLog;
   readonly #servers: KeepAlive;
@@ -89,7 +91,7 @@ export class Traefik implements Server {
   }
 
   #has(name: string): boolean {
-    return has(this.#options, name);
+    return hasTraefikOption(this.#options, name);
   }
 
   /** Returns the current routes, and logs their errors. */
@@ -103,7 +105,7 @@ export class Traefik implements Server {
   #complain(router: Router, routes: Routes): void {
     const { entryPoints, isKnown, version } = this.#setup;
     const { name: routerName, options } = router;
-    const error = faultOf(router, routes, this.process, this.#setup);
+    const error = routerError(router, routes, this.process, this.#setup);
     for (const entryPointName of router.entryPoints) {
       const message = version < 300 ? `entryPoint "${entryPointName}" doesn't exist` : "EntryPoint doesn't exist";
       if (isKnown && !entryPoints.has(entryPointName)) this.#log.error({ message, entryPointName, routerName });
@@ -144,7 +146,9 @@ export class Traefik implements Server {
   get warning(): string | undefined {
     const options = this.#options;
     const wantsServices =
-      this.#has('providers.swarm') || isOn(options, 'providers.docker.swarmmode') || isOn(options, 'docker.swarmmode');
+      this.#has('providers.swarm') ||
+      isTraefikOptionOn(options, 'providers.docker.swarmmode') ||
+      isTraefikOptionOn(options, 'docker.swarmmode');
     const isRemote = [...options].some(
       ([name, value]) => /(?:docker|swarm)\.endpoint$/.test(name) && !value.startsWith('unix:'),
     );
@@ -251,7 +255,7 @@ export class Traefik implements Server {
 
   get #offersHttp2(): boolean {
     return routesInFiles(this.process, this.#options, /alpnProtocols/i).every(({ labels }) =>
-      listOf(labels['traefik.tls.options.default.alpnProtocols'] || 'h2').includes('h2'),
+      splitCommaList(labels['traefik.tls.options.default.alpnProtocols'] || 'h2').includes('h2'),
     );
   }
 
@@ -262,7 +266,8 @@ export class Traefik implements Server {
     const isHere = (page: string) =>
       (this.#options.get(`${page}.entrypoint`) ?? 'traefik').toLowerCase() === way.entryPoint.toLowerCase();
     // Since Traefik 2, `--api` alone exposes the API only through a router.
-    const isOpen = isOn(this.#options, 'api.insecure') || (isFirst && (this.#has('api') || this.#has('web')));
+    const isOpen =
+      isTraefikOptionOn(this.#options, 'api.insecure') || (isFirst && (this.#has('api') || this.#has('web')));
     let name: string;
     if (path === '/ping' && this.#pings && isHere('ping')) name = 'ping@internal';
     else if (path === '/metrics' && this.#has('metrics.prometheus') && isHere('metrics.prometheus'))
@@ -275,10 +280,10 @@ export class Traefik implements Server {
 
   #ownService(name: string, request: HttpRequest): HttpReply {
     const { path } = parsePath(request.path);
-    if (name === 'ping@internal') return plain(200);
-    if (name === 'noop@internal') return ofGo(418, '');
+    if (name === 'ping@internal') return statusTextResponse(200);
+    if (name === 'noop@internal') return goResponse(418, '');
     if (name === 'prometheus@internal')
-      return ofGo(200, this.#log.metrics, { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' });
+      return goResponse(200, this.#log.metrics, { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' });
     if (name === 'api@internal' && path.startsWith('/api')) return this.#api(request);
     const html = { 'content-type': 'text/html; charset=utf-8' };
     if (!/^(?:api|dashboard)@/.test(name) || this.#options.get('api.dashboard') === 'false') return notFound;
@@ -288,22 +293,22 @@ export class Traefik implements Server {
       /^\/(?:$|dashboard\/)/.test(path) &&
       this.#setup.version >= 200
     )
-      return ofGo(405, '');
+      return goResponse(405, '');
     const location = '/dashboard/';
     if (name === 'api@internal' && path === '/')
       return this.#setup.version < 300
-        ? ofGo(302, `<a href="${location}">Found</a>.\n\n`, { ...html, location })
-        : ofGo(302, '', { location });
+        ? goResponse(302, `<a href="${location}">Found</a>.\n\n`, { ...html, location })
+        : goResponse(302, '', { location });
     const title = this.#setup.version < 305 ? 'Traefik' : 'Traefik Proxy';
     const isPage = name === 'api@internal' ? path.startsWith('/dashboard/') : path === '/';
     return isPage
-      ? ofGo(200, `<!DOCTYPE html><html><head><title>${title}</title></head><body></body></html>\n`, html)
+      ? goResponse(200, `<!DOCTYPE html><html><head><title>${title}</title></head><body></body></html>\n`, html)
       : notFound;
   }
 
   #api(request: HttpRequest): HttpReply {
     const { path } = parsePath(request.path);
-    if (request.method !== 'GET') return ofGo(405, '');
+    if (request.method !== 'GET') return goResponse(405, '');
     if (path === '/api/version') {
       const { version: Version, codename: Codename } = releaseOf(this.image);
       return json(200, { Version, Codename, startDate: timestamp(this.process.processes.get(1)?.started ?? 0) });
@@ -315,7 +320,7 @@ export class Traefik implements Server {
     if (ofFirst) return ofFirst;
     return apiPage(request.path, routes, this.#routes('tcp'), {
       setup: this.#setup,
-      faultOf: (router, own) => faultOf(router, own, this.process, this.#setup),
+      faultOf: (router, own) => routerError(router, own, this.process, this.#setup),
       isUp: (service, url) => this.#isUp(service, url),
     });
   }
@@ -334,7 +339,7 @@ export class Traefik implements Server {
         (takesAll || one.tls === isSecure) &&
         typeof one.fits !== 'string' &&
         one.fits(request) &&
-        !faultOf(one, routes, this.process, this.#setup),
+        !routerError(one, routes, this.process, this.#setup),
     );
     const { host = '' } = request.headers;
     const me = this.process.hostname;
@@ -346,7 +351,7 @@ export class Traefik implements Server {
     const { client = '127.0.0.1' } = request;
     const trusts =
       own('forwardedheaders.insecure') === 'true' ||
-      listOf(own('forwardedheaders.trustedips')).some((one) => isFrom(request, one));
+      splitCommaList(own('forwardedheaders.trustedips')).some((one) => isClientInRange(request, one));
     const forwarded = {
       'x-forwarded-host': host,
       'x-forwarded-port': /:(\d+)$/.exec(host)?.[1] ?? (isSecure ? '443' : '80'),
@@ -363,7 +368,7 @@ export class Traefik implements Server {
     const passage: Passage = { request: { ...request, headers }, added: {}, isSecure };
     const passed: string[] = [];
     let reply: Reply | undefined;
-    for (const name of unchained(routes, router.middlewares)) {
+    for (const name of expandChains(routes, router.middlewares)) {
       reply = this.#middlewares.apply(name, routes.middlewares.get(name)!, passage);
       if (reply) break;
       passed.push(name);
@@ -373,8 +378,8 @@ export class Traefik implements Server {
     const attempts = Math.max(1, ...passed.map((name) => Number(setting(name, 'retry.attempts')) || 1));
     reply ??= this.#serve(router.service, routes, passage, way, Math.min(attempts, 20));
     const { status } = reply;
-    const pages = passed.findLast((name) => isAmong(status, setting(name, 'errors.status')));
-    const source = pages && qualified(setting(pages, 'errors.service') ?? '', pages);
+    const pages = passed.findLast((name) => isStatusInRanges(status, setting(name, 'errors.status')));
+    const source = pages && withProviderSuffix(setting(pages, 'errors.service') ?? '', pages);
     if (source && routes.services.has(source)) {
       const path = (setting(pages, 'errors.query') ?? '').replace(/^\/?/, '/').replaceAll('{status}', String(status));
       const asked = { ...passage, request: { ...passage.request, method: 'GET', path, body: '' } };
@@ -391,7 +396,7 @@ export class Traefik implements Server {
     const server = parseUrl(url);
     if (path === undefined || !server) return true;
     const port = Number(options.get('loadbalancer.healthcheck.port') ?? server.port);
-    const outcome = this.process.http(server.host, port, checkRequest(path, server.authority));
+    const outcome = this.process.http(server.host, port, healthCheckRequest(path, server.authority));
     return outcome.kind === 'answer' && outcome.status < 400;
   }
 
@@ -401,15 +406,15 @@ export class Traefik implements Server {
    */
   #chosen(name: string, { services }: Routes): string {
     const { options } = services.get(name)!;
-    if (!has(options, 'weighted') || has(options, 'weighted.sticky')) return name;
+    if (!hasTraefikOption(options, 'weighted') || hasTraefikOption(options, 'weighted.sticky')) return name;
     const keys = [...options.keys()].filter((key) => /^weighted\.services\.\d+\.name$/.test(key));
-    const names = keys.map((key) => qualified(options.get(key)!, name));
+    const names = keys.map((key) => withProviderSuffix(options.get(key)!, name));
     const weights = keys.map((key) => Number(options.get(key.replace(/name$/, 'weight')) ?? 1));
     return names.find((one) => !services.has(one)) ?? names[this.#shares.next(name, weights)] ?? '';
   }
 
   get #noServer(): HttpReply {
-    return this.#setup.version < 300 ? plain(503) : goError(503, 'no available server');
+    return this.#setup.version < 300 ? statusTextResponse(503) : goError(503, 'no available server');
   }
 
   /** Forwards a request to a service. With several `attempts`, tries the next backend if one is unreachable. */
@@ -422,7 +427,7 @@ export class Traefik implements Server {
     if (!service) return name ? notFound : this.#noServer;
     way.service = name;
     const { options } = service;
-    if (['weighted', 'mirroring', 'failover'].some((kind) => has(options, kind)))
+    if (['weighted', 'mirroring', 'failover'].some((kind) => hasTraefikOption(options, kind)))
       return goError(
         501,
         "# The simulated Traefik doesn't know mirroring, failover, and weighted services within others or with cookies",
@@ -430,8 +435,8 @@ export class Traefik implements Server {
     const urls = service.urls.filter((url) => this.#isUp(service, url));
     const sticky = 'loadbalancer.sticky.cookie';
     const cookie =
-      has(options, 'loadbalancer.sticky') &&
-      has(options, sticky) &&
+      hasTraefikOption(options, 'loadbalancer.sticky') &&
+      hasTraefikOption(options, sticky) &&
       (options.get(`${sticky}.name`) ?? `_${hashOf(sha1, `_TRAEFIK_BACKEND_${name}`, 5)}`);
     const pairOf = (url: string) => `${cookie}=${this.#setup.version < 205 ? url : hashOf(sha256, url, 16)}`;
     const held = urls.find((url) => cookie && request.headers.cookie?.includes(pairOf(url)));
@@ -447,7 +452,7 @@ export class Traefik implements Server {
     if (!server) {
       hops.push(`${place} has no server that it reaches`);
       // If a service shares no network with Traefik, its tasks are known but requests to them time out.
-      return service.isOutOfReach ? plain(504) : this.#noServer;
+      return service.isOutOfReach ? statusTextResponse(504) : this.#noServer;
     }
     way.url = url;
     const [address = server.host] = hostAddresses(this.process, server.host);
@@ -462,7 +467,7 @@ export class Traefik implements Server {
     hops.push(...outcome.hops);
     if (outcome.kind !== 'answer') noteTroubles(() => service.hosts?.find((one) => one.address === address)?.trouble);
     if (outcome.kind !== 'answer' && attempts > 1) return this.#serve(wanted, routes, passage, way, attempts - 1);
-    if (outcome.kind !== 'answer') return plain(outcome.kind === 'refused' || outcome.cause ? 502 : 504);
+    if (outcome.kind !== 'answer') return statusTextResponse(outcome.kind === 'refused' || outcome.cause ? 502 : 504);
     if (cookie && !held) {
       const others = outcome.headers['set-cookie'];
       added['set-cookie'] = `${pairOf(url)}; ${marksOf(options)}${others ? `, ${others}` : ''}`;

@@ -4,22 +4,32 @@ import { hostAddresses } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { logTime } from '../../../../simulation/unix/log-time';
 import { byteLength } from '../../../../simulation/unix/programs/http/http-client';
-import { passOn } from '../../common/forward';
+import { forwardToUpstreams } from '../../common/forward';
 import { parsePath, unknownReply } from '../../common/http';
-import { Turns } from '../../common/round-robin';
-import { askedPath, below, headersOfFile, isOfRootAlone, typeOf } from '../../common/site';
+import { WeightedRoundRobin } from '../../common/round-robin';
+import { askedPath, headersOfFile, isReadableOnlyByRoot, joinWithin, mediaTypeOfFile } from '../../common/site';
 import { Php } from '../../languages/php/server';
 import type { Block } from './conf';
-import { ApacheConf, lastOf, named } from './conf';
+import { ApacheConf, directivesNamed, lastDirectiveArgs } from './conf';
 import type { Fallback } from './fallback';
 import { fallbackOf } from './fallback';
-import { behind, foldersTo, moved, page, redirectOf, refusalOf, sections, serverFor, withHeaders } from './rules';
+import {
+  accessDenial,
+  apacheErrorPage,
+  apacheRedirect,
+  foldersTo,
+  matchingSections,
+  pathAfterPrefix,
+  redirectOf,
+  serverFor,
+  withHeaders,
+} from './rules';
 
 const defaultRoot = '/usr/local/apache2/htdocs';
 
 /** The PHP version that a Linux distribution's package installs. */
 export const packagedPhp = '8.2.28';
-export const ofDebian = 'Apache/2.4.62 (Debian)';
+export const debianApacheHeader = 'Apache/2.4.62 (Debian)';
 
 /**
  * Imitates Apache's `httpd`: serves the files of its document root and logs each request. In PHP images it also runs
@@ -27,14 +37,14 @@ export const ofDebian = 'Apache/2.4.62 (Debian)';
  */
 export class Apache implements Server {
   readonly #php: Php;
-  readonly #turns = new Turns();
+  readonly #turns = new WeightedRoundRobin();
 
   constructor(private readonly process: Process) {
     this.#php = new Php(process, 'apache2handler');
   }
 
   listens(port: number): boolean {
-    const ports = named(ApacheConf.of(this.process).main, 'listen').map(({ args }) =>
+    const ports = directivesNamed(ApacheConf.of(this.process).main, 'listen').map(({ args }) =>
       Number(args[0]?.replace(/.*:/, '')),
     );
     return ports.length === 0 ? port === 80 : ports.includes(port);
@@ -58,7 +68,7 @@ export class Apache implements Server {
     const ofSystem = () =>
       fs.read('/etc/os-release')?.includes('Ubuntu')
         ? 'Apache/2.4.58 (Ubuntu)'
-        : (env.has('PHP_VERSION') || fs.exists('/etc/apache2/apache2.conf')) && ofDebian;
+        : (env.has('PHP_VERSION') || fs.exists('/etc/apache2/apache2.conf')) && debianApacheHeader;
     const server = version ? `Apache/${version} (Unix)` : ofSystem();
     return server && reply.headers?.server ? { ...reply, headers: { ...reply.headers, server } } : reply;
   }
@@ -68,16 +78,17 @@ export class Apache implements Server {
    * the request itself.
    */
   #passed(conf: ApacheConf, server: Block, request: HttpRequest): (() => HttpReply) | undefined {
-    const inLocations = named(server, '<location').flatMap(({ args, block }) =>
-      named(block, 'proxypass').map((one) => [args[0], ...one.args]),
+    const inLocations = directivesNamed(server, '<location').flatMap(({ args, block }) =>
+      directivesNamed(block, 'proxypass').map((one) => [args[0], ...one.args]),
     );
-    const rules = [...inLocations.reverse(), ...named(server, 'proxypass').map(({ args }) => args)];
-    const [from = '', to = '!'] = rules.find(([start = '']) => behind(start, askedPath(request)) !== undefined) ?? [];
+    const rules = [...inLocations.reverse(), ...directivesNamed(server, 'proxypass').map(({ args }) => args)];
+    const [from = '', to = '!'] =
+      rules.find(([start = '']) => pathAfterPrefix(start, askedPath(request)) !== undefined) ?? [];
     if (to === '!') return undefined;
     return () => {
       const [, balancer, rest = ''] = /^(balancer:\/\/[^/]+)(.*)/.exec(to) ?? [];
-      const members = named(server, '<proxy').flatMap(({ args, block }) =>
-        args[0]?.replace(/\/$/, '') === balancer ? named(block, 'balancermember') : [],
+      const members = directivesNamed(server, '<proxy').flatMap(({ args, block }) =>
+        args[0]?.replace(/\/$/, '') === balancer ? directivesNamed(block, 'balancermember') : [],
       );
       const turn = this.#turns.next(
         to,
@@ -92,9 +103,9 @@ export class Apache implements Server {
         const [, authority = '', host, port = '80', before = ''] =
           /^http:\/\/(([\w.-]+)(?::(\d+))?)(.*)/.exec(url) ?? [];
         if (host === undefined) return unknownReply;
-        if (conf.isChecked && !conf.has('proxy_http')) return page(500);
+        if (conf.isChecked && !conf.has('proxy_http')) return apacheErrorPage(500);
         const places = hostAddresses(this.process, host).map((address) => ({ host, address, port: Number(port) }));
-        const keepsHost = /^on$/i.test(lastOf(server, 'proxypreservehost')[0] ?? '');
+        const keepsHost = /^on$/i.test(lastDirectiveArgs(server, 'proxypreservehost')[0] ?? '');
         const headers = {
           ...request.headers,
           ...(!keepsHost && { host: authority.replace(/:80$/, '') }),
@@ -102,9 +113,11 @@ export class Apache implements Server {
         };
         const path = `/${before}${request.path.slice(from.length)}`.replace(/^\/\//, '/');
         const failure = this.#withVersion(
-          places.length === 0 ? page(500, {}, `DNS lookup failure for: ${host}`, 'Proxy Error') : page(503),
+          places.length === 0
+            ? apacheErrorPage(500, {}, `DNS lookup failure for: ${host}`, 'Proxy Error')
+            : apacheErrorPage(503),
         );
-        reply = passOn(this.process, 'httpd', places, { ...request, path, headers }, failure);
+        reply = forwardToUpstreams(this.process, 'httpd', places, { ...request, path, headers }, failure);
         if (reply.headers !== failure.headers) break;
       }
       return reply;
@@ -118,27 +131,27 @@ export class Apache implements Server {
     const server = serverFor(conf, port, request);
     const [name = '/', query = ''] = request.path.split(/\?(.*)/);
     const path = normalizePath(parsePath(name.replaceAll('+', '%2B')).path) + (/.\/$/.test(name) ? '/' : '');
-    const locations = sections(server, '<location', path);
+    const locations = matchingSections(server, '<location', path);
     const pass = this.#passed(conf, server, request);
     const php = env.get('PHP_VERSION') ?? (process.hasTool('php') ? packagedPhp : undefined);
     const usual =
       php === undefined && fs.isFolder(defaultRoot)
         ? defaultRoot
         : (env.get('APACHE_DOCUMENT_ROOT') ?? '/var/www/html');
-    const root = normalizePath(lastOf(server, 'documentroot')[0] ?? usual, '/usr/local/apache2');
-    const alias = named(server, 'alias').find(
-      ({ args }) => args.length > 1 && behind(args[0]!, path) !== undefined,
+    const root = normalizePath(lastDirectiveArgs(server, 'documentroot')[0] ?? usual, '/usr/local/apache2');
+    const alias = directivesNamed(server, 'alias').find(
+      ({ args }) => args.length > 1 && pathAfterPrefix(args[0]!, path) !== undefined,
     )?.args;
-    const place = below(alias?.[1] ?? root, path.slice(alias?.[0]?.length));
+    const place = joinWithin(alias?.[1] ?? root, path.slice(alias?.[0]?.length));
     const folders = pass ? [] : foldersTo(process, conf, server, place);
     const outer = [server, ...folders.map(([, block]) => block)];
     const blocks = [
       ...outer,
-      ...(pass ? [] : sections(outer.flat(), '<files', path.replace(/.*\//, ''))),
+      ...(pass ? [] : matchingSections(outer.flat(), '<files', path.replace(/.*\//, ''))),
       ...locations,
     ];
     const all = blocks.flat();
-    const early = (pass ? undefined : redirectOf(server, request)) ?? refusalOf(process, blocks, request);
+    const early = (pass ? undefined : redirectOf(server, request)) ?? accessDenial(process, blocks, request);
     if (pass && !early) return withHeaders(all, pass(), false);
     const other = fs.exists(place)
       ? undefined
@@ -158,7 +171,7 @@ export class Apache implements Server {
     const { method, path } = request;
     const { fs, env } = this.process;
     const name = askedPath(request);
-    if (fs.isFolder(place) && !name.endsWith('/')) return moved(301, path.replace(/\?|$/, '/$&'), request);
+    if (fs.isFolder(place) && !name.endsWith('/')) return apacheRedirect(301, path.replace(/\?|$/, '/$&'), request);
     // Distribution packages try `index.html` before `index.php`; the PHP image uses the opposite order.
     const usual =
       php === undefined
@@ -166,15 +179,16 @@ export class Apache implements Server {
         : env.has('PHP_VERSION')
           ? ['index.php', 'index.html']
           : ['index.html', 'index.php'];
-    const indexes = [...[...named(all, 'directoryindex')].reverse().flatMap(({ args }) => args), ...usual].map((one) =>
-      below(place, one),
-    );
+    const indexes = [
+      ...[...directivesNamed(all, 'directoryindex')].reverse().flatMap(({ args }) => args),
+      ...usual,
+    ].map((one) => joinWithin(place, one));
     const file = fs.isFolder(place)
       ? (indexes.find((one) => fs.exists(one)) ?? indexes[0]!)
       : (fallback?.file ?? place);
     const body = fs.read(file);
-    const server = php === undefined ? 'Apache/2.4.63 (Unix)' : ofDebian;
-    if (isOfRootAlone(this.process, file)) return page(403);
+    const server = php === undefined ? 'Apache/2.4.63 (Unix)' : debianApacheHeader;
+    if (isReadableOnlyByRoot(this.process, file)) return apacheErrorPage(403);
     if (php !== undefined && body !== undefined && file.endsWith('.php')) {
       const own = { date: '', server, 'x-powered-by': `PHP/${php}`, vary: 'Accept-Encoding', 'content-length': '' };
       const front = fallback && { script: fallback.script, query: fallback.query };
@@ -183,7 +197,7 @@ export class Apache implements Server {
     }
     const allow = 'POST,OPTIONS,HEAD,GET,TRACE';
     if (!allow.split(',').includes(method))
-      return page(405, { allow }, `The requested method ${method} is not allowed for this URL.`);
+      return apacheErrorPage(405, { allow }, `The requested method ${method} is not allowed for this URL.`);
     if (method === 'OPTIONS')
       return { status: 200, headers: { date: '', server, allow, 'content-length': '' }, body: '' };
     if (body !== undefined) {
@@ -192,14 +206,17 @@ export class Apache implements Server {
       const { 'if-none-match': etag, 'if-modified-since': since } = request.headers;
       if (etag ? etag === facts.etag : since === facts['last-modified'])
         return { status: 304, headers: { date: '', server, ...facts }, spellings: ['ETag'], body: '' };
-      const type = typeOf(file, 'text/plain');
+      const type = mediaTypeOfFile(file, 'text/plain');
       const headers = { date: '', server, ...facts, 'content-length': '', 'content-type': type };
       return { status: 200, headers, spellings: ['ETag'], body };
     }
-    if (file === place) return page(404);
+    if (file === place) return apacheErrorPage(404);
     // An `Options` list without `+` or `-` replaces the inherited options.
-    const options = named(all, 'options').findLast(({ args }) => args.some((one) => /^[^+-]|indexes/i.test(one)));
-    if (php !== undefined || options?.args.every((one) => !/^\+?(?:indexes|all)$/i.test(one))) return page(403);
+    const options = directivesNamed(all, 'options').findLast(({ args }) =>
+      args.some((one) => /^[^+-]|indexes/i.test(one)),
+    );
+    if (php !== undefined || options?.args.every((one) => !/^\+?(?:indexes|all)$/i.test(one)))
+      return apacheErrorPage(403);
     const names = fs
       .list(place)
       .flatMap((one) => (one.startsWith('.') ? [] : fs.isFolder(`${place}/${one}`) ? `${one}/` : one));

@@ -6,7 +6,7 @@ import { looksStandIn } from '../../../../simulation/unix/built-program';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { optionValue } from '../../../../simulation/unix/option-value';
 import { glob } from '../../../../simulation/unix/shell/expansion/glob';
-import { ofUnknownWork } from '../../languages/apps/libraries';
+import { unknownFilesMarker } from '../../languages/apps/libraries';
 import patterns from './directives.json';
 
 /** An Apache directive or section. The name is in lower case, and a section's name starts with `<`. */
@@ -17,8 +17,9 @@ export interface Directive {
 }
 export type Block = readonly Directive[];
 
-export const named = (block: Block, name: string): Block => block.filter((one) => one.name === name);
-export const lastOf = (block: Block, name: string): readonly string[] => named(block, name).at(-1)?.args ?? [];
+export const directivesNamed = (block: Block, name: string): Block => block.filter((one) => one.name === name);
+export const lastDirectiveArgs = (block: Block, name: string): readonly string[] =>
+  directivesNamed(block, name).at(-1)?.args ?? [];
 
 /** Returns the path of the file that enables a module in Debian's Apache. */
 export const moduleFile = (name: string): string => `/etc/apache2/mods-enabled/${name}.load`;
@@ -86,7 +87,7 @@ export class ApacheConf {
   get isChecked(): boolean {
     const { machine } = this.process;
     const isAssumed = machine?.mounts.some(({ assumed, target }) => assumed && !target.startsWith(`${home}/htdocs`));
-    return this.isOfficial && !this.#isUnknown && !isAssumed && !this.process.hasTool(ofUnknownWork);
+    return this.isOfficial && !this.#isUnknown && !isAssumed && !this.process.hasTool(unknownFilesMarker);
   }
 
   /** The error message with which Apache rejects its configuration, if any. */

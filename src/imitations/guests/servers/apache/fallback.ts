@@ -1,9 +1,9 @@
 // Finds the front controller that handles an Apache request for a missing file.
 import { isAtOrBelow } from '../../../../formats/paths';
-import { below } from '../../common/site';
+import { joinWithin } from '../../common/site';
 import type { Block } from './conf';
-import { lastOf } from './conf';
-import { matchOf } from './rules';
+import { lastDirectiveArgs } from './conf';
+import { matchApachePattern } from './rules';
 
 /** The file that handles the request, and the query string that a rewrite rule substitutes for the request's. */
 export interface Fallback {
@@ -21,11 +21,11 @@ function rewritten(rules: Block, folder: string, root: string, place: string, qu
     const [first = '', second = '', flags = ''] = args;
     if (name === 'rewritecond') applies &&= /^!-[dfls]$/.test(second);
     if (name !== 'rewriterule') continue;
-    const match = applies && !/[[,][FGPR]\b/i.test(flags) && matchOf(first, place.slice(folder.length + 1));
+    const match = applies && !/[[,][FGPR]\b/i.test(flags) && matchApachePattern(first, place.slice(folder.length + 1));
     applies = true;
     const [, page, given] = /^(?:%\{ENV:BASE\}\/)?([\w./-]+?\.(?:php|html))(?:\/[^?]*)?(?:\?(.*))?$/.exec(second) ?? [];
     if (!match || !page) continue;
-    const file = below(page.startsWith('/') ? root : folder, page);
+    const file = joinWithin(page.startsWith('/') ? root : folder, page);
     const own = given?.replace(/\$(\d)/g, (_, at) => match[at] ?? '');
     return own === undefined ? { file } : { file, query: /QSA/i.test(flags) && query ? `${own}&${query}` : own };
   }
@@ -44,12 +44,12 @@ export function fallbackOf(
   query: string,
 ): Fallback | undefined {
   const all = blocks.flatMap(([, block]) => block);
-  const [resource] = lastOf(all, 'fallbackresource');
+  const [resource] = lastDirectiveArgs(all, 'fallbackresource');
   // A subdirectory's rewrite rules replace those of its parents.
   const [folder, rules = []] =
     blocks.findLast(([, block]) => block.some(({ name }) => name.startsWith('rewrite'))) ?? [];
-  const isOn = hasRewrite && /^on$/i.test(lastOf(all, 'rewriteengine')[0] ?? '');
+  const isOn = hasRewrite && /^on$/i.test(lastDirectiveArgs(all, 'rewriteengine')[0] ?? '');
   let found = isOn && folder ? rewritten(rules, folder, root, place, query) : undefined;
-  found ??= resource?.startsWith('/') ? { file: below(root, resource) } : undefined;
+  found ??= resource?.startsWith('/') ? { file: joinWithin(root, resource) } : undefined;
   return found && isAtOrBelow(found.file, root) ? found : undefined;
 }

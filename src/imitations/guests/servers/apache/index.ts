@@ -1,6 +1,6 @@
 import type { Command, Guest, GuestServer } from '../../../../simulation/daemon/guest';
 import { hostAddresses } from '../../../../simulation/unix';
-import { failsWith, isCustom, isOfficial, isReadOnly, startLog } from '../../common/start';
+import { failedStartWith, isOfficial, isReadOnly, mayHaveCustomFiles, startLog } from '../../common/start';
 import { Apache } from './apache';
 import { apacheCommand } from './command';
 import { ApacheConf } from './conf';
@@ -12,8 +12,9 @@ const httpd: GuestServer = {
   open: ({ process }) => new Apache(process),
   check(host, start) {
     const { argv, container, process } = host;
-    const mistake = isCustom(container) && process.env.has('HTTPD_VERSION') && new ApacheConf(process, argv).mistake;
-    return failsWith(mistake || (isOfficial(host, start, 'httpd') && isReadOnly(host, pidFile) && unwritten));
+    const mistake =
+      mayHaveCustomFiles(container) && process.env.has('HTTPD_VERSION') && new ApacheConf(process, argv).mistake;
+    return failedStartWith(mistake || (isOfficial(host, start, 'httpd') && isReadOnly(host, pidFile) && unwritten));
   },
   log: startLog((usual, { container: { definition, mounts, task }, process }) => {
     const isChanged = definition.steps || task?.files || mounts.length > 0;

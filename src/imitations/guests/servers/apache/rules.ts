@@ -5,10 +5,10 @@ import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { basicAccount, isLoggedIn } from '../../../../simulation/unix/programs/accounts/passwords';
 import { statusText } from '../../../../simulation/unix/programs/http/http-client';
-import { askedHost, below } from '../../common/site';
-import { isWithin } from '../../proxies/haproxy/rules';
+import { askedHost, joinWithin } from '../../common/site';
+import { isAddressInNetwork } from '../../proxies/haproxy/rules';
 import type { ApacheConf, Block, Directive } from './conf';
-import { lastOf, named } from './conf';
+import { directivesNamed, lastDirectiveArgs } from './conf';
 
 const reasons: Readonly<Record<number, string>> = {
   401: 'This server could not verify that you\nare authorized to access the document\nrequested.',
@@ -18,7 +18,12 @@ const reasons: Readonly<Record<number, string>> = {
   503: 'The server is temporarily unable to service your\nrequest due to maintenance downtime or capacity\nproblems. Please try again later.',
 };
 
-export function page(status: number, more = {}, why = reasons[status] ?? '', title = statusText(status)): HttpReply {
+export function apacheErrorPage(
+  status: number,
+  more = {},
+  why = reasons[status] ?? '',
+  title = statusText(status),
+): HttpReply {
   return {
     status,
     headers: {
@@ -33,12 +38,12 @@ export function page(status: number, more = {}, why = reasons[status] ?? '', tit
   };
 }
 
-export function moved(status: number, to: string, { headers, tls }: HttpRequest): HttpReply {
+export function apacheRedirect(status: number, to: string, { headers, tls }: HttpRequest): HttpReply {
   const location = to.startsWith('/') ? `http${tls ? 's' : ''}://${headers.host ?? 'localhost'}${to}` : to;
-  return page(status, { location }, `The document has moved <a href="${location}">here</a>.`);
+  return apacheErrorPage(status, { location }, `The document has moved <a href="${location}">here</a>.`);
 }
 
-export function matchOf(pattern: string, text: string): RegExpExecArray | null {
+export function matchApachePattern(pattern: string, text: string): RegExpExecArray | null {
   try {
     return new RegExp(pattern.replace(/^\(\?i\)/, ''), pattern.startsWith('(?i)') ? 'i' : '').exec(text);
   } catch {
@@ -47,10 +52,10 @@ export function matchOf(pattern: string, text: string): RegExpExecArray | null {
 }
 
 const fits = (wildcard: string, text: string): boolean =>
-  matchOf(`^${wildcard.replaceAll('.', '\\.').replaceAll('*', '.*')}$`, text) !== null;
+  matchApachePattern(`^${wildcard.replaceAll('.', '\\.').replaceAll('*', '.*')}$`, text) !== null;
 
 /** Returns the rest of a path after the prefix `start`, or undefined unless the prefix matches whole path segments. */
-export const behind = (start: string, path: string): string | undefined =>
+export const pathAfterPrefix = (start: string, path: string): string | undefined =>
   path === start || path.startsWith(start.replace(/\/?$/, '/')) ? path.slice(start.length) : undefined;
 
 /**
@@ -58,7 +63,7 @@ export const behind = (start: string, path: string): string | undefined =>
  * the port's first virtual host.
  */
 export function serverFor({ main }: ApacheConf, port: number, request: HttpRequest): Block {
-  const hosts = named(main, '<virtualhost').filter(({ args }) =>
+  const hosts = directivesNamed(main, '<virtualhost').filter(({ args }) =>
     args.some((one) => Number(/:(\d+)$/.exec(one)?.[1] ?? port) === port),
   );
   const isAsked = ({ name, args }: Directive) =>
@@ -68,10 +73,11 @@ export function serverFor({ main }: ApacheConf, port: number, request: HttpReque
 }
 
 /** Returns the contents of the `<Location>` or `<Files>` sections that match a path or file name. */
-export const sections = (block: Block, kind: '<location' | '<files', text: string): Block[] =>
+export const matchingSections = (block: Block, kind: '<location' | '<files', text: string): Block[] =>
   block.flatMap(({ name, args: [first = '', second = first], block }) => {
-    const isPlain = name === kind && (fits(first, text) || behind(first, text) !== undefined);
-    return isPlain || ((name === `${kind}match` || (name === kind && first === '~')) && matchOf(second, text))
+    const isPlain = name === kind && (fits(first, text) || pathAfterPrefix(first, text) !== undefined);
+    return isPlain ||
+      ((name === `${kind}match` || (name === kind && first === '~')) && matchApachePattern(second, text))
       ? [block]
       : [];
   });
@@ -92,12 +98,14 @@ export function foldersTo(
     const own = server.flatMap(({ name, args: [first = '', second = first], block }) => {
       if (name === '<directory' && first !== '~') return fits(normalizePath(first), folder) ? block : [];
       // Sections with a regular expression apply last, and match against the whole path.
-      return /^<directory(?:match)?$/.test(name) && at === names.length - 1 && matchOf(second, place) ? block : [];
+      return /^<directory(?:match)?$/.test(name) && at === names.length - 1 && matchApachePattern(second, place)
+        ? block
+        : [];
     });
     // The PHP image sets `AllowOverride All` for `/var/www` and the document root, in a separate file.
     const isFree = env.has('PHP_VERSION') && (folder === '/var/www' || folder === env.get('APACHE_DOCUMENT_ROOT'));
-    allowed = isFree ? 'All' : (lastOf(own, 'allowoverride')[0] ?? allowed);
-    const file = /^none$/i.test(allowed) ? [] : conf.accessFile(below(folder, '.htaccess'));
+    allowed = isFree ? 'All' : (lastDirectiveArgs(own, 'allowoverride')[0] ?? allowed);
+    const file = /^none$/i.test(allowed) ? [] : conf.accessFile(joinWithin(folder, '.htaccess'));
     // Ignore the rules for `/` in a packaged Apache, which may grant access in files that aren't read here.
     return [folder === '/' && !conf.isOfficial ? [] : own, file].map((block) => [folder, block] as const);
   });
@@ -116,7 +124,7 @@ function grants({ name, args, block }: Directive, client: string, user?: string,
   if (kind === 'not') return !grants({ name, args: values, block }, client, user, !unknown);
   if (kind === 'ip')
     return values.some((one) => {
-      if (/^(?:\d+\.){3}\d+(?:\/\d+)?$/.test(one)) return isWithin(client, one);
+      if (/^(?:\d+\.){3}\d+(?:\/\d+)?$/.test(one)) return isAddressInNetwork(client, one);
       return /\/\d+\./.test(one) ? unknown : client.startsWith(one);
     });
   if (kind === 'local') return client.startsWith('127.');
@@ -126,7 +134,7 @@ function grants({ name, args, block }: Directive, client: string, user?: string,
 const isRequire = ({ name }: Directive): boolean => /^<?require/.test(name);
 
 /** Returns the error response if the last block that has a `Require` denies the request. */
-export function refusalOf(
+export function accessDenial(
   { fs }: Process,
   blocks: readonly Block[],
   { client = '127.0.0.1', headers }: HttpRequest,
@@ -136,14 +144,14 @@ export function refusalOf(
   const isLetIn = (user?: string) => rules?.some((rule) => grants(rule, client, user)) ?? true;
   // `<If>` conditions aren't simulated, so assume that a `Require` inside one grants access.
   const mayGrant = all.some(({ name, block }) => /^<(?:if|else|elseif)$/.test(name) && block.some(isRequire));
-  if (isLetIn() || mayGrant || /^any$/i.test(lastOf(all, 'satisfy')[0] ?? '')) return undefined;
-  if (!/valid-user|"(?:user|group)"/.test(JSON.stringify(rules))) return page(403);
-  const [file] = lastOf(all, 'authuserfile');
+  if (isLetIn() || mayGrant || /^any$/i.test(lastDirectiveArgs(all, 'satisfy')[0] ?? '')) return undefined;
+  if (!/valid-user|"(?:user|group)"/.test(JSON.stringify(rules))) return apacheErrorPage(403);
+  const [file] = lastDirectiveArgs(all, 'authuserfile');
   const users = file && fs.read(normalizePath(file, '/usr/local/apache2'));
   const [user] = basicAccount(headers.authorization ?? '') ?? [];
-  if (user && users === undefined) return file ? page(500) : undefined;
+  if (user && users === undefined) return file ? apacheErrorPage(500) : undefined;
   if (isLoggedIn(users?.split('\n') ?? [], headers.authorization) && isLetIn(user ?? '')) return undefined;
-  return page(401, { 'www-authenticate': `Basic realm="${lastOf(all, 'authname').join(' ')}"` });
+  return apacheErrorPage(401, { 'www-authenticate': `Basic realm="${lastDirectiveArgs(all, 'authname').join(' ')}"` });
 }
 
 /** Returns the response of the first matching `Redirect` or `RedirectMatch`. */
@@ -152,12 +160,16 @@ export function redirectOf(block: Block, request: HttpRequest): HttpReply | unde
   for (const { name, args } of block.filter((one) => /^redirect(?:match|permanent)?$/.test(one.name))) {
     const hasCode = /^(?:\d{3}|permanent|temp|seeother|gone)$/i.test(args[0] ?? '');
     const [code = '', from = '', to = ''] = hasCode ? args : [name, ...args];
-    const match = name === 'redirectmatch' ? matchOf(from, path) : undefined;
-    const rest = match ? '' : from.startsWith('/') && name !== 'redirectmatch' ? behind(from, path) : undefined;
+    const match = name === 'redirectmatch' ? matchApachePattern(from, path) : undefined;
+    const rest = match
+      ? ''
+      : from.startsWith('/') && name !== 'redirectmatch'
+        ? pathAfterPrefix(from, path)
+        : undefined;
     const status = Number(code) || (/permanent/i.test(code) ? 301 : /gone/i.test(code) ? 410 : 302);
-    if (rest !== undefined && status >= 400) return page(status);
+    if (rest !== undefined && status >= 400) return apacheErrorPage(status);
     if (rest !== undefined)
-      return moved(status, to.replace(/\$(\d)/g, (_, at) => match?.[at] ?? '') + rest + query, request);
+      return apacheRedirect(status, to.replace(/\$(\d)/g, (_, at) => match?.[at] ?? '') + rest + query, request);
   }
   return undefined;
 }
@@ -165,7 +177,7 @@ export function redirectOf(block: Block, request: HttpRequest): HttpReply | unde
 /** Applies the `Header` directives to a response, skipping those with a condition or a variable. */
 export function withHeaders(block: Block, reply: HttpReply, isError: boolean): HttpReply {
   const [headers, spellings] = [{ ...reply.headers }, [...(reply.spellings ?? [])]];
-  for (const { args } of named(block, 'header')) {
+  for (const { args } of directivesNamed(block, 'header')) {
     const [action = '', given = '', value = '', condition] = args.slice(args[0] === 'always' ? 1 : 0);
     const name = given.toLowerCase().replace(/:$/, '');
     if (condition || value.includes('%') || (isError && args[0] !== 'always')) continue;

@@ -5,7 +5,7 @@ import { bytesOf } from '../../../../formats/octets';
 import type { ImageDefinition } from '../../../../simulation/daemon/images/definition';
 import type { Process, Program } from '../../../../simulation/unix';
 import { toolName } from '../../../../simulation/unix';
-import { standsIn } from '../../../../simulation/unix/built-program';
+import { markStandIn } from '../../../../simulation/unix/built-program';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { unzip, zipped } from '../../../../simulation/unix/programs/archives/zip';
 import { pemStandIn } from '../../../../simulation/unix/programs/openssl';
@@ -54,7 +54,7 @@ function certutil(process: Process): number {
   if (keepsKey || (has('pem') && !['ca', 'ca-cert', 'self-signed'].some(has))) add('ca', keepsKey);
   const names = has('in') ? instancesIn(fs.read(path('in'))!) : [value('name') ?? 'instance'];
   if (!isAuthority) for (const name of names) add(name);
-  standsIn(process);
+  markStandIn(process);
   if (!writeFile(process, out, isZip ? zipped(entries) : pemStandIn(process, 'PKCS12'))) return 1;
   if (!isAuthority && !has('silent') && !has('s')) process.stdout(`\nCertificates written to ${out}\n`);
   return 0;

@@ -1,14 +1,14 @@
 import { parseDocument } from 'yaml';
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
-import { isBefore } from '../../../../simulation/daemon/images/releases';
-import { hostOf } from '../../../../simulation/network/address';
+import { isOlderVersion } from '../../../../simulation/daemon/images/releases';
+import { stripPrefixLength } from '../../../../simulation/network/address';
 import { hashText } from '../../../../simulation/runtime/hash';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { hostAddresses, httpRequest } from '../../../../simulation/unix';
 import { basicAccount } from '../../../../simulation/unix/programs/accounts/passwords';
 import { parsePath } from '../../common/http';
 import type { Document, Index } from './search';
-import { idOf, isAmong, pretty, search } from './search';
+import { elasticId, elasticPrettyJson, matchesIndex, search } from './search';
 
 const file = '/usr/share/elasticsearch/data/indices.json';
 const official =
@@ -76,7 +76,8 @@ export class Elasticsearch implements Server {
 
   get #self(): Node {
     const { hostname, sandbox } = this.process;
-    const address = (sandbox?.endpoints ?? []).map((one) => hostOf(one.address)).find(Boolean) ?? '127.0.0.1';
+    const address =
+      (sandbox?.endpoints ?? []).map((one) => stripPrefixLength(one.address)).find(Boolean) ?? '127.0.0.1';
     const usual =
       this.#major < 5 && !this.#isOpenSearch ? heroes[(hashText(hostname) >>> 0) % heroes.length]! : hostname;
     return { name: this.#setting('node.name') ?? usual, address };
@@ -107,7 +108,16 @@ export class Elasticsearch implements Server {
       return `[${time}][INFO ][${`o.${this.#isOpenSearch ? 'o' : 'e'}.n.Node`.padEnd(25)}] [${name}] started`;
     if (this.#major < 8)
       return `{"type": "server", "timestamp": "${time}Z", "level": "INFO", "component": "o.e.n.Node", "cluster.name": "${cluster}", "node.name": "${name}", "message": "started" }`;
-    const node = [name, idOf(name), idOf(address), name, address, `${address}:9300`, 'cdfhilmrstw', this.#version];
+    const node = [
+      name,
+      elasticId(name),
+      elasticId(address),
+      name,
+      address,
+      `${address}:9300`,
+      'cdfhilmrstw',
+      this.#version,
+    ];
     return `{"@timestamp":"${time.replace(',', '.')}Z", "log.level": "INFO", "message":"started {${node.join('}{')}}", "ecs.version": "1.2.0","service.name":"ES_ECS","event.dataset":"elasticsearch.server","process.thread.name":"main","log.logger":"org.elasticsearch.node.Node","elasticsearch.node.name":"${name}","elasticsearch.cluster.name":"${cluster}"}`;
   }
 
@@ -210,7 +220,7 @@ export class Elasticsearch implements Server {
     const isOfficial = this.image.includes('opensearchproject/opensearch');
     if (!isOfficial || password === undefined || !this.#hasSecurityPlugin || hasOwnSettings) return undefined;
     // Releases before 2.12 ignore `OPENSEARCH_INITIAL_ADMIN_PASSWORD`.
-    return isBefore(this.#version, '2.12') ? 'admin' : password;
+    return isOlderVersion(this.#version, '2.12') ? 'admin' : password;
   }
 
   /** Returns true if OpenSearch accepts a request's login. Accounts other than `admin` pass with any password. */
@@ -231,7 +241,7 @@ export class Elasticsearch implements Server {
         ? { number, build_snapshot: false, lucene_version }
         : { number, build_flavor: 'default', build_type: 'docker', build_snapshot: false, lucene_version };
     const tagline = this.#isOpenSearch ? 'The OpenSearch Project: https://opensearch.org/' : 'You Know, for Search';
-    return { name, cluster_name: this.#cluster, cluster_uuid: idOf(this.#cluster + name), version, tagline };
+    return { name, cluster_name: this.#cluster, cluster_uuid: elasticId(this.#cluster + name), version, tagline };
   }
 
   #state(path: string, query: Query): HttpReply {
@@ -304,7 +314,7 @@ export class Elasticsearch implements Server {
       );
     if (path === '/_cat/master')
       return table(
-        nodes.slice(0, 1).map(({ name, address }) => ({ id: idOf(name), host: address, ip: address, node: name })),
+        nodes.slice(0, 1).map(({ name, address }) => ({ id: elasticId(name), host: address, ip: address, node: name })),
       );
     if (path === '/_cat/indices')
       return table(
@@ -312,7 +322,7 @@ export class Elasticsearch implements Server {
           health: hasCopies ? 'green' : 'yellow',
           status: 'open',
           index,
-          uuid: idOf(index),
+          uuid: elasticId(index),
           pri: this.#major < 7 ? 5 : 1,
           rep: 1,
           'docs.count': Object.keys(documents).length,
@@ -321,7 +331,10 @@ export class Elasticsearch implements Server {
           'pri.store.size': `${(0.2 + 4.1 * Object.keys(documents).length).toFixed(1)}kb`,
         })),
       );
-    const found = nodes.map((one) => [idOf(one.name), { name: one.name, ip: one.address, version: this.#version }]);
+    const found = nodes.map((one) => [
+      elasticId(one.name),
+      { name: one.name, ip: one.address, version: this.#version },
+    ]);
     return reply(
       200,
       { cluster_name: this.#cluster, ...(path.startsWith('/_nodes') && { nodes: Object.fromEntries(found) }) },
@@ -363,7 +376,11 @@ export class Elasticsearch implements Server {
     const isKnown = present[name] !== undefined;
     if (kind === undefined || kind === '') {
       if (method === 'PUT' && isKnown)
-        return this.#refusal(400, 'resource_already_exists_exception', `index [${name}/${idOf(name)}] already exists`);
+        return this.#refusal(
+          400,
+          'resource_already_exists_exception',
+          `index [${name}/${elasticId(name)}] already exists`,
+        );
       if (method === 'PUT') {
         this.#change((indices) => {
           indices[name] = {};
@@ -371,7 +388,7 @@ export class Elasticsearch implements Server {
         return reply(200, { acknowledged: true, shards_acknowledged: true, index: name }, query);
       }
       if (missing !== undefined) return this.#missing(missing);
-      const named = Object.keys(present).filter((index) => isAmong(names, index));
+      const named = Object.keys(present).filter((index) => matchesIndex(names, index));
       if (method === 'DELETE') {
         const needsName = this.#setting('action.destructive_requires_name') ?? String(this.#major >= 8);
         if (needsName === 'true' && /\*|^_all$/.test(name))
@@ -413,7 +430,7 @@ export class Elasticsearch implements Server {
 
   #save(name: string, kind: string, given: string | undefined, source: unknown) {
     const before = this.#indices[name] ?? {};
-    const id = given ?? idOf(`${name}${Object.keys(before).length}`, 20);
+    const id = given ?? elasticId(`${name}${Object.keys(before).length}`, 20);
     const version = (before[id]?.version ?? 0) + 1;
     const document: Document = { version, source };
     this.#change((indices) => {
@@ -481,7 +498,10 @@ function reply(status: number, value: unknown, query: Query): HttpReply {
   return {
     status,
     headers: { 'content-type': 'application/json; charset=UTF-8' },
-    body: (isPretty ? pretty(value) : JSON.stringify(value)).replace(/(_as_number" ?: ?\d+)(?=[\s}])/, '$1.0'),
+    body: (isPretty ? elasticPrettyJson(value) : JSON.stringify(value)).replace(
+      /(_as_number" ?: ?\d+)(?=[\s}])/,
+      '$1.0',
+    ),
   };
 }
 

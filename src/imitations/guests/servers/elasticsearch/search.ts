@@ -13,7 +13,7 @@ const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-
 /**
  * Derives an Elasticsearch-style ID from a text, deterministically. Document IDs are shorter than the default length.
  */
-export function idOf(text: string, length = 22): string {
+export function elasticId(text: string, length = 22): string {
   let state = 2_166_136_261;
   const next = (value: number): number => {
     state = Math.imul(state ^ value, 16_777_619) >>> 0;
@@ -24,7 +24,7 @@ export function idOf(text: string, length = 22): string {
 }
 
 /** Formats JSON as Elasticsearch does for `?pretty`. */
-export function pretty(value: unknown): string {
+export function elasticPrettyJson(value: unknown): string {
   const text = JSON.stringify(value, undefined, 2).replace(/^(\s*"(?:[^"\\]|\\.)*"):/gm, '$1 :');
   return `${text.replace(/\[\]/g, '[ ]').replace(/\{\}/g, '{ }')}\n`;
 }
@@ -75,7 +75,7 @@ function fits(source: unknown, query: Values): boolean {
 }
 
 /** Returns true if an index matches one of the names, which may contain `*`. An empty list matches every index. */
-export const isAmong = (names: readonly string[], index: string): boolean =>
+export const matchesIndex = (names: readonly string[], index: string): boolean =>
   names.length === 0 ||
   names.some((name) => new RegExp(`^${name.replace(/[^\w*]/g, '\\$&').replace(/\*+/g, '.*')}$`).test(index));
 
@@ -93,7 +93,7 @@ export function search(
 ): unknown {
   const asked = (body.trim() === '' ? {} : JSON.parse(body)) as { readonly query?: Values; readonly size?: number };
   const found = Object.entries(indices)
-    .filter(([index]) => isAmong(names, index))
+    .filter(([index]) => matchesIndex(names, index))
     .flatMap(([index, documents]) => Object.entries(documents).map(([id, one]) => ({ index, id, ...one })))
     .filter(({ source }) => fits(source, asked.query ?? {}) && fitsText(source, parameters.get('q') ?? '*'));
   const _shards = { total: 1, successful: 1, skipped: 0, failed: 0 };

@@ -1,7 +1,7 @@
 // Imitates etcd. It serves the simulated `etcdctl`, which sends its commands as JSON, and simple requests of the v2
 // API.
 
-import { textOf } from '../../../../formats/json';
+import { jsonScalarText } from '../../../../formats/json';
 import { bytesOf } from '../../../../formats/octets';
 import type { Guest, HttpReply, Server } from '../../../../simulation/daemon/guest';
 import { second } from '../../../../simulation/runtime';
@@ -13,9 +13,9 @@ import { readOptions } from '../../../../simulation/unix/options';
 import { hashes } from '../../../../simulation/unix/programs/text/digests';
 import { goError, json, parsePath, unknownReply } from '../../common/http';
 import type { Fields } from '../../common/json-file';
-import { objectIn } from '../../common/json-file';
-import { shared } from '../../common/replicated-data';
-import { failsWith } from '../../common/start';
+import { parseObjectOrEmpty } from '../../common/json-file';
+import { replicatedData } from '../../common/replicated-data';
+import { failedStartWith } from '../../common/start';
 import { outsideBuilds } from '../../common/tools';
 
 type Node = { key: string; value?: string; dir?: true; modifiedIndex?: number; createdIndex?: number };
@@ -60,8 +60,8 @@ function oldKeys(data: Data, method: string, key: string, form: ReadonlyMap<stri
 
 /** Runs `put`, `get` or `del`, and returns the output lines. */
 function keys(data: Data, { command, key, value, flags }: Fields): string[] {
-  const has = (letter: string) => textOf(flags).includes(letter);
-  const [from, to] = [textOf(key), has('F') ? '\uffff' : command !== 'put' && textOf(value)];
+  const has = (letter: string) => jsonScalarText(flags).includes(letter);
+  const [from, to] = [jsonScalarText(key), has('F') ? '\uffff' : command !== 'put' && jsonScalarText(value)];
   const found = data.keys.filter(([one = '']) =>
     has('P') ? one.startsWith(from) : to ? one >= from && one < to : one === key,
   );
@@ -70,7 +70,9 @@ function keys(data: Data, { command, key, value, flags }: Fields): string[] {
   data.writes++;
   data.keys = data.keys.filter((pair) => !found.includes(pair));
   if (command !== 'put') return [String(found.length)];
-  data.keys = [...data.keys, [textOf(key), textOf(value)]].sort(([a = ''], [b = '']) => (a < b ? -1 : 1));
+  data.keys = [...data.keys, [jsonScalarText(key), jsonScalarText(value)]].sort(([a = ''], [b = '']) =>
+    a < b ? -1 : 1,
+  );
   return ['OK'];
 }
 
@@ -147,7 +149,7 @@ function open(process: Process, argv = process.argv, image = ''): Server {
     leader: '',
     urls: [],
   });
-  const store = shared(process, file, token, own, first);
+  const store = replicatedData(process, file, token, own, first);
   // The members' peer URLs. This member's own is empty, so that it doesn't query itself.
   const peers = members.map((one) => (one.name === name ? '' : one.urls[0]!));
   const linesOf = (data: Data, asked: Fields, isLed: boolean): string[] | null => {
@@ -158,9 +160,9 @@ function open(process: Process, argv = process.argv, image = ''): Server {
       isLed ? '' : 'etcdserver: no leader',
     ];
     const status = [id, version, '20 kB', isLed && data.leader === name, false, data.term, index, index, error];
-    if (asked.command === 'endpoint status') return [`${textOf(asked.endpoint)}, ${status.join(', ')}`];
+    if (asked.command === 'endpoint status') return [`${jsonScalarText(asked.endpoint)}, ${status.join(', ')}`];
     if (asked.command === 'member list' && (isLed || isBefore(process, 3.5))) return rows.map((row) => row.join(', '));
-    const healthy = `${textOf(asked.endpoint)} is healthy: successfully committed proposal: took = 2.104719ms`;
+    const healthy = `${jsonScalarText(asked.endpoint)} is healthy: successfully committed proposal: took = 2.104719ms`;
     return !isLed ? null : asked.command === 'endpoint health' ? [healthy] : keys(data, asked);
   };
   return {
@@ -182,7 +184,7 @@ function open(process: Process, argv = process.argv, image = ''): Server {
         if (isLed) data.urls = peers.map((url, at) => (url ? (labels[at] ?? data.urls[at] ?? '') : own));
         if (isLed && !up.includes(data.leader)) Object.assign(data, { leader: name, term: data.term + 1 });
         if (path === '/health') return isLed ? unknownReply : json(503, { health: 'false' });
-        if (key === undefined) return json(200, { lines: linesOf(data, objectIn(body), isLed) });
+        if (key === undefined) return json(200, { lines: linesOf(data, parseObjectOrEmpty(body), isLed) });
         if (isLed || method === 'GET') return oldKeys(data, method, normalizePath(key).replace(/\/$/, ''), form);
         const cause = 'etcdserver: request timed out';
         return json(500, { errorCode: 300, message: 'Raft Internal Error', cause, index: 0 });
@@ -223,8 +225,9 @@ function etcdctl(argv: readonly string[]): Program | undefined {
       const outcome = address
         ? process.http(address, port, httpRequest(api === '3' ? '/simulated' : '/', sent))
         : undefined;
-      const { lines } = outcome?.kind === 'answer' && outcome.status < 500 ? objectIn(outcome.body) : { lines: null };
-      return Array.isArray(lines) ? lines.map(textOf) : lines === null ? null : undefined;
+      const { lines } =
+        outcome?.kind === 'answer' && outcome.status < 500 ? parseObjectOrEmpty(outcome.body) : { lines: null };
+      return Array.isArray(lines) ? lines.map(jsonScalarText) : lines === null ? null : undefined;
     };
     const given = (value('E') ?? env.get('ETCDCTL_ENDPOINTS') ?? '127.0.0.1:2379').split(',');
     const members = flags.has('C') ? given.map((one) => ask(one, 'member list')).find(Boolean) : undefined;
@@ -258,7 +261,7 @@ export const etcd: Guest = {
   servers: {
     etcd: {
       open: ({ process, argv, image }) => open(process, argv, image),
-      check: ({ process }) => failsWith(etcdTrouble(process)),
+      check: ({ process }) => failedStartWith(etcdTrouble(process)),
       awaitsPeers: ({ process, argv }) => lacksMajority(process, argv),
     },
   },

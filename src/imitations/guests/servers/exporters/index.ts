@@ -177,7 +177,7 @@ class Exporter implements Server {
  * Returns true if a metric may be missing from a scraped page only because the simulated exporter has fewer metrics
  * than the real one.
  */
-export function mayLack(name: string, text: string): boolean {
+export function exporterMayLackMetric(name: string, text: string): boolean {
   const database = /^(?:pg|redis)_/.exec(name)?.[0];
   if (database) return text.includes(`\n${database}up `);
   if (name.startsWith('node_')) return text.includes('\nnode_load1 ');

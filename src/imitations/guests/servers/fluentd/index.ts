@@ -3,7 +3,7 @@ import type { Guest, HttpReply, Server } from '../../../../simulation/daemon/gue
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { formattedTime } from '../../../../simulation/unix/programs/system/date';
 import type { LogEvent } from '../../common/log-events';
-import { dated, index, sentLine } from '../../common/log-events';
+import { datedIndexName, driverLogEvent, indexLogEvent } from '../../common/log-events';
 
 /** A section of Fluentd's configuration, such as `<match docker.**> … </match>`, with its contents. */
 interface Section {
@@ -58,7 +58,7 @@ class Fluentd implements Server {
   }
 
   answer(_port: number, { method, path, body }: HttpRequest): HttpReply {
-    const line = sentLine(method, body);
+    const line = driverLogEvent(method, body);
     if (line && path === '/fluentd') this.#take(String(line.tag), line.record as LogEvent);
     if (line || method !== 'POST') return { status: 200, body: '' };
     try {
@@ -89,8 +89,9 @@ class Fluentd implements Server {
     }
     if (options.type === 'elasticsearch') {
       const day = `${options.logstash_prefix ?? 'logstash'}-%{+YYYY.MM.dd}`;
-      const name = options.logstash_format === 'true' ? dated(process, day) : (options.index_name ?? 'fluentd');
-      index(process, options.hosts ?? `${options.host ?? 'localhost'}:${options.port ?? 9_200}`, name, event);
+      const name =
+        options.logstash_format === 'true' ? datedIndexName(process, day) : (options.index_name ?? 'fluentd');
+      indexLogEvent(process, options.hosts ?? `${options.host ?? 'localhost'}:${options.port ?? 9_200}`, name, event);
     }
   }
 }

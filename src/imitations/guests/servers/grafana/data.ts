@@ -1,11 +1,11 @@
 // Stores Grafana's data sources, folders and dashboards, and reads the files that provision them.
 import { parse } from 'yaml';
-import { listOf, textOf } from '../../../../formats/json';
+import { arrayOrEmpty, jsonScalarText } from '../../../../formats/json';
 import { sha256 } from '../../../../simulation/swarm/ca/sha256';
 import type { Process } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import type { Fields } from '../../common/json-file';
-import { fieldsOf, lowered, objectIn } from '../../common/json-file';
+import { fieldsOf, lowerCaseFields, parseObjectOrEmpty } from '../../common/json-file';
 
 export type Source = ReturnType<typeof sourceOf>;
 
@@ -34,14 +34,14 @@ export interface Data {
 function sourceOf(id: number, given: Fields, readOnly: boolean) {
   return {
     id,
-    uid: textOf(given.uid) || sha256(`source ${id}`).slice(0, 14),
+    uid: jsonScalarText(given.uid) || sha256(`source ${id}`).slice(0, 14),
     orgId: 1,
-    name: textOf(given.name),
-    type: textOf(given.type),
-    access: textOf(given.access) || 'proxy',
-    url: textOf(given.url),
-    user: textOf(given.user),
-    database: textOf(given.database),
+    name: jsonScalarText(given.name),
+    type: jsonScalarText(given.type),
+    access: jsonScalarText(given.access) || 'proxy',
+    url: jsonScalarText(given.url),
+    user: jsonScalarText(given.user),
+    database: jsonScalarText(given.database),
     basicAuth: given.basicauth === true,
     isDefault: given.isdefault === true,
     jsonData: fieldsOf(given.jsondata),
@@ -51,7 +51,7 @@ function sourceOf(id: number, given: Fields, readOnly: boolean) {
 
 /** Adds a data source, or replaces the one with the same name. The keys of `given` must be in lower case. */
 export function putSource(data: Data, given: Fields, readOnly = false): Source {
-  const before = data.sources.find(({ name }) => name === textOf(given.name));
+  const before = data.sources.find(({ name }) => name === jsonScalarText(given.name));
   const source = sourceOf(before?.id ?? ++data.lastSource, given, readOnly);
   const others = data.sources.filter((one) => one !== before);
   data.sources = [...others.map((one) => (source.isDefault ? { ...one, isDefault: false } : one)), source];
@@ -88,16 +88,18 @@ function entriesOf(process: Process, kind: string, list: string): readonly Field
   const folder = `${provisioningOf(process)}/${kind}`;
   return fs
     .list(folder)
-    .flatMap((name) => (/\.ya?ml$/.test(name) ? listOf(objectIn(fs.read(`${folder}/${name}`), read)[list]) : []))
-    .map(lowered)
-    .filter(({ orgid }) => Number(textOf(orgid)) <= 1);
+    .flatMap((name) =>
+      /\.ya?ml$/.test(name) ? arrayOrEmpty(parseObjectOrEmpty(fs.read(`${folder}/${name}`), read)[list]) : [],
+    )
+    .map(lowerCaseFields)
+    .filter(({ orgid }) => Number(jsonScalarText(orgid)) <= 1);
 }
 
 export function provisionSources(process: Process, data: Data): void {
   const gone = entriesOf(process, 'datasources', 'deleteDatasources').map(({ name }) => name);
   data.sources = data.sources.filter(({ name }) => !gone.includes(name));
   for (const given of entriesOf(process, 'datasources', 'datasources'))
-    if (textOf(given.name)) putSource(data, given, given.editable !== true);
+    if (jsonScalarText(given.name)) putSource(data, given, given.editable !== true);
 }
 
 /** Adds, updates and removes provisioned dashboards to match their files. */
@@ -110,15 +112,15 @@ export function provisionBoards(process: Process, data: Data): void {
   data.boards = data.boards.filter(({ file }) => file === undefined || fs.exists(file));
   for (const provider of entriesOf(process, 'dashboards', 'providers')) {
     const options = fieldsOf(provider.options);
-    const path = textOf(options.path ?? options.folder);
+    const path = jsonScalarText(options.path ?? options.folder);
     const root = normalizePath(path, '/usr/share/grafana');
     for (const file of path ? filesIn(root, 5).filter((one) => one.endsWith('.json')) : []) {
-      const model = objectIn(fs.read(file));
-      const [uid, title] = [textOf(model.uid), textOf(model.title)];
+      const model = parseObjectOrEmpty(fs.read(file));
+      const [uid, title] = [jsonScalarText(model.uid), jsonScalarText(model.title)];
       if (!title) continue;
       const inner = options.foldersFromFilesStructure === true && file.slice(root.length).split('/').at(-2);
-      const folder = textOf(provider.folder) || inner;
-      const folderId = folder ? folderOf(folder, inner ? '' : textOf(provider.folderuid)) : 0;
+      const folder = jsonScalarText(provider.folder) || inner;
+      const folderId = folder ? folderOf(folder, inner ? '' : jsonScalarText(provider.folderuid)) : 0;
       const before = data.boards.find((one) => one.model && (one.file === file || one.uid === uid));
       if (!before?.file || before.title !== title || before.folderId !== folderId || (uid && before.uid !== uid))
         putBoard(data, { uid, title, folderId, file, model: { tags: model.tags } }, before);

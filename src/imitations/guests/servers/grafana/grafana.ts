@@ -1,4 +1,4 @@
-import { textOf } from '../../../../formats/json';
+import { jsonScalarText } from '../../../../formats/json';
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
 import { sha256 } from '../../../../simulation/swarm/ca/sha256';
 import type { HttpRequest, Process, Program } from '../../../../simulation/unix';
@@ -6,10 +6,10 @@ import { httpRequest } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { basicAccount } from '../../../../simulation/unix/programs/accounts/passwords';
 import { parsePath, unknownReply } from '../../common/http';
-import { isAssumed, Kept, lowered, objectIn } from '../../common/json-file';
+import { isInAssumedMount, JsonFileStore, lowerCaseFields, parseObjectOrEmpty } from '../../common/json-file';
 import { askedPath } from '../../common/site';
 import type { Call } from './api';
-import { badRequest, dashboards, folders, reply, said, search, sources } from './api';
+import { badRequest, grafanaReply, messageReply, search, serveDashboards, serveDataSources, serveFolders } from './api';
 import type { Data } from './data';
 import { provisionBoards, provisioningOf, provisionSources } from './data';
 
@@ -53,8 +53,8 @@ const moved = (status: number, location: string, title: string): HttpReply => ({
 const dataFolder = (process: Process): string => normalizePath(setting(process, 'PATHS_DATA') ?? '/var/lib/grafana');
 
 /** Opens Grafana's stored data. The admin user and password variables only take effect while no data exists yet. */
-const keptOf = (process: Process): Kept<Data> =>
-  new Kept<Data>(process, `${dataFolder(process)}/grafana.simulated`, 8, () => {
+const keptOf = (process: Process): JsonFileStore<Data> =>
+  new JsonFileStore<Data>(process, `${dataFolder(process)}/grafana.simulated`, 8, () => {
     const login = (setting(process, 'SECURITY_ADMIN_USER') ?? 'admin').toLowerCase();
     const sum = sha256(setting(process, 'SECURITY_ADMIN_PASSWORD') ?? 'admin');
     return { login, sum, sources: [], boards: [], lastSource: 0, lastBoard: 0 };
@@ -79,7 +79,7 @@ export const resetPassword: Program = (process) => {
  * health checks.
  */
 export class Grafana implements Server {
-  readonly #kept: Kept<Data>;
+  readonly #kept: JsonFileStore<Data>;
   readonly #root: ReturnType<typeof rootOf>;
   #release: number | undefined;
   #hasSources = false;
@@ -96,8 +96,8 @@ export class Grafana implements Server {
     const isUnread = ([name, value]: readonly [string, string]) =>
       /^GF_AUTH_(?!ANONYMOUS_)/.test(name) ||
       (name.startsWith('GF_SECURITY_ADMIN') &&
-        (name.endsWith('__FILE') ? isAssumed(this.process, value) || !fs.read(value) : /\$[{_]/.test(value)));
-    const hasFile = fs.exists(ini) || isAssumed(this.process, ini);
+        (name.endsWith('__FILE') ? isInAssumedMount(this.process, value) || !fs.read(value) : /\$[{_]/.test(value)));
+    const hasFile = fs.exists(ini) || isInAssumedMount(this.process, ini);
     return hasFile || [...env].some(isUnread) || argv.some((word) => /^(?:cfg:|--?config)/.test(word));
   }
 
@@ -106,7 +106,7 @@ export class Grafana implements Server {
     const { process } = this;
     const database = setting(process, 'DATABASE_URL') ?? setting(process, 'DATABASE_TYPE') ?? 'sqlite';
     const hasRealFile = process.fs.exists(`${dataFolder(process)}/grafana.db`);
-    return hasRealFile || !database.startsWith('sqlite') || isAssumed(process, provisioningOf(process));
+    return hasRealFile || !database.startsWith('sqlite') || isInAssumedMount(process, provisioningOf(process));
   }
 
   withoutPrefix(request: HttpRequest): HttpRequest {
@@ -132,7 +132,7 @@ export class Grafana implements Server {
     if (!(isKnown || changesAccounts) || this.#hasOtherData || (headers['x-grafana-org-id'] ?? '1') !== '1')
       return unknownReply;
     this.#release ??= this.#releaseAt(port);
-    const given = lowered(/json/i.test(headers['content-type'] ?? '') ? objectIn(body) : {});
+    const given = lowerCaseFields(/json/i.test(headers['content-type'] ?? '') ? parseObjectOrEmpty(body) : {});
     const call = { route, query, given, release: this.#release, read: (file: string) => this.process.fs.read(file) };
     return this.#kept.use((data) => {
       if (!this.#hasSources) provisionSources(this.process, data);
@@ -160,10 +160,10 @@ export class Grafana implements Server {
   }
 
   #logIn(data: Data, call: Call): HttpReply {
-    const [user, password] = [textOf(call.given.user), textOf(call.given.password)];
+    const [user, password] = [jsonScalarText(call.given.user), jsonScalarText(call.given.password)];
     if (!user || !password) return badRequest(call);
     if (!this.#fits(data, user, password)) return unauthorized(call, true);
-    const { headers, ...rest } = said(200, 'Logged in', { redirectUrl: `${this.#root.prefix}/` });
+    const { headers, ...rest } = messageReply(200, 'Logged in', { redirectUrl: `${this.#root.prefix}/` });
     const session = sha256(`${this.process.hostname} ${this.process.sim.now}`).slice(0, 32);
     return { ...rest, headers: { ...headers, 'set-cookie': `grafana_session=${session}; Path=/; HttpOnly` } };
   }
@@ -177,21 +177,24 @@ export class Grafana implements Server {
     if (!isOpen || call.route.includes(' /api/user')) return unauthorized(call, isBasic);
     const role = setting(this.process, 'AUTH_ANONYMOUS_ORG_ROLE');
     const mayWrite = role === 'Admin' || (role === 'Editor' && / \/api\/(?:dashboards|folders)/.test(call.route));
-    return mayWrite || call.route.startsWith('GET ') ? undefined : said(403, 'Permission denied');
+    return mayWrite || call.route.startsWith('GET ') ? undefined : messageReply(403, 'Permission denied');
   }
 
   #serve(data: Data, call: Call): HttpReply {
     const [, , part] = call.route.split('/');
-    if (part === 'org') return reply(200, { id: 1, name: 'Main Org.' });
-    if (part === 'user') return reply(200, { id: 1, login: data.login, orgId: 1, isGrafanaAdmin: true });
-    if (part === 'datasources') return sources(data, call);
+    if (part === 'org') return grafanaReply(200, { id: 1, name: 'Main Org.' });
+    if (part === 'user') return grafanaReply(200, { id: 1, login: data.login, orgId: 1, isGrafanaAdmin: true });
+    if (part === 'datasources') return serveDataSources(data, call);
     provisionBoards(this.process, data);
-    return (part === 'folders' ? folders : part === 'search' ? search : dashboards)(data, call);
+    return (part === 'folders' ? serveFolders : part === 'search' ? search : serveDashboards)(data, call);
   }
 }
 
 function unauthorized({ release }: Call, hasPassword: boolean): HttpReply {
   const message = hasPassword ? 'Invalid username or password' : 'Unauthorized';
   const messageId = hasPassword ? 'password-auth.failed' : 'auth.unauthorized';
-  return reply(401, release < 1000 ? { message } : { extra: null, message, messageId, statusCode: 401, traceID: '' });
+  return grafanaReply(
+    401,
+    release < 1000 ? { message } : { extra: null, message, messageId, statusCode: 401, traceID: '' },
+  );
 }

@@ -1,10 +1,10 @@
 // Imitates `influx -execute`, the command-line client of InfluxDB 1.
 
-import { listOf, textOf } from '../../../../formats/json';
+import { arrayOrEmpty, jsonScalarText } from '../../../../formats/json';
 import { millisecond } from '../../../../simulation/runtime';
 import type { Program } from '../../../../simulation/unix';
 import { hostAddresses, httpRequest, sleep } from '../../../../simulation/unix';
-import { fieldsOf, objectIn } from '../../common/json-file';
+import { fieldsOf, parseObjectOrEmpty } from '../../common/json-file';
 import { statementsOf } from './influxql';
 
 const option = /^--?(database|execute|format|host|password|port|precision|username)(?:=(.*))?$/s;
@@ -13,8 +13,9 @@ const hint =
 
 function tableText(series: unknown, isCsv: boolean): string {
   const { name, columns, values } = fieldsOf(series);
-  const cells = (row: unknown) => listOf(row).map((cell) => (typeof cell === 'boolean' ? String(cell) : textOf(cell)));
-  const [title, head, rows] = [textOf(name), cells(columns), listOf(values).map(cells)];
+  const cells = (row: unknown) =>
+    arrayOrEmpty(row).map((cell) => (typeof cell === 'boolean' ? String(cell) : jsonScalarText(cell)));
+  const [title, head, rows] = [jsonScalarText(name), cells(columns), arrayOrEmpty(values).map(cells)];
   if (isCsv) {
     const quoted = (cell: string) => (/[",\n]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell);
     const lines = title ? [['name', ...head], ...rows.map((row) => [title, ...row])] : [head, ...rows];
@@ -62,16 +63,16 @@ export function influxClient(argv: readonly string[]): Program | undefined {
       return 1;
     }
     // Quote all numbers before parsing, so that timestamps keep every digit.
-    const answer = objectIn(
+    const answer = parseObjectOrEmpty(
       outcome.body.replace(/("(?:\\.|[^"\\])*")|-?\d[\d.e+-]*/g, (all, text) => text ?? `"${all}"`),
     );
-    const results = listOf(answer.results).map(fieldsOf);
-    const error = textOf(answer.error ?? results.at(-1)?.error);
+    const results = arrayOrEmpty(answer.results).map(fieldsOf);
+    const error = jsonScalarText(answer.error ?? results.at(-1)?.error);
     if (results.length === 0 && !error) stderr(outcome.body);
     else if (format === 'json') stdout(outcome.body.replace(/"statement_id":\d+,?/g, ''));
     else {
       const tables = results.map(({ series }) =>
-        listOf(series)
+        arrayOrEmpty(series)
           .map((one) => tableText(one, format === 'csv'))
           .join(''),
       );

@@ -3,11 +3,11 @@ import { sha256 } from '../../../../simulation/swarm/ca/sha256';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { basicAccount } from '../../../../simulation/unix/programs/accounts/passwords';
 import { goError, json, parsePath, unknownReply } from '../../common/http';
-import { isAssumed, Kept } from '../../common/json-file';
+import { isInAssumedMount, JsonFileStore } from '../../common/json-file';
 import { Influxdb2 } from './influxdb2';
 import type { Data, Statement } from './influxql';
 import { statementsOf } from './influxql';
-import { merged, readPoint, units } from './points';
+import { mergePoints, nanosecondsPerUnit, readPoint } from './points';
 
 const scripts = '/docker-entrypoint-initdb.d';
 const refusal = (status: number, error: string): HttpReply => json(status, { error });
@@ -19,11 +19,11 @@ type Query = ReadonlyMap<string, string>;
  * the responses of later versions.
  */
 export class Influxdb implements Server {
-  readonly #kept: Kept<Data>;
+  readonly #kept: JsonFileStore<Data>;
   readonly #second: Influxdb2;
 
   constructor(private readonly process: Process) {
-    this.#kept = new Kept(process, '/var/lib/influxdb/influxdb.simulated', 1, () => this.#first());
+    this.#kept = new JsonFileStore(process, '/var/lib/influxdb/influxdb.simulated', 1, () => this.#first());
     this.#second = new Influxdb2(process);
   }
 
@@ -65,7 +65,8 @@ export class Influxdb implements Server {
       return { status: 204, headers: own, body: '' };
     }
     // Init shell scripts aren't run here and could have created anything, so the response is unknown.
-    if (isAssumed(this.process, scripts) || fs.list(scripts).some((name) => name.endsWith('.sh'))) return unknownReply;
+    if (isInAssumedMount(this.process, scripts) || fs.list(scripts).some((name) => name.endsWith('.sh')))
+      return unknownReply;
     if (major === 2) return this.#second.answer(path, query, request);
     if (!/^\/(?:query|write)$/.test(path) || headers['content-encoding']) return unknownReply;
     if (method !== 'POST' && (path === '/write' || method !== 'GET')) return goError(405, 'Method Not Allowed');
@@ -137,13 +138,13 @@ export class Influxdb implements Server {
       .split('\n')
       .map((line) => line.trim())
       .filter((line) => /^[^#]/.test(line));
-    const read = lines.map((line) => readPoint(line, units.get(query.get('precision') ?? '') ?? 1, now));
+    const read = lines.map((line) => readPoint(line, nanosecondsPerUnit.get(query.get('precision') ?? '') ?? 1, now));
     const mistakes = read.flatMap((one, at) =>
       typeof one === 'string' ? [`unable to parse '${lines[at]}': ${one}`] : [],
     );
     const points = read.filter((one) => typeof one !== 'string');
     const recent = points.filter(({ time }) => policy.duration === 0 || Number(now - BigInt(time)) <= policy.duration);
-    policy.points = merged(policy.points, recent);
+    policy.points = mergePoints(policy.points, recent);
     if (recent.length < points.length)
       return refusal(400, `partial write: points beyond retention policy dropped=${points.length - recent.length}`);
     if (mistakes.length === 0) return { status: 204, body: '' };

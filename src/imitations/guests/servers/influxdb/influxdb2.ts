@@ -1,10 +1,10 @@
-import { textOf } from '../../../../formats/json';
+import { jsonScalarText } from '../../../../formats/json';
 import type { HttpReply } from '../../../../simulation/daemon/guest';
 import { sha256 } from '../../../../simulation/swarm/ca/sha256';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { json, unknownReply } from '../../common/http';
-import { isAssumed, Kept, lowered, objectIn } from '../../common/json-file';
-import { lengthOf } from './influxql';
+import { isInAssumedMount, JsonFileStore, lowerCaseFields, parseObjectOrEmpty } from '../../common/json-file';
+import { durationNanoseconds } from './influxql';
 
 interface Setup {
   readonly user: string;
@@ -28,13 +28,13 @@ function bucketsOf({ org, bucket, seconds }: Setup) {
 
 /** Imitates InfluxDB 2's initial setup, and the lists of organisations and buckets that result from it. */
 export class Influxdb2 {
-  readonly #kept: Kept<{ setup?: Setup }>;
+  readonly #kept: JsonFileStore<{ setup?: Setup }>;
 
   constructor(private readonly process: Process) {
-    this.#kept = new Kept(process, '/var/lib/influxdb2/influxdb.simulated', 1, () => {
+    this.#kept = new JsonFileStore(process, '/var/lib/influxdb2/influxdb.simulated', 1, () => {
       if (this.#variable('MODE') !== 'setup') return {};
       const [user, org, bucket] = [this.#variable('USERNAME'), this.#variable('ORG'), this.#variable('BUCKET')];
-      const seconds = lengthOf(this.#variable('RETENTION')) / 1e9;
+      const seconds = durationNanoseconds(this.#variable('RETENTION')) / 1e9;
       return { setup: { user, org, bucket, seconds, sum: sha256(this.#variable('ADMIN_TOKEN')) } };
     });
   }
@@ -50,7 +50,7 @@ export class Influxdb2 {
       /^(?:\/api\/v2|(?=\/query|\/write))\/(setup|buckets|orgs|query|write|authorizations|users|me)\/?$/.exec(path) ??
       [];
     const tokenFile = this.process.env.get('DOCKER_INFLUXDB_INIT_ADMIN_TOKEN_FILE');
-    if (tokenFile && isAssumed(this.process, tokenFile)) return unknownReply;
+    if (tokenFile && isInAssumedMount(this.process, tokenFile)) return unknownReply;
     if (!part || this.#variable('MODE') === 'upgrade') return unknownReply;
     return this.#kept.use((data) => {
       const { setup } = data;
@@ -76,12 +76,22 @@ export class Influxdb2 {
 
   #setUp(data: { setup?: Setup }, body: string): HttpReply {
     if (data.setup) return refusal(422, 'conflict', 'onboarding has already been completed');
-    const given = lowered(objectIn(body));
-    const [user, org, bucket] = [textOf(given.username), textOf(given.org), textOf(given.bucket)];
+    const given = lowerCaseFields(parseObjectOrEmpty(body));
+    const [user, org, bucket] = [
+      jsonScalarText(given.username),
+      jsonScalarText(given.org),
+      jsonScalarText(given.bucket),
+    ];
     if (!user || !org || !bucket) return refusal(400, 'empty value', 'onboard failed, missing value');
     const seed = `${this.process.hostname} ${this.process.sim.now}`;
-    const token = textOf(given.token) || `${(sha256(seed) + sha256(`${seed}.`)).slice(0, 86)}==`;
-    data.setup = { user, org, bucket, seconds: Number(textOf(given.retentionperiodseconds)) || 0, sum: sha256(token) };
+    const token = jsonScalarText(given.token) || `${(sha256(seed) + sha256(`${seed}.`)).slice(0, 86)}==`;
+    data.setup = {
+      user,
+      org,
+      bucket,
+      seconds: Number(jsonScalarText(given.retentionperiodseconds)) || 0,
+      sum: sha256(token),
+    };
     const auth = { token, status: 'active', orgID: named('org', org).id, org, user };
     return json(201, { user: named('user', user), org: named('org', org), bucket: bucketsOf(data.setup)[0], auth });
   }

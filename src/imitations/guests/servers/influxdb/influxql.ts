@@ -2,7 +2,7 @@
 import { formatDuration } from '../../../../formats/duration';
 import { sha256 } from '../../../../simulation/swarm/ca/sha256';
 import type { Point } from './points';
-import { selected, units } from './points';
+import { nanosecondsPerUnit, selectPoints } from './points';
 
 /** A retention policy with its points. Durations are in nanoseconds, and 0 means forever. */
 interface Policy {
@@ -41,16 +41,25 @@ const word = String.raw`(?:"(?:\\.|[^"\\])+"|[a-z_]\w*)`;
 const unquoted = (text: string): string => (/^["']/.test(text) ? text.slice(1, -1).replace(/\\(.)/g, '$1') : text);
 
 /** Converts a duration such as `1w2d` to nanoseconds. */
-export const lengthOf = (text = ''): number =>
-  [...text.matchAll(/(\d+)(\D+)/g)].reduce((sum, [, count, unit]) => sum + Number(count) * (units.get(unit!) ?? 0), 0);
+export const durationNanoseconds = (text = ''): number =>
+  [...text.matchAll(/(\d+)(\D+)/g)].reduce(
+    (sum, [, count, unit]) => sum + Number(count) * (nanosecondsPerUnit.get(unit!) ?? 0),
+    0,
+  );
 const table = (head: Series, values: NonNullable<Series['values']>): Series =>
   values.length > 0 ? { ...head, values } : head;
 
 function policyOf({ name = 'autogen', duration: given, shard, copies = '1' }: Parts): Policy | string {
-  const duration = lengthOf(given);
+  const duration = durationNanoseconds(given);
   if (duration > 0 && duration < hour) return 'retention policy duration must be at least 1h0m0s';
   const usual = duration === 0 || duration >= 180 * 24 * hour ? 168 : duration >= 48 * hour ? 24 : 1;
-  return { name, duration, shard: Math.max(hour, lengthOf(shard) || usual * hour), copies: Number(copies), points: [] };
+  return {
+    name,
+    duration,
+    shard: Math.max(hour, durationNanoseconds(shard) || usual * hour),
+    copies: Number(copies),
+    points: [],
+  };
 }
 
 const isSame = (a: Policy, b: Policy): boolean =>
@@ -142,11 +151,11 @@ const actions: Readonly<Record<string, Action>> = {
       const policy = policies.find((one) => one.name === (rp || usual));
       if (!policy) return `retention policy not found: ${rp || usual}`;
       const wanted = list === '*' ? undefined : list.match(new RegExp(word, 'gi'))?.map(unquoted);
-      const found = selected(
+      const found = selectPoints(
         policy.points.filter((one) => one.name === name),
         wanted,
         Number(limit),
-        units.get(epoch),
+        nanosecondsPerUnit.get(epoch),
       );
       return found.values.length > 0 ? { name, ...found } : undefined;
     }),

@@ -13,7 +13,7 @@ export interface Point {
 }
 
 /** Nanoseconds per time unit, keyed by the unit's name in durations and in the `precision` and `epoch` parameters. */
-export const units: ReadonlyMap<string, number> = new Map(
+export const nanosecondsPerUnit: ReadonlyMap<string, number> = new Map(
   Object.entries({ n: 1, ns: 1, u: 1e3, ms: 1e6, s: 1e9, m: 60e9, h: 3_600e9, d: 86_400e9, w: 604_800e9 }),
 );
 
@@ -56,7 +56,7 @@ export function readPoint(line: string, unit: number, now: bigint): Point | stri
 }
 
 /** Merges two lists of points, combining those with the same name, tags and time. */
-export function merged(old: readonly Point[], added: readonly Point[]): Point[] {
+export function mergePoints(old: readonly Point[], added: readonly Point[]): Point[] {
   const all = new Map<string, Point>();
   for (const point of [...old, ...added]) {
     const key = JSON.stringify([point.name, point.tags, point.time]);
@@ -81,7 +81,7 @@ function shownTime(time: bigint, unit: number | undefined): string | { readonly 
  * Returns the columns and rows for the `wanted` names, or for all names. Skips points that have none of the wanted
  * fields.
  */
-export function selected(
+export function selectPoints(
   points: readonly Point[],
   wanted: readonly string[] | undefined,
   limit: number,

@@ -4,8 +4,8 @@ import type { HttpRequest, Process, Wait } from '../../../../simulation/unix';
 import { forever, sleep } from '../../../../simulation/unix';
 import { json } from '../../common/http';
 import type { LogEvent } from '../../common/log-events';
-import { dated, index, momentOf, sentLine } from '../../common/log-events';
-import { pauseOf } from '../../common/site';
+import { datedIndexName, driverLogEvent, indexLogEvent, logEventTime } from '../../common/log-events';
+import { workInterval } from '../../common/site';
 import type { Plugin } from './conf';
 import { pluginsOf } from './conf';
 
@@ -52,7 +52,7 @@ export class Logstash implements Server {
   }
 
   answer(port: number, { method, body, client, path }: HttpRequest): HttpReply {
-    const line = sentLine(method, body);
+    const line = driverLogEvent(method, body);
     const input = this.#inputAt(port);
     if (!line) {
       if (port === 9_600) return json(200, { host: this.process.hostname, version: '8.17.0', status: 'green' });
@@ -69,13 +69,13 @@ export class Logstash implements Server {
   /** Filters an event and sends it to all outputs. */
   #take(given: LogEvent): void {
     const { process } = this;
-    let event: LogEvent = { '@version': '1', '@timestamp': momentOf(process), ...given };
+    let event: LogEvent = { '@version': '1', '@timestamp': logEventTime(process), ...given };
     for (const { name, options } of this.#of('filter')) if (name === 'json') event = withJson(event, options);
     for (const { name, options } of this.#of('output')) {
       if (name === 'stdout') process.stdout(`${shown(event, options.codec)}\n`);
       if (name !== 'elasticsearch') continue;
       const [place = 'localhost'] = [options.hosts ?? options.host].flat().map(String);
-      index(process, place, dated(process, String(options.index ?? 'logstash-%{+YYYY.MM.dd}')), event);
+      indexLogEvent(process, place, datedIndexName(process, String(options.index ?? 'logstash-%{+YYYY.MM.dd}')), event);
     }
   }
 
@@ -83,7 +83,7 @@ export class Logstash implements Server {
     const heart = this.#of('input').find(({ name }) => name === 'heartbeat');
     if (!heart) yield forever;
     for (;;) {
-      yield sleep(this.process.sim, pauseOf(Number(heart?.options.interval) * second, 60 * second));
+      yield sleep(this.process.sim, workInterval(Number(heart?.options.interval) * second, 60 * second));
       this.#take({ message: heart?.options.message ?? 'ok', host: this.process.hostname });
     }
   }

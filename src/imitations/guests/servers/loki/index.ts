@@ -1,14 +1,14 @@
-import { listOf, textOf } from '../../../../formats/json';
+import { arrayOrEmpty, jsonScalarText } from '../../../../formats/json';
 import type { Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { Guest, HttpReply, Memory, Server } from '../../../../simulation/daemon/guest';
 import { second } from '../../../../simulation/runtime';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { optionValue } from '../../../../simulation/unix/option-value';
 import { json, parsePath, unknownReply } from '../../common/http';
-import { fieldsOf, objectIn } from '../../common/json-file';
+import { fieldsOf, parseObjectOrEmpty } from '../../common/json-file';
 import type { Labels } from '../prometheus/promql';
 import { matcher, QueryError, unquoted } from '../prometheus/promql';
-import { timeOf } from '../prometheus/rules';
+import { parsePrometheusDuration } from '../prometheus/rules';
 
 interface Entry {
   readonly stream: Labels;
@@ -96,8 +96,10 @@ class Loki implements Server {
 
   #push(body: string): HttpReply {
     const added: Entry[] = [];
-    for (const one of listOf(objectIn(body).streams).map(fieldsOf)) {
-      const labels = new Map(Object.entries(fieldsOf(one.stream)).map(([name, value]) => [name, textOf(value)]));
+    for (const one of arrayOrEmpty(parseObjectOrEmpty(body).streams).map(fieldsOf)) {
+      const labels = new Map(
+        Object.entries(fieldsOf(one.stream)).map(([name, value]) => [name, jsonScalarText(value)]),
+      );
       if (labels.size === 0) return lacks('takes only streams with labels');
       const service = serviceLabels
         .split(' ')
@@ -105,7 +107,7 @@ class Loki implements Server {
         .find(Boolean);
       if (!/:v?[012]\./.test(this.image)) labels.set('service_name', service ?? 'unknown_service');
       const stream = Object.fromEntries([...labels].sort(([a], [b]) => (a < b ? -1 : 1)));
-      for (const [time, line] of listOf(one.values).map(listOf)) {
+      for (const [time, line] of arrayOrEmpty(one.values).map(arrayOrEmpty)) {
         if (typeof time !== 'string' || !/^\d{19}$/.test(time) || typeof line !== 'string')
           return lacks('takes only lines with a text of nanoseconds as their time');
         added.push({ stream, time: BigInt(time), line });
@@ -131,7 +133,7 @@ class Loki implements Server {
     const isRange = call === 'query_range';
     const now = BigInt(this.process.sim.now) * 1_000n;
     const end = query.get('end') ? momentOf(query.get('end')!) : now + 1n;
-    const since = BigInt(Math.round(timeOf(query.get('since'), 3_600 * second))) * 1_000n;
+    const since = BigInt(Math.round(parsePrometheusDuration(query.get('since'), 3_600 * second))) * 1_000n;
     const start = query.get('start') ? momentOf(query.get('start')!) : end - since;
     const text = query.get('query') ?? query.get('match[]') ?? '';
     const fits = text || isRange ? filterOf(text) : () => true;

@@ -1,5 +1,5 @@
 import type { Guest } from '../../../../simulation/daemon/guest';
-import { failsWith, startLog } from '../../common/start';
+import { failedStartWith, startLog } from '../../common/start';
 import { mc } from './mc';
 import { minioLog, minioTrouble, openMinio } from './minio';
 
@@ -7,7 +7,7 @@ export const minio: Guest = {
   servers: {
     minio: {
       open: ({ process, argv }) => openMinio(process, argv),
-      check: ({ process }) => failsWith(minioTrouble(process)),
+      check: ({ process }) => failedStartWith(minioTrouble(process)),
       log: startLog((usual, { process }) => minioLog(usual, process.argv)),
     },
   },

@@ -1,6 +1,6 @@
 // Imitates MinIO's client `mc`. If a command, option or server isn't simulated, it prints a note and reports success.
 import { second } from '../../../../simulation/runtime';
-import { standsIn } from '../../../../simulation/unix/built-program';
+import { markStandIn } from '../../../../simulation/unix/built-program';
 import { byteLength } from '../../../../simulation/unix/files/file-facts';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { readAll } from '../../../../simulation/unix/input';
@@ -9,7 +9,7 @@ import { readOptions } from '../../../../simulation/unix/options';
 import { askHttp } from '../../../../simulation/unix/outside';
 import type { Process, Program } from '../../../../simulation/unix/process';
 import { sleep } from '../../../../simulation/unix/process';
-import { addressesOf } from '../../../../simulation/unix/programs/dns/dns-client';
+import { resolveHostAddresses } from '../../../../simulation/unix/programs/dns/dns-client';
 import { httpRequest } from '../../../../simulation/unix/programs/http/http';
 import { parseUrl, statusText } from '../../../../simulation/unix/programs/http/http-client';
 import type { Run } from '../../../../simulation/unix/run-command';
@@ -55,7 +55,7 @@ function save(fs: Process['fs'], path: string, text: string): void {
 
 function* send(process: Process, { url, ...account }: Alias, asked: object): Run<McAnswer> {
   const { host = '', port = 0, authority = '' } = parseUrl(url) ?? {};
-  const [address] = yield* addressesOf(process, host);
+  const [address] = yield* resolveHostAddresses(process, host);
   const failed = `Get "${url}/": dial tcp`;
   if (!address) return /\.[a-z]{2,}$/.test(host) ? {} : { error: `${failed}: lookup ${host}: no such host` };
   const sent = { method: 'POST', headers: { host: authority }, body: JSON.stringify({ ...account, ...asked }) };
@@ -177,7 +177,7 @@ export const mc: Program = function* (process) {
     api: 'A',
   };
   const options = readOptions(process.argv.slice(1), { flags: 'rFpq', values: 'CA', long });
-  standsIn(process);
+  markStandIn(process);
   try {
     // Give a server that starts at the same time as this client time to open its port.
     yield sleep(process.sim, process.isProbe ? second / 10 : second);

@@ -1,6 +1,6 @@
 // Imitates MinIO. It serves the simulated `mc`, which sends its commands as JSON, and simple HTTP requests for objects.
 import { assumedText } from '../../../../api';
-import { listOf, textOf } from '../../../../formats/json';
+import { arrayOrEmpty, jsonScalarText } from '../../../../formats/json';
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
 import { timestamp } from '../../../../simulation/runtime';
 import type { Process } from '../../../../simulation/unix';
@@ -9,9 +9,9 @@ import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { optionValue } from '../../../../simulation/unix/option-value';
 import { json, parsePath, unknownReply } from '../../common/http';
 import type { Fields } from '../../common/json-file';
-import { fieldsOf, objectIn } from '../../common/json-file';
-import { shared } from '../../common/replicated-data';
-import { typeOf } from '../../common/site';
+import { fieldsOf, parseObjectOrEmpty } from '../../common/json-file';
+import { replicatedData } from '../../common/replicated-data';
+import { mediaTypeOfFile } from '../../common/site';
 import type { McAnswer } from './mc';
 
 /**
@@ -73,7 +73,11 @@ function listing(items: readonly Item[], start: string, isDeep: boolean): string
 
 /** Runs an `mc` command on one target of the form `ALIAS/BUCKET/KEY`. */
 function act(data: Data, asked: Fields, time: number): McAnswer {
-  const [command, place, name] = [textOf(asked.command), textOf(asked.place), textOf(asked.name)];
+  const [command, place, name] = [
+    jsonScalarText(asked.command),
+    jsonScalarText(asked.place),
+    jsonScalarText(asked.name),
+  ];
   const [alias, bucket = '', ...key] = place.split('/');
   const [path, isDeep] = [bucket && `${bucket}/${key.join('/')}`, asked.isDeep === true];
   const below = (start: string) => data.items.filter((item) => item.path.startsWith(start));
@@ -101,8 +105,12 @@ function act(data: Data, asked: Fields, time: number): McAnswer {
   if (command === 'pipe' || command === 'cp') {
     const isFolder = command === 'cp' && (asked.isMany || path === inside || below(inside).length > 0);
     const to = isFolder ? inside + name : path;
-    put(to, Number(textOf(asked.size)) || 0, typeof asked.text === 'string' ? asked.text : undefined);
-    return { lines: [`${name ? `\`${textOf(asked.from)}\`` : `${textOf(asked.size)} bytes`} -> \`${alias}/${to}\``] };
+    put(to, Number(jsonScalarText(asked.size)) || 0, typeof asked.text === 'string' ? asked.text : undefined);
+    return {
+      lines: [
+        `${name ? `\`${jsonScalarText(asked.from)}\`` : `${jsonScalarText(asked.size)} bytes`} -> \`${alias}/${to}\``,
+      ],
+    };
   }
   if (command === 'rb' && below(path).length > 1 && !asked.isForced)
     return {
@@ -134,7 +142,8 @@ function page(data: Data, path: string): HttpReply {
   const [bucket, key] = path.split(/\/(.*)/s);
   const isOpen = data.open.some((start) => path.startsWith(start));
   const item = isOpen ? data.items.find((one) => one.path === path) : undefined;
-  if (item?.text !== undefined) return { status: 200, headers: { 'content-type': typeOf(path) }, body: item.text };
+  if (item?.text !== undefined)
+    return { status: 200, headers: { 'content-type': mediaTypeOfFile(path) }, body: item.text };
   if (item || data.guessed.includes('objects')) return unknownReply;
   const [code, text] = isOpen ? ['NoSuchKey', 'The specified key does not exist.'] : ['AccessDenied', 'Access Denied.'];
   const body = `<?xml version="1.0" encoding="UTF-8"?>\n<Error><Code>${code}</Code><Message>${text}</Message><Key>${key}</Key><BucketName>${bucket}</BucketName><Resource>/${path}</Resource></Error>`;
@@ -155,7 +164,7 @@ export function openMinio(process: Process, argv = process.argv): Server {
   const peers = [...new Set(hosts.flatMap(expanded))].map((host) => (host.includes(':') ? host : `${host}:${own}`));
   const drive = expanded(drives[0] ?? (env.has('BITNAMI_APP_NAME') ? '/bitnami/minio/data' : '/data'))[0] ?? '';
   const folder = normalizePath(drive.replace(/^\w+:\/\/[^/]*/, ''), process.cwd);
-  const store = shared<Data>(process, `${folder}/.minio.sys/simulated`, 'minio', 'up', () => {
+  const store = replicatedData<Data>(process, `${folder}/.minio.sys/simulated`, 'minio', 'up', () => {
     // Initial buckets are the folders that scripts created, plus `MINIO_DEFAULT_BUCKETS` in Bitnami's image.
     const folders = fs.list(folder).filter((name) => isBucket(`${name}/`) && fs.isFolder(`${folder}/${name}`));
     const named = env.has('BITNAMI_APP_NAME') ? listed('DEFAULT_BUCKETS') : [];
@@ -167,15 +176,15 @@ export function openMinio(process: Process, argv = process.argv): Server {
   const command = (data: Data, asked: Fields): McAnswer => {
     const user = rootOf(process, 'ROOT_USER', 'access_key', 'minio') ?? asked.accessKey;
     const password = rootOf(process, 'ROOT_PASSWORD', 'secret_key', 'miniosecret') ?? asked.secretKey;
-    if (asked.command === 'ready') return { lines: [`The cluster '${textOf(asked.place)}' is ready`] };
+    if (asked.command === 'ready') return { lines: [`The cluster '${jsonScalarText(asked.place)}' is ready`] };
     if (!asked.accessKey) return {};
     if (asked.accessKey === user && asked.secretKey !== password) return { error: wrongPassword };
     if (asked.accessKey !== user && !data.guessed.includes('users'))
       return { error: 'The Access Key Id you provided does not exist in our records.' };
-    if (asked.command === 'guess') data.guessed = [...new Set([...data.guessed, textOf(asked.name)])];
+    if (asked.command === 'guess') data.guessed = [...new Set([...data.guessed, jsonScalarText(asked.name)])];
     if (asked.command === 'alias' || asked.command === 'guess') return { lines: [] };
     if (asked.command !== 'cp') return act(data, asked, sim.now);
-    const answers = listOf(asked.files).map((file) => act(data, { ...asked, ...fieldsOf(file) }, sim.now));
+    const answers = arrayOrEmpty(asked.files).map((file) => act(data, { ...asked, ...fieldsOf(file) }, sim.now));
     return answers.find(({ lines }) => !lines) ?? { lines: answers.flatMap(({ lines = [] }) => lines) };
   };
   return {
@@ -189,9 +198,10 @@ export function openMinio(process: Process, argv = process.argv): Server {
       const isKnown = isPlain || /^\/minio\/(?:simulated|health\/cluster)$/.test(path);
       if (!isKnown || port !== own || argv.includes('gateway')) return unknownReply;
       return store.use(peers, (data, labels) => {
-        const asked = objectIn(body);
+        const asked = parseObjectOrEmpty(body);
         // Reads need half of the servers, and writes need more than half.
-        const needed = peers.length + (isPlain || /^(?:alias|cat|get|ls|stat)$/.test(textOf(asked.command)) ? 0 : 1);
+        const needed =
+          peers.length + (isPlain || /^(?:alias|cat|get|ls|stat)$/.test(jsonScalarText(asked.command)) ? 0 : 1);
         if (peers.length > 0 && 2 * labels.filter(Boolean).length < needed) return { status: 503, body: '' };
         if (isPlain) return page(data, parsePath(path.replaceAll('+', '%2B')).path.slice(1));
         return method === 'POST' ? json(200, { mc: command(data, asked) }) : unknownReply;

@@ -64,7 +64,7 @@ function passes(value: unknown, operator: string, wanted: unknown, flags = ''): 
     case '$options':
       return true;
     case '$not':
-      return !fits({ value }, { value: wanted });
+      return !matchesMongoFilter({ value }, { value: wanted });
     case '$size':
       return Array.isArray(value) && value.length === wanted;
     case '$all':
@@ -75,11 +75,11 @@ function passes(value: unknown, operator: string, wanted: unknown, flags = ''): 
 }
 
 /** Returns true if a document matches a filter. */
-export function fits(document: Document, filter: Document = {}): boolean {
+export function matchesMongoFilter(document: Document, filter: Document = {}): boolean {
   return Object.entries(filter).every(([name, wanted]) => {
-    if (name === '$and') return (wanted as Document[]).every((one) => fits(document, one));
-    if (name === '$or') return (wanted as Document[]).some((one) => fits(document, one));
-    if (name === '$nor') return !fits(document, { $or: wanted });
+    if (name === '$and') return (wanted as Document[]).every((one) => matchesMongoFilter(document, one));
+    if (name === '$or') return (wanted as Document[]).some((one) => matchesMongoFilter(document, one));
+    if (name === '$nor') return !matchesMongoFilter(document, { $or: wanted });
     if (name.startsWith('$')) throw unsimulated(name);
     const value = valueAt(document, name);
     const operators = isDocument(wanted) ? Object.entries(wanted).filter(([key]) => /^\$(?!oid|date)/.test(key)) : [];
@@ -102,7 +102,7 @@ function setAt(document: Document, path: string, value: unknown): void {
 }
 
 /** Returns a document after an update, which either replaces its fields or uses operators such as `$set` and `$inc`. */
-export function updated(document: Document, update: Document, isNew = false): Document {
+export function updateDocument(document: Document, update: Document, isNew = false): Document {
   if (!Object.keys(update).some((key) => key.startsWith('$'))) return { _id: document._id, ...update };
   const result = JSON.parse(JSON.stringify(document)) as Document;
   for (const [operator, fields] of Object.entries(update))
@@ -128,7 +128,7 @@ export function updated(document: Document, update: Document, isNew = false): Do
 }
 
 /** Runs a `find` query on documents: filter, sort, skip, limit and projection. */
-export function found(documents: readonly Document[], query: Document): Document[] {
+export function findDocuments(documents: readonly Document[], query: Document): Document[] {
   const {
     filter,
     sort = {},
@@ -142,7 +142,7 @@ export function found(documents: readonly Document[], query: Document): Document
     readonly limit?: number;
     readonly projection?: Readonly<Record<string, unknown>>;
   };
-  const list = documents.filter((one) => fits(one, filter));
+  const list = documents.filter((one) => matchesMongoFilter(one, filter));
   list.sort((a, b) => {
     for (const [name, way] of Object.entries(sort)) {
       const [left, right] = [plainOf(valueAt(a, name)) as number, plainOf(valueAt(b, name)) as number];
@@ -181,7 +181,7 @@ export function checkUnique(namespace: string, documents: readonly Document[], i
     const [fields, seen] = [Object.keys(key), new Set<string>()];
     for (const document of documents) {
       if (sparse && fields.every((field) => valueAt(document, field) === undefined)) continue;
-      if (!fits(document, partialFilterExpression)) continue;
+      if (!matchesMongoFilter(document, partialFilterExpression)) continue;
       const shown = fields.map((field) => `${field}: ${JSON.stringify(valueAt(document, field) ?? null)}`).join(', ');
       if (seen.has(shown))
         throw new Refusal(

@@ -1,16 +1,16 @@
 import type { Container } from '../../../../simulation/daemon/containers/container';
-import { say } from '../../../../simulation/daemon/containers/logs/server-log';
+import { writeServerLog } from '../../../../simulation/daemon/containers/logs/server-log';
 import type { Guest, GuestServer, Lock } from '../../../../simulation/daemon/guest';
 import type { Process } from '../../../../simulation/unix';
 import { toolName } from '../../../../simulation/unix';
 import { derive } from '../../../../simulation/unix/derive';
 import type { Run } from '../../../../simulation/unix/run-command';
 import { call } from '../../../../simulation/unix/run-command';
-import { givenTo, isClosed, keepFirst, keepsData } from '../../common/start';
+import { envOrFileValue, isPortClosedByFlags, keepsData, writeAtFirstStart } from '../../common/start';
 import { collectionsFile, firstStartFile, firstState, Mongodb } from './mongodb';
 import { mongosh } from './mongosh';
 import { mongodump, mongoexport, mongoimport, mongorestore } from './mongosh/dump';
-import { ownPort, setting } from './set';
+import { mongodSetting, ownPort } from './set';
 
 const folder = '/docker-entrypoint-initdb.d';
 
@@ -23,12 +23,12 @@ function* makeCollections(container: Container, process: Process): Run<void> {
   const { fs, env, stdout } = process;
   if (fs.exists(firstStartFile)) fs.remove(firstStartFile);
   if (fs.exists(collectionsFile(process))) return;
-  if (keepsData(container)) keepFirst(process, collectionsFile(process), JSON.stringify(firstState(process)));
+  if (keepsData(container)) writeAtFirstStart(process, collectionsFile(process), JSON.stringify(firstState(process)));
   if (!hasGivenScripts(container) || !fs.isFolder(folder)) return;
-  const [user, password] = ['USERNAME', 'PASSWORD'].map((name) => givenTo(process, `MONGO_INITDB_ROOT_${name}`));
+  const [user, password] = ['USERNAME', 'PASSWORD'].map((name) => envOrFileValue(process, `MONGO_INITDB_ROOT_${name}`));
   const login = user ? ['-u', user, '-p', password!, '--authenticationDatabase', 'admin'] : [];
   const client = [process.hasTool('mongosh') ? 'mongosh' : 'mongo', '--quiet', ...login];
-  keepFirst(process, firstStartFile, '1\n');
+  writeAtFirstStart(process, firstStartFile, '1\n');
   for (const name of fs.list(folder).filter((one) => /\.(?:js|sh)$/.test(one))) {
     const path = `${folder}/${name}`;
     stdout(`/usr/local/bin/docker-entrypoint.sh: running ${path}\n`);
@@ -41,8 +41,8 @@ function* makeCollections(container: Container, process: Process): Run<void> {
 function lock(process: Process): Lock {
   const usual = process.fs.isFolder('/bitnami/mongodb') ? '/bitnami/mongodb' : '/data/db';
   const folder =
-    setting(process, 'dbpath') ??
-    setting(process, 'dbPath') ??
+    mongodSetting(process, 'dbpath') ??
+    mongodSetting(process, 'dbPath') ??
     (process.argv.includes('--configsvr') ? '/data/configdb' : usual);
   const why = `DBPathInUse: Unable to lock the lock file: ${folder}/mongod.lock (Resource temporarily unavailable). Another mongod instance is already running on the ${folder} directory`;
   const line = `{"t":{"$date":"{{time %Y-%m-%dT%H:%M:%S.%3N+00:00}}"},"s":"E",  "c":"CONTROL",  "id":20557,   "ctx":"initandlisten","msg":"DBException in initAndListen, terminating","attr":{"error":"${why}"}}`;
@@ -57,12 +57,12 @@ const server: GuestServer = {
   },
   lock,
   *initialize({ container, process }, { behaviour }) {
-    say(container, behaviour, 'firstLogs', process);
+    writeServerLog(container, behaviour, 'firstLogs', process);
     yield* makeCollections(container, process);
     return 0;
   },
   log: (usual, { process }) => usual.replaceAll('27017', `${ownPort(process)}`),
-  isClosed,
+  isClosed: isPortClosedByFlags,
   fileVariables: /^MONGO_INITDB_ROOT/,
 };
 

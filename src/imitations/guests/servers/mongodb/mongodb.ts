@@ -3,25 +3,25 @@ import { second } from '../../../../simulation/runtime';
 import type { Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
 import type { DatabaseQuery } from '../../../../simulation/unix/programs/http/http';
-import { givenTo } from '../../common/start';
+import { envOrFileValue } from '../../common/start';
 import type { Document, Index } from './documents';
-import { checkUnique, fits, found, idIndex, Refusal, updated } from './documents';
-import { checkedRoles, mayBegin, mayRun, rolesOf } from './roles';
+import { checkUnique, findDocuments, idIndex, matchesMongoFilter, Refusal, updateDocument } from './documents';
+import { checkedRoles, mayRun, mayRunWithoutUsers, rolesOf } from './roles';
 import type { Copy, SetConfig, SetMember } from './set';
 import {
   askMember,
   checkedMembers,
+  defaultsToMajority,
   electionEnd,
   identityOf,
   isSelf,
   mayLead,
   membersSeen,
+  mongodSetting,
   ownPort,
   primaryOf,
-  setting,
-  waitsForMost,
 } from './set';
-import { hello, status } from './status';
+import { helloReply, replicaSetStatus } from './status';
 
 interface State extends Copy {
   readonly databases: Record<string, Record<string, Document[]>>;
@@ -67,13 +67,13 @@ export const firstStartFile = '/tmp/docker-entrypoint-temp-mongod.pid';
 /** Returns the path of the file that stores a server's documents and users. */
 export function collectionsFile(process: Process): string {
   const usual = process.fs.isFolder('/bitnami/mongodb') ? '/bitnami/mongodb' : '/data/db';
-  return `${setting(process, 'dbpath') || usual}/collections.json`;
+  return `${mongodSetting(process, 'dbpath') || usual}/collections.json`;
 }
 
 /** Returns a new server's state, with the root user from its environment variables. */
 export function firstState(process: Process): State {
-  const user = givenTo(process, 'MONGO_INITDB_ROOT_USERNAME') || 'root';
-  const password = givenTo(process, 'MONGO_INITDB_ROOT_PASSWORD', 'MONGODB_ROOT_PASSWORD');
+  const user = envOrFileValue(process, 'MONGO_INITDB_ROOT_USERNAME') || 'root';
+  const password = envOrFileValue(process, 'MONGO_INITDB_ROOT_PASSWORD', 'MONGODB_ROOT_PASSWORD');
   const root = { user, password, db: 'admin', roles: [{ role: 'root', db: 'admin' }] };
   return { databases: {}, users: password ? { [`admin.${user}`]: root } : {}, writes: 0 };
 }
@@ -98,11 +98,11 @@ export class Mongodb implements Server {
     const mayHaveKey = argv.some((word) =>
       /^(?:-f|--(?:config|keyFile|clusterAuthMode|transitionToAuth|noauth))\b/.test(word),
     );
-    if (asks && !mayHaveKey && setting(this.process, 'replSet') && !this.#isOld)
+    if (asks && !mayHaveKey && mongodSetting(this.process, 'replSet') && !this.#isOld)
       return "BadValue: security.keyFile is required when authorization is enabled with replica sets\ntry 'mongod --help' for more information\n";
     // Checks the key file's permissions only if it is a secret or config, because other simulated file modes aren't
     // reliable.
-    const key = setting(this.process, 'keyFile');
+    const key = mongodSetting(this.process, 'keyFile');
     if (!key || ![...(this.process.machine?.given ?? [])].includes(key)) return undefined;
     return (this.process.fs.stat(key)?.mode ?? 0) & 0o077
       ? `{"s":"I",  "c":"ACCESS",   "id":20254,   "ctx":"main","msg":"Read security file failed","attr":{"error":{"code":30,"codeName":"InvalidPath","errmsg":"permissions on ${key} are too open"}}}\n`
@@ -130,8 +130,11 @@ export class Mongodb implements Server {
   }
 
   get #setName(): string | undefined {
-    if (this.process.fs.exists(firstStartFile) && givenTo(this.process, 'MONGO_INITDB_ROOT_USERNAME')) return undefined;
-    return setting(this.process, 'replSet') || givenTo(this.process, 'MONGODB_REPLICA_SET_NAME') || undefined;
+    if (this.process.fs.exists(firstStartFile) && envOrFileValue(this.process, 'MONGO_INITDB_ROOT_USERNAME'))
+      return undefined;
+    return (
+      mongodSetting(this.process, 'replSet') || envOrFileValue(this.process, 'MONGODB_REPLICA_SET_NAME') || undefined
+    );
   }
 
   listens(port: number): true | undefined {
@@ -169,15 +172,15 @@ export class Mongodb implements Server {
     if (user !== '' && !isIn && !own.some((one) => one.password === password))
       throw new Refusal('Authentication failed.', 18, 'AuthenticationFailed');
     const asks =
-      givenTo(this.process, 'MONGO_INITDB_ROOT_USERNAME') !== '' ||
-      setting(this.process, 'auth') !== undefined ||
-      setting(this.process, 'authorization') === 'enabled' ||
-      setting(this.process, 'keyFile') !== undefined;
+      envOrFileValue(this.process, 'MONGO_INITDB_ROOT_USERNAME') !== '' ||
+      mongodSetting(this.process, 'auth') !== undefined ||
+      mongodSetting(this.process, 'authorization') === 'enabled' ||
+      mongodSetting(this.process, 'keyFile') !== undefined;
     const isLocal = client.startsWith('127.');
     if (!asks || open.has(name) || (isLocal && this.process.fs.exists(firstStartFile))) return;
     const isFirst = isLocal && Object.keys(users).length === 0;
     if (user === '' && !isFirst) throw new Refusal(`Command ${name} requires authentication`, 13, 'Unauthorized');
-    if (isFirst ? mayBegin(name, database) : own.some((one) => mayRun(one, name, database))) return;
+    if (isFirst ? mayRunWithoutUsers(name, database) : own.some((one) => mayRun(one, name, database))) return;
     throw new Refusal(`not authorized on ${database} to execute command { ${name}: ... }`, 13, 'Unauthorized');
   }
 
@@ -225,14 +228,14 @@ export class Mongodb implements Server {
         return {};
       case 'hello': {
         // Bitnami's image sets up its own replica set, which isn't simulated, so skip the name check.
-        const isSure = command.replicaSet && !givenTo(this.process, 'MONGODB_REPLICA_SET_MODE');
+        const isSure = command.replicaSet && !envOrFileValue(this.process, 'MONGODB_REPLICA_SET_MODE');
         if (isSure && command.replicaSet !== state.config?._id) return { isOtherSet: true };
-        const { ismaster: _, ...others } = hello(this.process, state, this.#setName);
+        const { ismaster: _, ...others } = helloReply(this.process, state, this.#setName);
         return others;
       }
       case 'isMaster':
       case 'ismaster':
-        return hello(this.process, state, this.#setName);
+        return helloReply(this.process, state, this.#setName);
       case 'buildInfo':
         return { version: this.#version };
       case 'serverStatus':
@@ -263,8 +266,8 @@ export class Mongodb implements Server {
         if (command.showCredentials)
           return { cursor: { firstBatch: Object.entries(state.users).map(([_id, one]) => ({ _id, ...one })) } };
         const documents = state.databases[database]?.[String(command[name])] ?? [];
-        if (name === 'find') return { cursor: { firstBatch: found(documents, command) } };
-        const fitting = documents.filter((one) => fits(one, command.query as Document));
+        if (name === 'find') return { cursor: { firstBatch: findDocuments(documents, command) } };
+        const fitting = documents.filter((one) => matchesMongoFilter(one, command.query as Document));
         if (name === 'count') return { n: fitting.length };
         return { values: [...new Set(fitting.map((one) => one[String(command.key)]))] };
       }
@@ -283,7 +286,7 @@ export class Mongodb implements Server {
       case 'replSetInitiate':
         return this.#initiate(command.replSetInitiate as Partial<SetConfig>, state);
       case 'replSetGetStatus':
-        return status(this.process, state, this.#configured(state), this.#version);
+        return replicaSetStatus(this.process, state, this.#configured(state), this.#version);
       case 'replSetGetConfig':
         return { config: this.#configured(state) };
       case 'replSetReconfig':
@@ -341,10 +344,12 @@ export class Mongodb implements Server {
         }
         case 'update': {
           const [{ q, u, upsert, multi } = {} as Document] = command.updates as Document[];
-          const meant = documents.filter((one) => fits(one, q as Document)).slice(0, multi ? undefined : 1);
+          const meant = documents
+            .filter((one) => matchesMongoFilter(one, q as Document))
+            .slice(0, multi ? undefined : 1);
           if (meant.length === 0 && upsert) {
             const plain = Object.entries(q as Document).filter(([key]) => !key.startsWith('$'));
-            const one = updated(
+            const one = updateDocument(
               { _id: { $oid: this.#id(state.writes, 0) }, ...Object.fromEntries(plain) },
               u as Document,
               true,
@@ -352,7 +357,7 @@ export class Mongodb implements Server {
             put([...documents, one]);
             return { n: 0, nModified: 0, upserted: [one._id] };
           }
-          const after = new Map(meant.map((one) => [one, updated(one, u as Document)]));
+          const after = new Map(meant.map((one) => [one, updateDocument(one, u as Document)]));
           put(documents.map((one) => after.get(one) ?? one));
           const changed = [...after].filter(([one, next]) => JSON.stringify(one) !== JSON.stringify(next));
           return { n: meant.length, nModified: changed.length };
@@ -360,7 +365,7 @@ export class Mongodb implements Server {
         case 'delete': {
           const [{ q, limit } = {} as Document] = command.deletes as Document[];
           const gone = new Set(
-            documents.filter((one) => fits(one, q as Document)).slice(0, limit === 1 ? 1 : undefined),
+            documents.filter((one) => matchesMongoFilter(one, q as Document)).slice(0, limit === 1 ? 1 : undefined),
           );
           put(documents.filter((one) => !gone.has(one)));
           return { n: gone.size };
@@ -462,7 +467,12 @@ export class Mongodb implements Server {
     const old = this.#configured(state);
     const version = old.version + 1;
     const members = checkedMembers(this.process, { ...given, version });
-    if (!this.#isOld && !isForced && !state.hasConcern && waitsForMost(members) !== waitsForMost(old.members))
+    if (
+      !this.#isOld &&
+      !isForced &&
+      !state.hasConcern &&
+      defaultsToMajority(members) !== defaultsToMajority(old.members)
+    )
       throw new Refusal(
         'Reconfig attempted to install a config that would change the implicit default write concern. Use the setDefaultRWConcern command to set a cluster-wide write concern and try the reconfig again.',
         103,

@@ -55,5 +55,5 @@ export const mayRun = (user: { readonly roles: unknown; readonly db: string }, n
   );
 
 /** Returns true if a local client may run a command without logging in while the server has no users. */
-export const mayBegin = (name: string, database: string): boolean =>
+export const mayRunWithoutUsers = (name: string, database: string): boolean =>
   database === 'admin' && has('createUser listDatabases replSetGetStatus replSetInitiate replSetReconfig', name);

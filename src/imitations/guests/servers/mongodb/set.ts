@@ -1,4 +1,4 @@
-import { hostOf } from '../../../../simulation/network/address';
+import { stripPrefixLength } from '../../../../simulation/network/address';
 import { second } from '../../../../simulation/runtime';
 import type { Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
@@ -37,7 +37,7 @@ export interface Copy {
 const port = 27_017;
 
 /** Reads a setting from the server's command line or configuration file. */
-export function setting({ argv, fs }: Process, name: string): string | undefined {
+export function mongodSetting({ argv, fs }: Process, name: string): string | undefined {
   const at = argv.findIndex((word) => word === `--${name}` || word.startsWith(`--${name}=`));
   if (at >= 0) return /=(.*)$/s.exec(argv[at]!)?.[1] ?? argv[at + 1] ?? '';
   const file = argv[argv.findIndex((word) => word === '-f' || word === '--config') + 1];
@@ -45,7 +45,7 @@ export function setting({ argv, fs }: Process, name: string): string | undefined
   return new RegExp(`^\\s*${key}:\\s*"?([^"\\s]+)`, 'm').exec(file === undefined ? '' : (fs.read(file) ?? ''))?.[1];
 }
 
-export const ownPort = (process: Process): number => Number(setting(process, 'port') || port);
+export const ownPort = (process: Process): number => Number(mongodSetting(process, 'port') || port);
 
 /** Sends a command to another server. Returns its reply, or undefined if it doesn't respond. */
 export function askMember<Answer>(process: Process, host: string, command: object): Answer | undefined {
@@ -66,7 +66,7 @@ export function isSelf(process: Process, host: string): boolean {
   const [name = '', at = port] = host.split(':');
   if (Number(at) !== ownPort(process)) return false;
   if (name === 'localhost' || name === process.hostname) return true;
-  const own = (process.sandbox?.endpoints ?? []).map(({ address }) => hostOf(address));
+  const own = (process.sandbox?.endpoints ?? []).map(({ address }) => stripPrefixLength(address));
   const addresses = /^[\d.]+$/.test(name) ? [name] : hostAddresses(process, name);
   if (addresses.some((one) => own.includes(one) || one.startsWith('127.'))) return true;
   return askMember<Copy>(process, host, { simulatedCopy: 1 })?.self === identityOf(process);
@@ -95,7 +95,7 @@ export function votesOf(members: readonly SetMember[]): readonly [number, number
 }
 
 /** Returns true if the implicit default write concern is "majority". Arbiters can make it false. */
-export function waitsForMost(members: readonly SetMember[]): boolean {
+export function defaultsToMajority(members: readonly SetMember[]): boolean {
   const [all, writable, most] = votesOf(members);
   return writable === all || writable > most;
 }

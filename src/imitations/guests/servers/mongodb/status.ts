@@ -9,7 +9,7 @@ import { isSelf, mayLead, membersSeen, primaryOf, votesOf } from './set';
 const dateOf = (process: Process) => ({ $date: timestamp(process.sim.now).replace(/(\.\d{3})\d*Z$/, '$1Z') });
 
 /** Builds the reply to `hello` and `isMaster`. */
-export function hello(process: Process, state: Copy, setName: string | undefined): Document {
+export function helloReply(process: Process, state: Copy, setName: string | undefined): Document {
   const usual = {
     maxBsonObjectSize: 16_777_216,
     maxMessageSizeBytes: 48_000_000,
@@ -57,7 +57,7 @@ export function hello(process: Process, state: Copy, setName: string | undefined
 }
 
 /** Builds the reply to `rs.status()`. */
-export function status(process: Process, state: Copy, config: SetConfig, version: string): Document {
+export function replicaSetStatus(process: Process, state: Copy, config: SetConfig, version: string): Document {
   const isFrom = (first: string) => version.localeCompare(first, 'en', { numeric: true }) >= 0;
   const seen = membersSeen(process, state);
   const primary = primaryOf(seen, state, process.sim.now);

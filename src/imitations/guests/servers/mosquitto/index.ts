@@ -1,7 +1,7 @@
 // Imitates Mosquitto. It serves the simulated Mosquitto clients, which send their packets as JSON.
 import { pbkdf2 } from '@noble/hashes/pbkdf2.js';
 import { sha512 } from '@noble/hashes/sha2.js';
-import { listOf, textOf } from '../../../../formats/json';
+import { arrayOrEmpty, jsonScalarText } from '../../../../formats/json';
 import type { Command, Guest, Server } from '../../../../simulation/daemon/guest';
 import type { Simulation } from '../../../../simulation/runtime';
 import { second } from '../../../../simulation/runtime';
@@ -15,8 +15,8 @@ import { readOptions } from '../../../../simulation/unix/options';
 import { either } from '../../../../simulation/unix/process';
 import { unsimulated } from '../../../../simulation/unix/table';
 import { json, unknownReply } from '../../common/http';
-import { isAssumed, objectIn } from '../../common/json-file';
-import { nextPush, pushed } from '../../common/pushes';
+import { isInAssumedMount, parseObjectOrEmpty } from '../../common/json-file';
+import { nextPush, notifyPush } from '../../common/pushes';
 import { outsideBuilds } from '../../common/tools';
 
 const isOld = ({ env }: Process) => /^1\./.test(env.get('MOSQUITTO_VERSION') ?? '');
@@ -59,8 +59,9 @@ function open(process: Process, argv = process.argv): Server {
     },
     listens: (port) => settings('listener|port').includes(`${port}`) || undefined,
     answer(_port, { method, body, client = '127.' }) {
-      if (method !== 'MQTT' || isAssumed(process, file) || settings('include_dir').length > 0) return unknownReply;
-      const { user, password, topic, text, retains, filters, since } = objectIn(body);
+      if (method !== 'MQTT' || isInAssumedMount(process, file) || settings('include_dir').length > 0)
+        return unknownReply;
+      const { user, password, topic, text, retains, filters, since } = parseObjectOrEmpty(body);
       // Without a configured listener, version 2 accepts all local clients and no others.
       const isLocal = !isOld(process) && settings('listener|port|bind_address').length === 0;
       if (isLocal && !client.startsWith('127.')) return json(200, { mqtt: 'closed' });
@@ -68,17 +69,22 @@ function open(process: Process, argv = process.argv): Server {
       const isOpen = isLocal || open.includes('true') || (open.length === 0 && isOld(process));
       const list = passwords && user ? (fs.read(normalizePath(passwords, cwd)) ?? '') : undefined;
       const isIn =
-        list === undefined ? isOpen || Boolean(user && isOld(process)) : isListed(list, textOf(user), textOf(password));
+        list === undefined
+          ? isOpen || Boolean(user && isOld(process))
+          : isListed(list, jsonScalarText(user), jsonScalarText(password));
       if (isIn === undefined) return unknownReply;
       if (!isIn && settings('\\w*plugin|per_listener_settings').length === 0) return json(200, { mqtt: 'denied' });
       const now = Math.max(sim.now, (recent.at(-1)?.[2] ?? 0) + 1);
       if (typeof topic === 'string') {
-        recent = [...recent.slice(-999), [topic, textOf(text), now]];
-        if (retains) text ? retained.set(topic, textOf(text)) : retained.delete(topic);
-        pushed(sim);
+        recent = [...recent.slice(-999), [topic, jsonScalarText(text), now]];
+        if (retains) text ? retained.set(topic, jsonScalarText(text)) : retained.delete(topic);
+        notifyPush(sim);
       }
-      const all = since === undefined ? [...retained] : recent.filter(([, , time]) => time >= Number(textOf(since)));
-      const messages = all.filter(([name]) => listOf(filters).some((filter) => matches(textOf(filter), name)));
+      const all =
+        since === undefined ? [...retained] : recent.filter(([, , time]) => time >= Number(jsonScalarText(since)));
+      const messages = all.filter(([name]) =>
+        arrayOrEmpty(filters).some((filter) => matches(jsonScalarText(filter), name)),
+      );
       return json(200, { mqtt: 'in', now, messages });
     },
   };
@@ -151,7 +157,7 @@ function mosquittoClient([name = '', ...words]: readonly string[], { first, prob
     if (probe) probe.guessed = true;
     if (kind === 'pub') {
       lossy.add(process.sim);
-      pushed(process.sim);
+      notifyPush(process.sim);
     } else if (first && !count && !patience && !has('E')) yield forever;
     return 0;
   }
@@ -173,7 +179,7 @@ function mosquittoClient([name = '', ...words]: readonly string[], { first, prob
       const request = httpRequest('/', { method: 'MQTT', body, isSequel: since !== undefined });
       const outcome = process.http(address, Number(value('p') ?? 1_883), request);
       const { mqtt, now, messages } =
-        outcome.kind === 'answer' ? objectIn(outcome.body) : objectIn('{"mqtt":"closed"}');
+        outcome.kind === 'answer' ? parseObjectOrEmpty(outcome.body) : parseObjectOrEmpty('{"mqtt":"closed"}');
       const refusal = `Connection error: Connection Refused: not authorised.${isPub ? '\nError: The connection was refused.' : ''}`;
       const isOutside =
         outcome.kind === 'unreachable' ? host.includes('.') : mqtt === 'closed' && !ofSwarm.test(address);
@@ -181,8 +187,8 @@ function mosquittoClient([name = '', ...words]: readonly string[], { first, prob
       if (mqtt === 'denied') return fail(refusal, 5);
       if (mqtt === 'closed' && since === undefined) return fail('Error: Connection refused', 1);
       if (isPub || has('E')) return 0;
-      for (const [topic, text] of listOf(messages).map(listOf)) {
-        stdout(`${has('v') ? `${textOf(topic)} ` : ''}${textOf(text)}\n`);
+      for (const [topic, text] of arrayOrEmpty(messages).map(arrayOrEmpty)) {
+        stdout(`${has('v') ? `${jsonScalarText(topic)} ` : ''}${jsonScalarText(text)}\n`);
         if (--left === 0) return 0;
       }
       if (count && (sim.now >= end || lossy.has(sim))) return yield* giveUp(process);

@@ -5,7 +5,7 @@ import type { OptionSpec } from '../../../../simulation/unix/options';
 import { readOptions } from '../../../../simulation/unix/options';
 import type { Process, Program } from '../../../../simulation/unix/process';
 import { writeFile } from '../../../../simulation/unix/programs/text/tee';
-import { lacks } from '../../../../simulation/unix/programs/without';
+import { reportUnsimulated } from '../../../../simulation/unix/programs/without';
 import type { Run } from '../../../../simulation/unix/run-command';
 import type { SqlAnswer, SqlPlace, SqlResult, SqlValue } from '../sql/client';
 import { askDump, askSql, LostConnection, NoServer, runPiped, typedStatement } from '../sql/client';
@@ -171,8 +171,8 @@ export const mysql: Program = function* (process) {
     .slice(1)
     .filter((word) => !/^-p|^--password$/.test(word) && !harmless.test(word.replaceAll('_', '-')));
   const { wrong } = readOptions(rest, spec);
-  if (wrong !== undefined) return 2 * lacks(process, wrong);
-  if (options.has('H') || options.has('X')) return lacks(process, 'HTML and XML');
+  if (wrong !== undefined) return 2 * reportUnsimulated(process, wrong);
+  if (options.has('H') || options.has('X')) return reportUnsimulated(process, 'HTML and XML');
   let place: SqlPlace = { ...wanted.place, headers: { ...wanted.place.headers, held: '{}' } };
   const hasNames = !options.has('N') && !options.has('s');
   const onScreen = process.isTerminal?.(1) ?? process.tty;
@@ -246,7 +246,7 @@ export const mysqladmin: Program = function* (process) {
     password: `set password = ${JSON.stringify(options.operands.at(-1))}`,
   }[verb];
   if (statement === undefined && !isPing && !/^(?:status|version|reload|refresh|flush-.*)$/.test(verb))
-    return lacks(process, `the command '${verb}'`);
+    return reportUnsimulated(process, `the command '${verb}'`);
   let uptime = 0;
   try {
     const headers = { ...place.headers, database: '', stops: 'yes' };

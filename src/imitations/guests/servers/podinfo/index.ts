@@ -1,4 +1,4 @@
-import { durationOf } from '../../../../formats/duration';
+import { tryParseDuration } from '../../../../formats/duration';
 import type { Guest } from '../../../../simulation/daemon/guest';
 import { second, timestamp } from '../../../../simulation/runtime';
 import { derive } from '../../../../simulation/unix/derive';
@@ -18,7 +18,7 @@ const podcli: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), { values: 'rdtmb', long });
   const [command, kind = '', address] = options.operands;
   const [delay, timeout] = [options.value('d') ?? '1s', options.value('t') ?? '5s'].map(
-    (text) => Number(durationOf(text)) / 1_000,
+    (text) => Number(tryParseDuration(text)) / 1_000,
   );
   const retries = Number(options.value('r') ?? 0);
   if (

@@ -1,5 +1,5 @@
 import type { Guest, GuestServer } from '../../../../simulation/daemon/guest';
-import { failsWith, isOfficial, isReadOnly, rootLacks } from '../../common/start';
+import { failedStartWith, isOfficial, isReadOnly, rootLacks } from '../../common/start';
 import { outsideBuilds } from '../../common/tools';
 import { pgPromote } from '../sql/database';
 import { dataFolder, isLeftOpen } from '../sql/files';
@@ -32,7 +32,7 @@ const server: GuestServer = {
     if (failure || !isOfficial(host, start, 'postgres')) return failure;
     if (rootLacks(host, 'SETUID', 'SETGID'))
       return { said: "error: failed switching to 'postgres': operation not permitted\n" };
-    return failsWith(
+    return failedStartWith(
       isReadOnly(host, lockFile) && `FATAL:  could not create lock file "/var${lockFile}": Read-only file system\n`,
     );
   },

@@ -2,10 +2,10 @@ import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import type { Options } from '../../../../simulation/unix/options';
 import { readOptions } from '../../../../simulation/unix/options';
 import type { Program } from '../../../../simulation/unix/process';
-import { without } from '../../../../simulation/unix/programs/without';
+import { unavailableTool } from '../../../../simulation/unix/programs/without';
 import { finish } from '../../../../simulation/unix/run-command';
 import { askSql, NoServer } from '../sql/client';
-import { guarded, wantedOf } from './psql';
+import { parsePostgresArgs, reportConnectionErrors } from './psql';
 
 const spec = {
   flags: 'RPvwWCnNz',
@@ -53,17 +53,17 @@ function report(options: Options): string {
 export const pgBasebackup: Program = function* (process) {
   const { argv, cwd, env, fs } = process;
   const options = readOptions(argv.slice(1), spec);
-  const wanted = wantedOf(process, options);
+  const wanted = parsePostgresArgs(process, options);
   const { host, port, headers } = wanted.place;
   const given = options.value('D');
-  const other = () => finish(process.serverFor?.(argv, false) ?? without('work'), process);
+  const other = () => finish(process.serverFor?.(argv, false) ?? unavailableTool('work'), process);
   if (!given || given === '-' || options.value('F')?.startsWith('t')) return yield* other();
   const folder = normalizePath(given, cwd);
   if (fs.isFolder(folder) && fs.list(folder).length > 0) {
     process.stderr(`pg_basebackup: error: directory "${given}" exists but is not empty\n`);
     return 1;
   }
-  return yield* guarded(process, wanted, function* () {
+  return yield* reportConnectionErrors(process, wanted, function* () {
     const slot = options.value('S');
     try {
       if (slot && options.has('C'))

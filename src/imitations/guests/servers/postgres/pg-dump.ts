@@ -7,8 +7,8 @@ import { compressed } from '../../../../simulation/unix/programs/archives/gzip';
 import { writeFile } from '../../../../simulation/unix/programs/text/tee';
 import type { Run } from '../../../../simulation/unix/run-command';
 import type { SqlAnswer } from '../sql/client';
-import { askDump, askSql, withCopies } from '../sql/client';
-import { guarded, wantedOf } from './psql';
+import { askDump, askSql, inlineCopyData } from '../sql/client';
+import { parsePostgresArgs, reportConnectionErrors } from './psql';
 
 const spec = {
   flags: 'sacCOxvwWbIeglr1',
@@ -77,9 +77,9 @@ function fail({ argv, stderr }: Process, why: string): number {
 
 function* dump(process: Process, all: boolean): Run {
   const options = readOptions(process.argv.slice(1), spec);
-  const wanted = wantedOf(process, options, all ? ['postgres'] : undefined);
+  const wanted = parsePostgresArgs(process, options, all ? ['postgres'] : undefined);
   const [format = 'p'] = options.value('F') ?? '';
-  return yield* guarded(process, wanted, function* () {
+  return yield* reportConnectionErrors(process, wanted, function* () {
     // Archive formats ignore `--clean` and `--create`, which `pg_restore` handles.
     const letters = Object.keys(wishes).filter((one) => options.has(one) && (format === 'p' || !'cC'.includes(one)));
     const [tables, without, withoutData, schemas, withoutSchemas] = [...'tT#nN'].map((letter) =>
@@ -118,7 +118,7 @@ export const pgDumpall: Program = (process) => dump(process, true);
 /** Imitates `pg_restore`. It restores an archive from `pg_dump -Fc`, or prints its statements if `-d` is missing. */
 export const pgRestore: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), spec);
-  const wanted = wantedOf(process, options, []);
+  const wanted = parsePostgresArgs(process, options, []);
   const [file] = options.operands;
   const path = normalizePath(file ?? '', process.cwd);
   const text =
@@ -165,11 +165,11 @@ export const pgRestore: Program = function* (process) {
     return put(process, options.value('f'), options.has('C') ? `${made}\\connect "${database}"\n${whole}` : whole);
   if (file === undefined && Number(options.value('j')) > 1)
     return fail(process, 'parallel restore from standard input is not supported');
-  return yield* guarded(process, wanted, function* () {
+  return yield* reportConnectionErrors(process, wanted, function* () {
     const ask = (statements: string, there = {}) =>
       askSql<SqlAnswer>(process, { ...wanted.place, headers: { ...wanted.place.headers, ...there } }, statements);
     const results = options.has('C') ? [...(yield* ask(made)).results] : [];
-    results.push(...(yield* ask(withCopies(whole), options.has('C') ? { database } : {})).results);
+    results.push(...(yield* ask(inlineCopyData(whole), options.has('C') ? { database } : {})).results);
     const errors = results.flatMap(({ error }) => error ?? []);
     for (const error of errors) process.stderr(`pg_restore: error: could not execute query: ERROR:  ${error}\n`);
     if (errors.length > 0) process.stderr(`pg_restore: warning: errors ignored on restore: ${errors.length}\n`);

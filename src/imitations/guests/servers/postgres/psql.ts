@@ -3,10 +3,18 @@ import { isGnu } from '../../../../simulation/unix/gnu';
 import { readAll, readPassword } from '../../../../simulation/unix/input';
 import { readOptions } from '../../../../simulation/unix/options';
 import type { Process, Program } from '../../../../simulation/unix/process';
-import { lacks } from '../../../../simulation/unix/programs/without';
+import { reportUnsimulated } from '../../../../simulation/unix/programs/without';
 import type { Run } from '../../../../simulation/unix/run-command';
 import type { SqlAnswer, SqlPlace, SqlResult, SqlValue } from '../sql/client';
-import { askSql, asText, LostConnection, NoServer, runPiped, typedStatement, withCopies } from '../sql/client';
+import {
+  askSql,
+  copyDataLiteral,
+  inlineCopyData,
+  LostConnection,
+  NoServer,
+  runPiped,
+  typedStatement,
+} from '../sql/client';
 
 const spec = {
   flags: 'tAqlwWXa1Cenbx',
@@ -122,7 +130,7 @@ function keptPassword({ cwd, env, fs }: Process, wanted: readonly string[]): str
 }
 
 /** Determines the server and account for a PostgreSQL tool. `names` are its operands: the database, then the user. */
-export function wantedOf(
+export function parsePostgresArgs(
   process: Process,
   options = readOptions(process.argv.slice(1), spec),
   names = options.operands,
@@ -158,7 +166,7 @@ export function wantedOf(
   return { options, place: { keepAlive, host: host ?? '127.0.0.1', port, headers, overSocket: host === undefined } };
 }
 
-export function* guarded(process: Process, { place }: Wanted, work: () => Run): Run {
+export function* reportConnectionErrors(process: Process, { place }: Wanted, work: () => Run): Run {
   try {
     return yield* work();
   } catch (error) {
@@ -352,9 +360,11 @@ class PsqlSession {
   *#copy(text: string): Run {
     const { process } = this;
     const [, what, file, rest] = /^\\?copy\s+([^(].*)\sfrom\s+'?([^\s';]+)'?(.*)$/is.exec(text) ?? [];
-    if (file === undefined) return lacks(process, '\\copy … to');
+    if (file === undefined) return reportUnsimulated(process, '\\copy … to');
     const lines = yield* this.#read(file);
-    return lines !== undefined && (yield* this.#ask(`copy ${what} from stdin ${asText(lines)}${rest}`, 'yes')) ? 0 : 1;
+    return lines !== undefined && (yield* this.#ask(`copy ${what} from stdin ${copyDataLiteral(lines)}${rest}`, 'yes'))
+      ? 0
+      : 1;
   }
 
   /** Runs a backslash command such as `\dt`, and returns its status. */
@@ -408,7 +418,7 @@ class PsqlSession {
   *#lines(text: string, file?: string): Run {
     const { process, options } = this;
     let line = 0;
-    const parts = withCopies(text).split(/(^[ \t]*\\.*$|\\gexec\b)/m);
+    const parts = inlineCopyData(text).split(/(^[ \t]*\\.*$|\\gexec\b)/m);
     for (const [at, given] of parts.entries()) {
       const [part, before] = [this.#filled(given), line];
       line += given.split('\n').length - 1;
@@ -448,9 +458,9 @@ class PsqlSession {
 
 /** Imitates `psql`. It runs statements from `-c`, a file or stdin, or shows a prompt on a terminal. */
 export const psql: Program = function* (process) {
-  const wanted = wantedOf(process);
+  const wanted = parsePostgresArgs(process);
   const options = withSettings(wanted.options);
-  if (options.wrong !== undefined) return lacks(process, options.wrong);
+  if (options.wrong !== undefined) return reportUnsimulated(process, options.wrong);
   const session = new PsqlSession(process, options, wanted.place);
-  return yield* guarded(process, wanted, () => session.run());
+  return yield* reportConnectionErrors(process, wanted, () => session.run());
 };

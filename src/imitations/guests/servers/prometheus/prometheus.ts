@@ -6,14 +6,14 @@ import { second, timestamp } from '../../../../simulation/runtime';
 import type { HttpRequest, Process, Wait } from '../../../../simulation/unix';
 import { hostAddresses, httpRequest, sleep } from '../../../../simulation/unix';
 import { json, parsePath } from '../../common/http';
-import { pauseOf } from '../../common/site';
-import { mayLack, momentHeader } from '../exporters';
+import { workInterval } from '../../common/site';
+import { exporterMayLackMetric, momentHeader } from '../exporters';
 import type { Labels, Past, Sample, Value } from './promql';
 import { numberText, Query, QueryError, readNumber } from './promql';
 import type { Relabel } from './relabel';
 import { relabelled } from './relabel';
 import type { Alert } from './rules';
-import { Alerts, groupsOf, timeOf } from './rules';
+import { Alerts, parsePrometheusDuration, readRuleGroups } from './rules';
 import type { SwarmRole } from './swarm-targets';
 import { swarmTargets } from './swarm-targets';
 
@@ -57,7 +57,7 @@ interface Target {
 /** The targets and rules used for one evaluation. */
 interface Present {
   readonly targets: readonly Target[];
-  readonly groups: ReturnType<typeof groupsOf>;
+  readonly groups: ReturnType<typeof readRuleGroups>;
 }
 
 const refusal = (error: string): HttpReply => json(400, { status: 'error', errorType: 'bad_data', error });
@@ -177,7 +177,7 @@ export class Prometheus implements Server {
   /** Returns a counter's samples at the start of a range, or at the first scrape if that was later. */
   #past({ targets }: Present, name: string, range: string): ReturnType<Past> {
     const { sim, processes } = this.process;
-    const length = timeOf(range, 0);
+    const length = parsePrometheusDuration(range, 0);
     if (length <= 0) throw new QueryError(`the simulated Prometheus doesn't know the range [${range}]`);
     const at = Math.max(sim.now - length, processes.get(1)!.started);
     const samples = targets.flatMap((target) => {
@@ -267,7 +267,7 @@ export class Prometheus implements Server {
         return all.map((one) => ({ ...one, metric: { __name__: name, ...one.metric, ...rule.labels } }));
       });
       const all = [...own, ...present.targets.flatMap((target) => samplesOf(name, target))];
-      if (all.length === 0 && present.targets.some(({ text = '' }) => mayLack(name, text)))
+      if (all.length === 0 && present.targets.some(({ text = '' }) => exporterMayLackMetric(name, text)))
         throw new QueryError(`the simulated exporters don't have ${name}`);
       return all;
     };
@@ -293,7 +293,7 @@ export class Prometheus implements Server {
   }
 
   #groups(): Present['groups'] {
-    return groupsOf(this.process, this.#path, this.#settings.rule_files ?? []);
+    return readRuleGroups(this.process, this.#path, this.#settings.rule_files ?? []);
   }
 
   get #present(): Present {
@@ -311,7 +311,12 @@ export class Prometheus implements Server {
       rules: group.rules.map((rule) => {
         const { alerts, trouble } = this.#alerts.of(group, rule, now, evaluate);
         const state = ['firing', 'pending'].find((one) => alerts.some((alert) => alert.state === one)) ?? 'inactive';
-        const own = { state, duration: timeOf(rule.for, 0) / second, annotations: rule.annotations ?? {}, alerts };
+        const own = {
+          state,
+          duration: parsePrometheusDuration(rule.for, 0) / second,
+          annotations: rule.annotations ?? {},
+          alerts,
+        };
         return {
           ...(rule.alert && own),
           name: rule.alert ?? rule.record,
@@ -332,7 +337,7 @@ export class Prometheus implements Server {
   }
 
   get #interval(): Micros {
-    return pauseOf(timeOf(this.#settings.global?.evaluation_interval, 0), 60 * second);
+    return workInterval(parsePrometheusDuration(this.#settings.global?.evaluation_interval, 0), 60 * second);
   }
 
   /** Evaluates the rules periodically, and sends alerts to the configured Alertmanagers. */

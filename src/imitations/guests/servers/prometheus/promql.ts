@@ -101,7 +101,7 @@ export const numberText = (value: number): string =>
 /** Compiles a label matcher such as `=~"a.*"` into a predicate. Throws a `QueryError` if it is invalid. */
 export function matcher(sign: string, text: string): (value: string) => boolean {
   if (!/^(?:=|!=|=~|!~)$/.test(sign)) throw unknown(`"${sign}"`);
-  const pattern = /~/.test(sign) ? whole(text) : undefined;
+  const pattern = /~/.test(sign) ? anchoredPattern(text) : undefined;
   return (value) => (pattern?.test(value) ?? value === text) === (sign[0] === '=');
 }
 
@@ -109,7 +109,7 @@ export function matcher(sign: string, text: string): (value: string) => boolean 
  * Compiles a regular expression in Prometheus's dialect, anchored to the whole value. Throws a `QueryError` if it is
  * invalid.
  */
-export function whole(pattern: string): Expression {
+export function anchoredPattern(pattern: string): Expression {
   try {
     return Expression.of(`^(?s:${pattern})$`, { first: true });
   } catch {
@@ -118,7 +118,7 @@ export function whole(pattern: string): Expression {
 }
 
 /** Expands `$1` and `${1}` in a replacement string with the groups of a match. */
-export const filled = (replacement: string, { groups }: Found): string =>
+export const expandGroups = (replacement: string, { groups }: Found): string =>
   replacement.replace(
     /\$(?:\{(\w+)\}|(\w+))/g,
     (_, braced?: string, plain?: string) => groups[Number(braced ?? plain)] ?? '',
@@ -162,8 +162,9 @@ function namedLabels(words: readonly string[]): Labels {
 
 /** Applies `label_replace` or `label_join` to a sample's labels. */
 function withLabel(name: string, labels: Labels, [target = '', text = '', ...more]: readonly string[]): Labels {
-  const found = name === 'label_join' ? undefined : whole(more[1] ?? '').find(labels[more[0] ?? ''] ?? '');
-  const value = name === 'label_join' ? more.map((one) => labels[one] ?? '').join(text) : found && filled(text, found);
+  const found = name === 'label_join' ? undefined : anchoredPattern(more[1] ?? '').find(labels[more[0] ?? ''] ?? '');
+  const value =
+    name === 'label_join' ? more.map((one) => labels[one] ?? '').join(text) : found && expandGroups(text, found);
   if (value === undefined) return labels;
   return Object.fromEntries(Object.entries({ ...labels, [target]: value }).filter(([, one]) => one !== ''));
 }

@@ -1,5 +1,5 @@
 import type { Labels } from './promql';
-import { filled, whole } from './promql';
+import { anchoredPattern, expandGroups } from './promql';
 
 /** A step of `relabel_configs`. */
 export interface Relabel {
@@ -16,14 +16,14 @@ export function relabelled(first: Labels, steps: readonly Relabel[]): Labels | u
   let labels = first;
   for (const step of steps) {
     const { source_labels = [], separator = ';', target_label = '', action = 'replace' } = step;
-    const pattern = whole(String(step.regex ?? '(.*)'));
+    const pattern = anchoredPattern(String(step.regex ?? '(.*)'));
     const replacement = String(step.replacement ?? '$1');
     const value = source_labels.map((name) => labels[name] ?? '').join(separator);
     const found = pattern.find(value);
     const names = Object.entries(labels);
     switch (action.toLowerCase()) {
       case 'replace':
-        if (found) labels = { ...labels, [filled(target_label, found)]: filled(replacement, found) };
+        if (found) labels = { ...labels, [expandGroups(target_label, found)]: expandGroups(replacement, found) };
         break;
       case 'keep':
         if (!found) return undefined;
@@ -40,7 +40,7 @@ export function relabelled(first: Labels, steps: readonly Relabel[]): Labels | u
       case 'labelmap': {
         const copies = names.flatMap(([name, text]) => {
           const match = pattern.find(name);
-          return match ? [[filled(replacement, match), text] as const] : [];
+          return match ? [[expandGroups(replacement, match), text] as const] : [];
         });
         labels = { ...labels, ...Object.fromEntries(copies) };
         break;

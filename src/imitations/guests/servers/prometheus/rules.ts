@@ -1,6 +1,6 @@
 import { parse } from 'yaml';
 import { messageOf } from '../../../../api/errors';
-import { durationOf } from '../../../../formats/duration';
+import { tryParseDuration } from '../../../../formats/duration';
 import { Template } from '../../../../formats/template';
 import type { Micros } from '../../../../simulation/runtime';
 import { second, timestamp } from '../../../../simulation/runtime';
@@ -33,10 +33,10 @@ export interface Alert {
 }
 
 /** Parses a Prometheus duration such as `15s`, `2m` or `1d`. Returns `usual` if it is invalid. */
-export function timeOf(text: unknown, usual: Micros): Micros {
+export function parsePrometheusDuration(text: unknown, usual: Micros): Micros {
   const days = /^(\d+)([dw])$/.exec(String(text));
   if (days) return Number(days[1]) * (days[2] === 'w' ? 7 : 1) * 86_400 * second;
-  const given = durationOf(String(text));
+  const given = tryParseDuration(String(text));
   return given === undefined ? usual : given / 1_000;
 }
 
@@ -52,7 +52,7 @@ function meant({ fs }: Process, path: string): readonly string[] {
 }
 
 /** Reads the rule groups from the files that a configuration lists. */
-export function groupsOf(process: Process, config: string, names: readonly string[]): readonly Group[] {
+export function readRuleGroups(process: Process, config: string, names: readonly string[]): readonly Group[] {
   const folder = config.replace(/\/[^/]*$/, '');
   return names
     .flatMap((name) => meant(process, normalizePath(name, folder)))
@@ -105,7 +105,7 @@ export class Alerts {
       return {
         labels,
         annotations: filled(rule.annotations, metric, value),
-        state: now - since >= timeOf(rule.for, 0) ? 'firing' : 'pending',
+        state: now - since >= parsePrometheusDuration(rule.for, 0) ? 'firing' : 'pending',
         activeAt: timestamp(since),
         value: short(value),
       };

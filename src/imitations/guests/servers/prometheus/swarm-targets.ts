@@ -1,4 +1,4 @@
-import { hostOf } from '../../../../simulation/network/address';
+import { stripPrefixLength } from '../../../../simulation/network/address';
 import type { StoredNode, StoredService, StoredTask } from '../../../../simulation/swarm/objects';
 import type { Store } from '../../../../simulation/swarm/store';
 import type { Labels } from './promql';
@@ -55,7 +55,7 @@ const ofTask = ({ ID, DesiredState, Status, Slot = 0, Spec }: StoredTask): Label
  */
 export function swarmTargets(store: Store, role: SwarmRole, port: number): readonly Labels[] {
   const at = (address: string | undefined, published = port): Labels => ({
-    __address__: `${hostOf(address ?? '')}:${published}`,
+    __address__: `${stripPrefixLength(address ?? '')}:${published}`,
   });
   const ofNetwork = (id: string): Labels => {
     const { Spec } = store.get('network', id) ?? {};

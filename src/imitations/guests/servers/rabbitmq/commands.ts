@@ -1,4 +1,4 @@
-import { closest } from '../../../../formats/spelling';
+import { closestSpelling } from '../../../../formats/spelling';
 import type { ToolReply } from '../../common/tools';
 
 /** The commands that `rabbitmqctl help` lists in 3.13 and 4. */
@@ -26,6 +26,6 @@ const ofPlugins = /amqp10|auth_backend|federation|ldap|mqtt|shovel|signing_key|s
 /** Returns the error for a command that `rabbitmqctl` doesn't have, or undefined if the command may exist. */
 export function unknownCommand(command: string): ToolReply | undefined {
   if (command === '' || commands.includes(command) || ofPlugins.test(command)) return undefined;
-  const meant = closest(command, commands);
+  const meant = closestSpelling(command, commands);
   return { err: `\nCommand '${command}' not found. \n${meant ? `Did you mean '${meant}'? \n\n` : ''}`, code: 64 };
 }

@@ -1,7 +1,7 @@
 import { toolName } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { optionValue } from '../../../../simulation/unix/option-value';
-import { objectIn } from '../../common/json-file';
+import { parseObjectOrEmpty } from '../../common/json-file';
 import type { ToolReply } from '../../common/tools';
 import { unknownCommand } from './commands';
 import { exportDefinitions, hasPassword, importDefinitions } from './definitions';
@@ -286,7 +286,7 @@ function vhostCommand({ rabbit, state, command, rest, vhost, option }: Call): To
       return { out: `${command === 'add_vhost' ? 'Adding' : 'Deleting'} vhost "${first}" ...\n` };
     case 'set_policy': {
       const [, pattern = '', definition = ''] = rest;
-      const [keys, priority] = [Object.keys(objectIn(definition)), Number(option('--priority')) || 0];
+      const [keys, priority] = [Object.keys(parseObjectOrEmpty(definition)), Number(option('--priority')) || 0];
       if (keys.length === 0) return errorReply('Could not parse JSON document', 69);
       if (rabbit.isFrom('4') && keys.includes('ha-mode'))
         return errorReply('Validation failed\n\n[{<<"ha-mode">>}] are not recognised policy settings', 69);

@@ -1,6 +1,6 @@
 import type { Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
-import { isAssumed } from '../../common/json-file';
+import { isInAssumedMount } from '../../common/json-file';
 import type { Definitions } from './definitions';
 import { importDefinitions } from './definitions';
 
@@ -114,7 +114,7 @@ export class RabbitNode {
     const [{ vhosts, hasMoreVhosts }, { env, fs }] = [this.state, this.process];
     const settings = [this.#settings, ...fs.list('/etc/rabbitmq'), ...env.keys()].join('\n');
     const isUnread = /definitions|\.config$|_CONFIG_FILE|_ERL_ARGS|MQ_VHOST/im.test(settings);
-    return !vhosts.includes(name) && !hasMoreVhosts && !isUnread && !isAssumed(this.process, '/etc/rabbitmq');
+    return !vhosts.includes(name) && !hasMoreVhosts && !isUnread && !isInAssumedMount(this.process, '/etc/rabbitmq');
   }
 
   /** Updates the node's local state without counting it as a change to share with the cluster. */

@@ -3,10 +3,10 @@ import { moreInput } from '../../../../simulation/unix/input';
 import type { Options } from '../../../../simulation/unix/options';
 import type { Process } from '../../../../simulation/unix/process';
 import { sleep } from '../../../../simulation/unix/process';
-import { lacks } from '../../../../simulation/unix/programs/without';
+import { reportUnsimulated } from '../../../../simulation/unix/programs/without';
 import type { Run } from '../../../../simulation/unix/run-command';
 import type { ClusterNode } from './nodes';
-import { placeOf, readNodes, slotCount, slotsOf, slotTexts } from './nodes';
+import { clusterNodeAddress, countSlots, readNodes, slotCount, slotTexts } from './nodes';
 import type { Reply } from './reply';
 import { askRedis, errorOf, plainReply, redisMajor } from './reply';
 
@@ -39,7 +39,7 @@ export class ClusterTool {
   *run(action: string): Run {
     const { process, options } = this;
     const needed = actions.get(action);
-    if (needed === undefined) return lacks(process, `--cluster ${action}`);
+    if (needed === undefined) return reportUnsimulated(process, `--cluster ${action}`);
     const given = options.operands;
     const words = /^\d+$/.test(given[1] ?? '') ? [`${given[0]}:${given[1]}`, ...given.slice(2)] : given;
     if (words.length < needed) {
@@ -78,8 +78,8 @@ export class ClusterTool {
     const reply = this.#reply(node, words);
     const error = errorOf(reply);
     if (error?.includes('support disabled'))
-      throw new Failure(`[ERR] Node ${placeOf(node)} is not configured as a cluster node.`);
-    if (error) throw new Failure(`Node ${placeOf(node)} replied with error:\n${error}`);
+      throw new Failure(`[ERR] Node ${clusterNodeAddress(node)} is not configured as a cluster node.`);
+    if (error) throw new Failure(`Node ${clusterNodeAddress(node)} replied with error:\n${error}`);
     return plainReply(reply);
   }
 
@@ -100,7 +100,7 @@ export class ClusterTool {
     if (!first) throw new Failure();
     const all = [first];
     for (const other of first.others) {
-      const node = other.isLinked && (yield* this.#load(placeOf(other)));
+      const node = other.isLinked && (yield* this.#load(clusterNodeAddress(other)));
       if (node) all.push(node);
     }
     return all;
@@ -120,8 +120,9 @@ export class ClusterTool {
       const { id, master, slots } = node;
       const ranges = slotTexts(slots).map((text) => `[${text}]`);
       const replicas = replicasOf(node, all).length;
-      this.#say(`${master ? 'S' : 'M'}: ${id} ${placeOf(node)}`);
-      if (!(isPlan && master)) this.#say(`   slots:${ranges} (${slotsOf(node)} slots) ${master ? 'slave' : 'master'}`);
+      this.#say(`${master ? 'S' : 'M'}: ${id} ${clusterNodeAddress(node)}`);
+      if (!(isPlan && master))
+        this.#say(`   slots:${ranges} (${countSlots(node)} slots) ${master ? 'slave' : 'master'}`);
       if (master) this.#say(`   replicates ${master}`);
       else if (replicas > 0 && !isPlan) this.#say(`   ${replicas} additional replica(s)`);
     }
@@ -134,7 +135,7 @@ export class ClusterTool {
       const keys = Number(this.#ask(node, 'dbsize'));
       sum += keys;
       this.#say(
-        `${placeOf(node)} (${node.id.slice(0, 8)}...) -> ${keys} keys | ${slotsOf(node)} slots | ${replicasOf(node, all).length} slaves.`,
+        `${clusterNodeAddress(node)} (${node.id.slice(0, 8)}...) -> ${keys} keys | ${countSlots(node)} slots | ${replicasOf(node, all).length} slaves.`,
       );
     }
     this.#say(`[OK] ${sum} keys in ${masters.length} masters.`);
@@ -142,8 +143,8 @@ export class ClusterTool {
   }
 
   #check(all: readonly Reached[], isQuiet = false): boolean {
-    const isCovered = slotsOf(...all) === slotCount;
-    this.#say(`>>> Performing Cluster Check (using node ${placeOf(all[0]!)})`);
+    const isCovered = countSlots(...all) === slotCount;
+    this.#say(`>>> Performing Cluster Check (using node ${clusterNodeAddress(all[0]!)})`);
     if (!isQuiet) this.#show(all);
     this.#say(
       '[OK] All nodes agree about slots configuration.',
@@ -156,7 +157,7 @@ export class ClusterTool {
 
   #call(words: readonly string[], all: readonly Reached[]): number {
     this.#say(`>>> Calling ${words.join(' ')}`);
-    const replies = all.map((node) => `${placeOf(node)}: ${plainReply(this.#reply(node, words))}`);
+    const replies = all.map((node) => `${clusterNodeAddress(node)}: ${plainReply(this.#reply(node, words))}`);
     this.#say(...replies);
     return Number(replies.some((text) => text.includes(': ERR the simulated')));
   }
@@ -184,7 +185,7 @@ export class ClusterTool {
       if (!replica) return;
       isBeside ||= elsewhere < 0;
       replica.master = master.id;
-      this.#say(`Adding replica ${placeOf(replica)} to ${placeOf(master)}`);
+      this.#say(`Adding replica ${clusterNodeAddress(replica)} to ${clusterNodeAddress(master)}`);
     };
     for (const master of masters) for (let turn = 0; turn < replicas; turn++) assign(master);
     if (free.length > 0) this.#say('Adding extra replicas...');
@@ -263,7 +264,7 @@ export class ClusterTool {
       .filter((one) => this.options.has('V') && (id ? one.id === id : !one.master))
       .sort((a, b) => replicasOf(a, all).length - replicasOf(b, all).length);
     if (this.options.has('V') && !master) throw new Failure(`[ERR] No such master ID ${id}`);
-    if (master && !id) this.#say(`Automatically selected master ${placeOf(master)}`);
+    if (master && !id) this.#say(`Automatically selected master ${clusterNodeAddress(master)}`);
     const node = yield* this.#loadEmpty(place);
     if (!master && redisMajor(this.process) >= 7)
       this.#say(
@@ -275,7 +276,7 @@ export class ClusterTool {
     this.#meet(node, all[0]!);
     if (master) {
       yield* this.#awaitJoin([...all, node]);
-      this.#say(`>>> Configure node as replica of ${placeOf(master)}.`);
+      this.#say(`>>> Configure node as replica of ${clusterNodeAddress(master)}.`);
       this.#ask(node, 'cluster', 'replicate', master.id);
     }
     this.#say('[OK] New node added correctly.');
@@ -296,10 +297,10 @@ export class ClusterTool {
     const masters = all.filter(({ master, slots }) => !master && (slots.length > 0 || options.has('E')));
     const total = masters.reduce((sum, node) => sum + (weights.get(node) ?? 1), 0);
     if (!(total > 0 && total < Number.POSITIVE_INFINITY))
-      return lacks(this.process, '--cluster rebalance without a weight');
+      return reportUnsimulated(this.process, '--cluster rebalance without a weight');
     const shares = masters.map((node) => {
       const wanted = Math.floor((slotCount / total) * (weights.get(node) ?? 1));
-      return { node, wanted, has: slotsOf(node), spare: slotsOf(node) - wanted };
+      return { node, wanted, has: countSlots(node), spare: countSlots(node) - wanted };
     });
     const threshold = Number(options.value('H') ?? 2) || 0;
     const isUneven = shares.some(({ wanted, has }) =>
@@ -319,7 +320,7 @@ export class ClusterTool {
       for (const from of shares.toReversed()) {
         const count = Math.min(-to.spare, from.spare);
         if (count <= 0) continue;
-        this.#say(`Moving ${count} slots from ${placeOf(from.node)} to ${placeOf(to.node)}`);
+        this.#say(`Moving ${count} slots from ${clusterNodeAddress(from.node)} to ${clusterNodeAddress(to.node)}`);
         const moved = this.#ask(from.node, 'cluster', 'give-slots', count);
         this.#ask(to.node, 'cluster', 'take-slots', ...moved.split('\n'));
         this.#say('#'.repeat(count));
@@ -333,8 +334,9 @@ export class ClusterTool {
     const node = all.find((one) => one.id === id);
     if (!node) throw new Failure(`[ERR] No such node ID ${id}`);
     if (node.slots.length > 0)
-      throw new Failure(`[ERR] Node ${placeOf(node)} is not empty! Reshard data away and try again.`);
-    if (replicasOf(node, all).length > 0) return lacks(this.process, '--cluster del-node of a master with replicas');
+      throw new Failure(`[ERR] Node ${clusterNodeAddress(node)} is not empty! Reshard data away and try again.`);
+    if (replicasOf(node, all).length > 0)
+      return reportUnsimulated(this.process, '--cluster del-node of a master with replicas');
     this.#say('>>> Sending CLUSTER FORGET messages to the cluster...');
     for (const other of all) if (other !== node) this.#ask(other, 'cluster', 'forget', id);
     this.#say('>>> Sending CLUSTER RESET SOFT to the deleted node.');

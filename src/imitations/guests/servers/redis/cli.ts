@@ -6,7 +6,7 @@ import type { Process, Program } from '../../../../simulation/unix/process';
 import { onTerminal } from '../../../../simulation/unix/process';
 import { connect, failureText } from '../../../../simulation/unix/programs/network/connection';
 import { writeFile } from '../../../../simulation/unix/programs/text/tee';
-import { lacks } from '../../../../simulation/unix/programs/without';
+import { reportUnsimulated } from '../../../../simulation/unix/programs/without';
 import type { Run } from '../../../../simulation/unix/run-command';
 import { ClusterTool } from './cli-cluster';
 import type { Headers, Reply } from './reply';
@@ -19,7 +19,7 @@ import {
   redisMajor,
   redisRequest,
   replyOf,
-  wordsOf,
+  splitRedisLine,
 } from './reply';
 import { Subscriber, subscribing } from './subscriber';
 
@@ -49,11 +49,11 @@ export const redisCli: Program = function* (process) {
     },
     inOrder: !process.argv.includes('--cluster'),
   });
-  if (options.wrong !== undefined) return lacks(process, options.wrong);
+  if (options.wrong !== undefined) return reportUnsimulated(process, options.wrong);
   const action = options.value('C');
   // Rejects `-r` without `--cluster`: here it is the short form of `--cluster-replicas`, but the real `redis-cli` has a
   // different `-r`.
-  if (action === undefined && options.values.has('r')) return lacks(process, "the option -- 'r'");
+  if (action === undefined && options.values.has('r')) return reportUnsimulated(process, "the option -- 'r'");
   const [, named, password, place, at, number] =
     /^(?:redis|valkey)s?:\/\/(?:([^:@]*):([^@]*)@)?([^:/]*)(?::(\d+))?(?:\/(\d+))?/.exec(options.value('u') ?? '') ??
     [];
@@ -72,7 +72,7 @@ export const redisCli: Program = function* (process) {
     process.stderr("Unrecognized option or bad number of args for: '--cluster'\n");
     return 1;
   }
-  if (action !== undefined && process.outside) return lacks(process, '--cluster outside of a container');
+  if (action !== undefined && process.outside) return reportUnsimulated(process, '--cluster outside of a container');
   if (action !== undefined)
     return yield* new ClusterTool(process, options, authorization, (...place) => reach(process, ...place)).run(action);
   let address = yield* reach(process, host, port);
@@ -168,7 +168,7 @@ export const redisCli: Program = function* (process) {
       return status;
     }
     const end = text.indexOf('\n');
-    const words = wordsOf(end < 0 ? text : text.slice(0, end));
+    const words = splitRedisLine(end < 0 ? text : text.slice(0, end));
     if (/^(?:exit|quit)$/i.test(words[0] ?? '') || (end < 0 && words.length === 0)) return status;
     if (prompt && /^clear$/i.test(words.join(' '))) process.stdout('\x1b[H\x1b[2J');
     else if (words.length > 0 && !(yield* ask(words, true))) return 1;

@@ -1,14 +1,14 @@
 import { sha1 } from '@noble/hashes/legacy.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import { hostOf } from '../../../../simulation/network/address';
-import { overlaps } from '../../../../simulation/network/ipam';
+import { stripPrefixLength } from '../../../../simulation/network/address';
+import { cidrsOverlap } from '../../../../simulation/network/ipam';
 import { millisecond } from '../../../../simulation/runtime';
 import type { Process } from '../../../../simulation/unix';
 import { isAddress } from '../../../../simulation/unix';
-import { lacks, ok, read } from './data';
+import { ok, parseRedisJson, unsimulatedReply } from './data';
 import type { RedisFiles } from './files';
 import type { ClusterNode, Slots } from './nodes';
-import { nodeLine, placeOf, readNodes, slotCount, slotsOf } from './nodes';
+import { clusterNodeAddress, countSlots, nodeLine, readNodes, slotCount } from './nodes';
 import type { Reply } from './reply';
 import { askRedis } from './reply';
 
@@ -113,7 +113,7 @@ export class RedisCluster {
   }
 
   get #isUp(): boolean {
-    const isCovered = slotsOf(...this.#all.filter((one) => !this.#isLost(one))) === slotCount;
+    const isCovered = countSlots(...this.#all.filter((one) => !this.#isLost(one))) === slotCount;
     return this.#hasMajority && (isCovered || this.setting('cluster-require-full-coverage') === 'no');
   }
 
@@ -162,8 +162,8 @@ export class RedisCluster {
 
   /** Sets this node's address to the one that it has on the other node's network. */
   #locate(other: string, otherwise: string): void {
-    const near = this.process.sandbox?.endpoints.find(({ address }) => address && overlaps(address, `${other}/32`));
-    this.#self.host = this.setting('cluster-announce-ip') || (near ? hostOf(near.address) : otherwise);
+    const near = this.process.sandbox?.endpoints.find(({ address }) => address && cidrsOverlap(address, `${other}/32`));
+    this.#self.host = this.setting('cluster-announce-ip') || (near ? stripPrefixLength(near.address) : otherwise);
   }
 
   #isBanned({ id }: ClusterNode): boolean {
@@ -242,7 +242,7 @@ export class RedisCluster {
     if (!owner) return { error: 'CLUSTERDOWN Hash slot not served' };
     if (others.some((one) => one !== slot)) return { error: "CROSSSLOT Keys in request don't hash to the same slot" };
     if (!this.#isUp) return { error: 'CLUSTERDOWN The cluster is down' };
-    return owner.isSelf ? undefined : { error: `MOVED ${slot} ${placeOf(owner)}` };
+    return owner.isSelf ? undefined : { error: `MOVED ${slot} ${clusterNodeAddress(owner)}` };
   }
 
   /** Runs a `CLUSTER` subcommand. */
@@ -254,7 +254,7 @@ export class RedisCluster {
     this.gossip();
     const reply = this.#tell(action, words) ?? this.#change(action, words, isEmpty);
     if (reply === ok) this.gossip();
-    return reply ?? lacks(['CLUSTER', name, ...words]);
+    return reply ?? unsimulatedReply(['CLUSTER', name, ...words]);
   }
 
   #tell(action: string, [word = '']: readonly string[]): Reply | undefined {
@@ -274,8 +274,8 @@ export class RedisCluster {
         })
         .sort(([a], [b]) => Number(a) - Number(b));
     if (action !== 'info') return undefined;
-    const assigned = slotsOf(...this.#all);
-    const lost = slotsOf(...this.#all.filter((one) => this.#isLost(one)));
+    const assigned = countSlots(...this.#all);
+    const lost = countSlots(...this.#all.filter((one) => this.#isLost(one)));
     const facts = {
       state: this.#isUp ? 'ok' : 'fail',
       slots_assigned: assigned,
@@ -341,7 +341,7 @@ export class RedisCluster {
         const reply = this.#addSlots(words.slice(1), 2, true);
         if (reply !== ok) return reply;
         self.epoch = this.#epoch + 1;
-        this.files.write(JSON.stringify({ ...read(this.files.read()), ...read(word) }));
+        this.files.write(JSON.stringify({ ...parseRedisJson(this.files.read()), ...parseRedisJson(word) }));
         return ok;
       }
       case 'reset':
@@ -369,7 +369,7 @@ export class RedisCluster {
       return taken > 0 ? [[first, first + taken - 1]] : [];
     });
     const end = given.at(-1)?.[1] ?? -1;
-    const all = Object.entries(read(this.files.read()));
+    const all = Object.entries(parseRedisJson(this.files.read()));
     const part = (goes: boolean) =>
       JSON.stringify(Object.fromEntries(all.filter(([key]) => slotOf(key) <= end === goes)));
     this.files.write(part(false));

@@ -1,4 +1,4 @@
-import { parsed } from '../../../../formats/json';
+import { tryParseJson } from '../../../../formats/json';
 import { second } from '../../../../simulation/runtime';
 import type { Reply } from './reply';
 
@@ -15,11 +15,11 @@ export interface Entry {
 export const ok = { state: 'OK' } as const;
 const wrongType = { error: 'WRONGTYPE Operation against a key holding the wrong kind of value' } as const;
 const noInteger = { error: 'ERR value is not an integer or out of range' } as const;
-export const reads =
+export const readOnlyCommands =
   /^(?:dbsize|echo|exists|info|keys|m?get|ttl|scan|strlen|sync|type|[hlsz](?:m?get|getall|len|keys|vals|exists|index|(?:rev)?range|card|ismember|members|score))$/;
 
 /** Patterns for the commands that need at least one, two and three arguments. */
-export const least = [
+export const commandsByArity = [
   /^(?:auth|decr|del|echo|exists|m?get|incr|keys|ttl|scan|select|strlen|type|[hlsz](?:getall|len|keys|vals|card|members)|[lr]pop)$/,
   /^(?:append|m?set|setnx|getset|(?:in|de)crby|expire|[lr]push|[hlsz](?:m?get|del|exists|index|add|rem|ismember|score))$/,
   /^(?:setex|ltrim|zadd|[hlz](?:m?set|setnx|incrby|(?:rev)?range))$/,
@@ -34,12 +34,12 @@ const types: Readonly<Record<string, RegExp>> = {
   zset: /^z/,
 };
 
-export const lacks = (words: readonly string[]): Reply => ({
+export const unsimulatedReply = (words: readonly string[]): Reply => ({
   error: `ERR the simulated Redis doesn't know ${words.join(' ')}`,
 });
 
-export function read<Item = Entry>(text = ''): Readonly<Record<string, Item>> {
-  const value = parsed(text);
+export function parseRedisJson<Item = Entry>(text = ''): Readonly<Record<string, Item>> {
+  const value = tryParseJson(text);
   return typeof value === 'object' && value !== null ? (value as Record<string, Item>) : {};
 }
 
@@ -52,10 +52,10 @@ export const globOf = (text: string): RegExp =>
   );
 
 /** Returns the keys among a command's arguments. */
-export function keysOf(command: string, words: readonly string[]): readonly string[] {
+export function commandKeys(command: string, words: readonly string[]): readonly string[] {
   if (/^(?:del|exists|mget|unlink)$/.test(command)) return words;
   if (command === 'mset') return words.filter((_, at) => at % 2 === 0);
-  const hasKey = command === 'zincrby' || least.some((names) => names.test(command));
+  const hasKey = command === 'zincrby' || commandsByArity.some((names) => names.test(command));
   return hasKey && !/^(?:echo|keys|scan|select)$/.test(command) ? words.slice(0, 1) : [];
 }
 
@@ -298,7 +298,7 @@ function hashCommand({ command, words, entry, put }: Call): Reply | undefined {
 }
 
 /** Runs a Redis command on the data. Returns undefined if the command isn't simulated. */
-export function evaluate(
+export function runRedisCommand(
   command: string,
   words: readonly string[],
   data: Map<string, Entry>,

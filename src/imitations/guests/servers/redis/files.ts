@@ -11,7 +11,7 @@ export const masterFile = '/tmp/.master';
  * The first bytes of a Redis data file. In the simulation JSON follows; earlier Swarmscope releases wrote only the
  * JSON.
  */
-export const mark = 'REDIS0012';
+export const redisFileMagic = 'REDIS0012';
 
 /**
  * Returns the configuration file on a Redis command line. It needn't end in `.conf`, as swarm configs and secrets
@@ -126,8 +126,8 @@ export class RedisFiles {
     const known = this.#memory?.data;
     if (known !== undefined) return known;
     const snapshot = fs.read(this.#snapshot) ?? '';
-    const text = this.#log ? (fs.read(this.#log) ?? (snapshot.startsWith(mark) ? '' : snapshot)) : snapshot;
-    const data = text.replace(mark, '') || '{}';
+    const text = this.#log ? (fs.read(this.#log) ?? (snapshot.startsWith(redisFileMagic) ? '' : snapshot)) : snapshot;
+    const data = text.replace(redisFileMagic, '') || '{}';
     this.#remember(data, 0, sim.now - second);
     return data;
   }
@@ -138,7 +138,7 @@ export class RedisFiles {
     const { changes = 0, saved = sim.now } = this.#memory ?? {};
     const file = this.#remember(data, changes + 1, saved) ? this.#log : (this.#log ?? this.#snapshot);
     if (file !== undefined && !fs.isFolder(normalizePath('..', file))) fs.makeFolder(normalizePath('..', file));
-    if (file !== undefined) fs.write(file, mark + data);
+    if (file !== undefined) fs.write(file, redisFileMagic + data);
     // Only save points of up to 300 seconds get a timer. Longer ones are checked on the next request or at shutdown.
     for (const [seconds = 0, needed] of this.#points)
       if (needed === changes + 1 && seconds <= 300)
@@ -147,7 +147,7 @@ export class RedisFiles {
 
   /** Writes a snapshot. Throws if the volume can't be written. */
   save(data: string): void {
-    this.process.fs.write(this.#snapshot, mark + data);
+    this.process.fs.write(this.#snapshot, redisFileMagic + data);
     this.#remember(data, 0, this.process.sim.now);
   }
 

@@ -1,5 +1,5 @@
 import type { Guest, GuestServer } from '../../../../simulation/daemon/guest';
-import { failsWith, isCustom, isOfficial, rootLacks } from '../../common/start';
+import { failedStartWith, isOfficial, mayHaveCustomFiles, rootLacks } from '../../common/start';
 import { redisCli } from './cli';
 import { settingsFileOf } from './files';
 import { protocol } from './protocol';
@@ -18,13 +18,14 @@ const server: GuestServer = {
   check(host, start) {
     const { container, process } = host;
     const mayFail = process.argv.some(
-      (word) => word === '--requirepass' || (word.endsWith('sentinel') && isCustom(container)),
+      (word) => word === '--requirepass' || (word.endsWith('sentinel') && mayHaveCustomFiles(container)),
     );
     const trouble = mayFail && new Redis(process).trouble;
-    if (trouble || !isOfficial(host, start, 'redis') || !rootLacks(host, 'SETUID', 'SETGID')) return failsWith(trouble);
+    if (trouble || !isOfficial(host, start, 'redis') || !rootLacks(host, 'SETUID', 'SETGID'))
+      return failedStartWith(trouble);
     // Redis keeps running as root if a shell starts it, and from version 8 on also if it can't switch users.
     const stays = container.argv.includes('-c') || Number.parseInt(process.env.get('REDIS_VERSION') ?? '', 10) >= 8;
-    return failsWith(!stays && 'error: failed switching to "redis": operation not permitted\n');
+    return failedStartWith(!stays && 'error: failed switching to "redis": operation not permitted\n');
   },
   // Adapts the log to the server's settings, and to its process ID if a shell started it.
   log(usual, { process, argv = process.argv }, part) {

@@ -1,5 +1,5 @@
 import type { Entry } from './data';
-import { read } from './data';
+import { parseRedisJson } from './data';
 
 interface Part {
   readonly entry: Entry;
@@ -16,7 +16,8 @@ export class RedisKeys {
 
   /** Returns the unexpired entries in a JSON text, either for `keys` or for all keys. */
   entriesIn(text: string, now: number, keys?: readonly string[]): (readonly [key: string, entry: Entry])[] {
-    if (text !== this.#text) this.#parts = new Map(Object.entries(read(text)).map(([key, entry]) => [key, { entry }]));
+    if (text !== this.#text)
+      this.#parts = new Map(Object.entries(parseRedisJson(text)).map(([key, entry]) => [key, { entry }]));
     this.#text = text;
     return (keys ?? [...this.#parts.keys()]).flatMap((key) => {
       const entry = this.#parts.get(key)?.entry;

@@ -41,14 +41,14 @@ export function nodeLine(node: ClusterNode, failure?: string): string {
   const flags = [node.isSelf && 'myself', node.master ? 'slave' : 'master', failure].filter(Boolean).join();
   const times = `${node.isLinked ? 0 : node.seen} ${node.seen}`;
   const link = [node.isLinked ? 'connected' : 'disconnected', ...slotTexts(node.slots)].join(' ');
-  return `${node.id} ${placeOf(node)}@${node.bus} ${flags} ${node.master ?? '-'} ${times} ${node.epoch} ${link}\n`;
+  return `${node.id} ${clusterNodeAddress(node)}@${node.bus} ${flags} ${node.master ?? '-'} ${times} ${node.epoch} ${link}\n`;
 }
 
-export const placeOf = ({ host, port }: Pick<ClusterNode, 'host' | 'port'>): string => `${host}:${port}`;
+export const clusterNodeAddress = ({ host, port }: Pick<ClusterNode, 'host' | 'port'>): string => `${host}:${port}`;
 
 export const slotTexts = (slots: Slots): string[] =>
   slots.map(([first, last]) => (first === last ? `${first}` : `${first}-${last}`));
 
 /** Counts the slots that these nodes serve. */
-export const slotsOf = (...nodes: readonly ClusterNode[]): number =>
+export const countSlots = (...nodes: readonly ClusterNode[]): number =>
   nodes.flatMap(({ slots }) => slots).reduce((sum, [first, last]) => sum + last - first + 1, 0);

@@ -1,20 +1,29 @@
 import { assumedText } from '../../../../api';
-import { parsed } from '../../../../formats/json';
+import { tryParseJson } from '../../../../formats/json';
 import type { HttpReply, Memory, Server } from '../../../../simulation/daemon/guest';
-import { hostOf } from '../../../../simulation/network/address';
+import { stripPrefixLength } from '../../../../simulation/network/address';
 import { second } from '../../../../simulation/runtime';
 import type { Process, Wait } from '../../../../simulation/unix';
 import { hostAddresses, sleep } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import type { DatabaseQuery } from '../../../../simulation/unix/programs/http/http';
-import { pushed } from '../../common/pushes';
-import { givenTo } from '../../common/start';
+import { notifyPush } from '../../common/pushes';
+import { envOrFileValue } from '../../common/start';
 import { RedisAccounts } from './accounts';
 import { RedisChannels } from './channels';
 import { RedisCluster } from './cluster';
 import type { Entry } from './data';
-import { evaluate, globOf, keysOf, lacks, least, ok, read, reads } from './data';
-import { mark, masterFile, RedisFiles, settingsFileOf } from './files';
+import {
+  commandKeys,
+  commandsByArity,
+  globOf,
+  ok,
+  parseRedisJson,
+  readOnlyCommands,
+  runRedisCommand,
+  unsimulatedReply,
+} from './data';
+import { masterFile, RedisFiles, redisFileMagic, settingsFileOf } from './files';
 import { RedisKeys } from './keys';
 import type { Reply } from './reply';
 import { askRedis, redisMajor } from './reply';
@@ -138,7 +147,7 @@ export class Redis implements Server {
 
   /** Reads settings from the environment variables of Bitnami's images. */
   #readVariables(isSentinel: boolean): void {
-    const given = (name: string) => givenTo(this.process, `REDIS_${name}`);
+    const given = (name: string) => envOrFileValue(this.process, `REDIS_${name}`);
     const set = (name: string, ...values: readonly string[]) => values[0] && this.#options.set(name, values);
     const master = [given('MASTER_HOST') || 'redis', given('MASTER_PORT_NUMBER') || '6379'];
     set('requirepass', given(isSentinel ? 'SENTINEL_PASSWORD' : 'PASSWORD'));
@@ -216,7 +225,8 @@ export class Redis implements Server {
   #connect(): boolean {
     const master = this.#master;
     const port = this.#setting('port');
-    const own = this.process.sandbox?.endpoints.map(({ address }) => `${hostOf(address) || '-'} ${port}`) ?? [];
+    const own =
+      this.process.sandbox?.endpoints.map(({ address }) => `${stripPrefixLength(address) || '-'} ${port}`) ?? [];
     const announced = this.#setting('replica-announce-ip');
     return master !== undefined && this.#ask(...master, ['replconf', announced, ...own]) === 1 && this.#copy();
   }
@@ -227,7 +237,7 @@ export class Redis implements Server {
     const dump = master && this.#ask(...master, ['sync']);
     if (typeof dump !== 'string') return false;
     try {
-      if (dump !== mark + this.files.read()) this.files.write(dump.slice(mark.length));
+      if (dump !== redisFileMagic + this.files.read()) this.files.write(dump.slice(redisFileMagic.length));
     } catch {
       // Ignores a failed save, because the data is still in memory.
     }
@@ -259,7 +269,7 @@ export class Redis implements Server {
   /** This server's replicas, each as the address that is reported for it and the address and port that reach it. */
   get #replicas(): (readonly [seen: string, host: string, port: number])[] {
     if (this.#cluster) return this.#cluster.replicas.map(({ host, port }) => [host, host, port]);
-    return Object.entries(read<string>(this.process.fs.read(replicasFile))).map(([own, seen]) => {
+    return Object.entries(parseRedisJson<string>(this.process.fs.read(replicasFile))).map(([own, seen]) => {
       const [host = '', port] = own.split(' ');
       return [seen, host, Number(port)];
     });
@@ -284,7 +294,11 @@ export class Redis implements Server {
     const own = words
       .map((word) => word.replace(/^-/, client))
       .find((word) => this.#ask(word.split(' ')[0]!, Number(word.split(' ')[1]), ['ping']));
-    if (own) this.files.note(replicasFile, JSON.stringify({ ...read(fs.read(replicasFile)), [own]: first || client }));
+    if (own)
+      this.files.note(
+        replicasFile,
+        JSON.stringify({ ...parseRedisJson(fs.read(replicasFile)), [own]: first || client }),
+      );
     return 1;
   }
 
@@ -330,7 +344,7 @@ export class Redis implements Server {
     const found = [...all].filter(([name]) => patterns.some((one) => globOf(one.toLowerCase()).test(name)));
     return action.toLowerCase() === 'get' && found.length > 0 && !this.#isUnknown
       ? found.flat()
-      : lacks(['CONFIG', action, ...patterns]);
+      : unsimulatedReply(['CONFIG', action, ...patterns]);
   }
 
   memory(): Memory {
@@ -362,7 +376,7 @@ export class Redis implements Server {
   }
 
   query(port: number, request: DatabaseQuery): HttpReply | undefined {
-    const words = request.protocol === 'redis' ? parsed(request.body) : undefined;
+    const words = request.protocol === 'redis' ? tryParseJson(request.body) : undefined;
     if (!Array.isArray(words)) return undefined;
     const value =
       port === this.#cluster?.busPort
@@ -374,7 +388,7 @@ export class Redis implements Server {
   #run([name = '', ...words]: readonly string[], { headers, client = '127.0.0.1' }: DatabaseQuery): Reply {
     const command = name.toLowerCase();
     if (
-      words.length <= least.findLastIndex((names) => names.test(command)) ||
+      words.length <= commandsByArity.findLastIndex((names) => names.test(command)) ||
       (/^(?:h?m|h)set$/.test(command) && words.length % 2 === Number(command === 'mset'))
     )
       return { error: `ERR wrong number of arguments for '${command}' command` };
@@ -409,12 +423,13 @@ export class Redis implements Server {
     if (command === 'ping') return words[0] ?? { state: 'PONG' };
     if (command === 'acl' && /^whoami$/i.test(`${words}`)) return headers.user ?? 'default';
     if (command === 'shutdown') return this.#shutDown(words[0]?.toLowerCase());
-    if (this.#isUnknown && /^(?:cluster|sentinel)$/.test(command)) return lacks([name, ...words]);
+    if (this.#isUnknown && /^(?:cluster|sentinel)$/.test(command)) return unsimulatedReply([name, ...words]);
     const sentinel = this.#sentinel;
     if (sentinel && command === 'sentinel') return sentinel.command(words);
     if (sentinel && command === 'info') return this.#info(words, { Sentinel: () => sentinel.info });
     if (command === 'role') return sentinel?.role ?? this.#replication().role;
-    if (sentinel && /^(?:acl|client|command|hello|p?subscribe|publish)$/.test(command)) return lacks([name, ...words]);
+    if (sentinel && /^(?:acl|client|command|hello|p?subscribe|publish)$/.test(command))
+      return unsimulatedReply([name, ...words]);
     if (sentinel || command === 'sentinel')
       return {
         error: `ERR unknown command '${name}', with args beginning with: ${words.map((word) => `'${word}' `).join('')}`,
@@ -422,7 +437,7 @@ export class Redis implements Server {
     if (command === 'config') return this.#settings(words);
     // The simulation doesn't forward published messages between cluster nodes.
     if (command === 'publish' || (/^p?subscribe$/.test(command) && !this.#cluster))
-      return this.#publish(command, words) ?? lacks([name, ...words]);
+      return this.#publish(command, words) ?? unsimulatedReply([name, ...words]);
     if (command === 'lastsave') return this.files.saved;
     if (command === 'replconf') return this.#greet(words, client);
     const cluster = this.#cluster;
@@ -436,17 +451,21 @@ export class Redis implements Server {
       this.#connect();
       return ok;
     }
-    const elsewhere = cluster?.redirection(keysOf(command, words));
+    const elsewhere = cluster?.redirection(commandKeys(command, words));
     if (elsewhere) return elsewhere;
-    if (this.#master && !reads.test(command) && (keysOf(command, words).length > 0 || command.startsWith('flush')))
+    if (
+      this.#master &&
+      !readOnlyCommands.test(command) &&
+      (commandKeys(command, words).length > 0 || command.startsWith('flush'))
+    )
       return { error: "READONLY You can't write against a read only replica." };
     this.#copy();
     const before = this.files.read();
-    if (command === 'sync') return mark + before;
+    if (command === 'sync') return redisFileMagic + before;
     // Keys in databases other than 0 are stored with the database number as a prefix.
     const own = Number(headers.database ?? 0) === 0 ? '' : `\0${headers.database}\0`;
     const isOwn = ([key]: readonly [string, Entry]) => (own === '' ? !key.startsWith('\0') : key.startsWith(own));
-    const named = keysOf(command, words).map((key) => own + key);
+    const named = commandKeys(command, words).map((key) => own + key);
     const all = this.#keys.entriesIn(before, sim.now, named.length > 0 ? named : undefined);
     const data = new Map(all.filter(isOwn).map(([key, entry]) => [key.slice(own.length), entry]));
     if (command === 'info')
@@ -458,11 +477,11 @@ export class Redis implements Server {
         Cluster: () => [`cluster_enabled:${Number(cluster !== undefined)}`],
         Keyspace: () => keyspace(all),
       });
-    const value = evaluate(command, words, data, sim.now);
-    if (/^[lr]push$/.test(command)) pushed(sim);
+    const value = runRedisCommand(command, words, data, sim.now);
+    if (/^[lr]push$/.test(command)) notifyPush(sim);
     const old = (command === 'flushall' ? all : all.filter(isOwn)).map(([key]) => key);
     const entries = new Map([...data].map(([key, one]) => [own + key, one]));
-    const after = reads.test(command) ? before : this.#keys.textWith(old, entries, sim.now);
+    const after = readOnlyCommands.test(command) ? before : this.#keys.textWith(old, entries, sim.now);
     try {
       if (after !== before) this.files.write(after);
       if (/^(?:bg)?save$|^flushall$/.test(command)) this.files.save(after);
@@ -470,7 +489,7 @@ export class Redis implements Server {
       return unwritable;
     }
     if (after !== before) this.#feed();
-    return value === undefined ? lacks([name, ...words]) : value;
+    return value === undefined ? unsimulatedReply([name, ...words]) : value;
   }
 
   /** Runs a `CLUSTER` subcommand, and updates the replicas if it moved keys. */
@@ -510,7 +529,7 @@ export class Redis implements Server {
     const sections = Object.entries({ Server, ...own })
       .filter(([name]) => [name.toLowerCase(), 'all', 'default', 'everything'].includes(asked.toLowerCase()))
       .map(([name, lines]) => `${[`# ${name}`, ...lines()].join('\r\n')}\r\n`);
-    return sections.join('\r\n') || lacks(['INFO', asked]);
+    return sections.join('\r\n') || unsimulatedReply(['INFO', asked]);
   }
 
   /** Runs `SHUTDOWN` by sending SIGTERM to the server's process, which makes it save. */

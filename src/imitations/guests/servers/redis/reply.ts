@@ -60,7 +60,7 @@ export function prettyReply(value: Reply): string {
 export const redisMajor = ({ env }: Process): number => Number.parseInt(env.get('REDIS_VERSION') ?? '7', 10);
 
 /** Splits a line into arguments, which may be quoted. */
-export const wordsOf = (line: string): string[] =>
+export const splitRedisLine = (line: string): string[] =>
   (line.match(/"(?:\\.|[^"\\])*"|'[^']*'|\S+/g) ?? []).map((word) =>
     word.replace(/^(["'])(.*)\1$/, (_, quote, text: string) =>
       quote === '"'
@@ -76,7 +76,7 @@ export function commandsOf(text: string): string[][] {
   for (let at = 0; at < lines.length; at++) {
     const count = Number(/^\*(\d+)$/.exec(lines[at]!)?.[1] ?? 0);
     const parts = lines.slice(at + 1, at + 1 + 2 * count);
-    commands.push(count > 0 ? parts.filter((_, index) => index % 2 === 1) : wordsOf(lines[at]!));
+    commands.push(count > 0 ? parts.filter((_, index) => index % 2 === 1) : splitRedisLine(lines[at]!));
     at += 2 * count;
   }
   return commands.filter((words) => words.length > 0);

@@ -1,12 +1,12 @@
-import { hostOf } from '../../../../simulation/network/address';
-import { overlaps } from '../../../../simulation/network/ipam';
+import { stripPrefixLength } from '../../../../simulation/network/address';
+import { cidrsOverlap } from '../../../../simulation/network/ipam';
 import { millisecond } from '../../../../simulation/runtime';
 import type { Process } from '../../../../simulation/unix';
 import { hostAddresses, isAddress } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { formattedTime } from '../../../../simulation/unix/programs/system/date';
 import { newRedisId } from './cluster';
-import { lacks, ok, read } from './data';
+import { ok, parseRedisJson, unsimulatedReply } from './data';
 import type { RedisFiles } from './files';
 import { settingsFileOf } from './files';
 import type { Reply } from './reply';
@@ -47,7 +47,7 @@ export class RedisSentinel {
     private readonly setting: (name: string) => string,
     private readonly files: RedisFiles,
   ) {
-    const stored = read<unknown>(process.fs.read(stateFile));
+    const stored = parseRedisJson<unknown>(process.fs.read(stateFile));
     const isOwn = stored.host === process.hostname;
     this.#id = isOwn ? String(stored.id) : newRedisId(process);
     this.#groups = isOwn ? Object(stored.groups) : {};
@@ -75,8 +75,9 @@ export class RedisSentinel {
   #addressTowards(place: string): string {
     const address = this.#find(partsOf(place)[0]);
     const own =
-      address && this.process.sandbox?.endpoints.find((one) => one.address && overlaps(one.address, `${address}/32`));
-    return own ? hostOf(own.address) : '';
+      address &&
+      this.process.sandbox?.endpoints.find((one) => one.address && cidrsOverlap(one.address, `${address}/32`));
+    return own ? stripPrefixLength(own.address) : '';
   }
 
   /** Returns the last argument of a configuration line such as `sentinel auth-pass NAME VALUE`. */
@@ -260,7 +261,8 @@ export class RedisSentinel {
       for (const one of chosen) Object.assign(this.#groups[one]!, { replicas: [], others: {} });
       return chosen.length;
     }
-    if (!/^(?:master|replicas|slaves|sentinels|ckquorum|failover)$/.test(action)) return lacks(['SENTINEL', ...words]);
+    if (!/^(?:master|replicas|slaves|sentinels|ckquorum|failover)$/.test(action))
+      return unsimulatedReply(['SENTINEL', ...words]);
     if (!group) return { error: 'ERR No such master with that name' };
     if (action === 'master') return this.#master(name);
     if (action === 'failover')

@@ -1,12 +1,12 @@
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
 import type { ImageDefinition } from '../../../../simulation/daemon/images/definition';
 import { writeConfiguration } from '../../../../simulation/daemon/images/image-configuration';
-import { identity } from '../../../../simulation/daemon/images/registry';
+import { digestFromName } from '../../../../simulation/daemon/images/registry';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { logTime } from '../../../../simulation/unix/log-time';
 import { engineLogin, isLoggedIn } from '../../../../simulation/unix/programs/accounts/passwords';
-import { goError, ofGo, parsePath } from '../../common/http';
-import { isDigest, objectIn, partsOf, RegistryStore } from './store';
+import { goError, goResponse, parsePath } from '../../common/http';
+import { blobDigests, isDigest, parseRegistryJson, RegistryStore } from './store';
 
 const type = 'application/vnd.docker.distribution.manifest.v2+json';
 
@@ -14,7 +14,7 @@ const usual = { 'docker-distribution-api-version': 'registry/2.0', 'x-content-ty
 const ofJson = { ...usual, 'content-type': 'application/json; charset=utf-8' };
 
 const reply = (status: number, value: unknown, headers: Readonly<Record<string, string>> = {}): HttpReply =>
-  ofGo(status, `${JSON.stringify(value)}\n`, { ...ofJson, ...headers });
+  goResponse(status, `${JSON.stringify(value)}\n`, { ...ofJson, ...headers });
 
 const refusal = (status: number, code: string, message: string, detail?: unknown, headers = {}): HttpReply =>
   reply(status, { errors: [{ code, message, detail }] }, headers);
@@ -76,9 +76,9 @@ export class RegistryServer implements Server {
     const store = new RegistryStore(this.process);
     const { path, query } = parsePath(request.path);
     const { fs } = this.process;
-    if (path === '/') return ofGo(200, '', { 'cache-control': 'no-cache' });
+    if (path === '/') return goResponse(200, '', { 'cache-control': 'no-cache' });
     if (path === '/v2')
-      return ofGo(301, '<a href="/v2/">Moved Permanently</a>.\n\n', {
+      return goResponse(301, '<a href="/v2/">Moved Permanently</a>.\n\n', {
         'content-type': 'text/html; charset=utf-8',
         'docker-distribution-api-version': 'registry/2.0',
         location: '/v2/',
@@ -88,7 +88,7 @@ export class RegistryServer implements Server {
     if (!kind && !/^\/v2\/(?:_catalog)?$/.test(path)) return goError(404, '404 page not found', usual);
     const refused = this.#withoutLogin(request, path, name);
     if (refused) return refused;
-    if (path === '/v2/') return ofGo(200, '{}', ofJson);
+    if (path === '/v2/') return goResponse(200, '{}', ofJson);
     const isList = !kind || kind === 'tags';
     if (isList ? method !== 'GET' : !/^(?:GET|HEAD)$/.test(method) && store.isOn('maintenance_readonly'))
       return goError(405, 'Method not allowed', { ...usual, allow: isList ? 'GET' : 'GET, HEAD' });
@@ -102,7 +102,7 @@ export class RegistryServer implements Server {
           "# The simulated registry keeps no layers' contents, and takes images from docker alone",
           usual,
         );
-      return ofGo(200, body, {
+      return goResponse(200, body, {
         ...usual,
         'content-type': 'application/octet-stream',
         'docker-content-digest': reference,
@@ -131,13 +131,13 @@ export class RegistryServer implements Server {
   #put(store: RegistryStore, name: string, reference: string, { body, headers }: HttpRequest): HttpReply {
     const { fs, machine } = this.process;
     const architecture = machine?.architecture;
-    const manifest = objectIn(body);
+    const manifest = parseRegistryJson(body);
     const digest = manifest.annotations?.digest;
     if (!isDigest(digest) || !headers['content-type']?.startsWith(type))
       return refusal(400, 'MANIFEST_INVALID', 'manifest invalid', {});
-    const image = objectIn<ImageDefinition>(manifest.annotations?.['swarmscope.image']);
+    const image = parseRegistryJson<ImageDefinition>(manifest.annotations?.['swarmscope.image']);
     const settings = { architecture, config: writeConfiguration(image), created: image.created, os: 'linux' };
-    for (const [at, part] of partsOf(manifest).entries()) {
+    for (const [at, part] of blobDigests(manifest).entries()) {
       fs.write(`${store.blob(part)}/data`, at === 0 ? JSON.stringify(settings) : '');
       fs.write(`${store.root}/repositories/${name}/_layers/sha256/${part.slice(7)}/link`, part);
     }
@@ -145,7 +145,7 @@ export class RegistryServer implements Server {
     const own = `sha256/${digest.slice(7)}`;
     const ofTag = isDigest(reference) ? [] : [`tags/${reference}/current`, `tags/${reference}/index/${own}`];
     for (const folder of [`revisions/${own}`, ...ofTag]) fs.write(`${store.manifests(name)}/${folder}/link`, digest);
-    return ofGo(201, '', { ...usual, 'docker-content-digest': digest });
+    return goResponse(201, '', { ...usual, 'docker-content-digest': digest });
   }
 
   #manifest(store: RegistryStore, name: string, reference: string, request: HttpRequest): HttpReply {
@@ -164,7 +164,7 @@ export class RegistryServer implements Server {
       for (const tag of store.tags(name))
         if (tag === reference || store.digestOf(name, tag) === reference)
           fs.remove(`${store.manifests(name)}/tags/${tag}`);
-      return ofGo(202, '', usual);
+      return goResponse(202, '', usual);
     }
     if (digest === undefined || content === undefined)
       return refusal(
@@ -174,14 +174,14 @@ export class RegistryServer implements Server {
         isTag ? { Tag: reference } : { Name: name, Revision: reference },
       );
     const found = (body: string, kind: string, id: string): HttpReply =>
-      ofGo(200, body, { ...usual, 'content-type': kind, 'docker-content-digest': id, etag: `"${id}"` });
+      goResponse(200, body, { ...usual, 'content-type': kind, 'docker-content-digest': id, etag: `"${id}"` });
     if (!this.#isOld || !isTag || request.headers.accept?.includes(type)) return found(content, type, digest);
     // Clients that don't accept schema 2 get a schema 1 manifest, whose digest can't be looked up in the registry.
-    const [config = '', ...layers] = partsOf(objectIn(content));
+    const [config = '', ...layers] = blobDigests(parseRegistryJson(content));
     const fsLayers = layers.reverse().map((blobSum) => ({ blobSum }));
     const history = layers.map((_, at) => ({ v1Compatibility: (at === 0 && store.read(config)) || '{}' }));
     const { architecture } = this.process.machine ?? {};
     const old = JSON.stringify({ schemaVersion: 1, name, tag: reference, architecture, fsLayers, history }, null, 3);
-    return found(old, type.replace('v2+json', 'v1+prettyjws'), identity('schema 1', old));
+    return found(old, type.replace('v2+json', 'v1+prettyjws'), digestFromName('schema 1', old));
   }
 }

@@ -10,7 +10,7 @@ interface Manifest {
 }
 
 /** Parses a JSON object, and returns an empty object if the text is invalid. */
-export function objectIn<Shape = Manifest>(text = ''): Partial<Shape> {
+export function parseRegistryJson<Shape = Manifest>(text = ''): Partial<Shape> {
   try {
     return { ...JSON.parse(text) };
   } catch {
@@ -21,7 +21,7 @@ export function objectIn<Shape = Manifest>(text = ''): Partial<Shape> {
 export const isDigest = (text: unknown): text is string => /^sha256:[0-9a-f]{64}$/.test(`${text}`);
 
 /** Returns the digests of an image's configuration and layers. */
-export const partsOf = ({ config, layers }: Manifest): string[] =>
+export const blobDigests = ({ config, layers }: Manifest): string[] =>
   [config, layers]
     .flat()
     .map((part) => part?.digest)
@@ -101,7 +101,7 @@ function collect(process: Process): number {
         untagged.push(`${revisions}/${hex}`);
         continue;
       }
-      for (const part of [digest, ...partsOf(objectIn(store.read(digest)))]) {
+      for (const part of [digest, ...blobDigests(parseRegistryJson(store.read(digest)))]) {
         say(`${name}: marking ${part === digest ? `manifest ${part} ` : `blob ${part}`}`);
         marked.add(part);
       }

@@ -1,11 +1,11 @@
 // Decides which clients may log in, by MySQL's accounts and PostgreSQL's `pg_hba.conf`.
-import { overlaps } from '../../../../simulation/network/ipam';
+import { cidrsOverlap } from '../../../../simulation/network/ipam';
 import type { Reader } from './reader';
 import { SqlError } from './reader';
 import type { Data, Logins } from './tables';
 
-export const partsOf = (account: string): string[] => account.split(/@(?!.*@)/);
-const named = (logins: Logins, user: string) => Object.keys(logins).filter((one) => partsOf(one)[0] === user);
+export const splitAccount = (account: string): string[] => account.split(/@(?!.*@)/);
+const named = (logins: Logins, user: string) => Object.keys(logins).filter((one) => splitAccount(one)[0] === user);
 
 /**
  * Returns all MySQL accounts. A user who has no account, as in data from a replica's source or an earlier Swarmscope
@@ -20,7 +20,7 @@ export function loginsOf({ logins = {}, users }: Data): Logins {
 }
 
 /** Parses the `@host` after a user name. Returns `%` if there is none. */
-export function hostAt(reader: Reader): string {
+export function parseAccountHost(reader: Reader): string {
   const [whole = '', host = '%'] = /^@\s*['"`]?([^'"`\s,;=]*)/.exec(reader.source.slice(reader.at)) ?? [];
   for (const end = reader.at + whole.length; reader.at < end; ) reader.skip();
   return host.toLowerCase() || '%';
@@ -31,7 +31,7 @@ export function hostAt(reader: Reader): string {
  * one.
  */
 export function setLogin(data: Data, account: string, password: string | undefined, old?: 'retain' | 'discard'): void {
-  const [user = '', host] = partsOf(account);
+  const [user = '', host] = splitAccount(account);
   const logins = loginsOf(data);
   const [first = '', ...second] = logins[account] ?? [];
   data.logins = { ...logins, [account]: [password ?? first, ...(old === 'retain' ? [first] : old ? [] : second)] };
@@ -42,7 +42,7 @@ export function setLogin(data: Data, account: string, password: string | undefin
 export function openLogins(data: Data, user: string | undefined): void {
   const logins = loginsOf(data);
   for (const [account, passwords] of Object.entries(logins)) {
-    if (user !== undefined && partsOf(account)[0] !== user) continue;
+    if (user !== undefined && splitAccount(account)[0] !== user) continue;
     const open = account.replace(/@localhost$/, '@%');
     if (!logins[open]) delete logins[account];
     logins[open] = [...new Set([...(logins[open] ?? []), ...passwords])];
@@ -83,7 +83,7 @@ export function isTrusted(rules: string, user: string, database: string, client:
   const has = (list: string, name: string) => list.split(',').some((one) => [name, `"${name}"`, 'all'].includes(one));
   for (const [, databases = '', users = '', place = '', method] of lines) {
     const isNear = /^[\d.]+\/\d+$/.test(place)
-      ? overlaps(place, `${client}/32`)
+      ? cidrsOverlap(place, `${client}/32`)
       : /^(?:all|samenet|0\.0\.0\.0)$/.test(place);
     if (isNear && has(databases, database) && has(users, user)) return method === 'trust';
   }

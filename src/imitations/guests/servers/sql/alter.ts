@@ -1,8 +1,8 @@
 import type { SqlResult } from './client';
 import { constraintsOf } from './constraints';
 import { columnOf, takeConstraint, takeOption } from './definitions';
-import { addition } from './expression';
-import { defaultOf, missing, place } from './places';
+import { parseAddition } from './expression';
+import { defaultOf, missingObjectError, resolveTableName } from './places';
 import type { Reader } from './reader';
 import { SqlError } from './reader';
 import type { Session } from './session';
@@ -12,7 +12,7 @@ import type { Column, Table } from './tables';
 function changeColumn(reader: Reader, table: Table, session: Session, change: Partial<Column> | undefined): void {
   const name = reader.name();
   const at = table.columns.findIndex((column) => column.name === name);
-  if (at < 0) throw missing('column', name, session);
+  if (at < 0) throw missingObjectError('column', name, session);
   table.columns[at] = { ...table.columns[at]!, ...(change ?? changeOf(reader)) };
 }
 
@@ -23,7 +23,7 @@ function changeOf(reader: Reader): Partial<Column> {
   if (reader.take('set default')) {
     const isCounter = reader.sees('nextval');
     const at = reader.at;
-    addition(reader);
+    parseAddition(reader);
     return isCounter ? { counts: true } : { default: reader.since(at) };
   }
   throw reader.unknown();
@@ -47,7 +47,7 @@ function alteration(reader: Reader, title: string, table: Table, session: Sessio
     const name = reader.name();
     const at = columns.findIndex((column) => column.name === name);
     if (at < 0 && mayLack) return;
-    if (at < 0) throw missing('column', name, session);
+    if (at < 0) throw missingObjectError('column', name, session);
     columns.splice(at, 1);
     if (table.keys) table.keys = table.keys.filter((key) => !key.columns.includes(name));
     table.rows = table.rows.map((row) => row.filter((_, index) => index !== at));
@@ -55,7 +55,7 @@ function alteration(reader: Reader, title: string, table: Table, session: Sessio
     reader.take('column');
     const column = columnOf(reader, table, session);
     const at = columns.findIndex(({ name }) => name === column.name);
-    if (at < 0) throw missing('column', column.name, session);
+    if (at < 0) throw missingObjectError('column', column.name, session);
     columns[at] = { ...(columns[at]!.unique && { unique: true }), ...column };
     if (column.counts) table.next = table.rows.reduce((next, row) => Math.max(next, Number(row[at]) + 1), table.next);
   } else if (reader.take('add')) {
@@ -80,7 +80,7 @@ function alteration(reader: Reader, title: string, table: Table, session: Sessio
 export function alterTable(reader: Reader, session: Session): SqlResult {
   const mayLack = reader.take('if exists');
   reader.take('only');
-  const { tables, name, key, given } = place(reader, session);
+  const { tables, name, key, given } = resolveTableName(reader, session);
   if (Object.hasOwn(tables, key)) {
     // Change a copy, so that a failed action leaves the table unchanged.
     const old = tables[key]!;
@@ -89,6 +89,6 @@ export function alterTable(reader: Reader, session: Session): SqlResult {
     reader.needEnd();
     tables[key] = table;
   } else if (mayLack) reader.skipStatement();
-  else throw missing('table', given, session);
+  else throw missingObjectError('table', given, session);
   return { tag: 'ALTER TABLE' };
 }

@@ -1,12 +1,12 @@
 // Implements PostgreSQL's `DO`, with enough PL/pgSQL to create roles and tables only if they are missing.
 import type { SqlResult } from './client';
 import { expression } from './expression';
-import { textOf } from './functions';
+import { postgresText } from './functions';
 import { scopeOf } from './places';
 import type { Value } from './reader';
 import { Reader, SqlError } from './reader';
 import type { Session } from './session';
-import { begin, rollBack } from './transaction';
+import { beginTransaction, rollBack } from './transaction';
 
 /** Runs part of a block, and returns true after `RETURN`. `caught` is the error message inside an exception handler. */
 type Step = (caught?: string) => boolean | undefined;
@@ -52,7 +52,7 @@ class Block {
       }
     reader.need('end');
     return (caught) => {
-      const transaction = begin(session);
+      const transaction = beginTransaction(session);
       try {
         return body(caught);
       } catch (error) {
@@ -128,7 +128,7 @@ class Block {
     if (!fails) reader.take('using errcode = sqlstate');
     if (form.replaceAll('%%', '').split('%').length !== values.length + 1) throw reader.unknown();
     return (caught) => {
-      const left = values.map((value) => textOf(value(caught) ?? '<NULL>'));
+      const left = values.map((value) => postgresText(value(caught) ?? '<NULL>'));
       const text = form.replace(/%%?/g, (mark) => (mark === '%' ? left.shift()! : '%'));
       if (fails) throw new SqlError(text);
       if (level === 'notice') this.notices.push(text);

@@ -1,6 +1,6 @@
 import type { SqlResult } from './client';
 import { memberOf } from './members';
-import { fitsName, isMeant, nameOf, schemaOf, schemasOf, shownName } from './schemas';
+import { bareTableName, fitsName, matchesTablePattern, schemaOf, schemasOf, shownName } from './schemas';
 import type { Session } from './session';
 import type { Column } from './tables';
 import { attributesOf, uniqueKeys } from './tables';
@@ -18,13 +18,13 @@ const attributes = {
 };
 
 /** Runs psql's listing commands, such as `\dt`, `\d TABLE`, `\l` and `\du`. Returns undefined for unknown ones. */
-export function listing(words: string, session: Session): SqlResult | undefined {
+export function psqlListing(words: string, session: Session): SqlResult | undefined {
   const { data, database } = session;
   const owner = Object.keys(data.users)[0]!;
   const tables = data.databases[database] ?? {};
   const [command = '', name] = words.replace(/;$/, '').split(/\s+/);
   const release = Number(/\d+/.exec(String(session.known.version))?.[0] ?? 17);
-  const meant = Object.entries(tables).filter(([key]) => isMeant(name ?? '*', key, session));
+  const meant = Object.entries(tables).filter(([key]) => matchesTablePattern(name ?? '*', key, session));
   const none = name ? `Did not find any relation named "${name}".` : 'Did not find any relations.';
   if (/^\\d[tv+]*$/.test(command) && (name === undefined || /[tv]/.test(command))) {
     const kinds = command.replace(/[^tv]/g, '') || 'tvs';
@@ -34,7 +34,7 @@ export function listing(words: string, session: Session): SqlResult | undefined 
         ...columns.filter(({ counts }) => counts).map((one) => [`${key}_${one.name}_seq`, 'sequence', own]),
       ])
       .filter(([, kind]) => kinds.includes(kind![0]!))
-      .map(([key = '', ...rest]) => [schemaOf(key), nameOf(key), ...rest])
+      .map(([key = '', ...rest]) => [schemaOf(key), bareTableName(key), ...rest])
       .sort((a, b) => (a.join('\0') < b.join('\0') ? -1 : 1));
     return { title: 'List of relations', columns: ['Schema', 'Name', 'Type', 'Owner'], rows, none };
   }
@@ -55,13 +55,15 @@ export function listing(words: string, session: Session): SqlResult | undefined 
       defaultOf(shownName(key, session), column),
     ]);
     const keys = [
-      ...(table.primary.length > 0 ? [`"${nameOf(key)}_pkey" PRIMARY KEY, btree (${table.primary.join(', ')})`] : []),
-      ...uniqueKeys(table, nameOf(key), 'postgres').map(
+      ...(table.primary.length > 0
+        ? [`"${bareTableName(key)}_pkey" PRIMARY KEY, btree (${table.primary.join(', ')})`]
+        : []),
+      ...uniqueKeys(table, bareTableName(key), 'postgres').map(
         (key) => `"${key.name}" UNIQUE CONSTRAINT, btree (${key.columns.join(', ')})`,
       ),
     ];
     return {
-      title: `${table.view ? 'View' : 'Table'} "${schemaOf(key)}.${nameOf(key)}"`,
+      title: `${table.view ? 'View' : 'Table'} "${schemaOf(key)}.${bareTableName(key)}"`,
       columns: ['Column', 'Type', 'Collation', 'Nullable', 'Default'],
       rows,
       footer: keys.length > 0 ? ['Indexes:', ...keys.map((key) => `    ${key}`)] : [],

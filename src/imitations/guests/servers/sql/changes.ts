@@ -1,26 +1,26 @@
 // Changes existing rows, for `UPDATE` and for an `INSERT` that conflicts with an existing key.
-import { namesIn } from './definitions';
+import { parseNameList } from './definitions';
 import type { Expression, Scope } from './expression';
 import { expression } from './expression';
 import type { Source } from './places';
-import { defaultOf, isCalled, missing, scopeOf } from './places';
+import { defaultOf, isCalled, missingObjectError, scopeOf } from './places';
 import type { Reader, Value } from './reader';
 import { SqlError } from './reader';
 import type { Session } from './session';
 import type { Key, Table } from './tables';
-import { kept, keysOf } from './tables';
+import { allKeysOf, toColumnValue } from './tables';
 
 /** The expressions for the new values, keyed by column index. */
 type Changes = ReadonlyMap<number, Expression>;
 
 /** Parses assignments such as `a = 1, b = b + 1`. */
-export function changesOf(reader: Reader, table: Table, session: Session): Changes {
+export function parseAssignments(reader: Reader, table: Table, session: Session): Changes {
   return new Map(
     reader.list(() => {
       const name = reader.name();
       reader.need('=');
       const at = table.columns.findIndex((one) => isCalled(one, name, session));
-      if (at < 0) throw missing('column', name, session);
+      if (at < 0) throw missingObjectError('column', name, session);
       return [at, expression(reader)] as const;
     }),
   );
@@ -39,7 +39,8 @@ export function changedRow(
   number: number,
 ): Value[] {
   const changed = [...row];
-  for (const [at, value] of changes) changed[at] = kept(value.of(scope), columns[at]!, session.dialect, number);
+  for (const [at, value] of changes)
+    changed[at] = toColumnValue(value.of(scope), columns[at]!, session.dialect, number);
   if (changed.every((value, at) => value === row[at])) return row;
   for (const [at, column] of columns.entries())
     if (column.onUpdate && !changes.has(at))
@@ -66,12 +67,12 @@ export function conflictOf(
 ): Conflict {
   const isMysql = session.dialect === 'mysql';
   const alias = isMysql && reader.take('as') ? reader.name() : 'excluded';
-  let keys = keysOf(table, name, session.dialect);
+  let keys = allKeysOf(table, name, session.dialect);
   if (!reader.take(isMysql ? 'on duplicate key update' : 'on conflict'))
     return { keys: manner ? keys : [], resolve: () => undefined };
   if (!isMysql) {
     const title = reader.take('on constraint') ? reader.name() : undefined;
-    const wanted = reader.sees('(') ? namesIn(reader).sort().join() : undefined;
+    const wanted = reader.sees('(') ? parseNameList(reader).sort().join() : undefined;
     if (title ?? wanted) {
       keys = keys.filter((key) => key.name === title || [...key.columns].sort().join() === wanted);
       if (keys.length === 0)
@@ -80,7 +81,7 @@ export function conflictOf(
     if (reader.take('do nothing')) return { keys, resolve: () => undefined };
     reader.need('do update set');
   }
-  const changes = changesOf(reader, table, session);
+  const changes = parseAssignments(reader, table, session);
   const condition = reader.take('where') ? expression(reader) : undefined;
   const sources = [name, alias].map((name) => ({ name, table, rows: [] }));
   return {

@@ -4,9 +4,9 @@ import { readAtPrompt } from '../../../../simulation/unix/line-editor/prompt';
 import { askHttp } from '../../../../simulation/unix/outside';
 import type { Process } from '../../../../simulation/unix/process';
 import { sleep } from '../../../../simulation/unix/process';
-import { addressesOf } from '../../../../simulation/unix/programs/dns/dns-client';
+import { resolveHostAddresses } from '../../../../simulation/unix/programs/dns/dns-client';
 import { databaseQuery, httpRequest } from '../../../../simulation/unix/programs/http/http';
-import { failureOf } from '../../../../simulation/unix/programs/network/connection';
+import { awaitConnectFailure } from '../../../../simulation/unix/programs/network/connection';
 import type { Run } from '../../../../simulation/unix/run-command';
 
 export type SqlValue = string | number | boolean | null;
@@ -96,7 +96,7 @@ const connected = new WeakSet<Process>();
 export function* askSql<Answer>(process: Process, place: SqlPlace, body: string, path = '/'): Run<Answer> {
   const { host, port, headers, keepAlive } = place;
   if (place.overSocket && process.outside) throw new NoServer('Connection refused');
-  const [address] = yield* addressesOf(process, host);
+  const [address] = yield* resolveHostAddresses(process, host);
   if (address === undefined) throw new NoServer('Unknown host');
   const tried = yield* askHttp(
     process,
@@ -116,8 +116,12 @@ export function* askSql<Answer>(process: Process, place: SqlPlace, body: string,
   return answer as Answer;
 }
 
-function* unanswered(process: Process, outcome: Parameters<typeof failureOf>[1], address: string): Run<NoServer> {
-  const failure = yield* failureOf(process, outcome);
+function* unanswered(
+  process: Process,
+  outcome: Parameters<typeof awaitConnectFailure>[1],
+  address: string,
+): Run<NoServer> {
+  const failure = yield* awaitConnectFailure(process, outcome);
   if (!outcome.broken) return new NoServer('Connection refused', address);
   return new LostConnection(
     failure === 'refused'
@@ -169,19 +173,19 @@ export function* runPiped({ stdin, sim }: Process, run: (text: string) => Run): 
 export const askDump = (process: Process, place: SqlPlace, options: DumpOptions) =>
   askSql<string | { readonly error: string }>(process, place, JSON.stringify(options), '/dump');
 
-export const asText = (lines: string): string => `'${lines.replaceAll('\\', '\u0001').replaceAll("'", "''")}'`;
+export const copyDataLiteral = (lines: string): string => `'${lines.replaceAll('\\', '\u0001').replaceAll("'", "''")}'`;
 
 /**
  * Inlines the data lines of each `COPY … FROM stdin;` as a string literal, as the simulated server expects.
  * Backslashes, which would end the literal, become U+0001.
  */
-export function withCopies(text: string): string {
+export function inlineCopyData(text: string): string {
   // Text that went through a terminal has CRLF line endings.
   return text
     .replaceAll('\r\n', '\n')
     .replace(
       /^(copy [^;]* from stdin)([^;]*);\n([\s\S]*?)^\\\.$/gim,
-      (_, statement: string, options: string, lines: string) => `${statement} ${asText(lines)}${options};\n`,
+      (_, statement: string, options: string, lines: string) => `${statement} ${copyDataLiteral(lines)}${options};\n`,
     );
 }
 

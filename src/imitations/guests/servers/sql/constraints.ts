@@ -3,7 +3,7 @@ import { expression } from './expression';
 import { isCalled, scopeOf } from './places';
 import type { Dialect, Value } from './reader';
 import { Reader, SqlError } from './reader';
-import { nameOf } from './schemas';
+import { bareTableName } from './schemas';
 import type { Session } from './session';
 import type { Constraint, Table, Tables } from './tables';
 
@@ -24,7 +24,7 @@ export function constraintsOf(
     const text = check
       ? `CHECK ${check}`
       : `FOREIGN KEY${list(columns)} REFERENCES ${parentName(parent)}${list(keys)} ${actions}`.trim();
-    return { ...rule, name: rule.name || [nameOf(table), ...end].join('_'), text };
+    return { ...rule, name: rule.name || [bareTableName(table), ...end].join('_'), text };
   });
 }
 
@@ -65,7 +65,7 @@ function enforce(
   isUpdate: boolean,
 ): boolean {
   const { dialect, known } = session;
-  const [table, name, parentName] = [tables[key]!, nameOf(key), nameOf(rule.parent ?? '')];
+  const [table, name, parentName] = [tables[key]!, bareTableName(key), bareTableName(rule.parent ?? '')];
   const fresh = freshRows(table, before.get(table)!);
   const broken = fresh.find((row) => rule.check && breaks(rule.check, name, table, row, session));
   if (broken)
@@ -127,7 +127,7 @@ function enforce(
 }
 
 /** Runs a statement, and rolls back its row changes if they violate a constraint. */
-export function constrained<Result>(reader: Reader, session: Session, run: () => Result): Result {
+export function runWithConstraints<Result>(reader: Reader, session: Session, run: () => Result): Result {
   const { dialect, data } = session;
   const databases = Object.values(data.databases).filter((one) =>
     Object.values(one).some(({ constraints }) => constraints),

@@ -1,15 +1,15 @@
 // Implements PostgreSQL's `COPY` in text and CSV format.
 import type { Process } from '../../../../simulation/unix';
 import type { SqlResult } from './client';
-import { namesIn } from './definitions';
+import { parseNameList } from './definitions';
 import { defaultOf, tableAt } from './places';
 import type { Reader, Value } from './reader';
 import { SqlError } from './reader';
 import type { Session } from './session';
-import { checkRow, kept } from './tables';
+import { checkRow, toColumnValue } from './tables';
 
 /** Escapes a value for the text format of `COPY`. */
-export const copied = (value: Value): string => {
+export const escapeCopyValue = (value: Value): string => {
   if (value === null) return '\\N';
   if (typeof value === 'boolean') return value ? 't' : 'f';
   const marks: Readonly<Record<string, string>> = { '\\': '\\\\', '\t': '\\t', '\n': '\\n', '\r': '\\r' };
@@ -49,7 +49,7 @@ function csvRows(text: string, between: string): Value[][] {
 export function copy(reader: Reader, session: Session, { fs }: Process): SqlResult | undefined {
   if (session.dialect !== 'postgres' || !reader.take('copy')) return undefined;
   const { name, table } = tableAt(reader, session);
-  const names = reader.sees('(') ? namesIn(reader) : table.columns.map((column) => column.name);
+  const names = reader.sees('(') ? parseNameList(reader) : table.columns.map((column) => column.name);
   reader.need('from');
   const file = reader.take('stdin') ? undefined : reader.text();
   const given = file === undefined ? reader.text()?.replaceAll('\u0001', '\\') : fs.read(file);
@@ -70,7 +70,7 @@ export function copy(reader: Reader, session: Session, { fs }: Process): SqlResu
     if (values.length < names.length) throw new SqlError(`missing data for column "${names[values.length]}"`);
     return table.columns.map((column) => {
       const value = values[names.indexOf(column.name)];
-      if (value !== undefined) return kept(value, column, 'postgres', at + 1);
+      if (value !== undefined) return toColumnValue(value, column, 'postgres', at + 1);
       return column.counts ? table.next++ : defaultOf(column, session, at + 1);
     });
   });

@@ -1,6 +1,6 @@
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
-import { identity } from '../../../../simulation/daemon/images/registry';
-import { hostOf } from '../../../../simulation/network/address';
+import { digestFromName } from '../../../../simulation/daemon/images/registry';
+import { stripPrefixLength } from '../../../../simulation/network/address';
 import { second, timestamp } from '../../../../simulation/runtime';
 import { hashText } from '../../../../simulation/runtime/hash';
 import { noteUnchecked } from '../../../../simulation/runtime/unchecked';
@@ -9,41 +9,41 @@ import { sleep } from '../../../../simulation/unix';
 import { derive } from '../../../../simulation/unix/derive';
 import type { DatabaseQuery } from '../../../../simulation/unix/programs/http/http';
 import { interfacesOf } from '../../../../simulation/unix/programs/network/interfaces';
-import { givenTo } from '../../common/start';
+import { envOrFileValue } from '../../common/start';
 import { accountFor, isTrusted } from './accounts';
 import { doBlock } from './blocks';
-import { listing } from './catalogue';
+import { psqlListing } from './catalogue';
 import type { DumpOptions, SqlAnswer, SqlResult } from './client';
-import { constrained } from './constraints';
+import { runWithConstraints } from './constraints';
 import { copy } from './copy';
-import { clusterDump, postgresDump, restored } from './dump';
+import { clusterDump, postgresDump, runDumpStatement } from './dump';
 import { dataFolder, firstData, trustsAll } from './files';
-import { denial, isClosed, noteGrants, noteRefused } from './grants';
+import { accessDeniedMessage, lacksPrivileges, noteGrants, noteRefused } from './grants';
 import { noteMembers } from './members';
 import { mysqlDump } from './mysql-dump';
-import { rowsOf } from './query';
+import { subqueryRows } from './query';
 import type { ServerDialect, Value } from './reader';
 import { Reader, SqlError } from './reader';
-import { binaryLog, follow, replicate } from './replication';
+import { binaryLog, replicate, syncReplica } from './replication';
 import { changeSchema, searchPath } from './schemas';
-import { backendPid, positionOf } from './server-tables';
+import { backendPid, walPosition } from './server-tables';
 import type { Session } from './session';
 import {
+  configuredPort,
   firstPath,
   keepSetting,
   postgresSetting,
   setVariables,
   showSettings,
   systemVariables,
-  toldPort,
 } from './settings';
 import { Slots } from './slots';
 import type { Primary } from './standby';
-import { fromPrimary, needReading, primaryOf, promote, receiverLine, Standbys } from './standby';
+import { fromPrimary, primaryOf, promote, receiverLine, rejectWrites, Standbys } from './standby';
 import { runStatement } from './statements';
 import type { Data } from './tables';
 import { attributesOf } from './tables';
-import { begin, rollBack, transact } from './transaction';
+import { beginTransaction, rollBack, transact } from './transaction';
 
 /** Imitates `pg_ctl promote`, which turns a standby into a primary. */
 export const pgPromote: Program = (process) => {
@@ -139,7 +139,7 @@ export class Database implements Server {
   }
 
   #given(...names: readonly string[]): string {
-    return givenTo(this.process, ...names);
+    return envOrFileValue(this.process, ...names);
   }
 
   /**
@@ -148,7 +148,7 @@ export class Database implements Server {
    */
   listens(port: number, client = '127.0.0.1'): boolean | undefined {
     const { env, fs } = this.process;
-    const told = toldPort(this.dialect, { argv: this.argv, env, fs });
+    const told = configuredPort(this.dialect, { argv: this.argv, env, fs });
     if (port === told) return true;
     // The port is uncertain if the server may read a configuration file that the simulation doesn't have.
     const isSure = this.dialect === 'postgres' && !/config.file|bitnami/.test(this.argv.join());
@@ -174,7 +174,7 @@ export class Database implements Server {
     const uuid = (): string => {
       // Seed with a hash of the data, so that requests at the same instant get different UUIDs.
       count ||= hashText(JSON.stringify(data));
-      const digits = identity('uuid', `${hostname} ${now} ${count++}`);
+      const digits = digestFromName('uuid', `${hostname} ${now} ${count++}`);
       return digits.replace(/^sha256:(.{8})(.{4}).(.{3}).(.{3})(.{12}).*/, '$1-$2-4$3-a$4-$5');
     };
     const session: Session = {
@@ -184,7 +184,7 @@ export class Database implements Server {
       database,
       variables,
       skipsGrants: /--(?:skip.grant.tables|init.file)/.test(this.argv.join()),
-      query: (text) => rowsOf(text, session),
+      query: (text) => subqueryRows(text, session),
       standbys: () => this.#standbys.tell(),
       followed: () => (this.#follow() ? this.#primary : undefined),
       ...(!isMysql && {
@@ -215,12 +215,12 @@ export class Database implements Server {
     });
     if (!isMysql) Object.defineProperty(session.known, 'current_schema', { get: () => searchPath(session)[0] ?? null });
     for (const name of isMysql ? [] : ['pg_last_wal_receive_lsn', 'pg_last_wal_replay_lsn'])
-      Object.defineProperty(session.known, name, { get: () => (this.#primary ? positionOf(data) : null) });
+      Object.defineProperty(session.known, name, { get: () => (this.#primary ? walPosition(data) : null) });
     if (!isMysql)
       Object.defineProperty(session.known, 'pg_current_wal_lsn', {
         get: () => {
           if (this.#primary) throw new SqlError('recovery is in progress');
-          return positionOf(data);
+          return walPosition(data);
         },
       });
     // An empty database takes 7.5 MB, and each table at least two pages.
@@ -242,7 +242,7 @@ export class Database implements Server {
         user: `${user}@${isLocal ? 'localhost' : client}`,
         current_user: account,
       };
-    const own = interfacesOf(this.process).map(({ address }) => hostOf(address));
+    const own = interfacesOf(this.process).map(({ address }) => stripPrefixLength(address));
     const sharing = (count: number) => own.find((one) => one.startsWith(`${client.split('.', count).join('.')}.`));
     const address = sharing(3) ?? sharing(2) ?? own.at(-1) ?? null;
     return {
@@ -297,7 +297,7 @@ export class Database implements Server {
       known.pg_is_in_recovery = false;
       return { columns: ['pg_promote'], rows: [[true]] };
     }
-    if (known.pg_is_in_recovery) needReading(reader);
+    if (known.pg_is_in_recovery) rejectWrites(reader);
     return undefined;
   }
 
@@ -315,15 +315,15 @@ export class Database implements Server {
       /;\s*[^\s;-]/.test(text) &&
       !session.transaction &&
       !/\b(?:begin|start transaction)\b/i.test(text);
-    if (implicit) session.transaction = begin(session);
+    if (implicit) session.transaction = beginTransaction(session);
     const run = (one: Reader): SqlResult =>
       this.#ofReplication(one, session) ??
       changeSchema(one, session) ??
-      restored(one, session) ??
+      runDumpStatement(one, session) ??
       keepSetting(one, session) ??
       setVariables(one, session, this.#globals) ??
       showSettings(one, this.#started, session) ??
-      constrained(one, session, () => copy(one, session, this.process) ?? runStatement(one, session));
+      runWithConstraints(one, session, () => copy(one, session, this.process) ?? runStatement(one, session));
     const told = (all: readonly string[]): SqlResult => {
       const least = String(session.variables['@@client_min_messages']).toLowerCase();
       const shown = least === 'error' ? /^INFO: / : least === 'warning' ? /^(?:INFO|WARNING): / : /^/;
@@ -399,8 +399,8 @@ export class Database implements Server {
     const session = this.#session(data, user, database, held.variables);
     Object.assign(session.known, this.#ends(port, client, user, account!, overSocket));
     // An open connection keeps its database even if it loses its privileges there.
-    if (database !== '' && !held.account && isClosed(database, session))
-      return reply(403, `ERROR 1044 (42000): ${denial(database, session)}`);
+    if (database !== '' && !held.account && lacksPrivileges(database, session))
+      return reply(403, `ERROR 1044 (42000): ${accessDeniedMessage(database, session)}`);
     if (headers.application) session.known['@@application_name'] = headers.application;
     session.transaction = held.transaction;
     session.holds = headers.held !== undefined;
@@ -409,7 +409,7 @@ export class Database implements Server {
       const log = binaryLog(this.#started, data, String(session.known.version));
       return log ? reply(200, { users, databases, log }) : reply(403, 'ERROR 1236 (HY000): Binary log is not open');
     }
-    follow(this.process, data);
+    syncReplica(this.process, data);
     if (path === '/dump') {
       const options = JSON.parse(body) as DumpOptions;
       try {
@@ -420,7 +420,7 @@ export class Database implements Server {
         throw error;
       }
     }
-    if (body.startsWith('\\')) return reply(200, listing(body.trim(), session) ?? null);
+    if (body.startsWith('\\')) return reply(200, psqlListing(body.trim(), session) ?? null);
     const answer = this.#run(body, session, stops);
     const { transaction, variables } = session;
     const after = transaction?.base ?? JSON.stringify(data);

@@ -1,6 +1,6 @@
 // Parses the column and key definitions of `CREATE TABLE` and `ALTER TABLE`.
-import { addition } from './expression';
-import { place } from './places';
+import { parseAddition } from './expression';
+import { resolveTableName } from './places';
 import type { Reader } from './reader';
 import { SqlError } from './reader';
 import type { Session } from './session';
@@ -8,7 +8,7 @@ import type { Column, Constraint, Table } from './tables';
 import { typeName } from './tables';
 
 /** Parses a list of names such as `(a, b)`. Skips the length and sort order that a key may add to each. */
-export function namesIn(reader: Reader): string[] {
+export function parseNameList(reader: Reader): string[] {
   reader.need('(');
   const names = reader.list(() => {
     const name = reader.name();
@@ -42,7 +42,7 @@ function typeOf(reader: Reader): string {
 /** Parses the next value, and returns its source text. */
 function valueText(reader: Reader): string {
   const at = reader.at;
-  addition(reader);
+  parseAddition(reader);
   return reader.since(at);
 }
 
@@ -54,8 +54,8 @@ function takeRule(reader: Reader, table: Table, name: string, columns: readonly 
     reader.skipBrackets();
     rule = { check: reader.since(at) };
   } else if (reader.take('references')) {
-    const parent = reader.dialect === 'mysql' ? lastName(reader) : place(reader, session).key;
-    const keys = reader.sees('(') ? namesIn(reader) : [];
+    const parent = reader.dialect === 'mysql' ? lastName(reader) : resolveTableName(reader, session).key;
+    const keys = reader.sees('(') ? parseNameList(reader) : [];
     reader.takeAny('match simple', 'match full');
     const { at } = reader;
     while (reader.takeAny('on delete', 'on update'))
@@ -117,16 +117,16 @@ export function takeConstraint(reader: Reader, table: Table, session: Session): 
   if (reader.take('primary key')) {
     if (table.primary.length > 0)
       throw new SqlError('multiple primary keys for a table are not allowed', '1068 (42000)');
-    table.primary.push(...namesIn(reader));
+    table.primary.push(...parseNameList(reader));
   } else if (reader.takeAny('unique key', 'unique index', 'unique')) {
     if (!reader.sees('(')) name = reader.name();
     table.keys = [
       ...(table.keys ?? []).filter((key) => !name || key.name !== name),
-      { name, columns: namesIn(reader) },
+      { name, columns: parseNameList(reader) },
     ];
   } else if (reader.take('foreign key')) {
     if (!reader.sees('(')) reader.name();
-    takeRule(reader, table, name, namesIn(reader), session);
+    takeRule(reader, table, name, parseNameList(reader), session);
   } else if (!takeRule(reader, table, name, [], session)) {
     const isIndex = reader.dialect === 'mysql' && reader.takeAny('key', 'index', 'fulltext', 'spatial');
     if (!isIndex && !isNamed) return false;

@@ -1,10 +1,10 @@
 import type { DumpOptions, SqlResult } from './client';
 import { constraintsOf } from './constraints';
-import { copied } from './copy';
+import { escapeCopyValue } from './copy';
 import { quotedName as q } from './functions';
 import type { Reader, Value } from './reader';
 import { SqlError } from './reader';
-import { fitsName, isMeant, nameOf, schemaOf, schemasOf, searchPath, tableKey } from './schemas';
+import { bareTableName, fitsName, matchesTablePattern, schemaOf, schemasOf, searchPath, tableKey } from './schemas';
 import type { Session } from './session';
 import type { Column, Table } from './tables';
 import { attributesOf, uniqueKeys } from './tables';
@@ -27,12 +27,13 @@ SET row_security = off;
 `;
 
 /** Returns the schema-qualified name of a table or sequence. */
-const full = (key: string): string => `${q(schemaOf(key))}.${q(nameOf(key))}`;
+const full = (key: string): string => `${q(schemaOf(key))}.${q(bareTableName(key))}`;
 
 /** Returns the statements that `pg_dump` writes for a database. */
 export function postgresDump(session: Session, options: DumpOptions): string {
   const { data, database, known } = session;
-  const isAmong = (key: string, patterns: readonly string[] = []) => patterns.some((one) => isMeant(one, key, session));
+  const isAmong = (key: string, patterns: readonly string[] = []) =>
+    patterns.some((one) => matchesTablePattern(one, key, session));
   const isDumped = (schema: string) =>
     (options.schemas ?? ['*']).some((one) => fitsName(one, schema)) &&
     !options.withoutSchemas?.some((one) => fitsName(one, schema));
@@ -59,7 +60,7 @@ export function postgresDump(session: Session, options: DumpOptions): string {
   if (has.includes('data-only')) tables.sort(([, a], [, b]) => depthOf(a) - depthOf(b));
   if (options.tables && chosen.length === 0) throw new SqlError('no matching tables were found');
   const item = (title: string, type: string, text: string): string =>
-    `--\n-- ${type === 'TABLE DATA' ? 'Data for ' : ''}Name: ${nameOf(title)}; Type: ${type}; Schema: ${type === 'SCHEMA' ? '-' : schemaOf(title)}; Owner: ${has.includes('no-owner') ? '-' : owner}\n--\n\n${text}\n\n`;
+    `--\n-- ${type === 'TABLE DATA' ? 'Data for ' : ''}Name: ${bareTableName(title)}; Type: ${type}; Schema: ${type === 'SCHEMA' ? '-' : schemaOf(title)}; Owner: ${has.includes('no-owner') ? '-' : owner}\n--\n\n${text}\n\n`;
   const owned = (kind: string, name: string): string =>
     has.includes('no-owner') ? '' : `\n\nALTER ${kind} ${full(name)} OWNER TO ${q(owner)};`;
   const counters = tables.flatMap(([name, table]) =>
@@ -105,7 +106,7 @@ export function postgresDump(session: Session, options: DumpOptions): string {
       const inserts = values
         .map((row) => `INSERT INTO ${full(name)} VALUES (${row.map(literal).join(', ')});\n`)
         .join('');
-      const lines = values.map((row) => `${row.map(copied).join('\t')}\n`).join('');
+      const lines = values.map((row) => `${row.map(escapeCopyValue).join('\t')}\n`).join('');
       const copy = `COPY ${full(name)} (${columns.map((column) => q(column.name)).join(', ')}) FROM stdin;\n${lines}\\.\n`;
       return item(name, 'TABLE DATA', has.includes('inserts') ? inserts : copy);
     });
@@ -125,10 +126,10 @@ export function postgresDump(session: Session, options: DumpOptions): string {
         `ALTER TABLE ONLY ${full(name)}\n    ADD CONSTRAINT ${q(title)} ${text};\n`,
       );
     return [
-      ...uniqueKeys(table, nameOf(name), 'postgres').map((one) =>
+      ...uniqueKeys(table, bareTableName(name), 'postgres').map((one) =>
         key(one.name, `UNIQUE (${one.columns.map(q).join(', ')})`),
       ),
-      ...(primary.length > 0 ? [key(`${nameOf(name)}_pkey`, `PRIMARY KEY (${primary.map(q).join(', ')})`)] : []),
+      ...(primary.length > 0 ? [key(`${bareTableName(name)}_pkey`, `PRIMARY KEY (${primary.map(q).join(', ')})`)] : []),
     ];
   });
   for (const [name, table] of tables)
@@ -184,7 +185,7 @@ export function clusterDump(session: Session, options: DumpOptions): string {
 }
 
 /** Runs the statements that occur only in dumps, such as `setval`. Returns undefined for all others. */
-export function restored(reader: Reader, session: Session): SqlResult | undefined {
+export function runDumpStatement(reader: Reader, session: Session): SqlResult | undefined {
   if (session.dialect !== 'postgres') return undefined;
   if (reader.take('select pg_catalog . set_config')) {
     reader.skipStatement();

@@ -1,4 +1,4 @@
-import { functions, later, numberOf, postgresFunctions, sqliteFunctions } from './functions';
+import { addInterval, postgresFunctions, sqlFunctions, sqliteFunctions, sqlNumber } from './functions';
 import type { Reader, Value } from './reader';
 import { SqlError } from './reader';
 
@@ -27,13 +27,13 @@ export interface Expression {
 }
 
 /** The `digits` value of a number that is shown with all its decimal places. */
-export const floating = Number.POSITIVE_INFINITY;
+export const allDigits = Number.POSITIVE_INFINITY;
 
 /** Evaluates an expression for display, with fixed decimal places: 10.5 may become `10.50`. */
 export function shownValue({ of, digits }: Expression, scope: Scope): Value {
   const value = of(scope);
   const wanted = typeof value === 'number' ? digits?.(scope) : undefined;
-  if (typeof value !== 'number' || wanted === undefined || wanted === floating) return value;
+  if (typeof value !== 'number' || wanted === undefined || wanted === allDigits) return value;
   // A double has only 15 reliable digits, so pad the rest with zeros.
   const sure = Math.max(0, Math.min(wanted, 15 - Math.max(1, Math.trunc(Math.abs(value)).toString().length)));
   const text = value.toFixed(sure);
@@ -131,10 +131,10 @@ function conjunction(reader: Reader): Expression {
 
 function condition(reader: Reader): Expression {
   if (reader.take('not')) return mapped(condition(reader), (value) => !value);
-  const left = addition(reader);
+  const left = parseAddition(reader);
   for (const [sign, test] of Object.entries(tests)) {
     if (!reader.take(sign)) continue;
-    return joined(left, addition(reader), (a, b) => {
+    return joined(left, parseAddition(reader), (a, b) => {
       const difference = compare(folded(a, reader), folded(b, reader));
       return difference === undefined ? null : test(difference);
     });
@@ -149,12 +149,12 @@ function condition(reader: Reader): Expression {
   const not = reader.take('not');
   const turned = (value: Value): Value => (value === null ? null : Boolean(value) !== not);
   if (reader.take('like'))
-    return joined(left, addition(reader), (a, b) => turned(like(a, b, reader.dialect !== 'postgres')));
-  if (reader.take('ilike')) return joined(left, addition(reader), (a, b) => turned(like(a, b, true)));
+    return joined(left, parseAddition(reader), (a, b) => turned(like(a, b, reader.dialect !== 'postgres')));
+  if (reader.take('ilike')) return joined(left, parseAddition(reader), (a, b) => turned(like(a, b, true)));
   if (reader.take('between')) {
-    const from = addition(reader);
+    const from = parseAddition(reader);
     reader.need('and');
-    const to = addition(reader);
+    const to = parseAddition(reader);
     return {
       ...left,
       of: (scope) => {
@@ -188,16 +188,16 @@ function condition(reader: Reader): Expression {
 
 /** The casts that change a value, each with a pattern for its type names. */
 const casts: readonly (readonly [type: RegExp, cast: (value: Value) => Value])[] = [
-  [/^(?:small|big)?int/, (value) => Math.round(numberOf(value))],
+  [/^(?:small|big)?int/, (value) => Math.round(sqlNumber(value))],
   [/^bool/, (value) => /^(?:t|y|on|1)/i.test(String(value))],
   [/^date$/, (value) => String(value).slice(0, 10)],
   [/^(?:text|varchar|char)/, String],
-  [/^(?:numeric|decimal|float|double|real)/, numberOf],
+  [/^(?:numeric|decimal|float|double|real)/, sqlNumber],
 ];
 
 /** Parses the type of a `::` or `CAST`, and returns the converted expression. */
 function typed(reader: Reader, value: Expression): Expression {
-  if (reader.dialect === 'sqlite' && reader.take('integer')) return mapped(value, (one) => Math.trunc(numberOf(one)));
+  if (reader.dialect === 'sqlite' && reader.take('integer')) return mapped(value, (one) => Math.trunc(sqlNumber(one)));
   if (reader.dialect === 'sqlite' && !reader.seesName(/^(?:float|real|text)$/)) throw reader.unknown();
   const [, cast] = casts.find(([type]) => reader.seesName(type)) ?? [];
   const isDecimal = /^(?:numeric|decimal)$/i.test(reader.name());
@@ -211,9 +211,9 @@ function typed(reader: Reader, value: Expression): Expression {
     return { ...mapped({ ...value, of: (scope) => shownValue(value, scope) }, cast), title: value.title };
   const rounds = isDecimal && size !== undefined;
   return {
-    ...mapped(value, rounds ? (one) => functions.round!(numberOf(one), size) : cast),
+    ...mapped(value, rounds ? (one) => sqlFunctions.round!(sqlNumber(one), size) : cast),
     title: value.title,
-    digits: (scope) => (cast !== numberOf ? undefined : isDecimal ? (size ?? value.digits?.(scope) ?? 0) : floating),
+    digits: (scope) => (cast !== sqlNumber ? undefined : isDecimal ? (size ?? value.digits?.(scope) ?? 0) : allDigits),
   };
 }
 
@@ -225,17 +225,17 @@ function interval(reader: Reader): Expression {
 }
 
 /** Parses an expression without comparisons, such as a column's default. */
-export function addition(reader: Reader): Expression {
+export function parseAddition(reader: Reader): Expression {
   let left = product(reader);
   for (;;) {
     const sign = ['+', '-'].find((one) => reader.take(one));
     if (sign !== undefined && reader.take('interval'))
       left = strict(left, interval(reader), (a, b) =>
-        later(a, `${sign === '-' ? sign : ''}${b}`, reader.dialect === 'mysql'),
+        addInterval(a, `${sign === '-' ? sign : ''}${b}`, reader.dialect === 'mysql'),
       );
     else if (sign !== undefined) {
       const right = product(reader);
-      const sum = strict(left, right, (a, b) => numberOf(a) + (sign === '+' ? 1 : -1) * numberOf(b));
+      const sum = strict(left, right, (a, b) => sqlNumber(a) + (sign === '+' ? 1 : -1) * sqlNumber(b));
       left = { ...sum, digits: digitsOf(left, right, Math.max) };
     } else if (reader.dialect !== 'mysql' && reader.take('||'))
       left = strict(left, product(reader), (a, b) => `${a}${b}`);
@@ -258,15 +258,15 @@ function divided(left: Expression, sign: string, right: Expression, isMysql: boo
   const own = digitsOf(left, right, Math.max)!;
   const of = (scope: Scope): Value => {
     const [a = null, b = null] = [left, right].map((one) => one.of(scope));
-    if (a === null || b === null || (isMysql && numberOf(b) === 0)) return null;
-    const [x, y] = [numberOf(a), numberOf(b)];
+    if (a === null || b === null || (isMysql && sqlNumber(b) === 0)) return null;
+    const [x, y] = [sqlNumber(a), sqlNumber(b)];
     if (y === 0) throw new SqlError('division by zero');
     const isWhole = !isMysql && own(scope) === undefined && Number.isInteger(x) && Number.isInteger(y);
     return sign === '%' ? x % y : isWhole || sign === 'div' ? Math.trunc(x / y) : x / y;
   };
   const digits = (scope: Scope): number | undefined => {
     const most = own(scope);
-    if (sign !== '/' || most === floating) return sign === 'div' ? undefined : most;
+    if (sign !== '/' || most === allDigits) return sign === 'div' ? undefined : most;
     if (isMysql) return (left.digits?.(scope) ?? 0) + 4;
     return most === undefined ? most : Math.max(most, quotientDigits(Number(left.of(scope)), Number(right.of(scope))));
   };
@@ -280,7 +280,7 @@ function product(reader: Reader): Expression {
     if (sign === undefined) return left;
     const right = single(reader);
     const digits = digitsOf(left, right, (a, b) => a + b);
-    if (sign === '*') left = { ...strict(left, right, (a, b) => numberOf(a) * numberOf(b)), digits };
+    if (sign === '*') left = { ...strict(left, right, (a, b) => sqlNumber(a) * sqlNumber(b)), digits };
     else left = divided(left, sign, right, reader.dialect === 'mysql');
   }
 }
@@ -345,7 +345,7 @@ function bare(reader: Reader): Expression {
   }
   if (reader.take('-')) {
     const inner = single(reader);
-    return { ...inner, ...mapped(inner, (value) => -numberOf(value)) };
+    return { ...inner, ...mapped(inner, (value) => -sqlNumber(value)) };
   }
   const at = reader.at;
   const number = reader.number();
@@ -414,13 +414,13 @@ function call(reader: Reader, given: string): Expression {
       },
       digits: (scope) => {
         const own = name === 'count' ? undefined : inner.digits?.(scope);
-        return name !== 'avg' || own === floating ? own : reader.dialect === 'mysql' ? (own ?? 0) + 4 : 16;
+        return name !== 'avg' || own === allDigits ? own : reader.dialect === 'mysql' ? (own ?? 0) + 4 : 16;
       },
     };
   }
   const values = reader.sees(')') ? [] : reader.list(() => expression(reader));
   reader.need(')');
-  const all = { postgres: postgresFunctions, mysql: functions, sqlite: sqliteFunctions }[reader.dialect];
+  const all = { postgres: postgresFunctions, mysql: sqlFunctions, sqlite: sqliteFunctions }[reader.dialect];
   const isOfTimes = reader.dialect === 'sqlite' && /date|time/.test(name);
   const known = Object.hasOwn(all, name) ? all[name] : undefined;
   // Cache the results, as a query may evaluate a call several times but its side effect must happen once.
@@ -429,10 +429,10 @@ function call(reader: Reader, given: string): Expression {
     title: name,
     sums: values.some((one) => one.sums),
     digits: (scope) => {
-      if (/^rand(?:om)?$/.test(name) || (name === 'round' && reader.dialect === 'sqlite')) return floating;
+      if (/^rand(?:om)?$/.test(name) || (name === 'round' && reader.dialect === 'sqlite')) return allDigits;
       if (/^(?:abs|coalesce|if|ifnull|nullif)$/.test(name)) return widest(values)?.(scope);
       if (!/^(?:ceil|floor|round)$/.test(name)) return undefined;
-      return Number(values[1]?.of(scope) ?? 0) || (values[0]?.digits?.(scope) === undefined ? undefined : floating);
+      return Number(values[1]?.of(scope) ?? 0) || (values[0]?.digits?.(scope) === undefined ? undefined : allDigits);
     },
     of: (scope) => {
       const given = values

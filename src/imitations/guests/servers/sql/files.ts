@@ -1,6 +1,6 @@
 import { timestamp } from '../../../../simulation/runtime';
 import type { Process } from '../../../../simulation/unix';
-import { givenTo, keepFirst } from '../../common/start';
+import { envOrFileValue, writeAtFirstStart } from '../../common/start';
 import { firstGrants } from './grants';
 import type { Data } from './tables';
 
@@ -27,13 +27,13 @@ export function dataFolder(dialect: 'postgres' | 'mysql', { env, fs }: Pick<Proc
  * knows it.
  */
 export const generatedPassword = (process: Pick<Process, 'cwd' | 'env' | 'fs'>): string | undefined =>
-  givenTo(process, 'MYSQL_RANDOM_ROOT_PASSWORD', 'MARIADB_RANDOM_ROOT_PASSWORD')
+  envOrFileValue(process, 'MYSQL_RANDOM_ROOT_PASSWORD', 'MARIADB_RANDOM_ROOT_PASSWORD')
     ? 'SimulatedRandomRootPassword00001'
     : undefined;
 
 /** Returns the user, password and database that a new server gets from its environment variables. */
 export function firstOwner(dialect: 'postgres' | 'mysql', process: Pick<Process, 'cwd' | 'env' | 'fs'>) {
-  const given = (...names: readonly string[]) => givenTo(process, ...names);
+  const given = (...names: readonly string[]) => envOrFileValue(process, ...names);
   if (dialect === 'mysql')
     return {
       user: 'root',
@@ -53,8 +53,8 @@ export function firstData(dialect: 'postgres' | 'mysql', process: Pick<Process, 
   const { user, password, database } = firstOwner(dialect, process);
   const own = { [user]: password };
   if (dialect === 'postgres') return { users: own, databases: { postgres: {}, [database]: {} }, schemas: {} };
-  const other = givenTo(process, 'MYSQL_USER', 'MARIADB_USER');
-  const users = { ...own, ...(other && { [other]: givenTo(process, 'MYSQL_PASSWORD', 'MARIADB_PASSWORD') }) };
+  const other = envOrFileValue(process, 'MYSQL_USER', 'MARIADB_USER');
+  const users = { ...own, ...(other && { [other]: envOrFileValue(process, 'MYSQL_PASSWORD', 'MARIADB_PASSWORD') }) };
   const logins = Object.fromEntries(Object.entries(users).map(([name, secret]) => [`${name}@%`, [secret]]));
   if (!dataFolder(dialect, process).startsWith('/bitnami/')) logins['root@localhost'] = [users.root!];
   return {
@@ -68,12 +68,12 @@ export function firstData(dialect: 'postgres' | 'mysql', process: Pick<Process, 
 /** Stores the initial accounts and databases on the volume, so that later changes to the variables have no effect. */
 export function keepFirstStart(dialect: 'postgres' | 'mysql', process: Pick<Process, 'cwd' | 'env' | 'fs'>): void {
   const folder = dataFolder(dialect, process);
-  keepFirst(process, `${folder}/tables.json`, JSON.stringify(firstData(dialect, process)));
+  writeAtFirstStart(process, `${folder}/tables.json`, JSON.stringify(firstData(dialect, process)));
   if (dialect === 'mysql') return;
   const usual = Number.parseInt(process.env.get('PG_MAJOR') ?? '', 10) < 14 ? 'md5' : 'scram-sha-256';
-  const method = trustsAll(process) ? 'trust' : givenTo(process, 'POSTGRES_HOST_AUTH_METHOD') || usual;
+  const method = trustsAll(process) ? 'trust' : envOrFileValue(process, 'POSTGRES_HOST_AUTH_METHOD') || usual;
   const local = 'local all all trust\nhost all all 127.0.0.1/32 trust\nhost all all ::1/128 trust\n';
-  keepFirst(process, `${folder}/pg_hba.conf`, `${local}\nhost all all all ${method}\n`);
+  writeAtFirstStart(process, `${folder}/pg_hba.conf`, `${local}\nhost all all all ${method}\n`);
 }
 
 /** Returns true if the data folder is already initialized, in which case the image needs no password variable. */
@@ -86,7 +86,7 @@ export function hasDatabase(dialect: 'postgres' | 'mysql', process: Pick<Process
 export const hasDataLine = '\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n';
 
 /** Returns the error with which PostgreSQL exits if another major version initialized its data. */
-export function otherVersion({ env, fs, sim }: Pick<Process, 'env' | 'fs' | 'sim'>): string | undefined {
+export function versionMismatchError({ env, fs, sim }: Pick<Process, 'env' | 'fs' | 'sim'>): string | undefined {
   const made = fs.read(`${dataFolder('postgres', { env, fs })}/PG_VERSION`)?.trim();
   const own = env.get('PG_MAJOR');
   if (!made || !own || Number.parseInt(made, 10) === Number.parseInt(own, 10)) return undefined;
@@ -133,13 +133,13 @@ export function makeDatabase(dialect: 'postgres' | 'mysql', process: Pick<Proces
 export const isLeftOpen = (process: Pick<Process, 'cwd' | 'env' | 'fs'>): boolean =>
   /^(?:9\.[0-3]\.\d+|9\.[45]\.1?\d|9\.6\.(?:\d|1[0-6])|10\.(?:\d|1[01])|11\.[0-6]|12\.[01])\b/.test(
     process.env.get('PG_VERSION') ?? '',
-  ) && givenTo(process, 'POSTGRES_PASSWORD') === '';
+  ) && envOrFileValue(process, 'POSTGRES_PASSWORD') === '';
 
 export const trustsAll = (process: Pick<Process, 'cwd' | 'env' | 'fs'>): boolean =>
-  givenTo(process, 'POSTGRES_HOST_AUTH_METHOD') === 'trust' || isLeftOpen(process);
+  envOrFileValue(process, 'POSTGRES_HOST_AUTH_METHOD') === 'trust' || isLeftOpen(process);
 
 /** Returns the error with which an official image exits if its data folder is read-only or not empty. */
-export function unfitFolder(image: string, process: Pick<Process, 'env' | 'fs'>): string | undefined {
+export function dataFolderError(image: string, process: Pick<Process, 'env' | 'fs'>): string | undefined {
   if (image !== 'postgres' && image !== 'mysql') return undefined;
   const folder = dataFolder(image, process);
   const names = process.fs.list(folder);

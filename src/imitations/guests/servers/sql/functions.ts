@@ -6,7 +6,7 @@ import { SqlError } from './reader';
 
 type Known = (...values: readonly Value[]) => Value;
 
-export function numberOf(value: Value): number {
+export function sqlNumber(value: Value): number {
   if (Number.isNaN(Number(value))) throw new SqlError(`the simulated database can't calculate with "${value}"`);
   return Number(value);
 }
@@ -17,7 +17,7 @@ const ofText =
   (first = null, ...more) =>
     first === null || more.includes(null) ? null : work(String(first), ...more);
 
-const ofNumber = (work: (number: number) => number): Known => ofText((text) => work(numberOf(text)));
+const ofNumber = (work: (number: number) => number): Known => ofText((text) => work(sqlNumber(text)));
 
 const units = ['year', 'month', 'day', 'hour', 'minute', 'second'];
 
@@ -29,7 +29,7 @@ function partsOf(time: Value): number[] {
 }
 
 /** Adds an interval such as `-2 days` to a time. With `keepsDate`, a date plus whole days stays a date. */
-export function later(time: Value, interval: string, keepsDate: boolean): string {
+export function addInterval(time: Value, interval: string, keepsDate: boolean): string {
   const [, count, unit = ''] = /^(-?\d+) *([a-z]+?)s?$/i.exec(interval.replace(/^--/, '')) ?? [];
   const isWeek = /^week$/i.test(unit);
   const at = units.indexOf(isWeek ? 'day' : unit.toLowerCase());
@@ -45,11 +45,11 @@ export function later(time: Value, interval: string, keepsDate: boolean): string
 }
 
 const substring = ofText((text, from = 1, count) => {
-  if (numberOf(from) < 1) throw new SqlError("the simulated database doesn't know a substring before position 1");
-  return text.slice(Number(from) - 1).slice(0, count === undefined ? undefined : numberOf(count));
+  if (sqlNumber(from) < 1) throw new SqlError("the simulated database doesn't know a substring before position 1");
+  return text.slice(Number(from) - 1).slice(0, count === undefined ? undefined : sqlNumber(count));
 });
 
-export const functions: Readonly<Record<string, Known>> = {
+export const sqlFunctions: Readonly<Record<string, Known>> = {
   ...Object.fromEntries(units.map((unit, at) => [unit, ofText((time) => partsOf(time)[at]!)])),
   abs: ofNumber(Math.abs),
   ceil: ofNumber(Math.ceil),
@@ -60,7 +60,7 @@ export const functions: Readonly<Record<string, Known>> = {
   floor: ofNumber(Math.floor),
   if: (condition, yes = null, no = null) => (condition ? yes : no),
   ifnull: (value = null, other = null) => value ?? other,
-  left: ofText((text, count = 0) => text.slice(0, numberOf(count))),
+  left: ofText((text, count = 0) => text.slice(0, sqlNumber(count))),
   length: ofText((text) => text.length),
   lower: ofText((text) => text.toLowerCase()),
   md5: ofText((text) => bytesToHex(md5(utf8ToBytes(text)))),
@@ -101,7 +101,7 @@ export const quotedName = (name: string): string =>
 const quotedText = (text: string): string => `${text.includes('\\') ? 'E' : ''}'${text.replace(/['\\]/g, '$&$&')}'`;
 
 /** Converts a value to text as PostgreSQL does. */
-export const textOf = (value: Value): string => (typeof value === 'boolean' ? `${value}`[0]! : `${value ?? ''}`);
+export const postgresText = (value: Value): string => (typeof value === 'boolean' ? `${value}`[0]! : `${value ?? ''}`);
 
 function format(form: Value = null, ...values: readonly Value[]): Value {
   if (form === null) return null;
@@ -112,15 +112,15 @@ function format(form: Value = null, ...values: readonly Value[]): Value {
     next = position ? Number(position) : next + 1;
     const value = values[next - 1];
     if (value === undefined) throw new SqlError('too few arguments for format()');
-    if (kind === 'L') return value === null ? 'NULL' : quotedText(textOf(value));
+    if (kind === 'L') return value === null ? 'NULL' : quotedText(postgresText(value));
     if (kind === 'I' && value === null) throw new SqlError('null values cannot be formatted as an SQL identifier');
-    return kind === 'I' ? quotedName(textOf(value)) : textOf(value);
+    return kind === 'I' ? quotedName(postgresText(value)) : postgresText(value);
   });
 }
 
 /** PostgreSQL's functions: the common ones, plus those that MySQL lacks or defines differently. */
-export const postgresFunctions: typeof functions = {
-  ...functions,
+export const postgresFunctions: typeof sqlFunctions = {
+  ...sqlFunctions,
   format,
   quote_ident: ofText(quotedName),
   quote_literal: ofText(quotedText),
@@ -133,7 +133,10 @@ function strftime(form: Value = null, time: Value = '', ...changes: readonly Val
     throw new SqlError("the simulated database doesn't know time zones");
   const moment = changes
     .filter((one) => one !== 'localtime')
-    .reduce<string>((before, one) => later(before, String(one).replace(/^\+/, ''), false), later(time, '0 day', false));
+    .reduce<string>(
+      (before, one) => addInterval(before, String(one).replace(/^\+/, ''), false),
+      addInterval(time, '0 day', false),
+    );
   const parts = moment.split(/\D/);
   return String(form).replace(/%(.)/g, (all, sign: string) => {
     if (sign === 's') return String(Date.parse(`${moment.slice(0, 19).replace(' ', 'T')}Z`) / 1_000);
@@ -142,9 +145,9 @@ function strftime(form: Value = null, time: Value = '', ...changes: readonly Val
   });
 }
 
-export const sqliteFunctions: typeof functions = {
+export const sqliteFunctions: typeof sqlFunctions = {
   ...Object.fromEntries(
-    'abs coalesce ifnull length nullif replace round substr trim'.split(' ').map((name) => [name, functions[name]!]),
+    'abs coalesce ifnull length nullif replace round substr trim'.split(' ').map((name) => [name, sqlFunctions[name]!]),
   ),
   lower: ofText((text) => text.replace(/[A-Z]/g, (one) => one.toLowerCase())),
   upper: ofText((text) => text.replace(/[a-z]/g, (one) => one.toUpperCase())),

@@ -2,7 +2,7 @@
 // none.
 import { sha1 } from '@noble/hashes/legacy.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import { partsOf } from './accounts';
+import { splitAccount } from './accounts';
 import type { SqlResult } from './client';
 import { like } from './expression';
 import { Reader, SqlError } from './reader';
@@ -91,22 +91,22 @@ export function noteRefused(statement: string, { data, database }: Session): voi
  * Returns true if a session's user is certain to have no privileges in a database. Its accounts for all hosts count,
  * and any global privilege grants access.
  */
-export function isClosed(name: string, { data, user, skipsGrants }: Session): boolean {
+export function lacksPrivileges(name: string, { data, user, skipsGrants }: Session): boolean {
   if (skipsGrants || data.hasOtherGrants || data.replica || /^(?:information|performance)_schema$/i.test(name))
     return false;
-  const accounts = Object.entries(data.grants ?? {}).filter(([one]) => [user, ''].includes(partsOf(one)[0]!));
+  const accounts = Object.entries(data.grants ?? {}).filter(([one]) => [user, ''].includes(splitAccount(one)[0]!));
   const opens = ([place, has]: [string, readonly string[]]) =>
     has.length > 0 && (place === '*.*' || like(name, place.replace(/`\..*|[`'"\\]/g, ''), true));
   return accounts.length > 0 && accounts.every(([, own]) => own && !Object.entries(own).some(opens));
 }
 
 /** Throws MySQL's "Access denied" error if the user has no privileges in the database. */
-export function needOpen(name: string, session: Session): void {
-  if (isClosed(name, session)) throw new SqlError(denial(name, session), '1044 (42000)');
+export function needPrivileges(name: string, session: Session): void {
+  if (lacksPrivileges(name, session)) throw new SqlError(accessDeniedMessage(name, session), '1044 (42000)');
 }
 
-export const denial = (name: string, { known }: Session): string =>
-  `Access denied for user '${partsOf(String(known.current_user)).join("'@'")}' to database '${name}'`;
+export const accessDeniedMessage = (name: string, { known }: Session): string =>
+  `Access denied for user '${splitAccount(String(known.current_user)).join("'@'")}' to database '${name}'`;
 
 /** Runs `SHOW GRANTS`. The reader must be just past these keywords. */
 export function showGrants(reader: Reader, { data: { grants = {}, users }, known }: Session): SqlResult {

@@ -1,4 +1,4 @@
-import { loginsOf, partsOf } from './accounts';
+import { loginsOf, splitAccount } from './accounts';
 import type { DumpOptions } from './client';
 import { constraintsOf } from './constraints';
 import type { Value } from './reader';
@@ -72,7 +72,7 @@ export function mysqlDump(session: Session, { has, ...options }: DumpOptions): s
     // Dumps the accounts as `CREATE USER` statements, where a real dump has the rows of `mysql.user`.
     const accounts = Object.entries(database === 'mysql' && session.user === 'root' ? loginsOf(session.data) : {}).map(
       ([account, [password = '']]) =>
-        `CREATE USER IF NOT EXISTS ${partsOf(account).map(literal).join('@')} IDENTIFIED BY ${literal(password)};\n`,
+        `CREATE USER IF NOT EXISTS ${splitAccount(account).map(literal).join('@')} IDENTIFIED BY ${literal(password)};\n`,
     );
     const use = `${title(`Current Database: ${quoted(database)}`)}${drop}${made}USE ${quoted(database)};\n`;
     return (named ? use : '') + [...accounts, ...tables].join('');

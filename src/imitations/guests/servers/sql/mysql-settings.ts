@@ -36,7 +36,7 @@ function givenSettings(process: Pick<Process, 'argv' | 'fs'>): Map<string, strin
 }
 
 /** Returns a MySQL setting from the server's flags or option files. */
-export const settingOf = (process: Pick<Process, 'argv' | 'fs'>, name: string): string | undefined =>
+export const mysqlSetting = (process: Pick<Process, 'argv' | 'fs'>, name: string): string | undefined =>
   givenSettings(process).get(name);
 
 /** Commonly inspected settings, with their values in a new MySQL 8 container. */
@@ -156,7 +156,7 @@ function written(name: string, value: string, before = ''): string {
   return value.replace(/^(\d+)([KMG])$/i, (_, count, unit) => `${count * 1_024 ** ' KMG'.indexOf(unit.toUpperCase())}`);
 }
 
-export function variables(process: Process, version: string): Settings {
+export function mysqlVariables(process: Process, version: string): Settings {
   const isMaria = /MariaDB/.test(version);
   const all: Record<string, string> = {
     ...usual,

@@ -1,12 +1,12 @@
 import type { Scope } from './expression';
-import { expression, floating } from './expression';
+import { allDigits, expression } from './expression';
 import { quotedName } from './functions';
 import type { Reader, Value } from './reader';
 import { SqlError, Reader as SqlReader } from './reader';
 import { schemaOf, schemasOf, searchPath, tableKey, visibleKey } from './schemas';
 import type { Session } from './session';
 import type { Column, Table, Tables } from './tables';
-import { affinityOf, kept } from './tables';
+import { affinityOf, toColumnValue } from './tables';
 
 /** A table that a query reads, with its rows. */
 export interface Source {
@@ -17,7 +17,7 @@ export interface Source {
   readonly isPartial?: boolean;
 }
 
-export const missing = (
+export const missingObjectError = (
   kind: 'table' | 'column' | 'database' | 'role',
   name: string,
   { dialect, database }: Session,
@@ -31,7 +31,7 @@ export const missing = (
 export function tablesOf(session: Session): Tables {
   if (session.database === '') throw new SqlError('No database selected', '1046 (3D000)');
   const tables = session.data.databases[session.database];
-  if (!tables) throw missing('database', session.database, session);
+  if (!tables) throw missingObjectError('database', session.database, session);
   return tables;
 }
 
@@ -50,7 +50,7 @@ interface Place {
  * Parses and resolves a table name, which may be qualified by a schema or database. A new table goes into the search
  * path's first schema.
  */
-export function place(reader: Reader, session: Session, isNew = false): Place {
+export function resolveTableName(reader: Reader, session: Session, isNew = false): Place {
   if (reader.seesName(ofServer)) throw reader.unknown();
   const first = reader.name();
   const [outer, name] = reader.take('.') ? [first, reader.name()] : [undefined, first];
@@ -70,10 +70,10 @@ export function place(reader: Reader, session: Session, isNew = false): Place {
 }
 
 export function tableAt(reader: Reader, session: Session, mayBeView = false): Place & { readonly table: Table } {
-  const found = place(reader, session);
+  const found = resolveTableName(reader, session);
   const { tables, name, key, given } = found;
   const table = Object.hasOwn(tables, key) ? tables[key] : undefined;
-  if (!table) throw missing('table', given, session);
+  if (!table) throw missingObjectError('table', given, session);
   if (table.view && !mayBeView) throw new SqlError(`the simulated database only reads views, such as ${name}`);
   return { ...found, table };
 }
@@ -81,7 +81,7 @@ export function tableAt(reader: Reader, session: Session, mayBeView = false): Pl
 /** Implements `to_regclass`. Sequences and most indexes aren't stored, so it throws for names that look like theirs. */
 function relation(text: Value, session: Session): Value {
   if (text === null) return null;
-  const { tables, name, key } = place(new SqlReader(String(text), 'postgres'), session);
+  const { tables, name, key } = resolveTableName(new SqlReader(String(text), 'postgres'), session);
   if (Object.hasOwn(tables, key))
     return (visibleKey(name, session) === key ? [name] : [schemaOf(key), name]).map(quotedName).join('.');
   if (/(?:^|_)(?:id?x|index|seq)(?:_|$)|_p?key$/.test(name))
@@ -94,7 +94,7 @@ function relation(text: Value, session: Session): Value {
  */
 function digitsOf(type: string): number | undefined {
   const [, size] = /^(?:numeric|decimal)(?:\((.*)\))?$/.exec(type) ?? [type, undefined];
-  if (size === undefined) return /^(?:numeric|decimal|real|float|double)/.test(type) ? floating : undefined;
+  if (size === undefined) return /^(?:numeric|decimal|real|float|double)/.test(type) ? allDigits : undefined;
   return Number(size.split(',')[1] ?? 0);
 }
 
@@ -102,7 +102,7 @@ function digitsOf(type: string): number | undefined {
 export const isCalled = (column: Pick<Column, 'name'>, name: string, { dialect }: Session): boolean =>
   column.name === name || (dialect !== 'postgres' && column.name.toLowerCase() === name.toLowerCase());
 
-export function remember({ known, variables }: Session, name: string, value: Value): void {
+export function setSessionVariable({ known, variables }: Session, name: string, value: Value): void {
   known[name] = variables[name] = value;
 }
 
@@ -116,7 +116,7 @@ export function scopeOf(sources: readonly Source[], values: readonly (readonly V
     }
     if (sources.some(({ isPartial }) => isPartial))
       throw new SqlError(`the simulated database doesn't know the column ${given}`);
-    throw missing('column', given, session);
+    throw missingObjectError('column', given, session);
   };
   const scope: Scope = {
     known: session.known,
@@ -133,7 +133,7 @@ export function scopeOf(sources: readonly Source[], values: readonly (readonly V
       const [source, column] = find(given);
       const { type } = sources[source]!.table.columns[column]!;
       if (session.dialect !== 'sqlite') return digitsOf(type);
-      return affinityOf(type) === 'real' ? floating : undefined;
+      return affinityOf(type) === 'real' ? allDigits : undefined;
     },
     get group() {
       return [scope];
@@ -146,5 +146,5 @@ export function scopeOf(sources: readonly Source[], values: readonly (readonly V
 export function defaultOf(column: Column, session: Session, row: number): Value {
   if (column.default === undefined) return null;
   const value = expression(new SqlReader(column.default, session.dialect)).of(scopeOf([], [], session));
-  return kept(value, column, session.dialect, row);
+  return toColumnValue(value, column, session.dialect, row);
 }

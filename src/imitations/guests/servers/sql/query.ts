@@ -1,8 +1,8 @@
 // Implements `SELECT` and the clauses that other statements share with it.
 import type { SqlResult } from './client';
-import { namesIn } from './definitions';
+import { parseNameList } from './definitions';
 import type { Expression, Scope } from './expression';
-import { compare, expression, floating, shownValue } from './expression';
+import { allDigits, compare, expression, shownValue } from './expression';
 import type { Source } from './places';
 import { scopeOf, tableAt } from './places';
 import type { Value } from './reader';
@@ -12,7 +12,7 @@ import type { Session } from './session';
 import type { Table } from './tables';
 
 /** Parses an optional `WHERE` or `HAVING` clause into a predicate on rows. */
-export function filter(reader: Reader, word = 'where'): (scope: Scope) => boolean {
+export function parseRowFilter(reader: Reader, word = 'where'): (scope: Scope) => boolean {
   if (!reader.take(word)) return () => true;
   const condition = expression(reader);
   return (scope) => Boolean(condition.of(scope));
@@ -60,7 +60,7 @@ function columnsOf(reader: Reader, sources: readonly Source[]): readonly Shown[]
         const own = sources
           .flatMap(({ table }) => table.columns)
           .find(({ name }) => name.toLowerCase() === plain?.toLowerCase());
-        const digits = (scope: Scope) => (value.digits?.(scope) === undefined ? undefined : floating);
+        const digits = (scope: Scope) => (value.digits?.(scope) === undefined ? undefined : allDigits);
         return [
           { ...value, type, digits, name: named ?? own?.name ?? (/^[\w".`]+["`]$/.test(typed) ? value.title : typed) },
         ];
@@ -86,7 +86,7 @@ function listOf(columns: readonly Shown[], scopes: readonly Scope[]) {
  * Parses `RETURNING` and the statement's end before any rows change. Returns a function that builds the result for the
  * changed rows.
  */
-export function returned(reader: Reader, source: Omit<Source, 'rows'>, session: Session) {
+export function parseReturning(reader: Reader, source: Omit<Source, 'rows'>, session: Session) {
   const sources = [{ ...source, rows: [] }];
   const columns = reader.take('returning') ? columnsOf(reader, sources) : undefined;
   reader.needEnd();
@@ -100,7 +100,7 @@ export function returned(reader: Reader, source: Omit<Source, 'rows'>, session: 
 }
 
 /** Runs a subquery and returns its rows. It can't refer to the outer query's columns. */
-export function rowsOf(text: string, session: Session): readonly (readonly Value[])[] {
+export function subqueryRows(text: string, session: Session): readonly (readonly Value[])[] {
   const reader = new Reader(text, session.dialect);
   try {
     const { rows = [] } = query(reader, session);
@@ -200,7 +200,7 @@ export const seesQuery = (reader: Reader): boolean => reader.sees('select') || r
 /** Runs a whole query, including `WITH` and `UNION`. */
 export function query(reader: Reader, outer: Session): Found {
   const named = new Map(outer.named);
-  const session: Session = { ...outer, named, query: (text) => rowsOf(text, session) };
+  const session: Session = { ...outer, named, query: (text) => subqueryRows(text, session) };
   if (reader.take('with'))
     reader.list(() => {
       if (reader.sees('recursive')) throw reader.unknown();
@@ -292,7 +292,7 @@ function select(reader: Reader, session: Session): Selected {
     ];
     const isNamed = !reader.atEnd && ![';', ',', ')', ...ends].some((word) => reader.sees(word));
     const alias = isNamed ? reader.name() : name;
-    const names = reader.sees('(') ? namesIn(reader) : name === 'generate_series' ? [alias] : [];
+    const names = reader.sees('(') ? parseNameList(reader) : name === 'generate_series' ? [alias] : [];
     const columns = table.columns.map((column, at) => ({ ...column, name: names[at] ?? column.name }));
     return { ...ofServer, name: alias, table: { ...table, columns }, rows: table.rows };
   };
@@ -320,7 +320,7 @@ function select(reader: Reader, session: Session): Selected {
       });
     }
   }
-  const isMeant = filter(reader);
+  const isMeant = parseRowFilter(reader);
   let scopes = rows.map((row) => scopeOf(sources, row, session)).filter(isMeant);
   const columns = wanted.atEnd ? [] : columnsOf(wanted, sources);
   if (!wanted.atEnd) throw wanted.unknown();
@@ -341,7 +341,7 @@ function select(reader: Reader, session: Session): Selected {
     if (session.dialect === 'sqlite')
       scopes.sort((a, b) => groups.map((one) => order(one.of(a), one.of(b), session)).find(Boolean) ?? 0);
   }
-  return { columns, distinct, scopes: scopes.filter(filter(reader, 'having')) };
+  return { columns, distinct, scopes: scopes.filter(parseRowFilter(reader, 'having')) };
 }
 
 /** Applies `ORDER BY`, `LIMIT` and `OFFSET`. */

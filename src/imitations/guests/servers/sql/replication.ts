@@ -2,7 +2,7 @@ import type { Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
 import { databaseQuery } from '../../../../simulation/unix/programs/http/http';
 import type { SqlResult } from './client';
-import { settingOf } from './mysql-settings';
+import { mysqlSetting } from './mysql-settings';
 import type { Reader, Value } from './reader';
 import type { BinaryLog, Data } from './tables';
 
@@ -13,7 +13,7 @@ interface Source extends Pick<Data, 'databases' | 'users'> {
 
 /** Returns the server's position in its binary log, or undefined if binary logging is off. */
 export function binaryLog(process: Process, { databases }: Data, version: string): BinaryLog | undefined {
-  const given = settingOf(process, 'log_bin');
+  const given = mysqlSetting(process, 'log_bin');
   const isUsual = !/MariaDB/.test(version) && Number.parseInt(version, 10) >= 8;
   if (given === undefined && !isUsual) return undefined;
   const name = (given || (isUsual ? 'binlog' : `${process.hostname}-bin`)).replace(/^.*\/|\.\w+$/g, '');
@@ -21,7 +21,7 @@ export function binaryLog(process: Process, { databases }: Data, version: string
 }
 
 /** Updates a MySQL replica with its source's data. */
-export function follow(process: Process, data: Data): void {
+export function syncReplica(process: Process, data: Data): void {
   const { replica } = data;
   if (!replica?.running) return;
   const { host, port, user, password } = replica;
@@ -167,7 +167,7 @@ export function replicate(reader: Reader, data: Data, process: Process, version:
         const isAll = /\ball\b/i.test(rest());
         if (action === 'reset' && isAll) delete data.replica;
         else if (data.replica) data.replica = { ...data.replica, running: action === 'start' };
-        follow(process, data);
+        syncReplica(process, data);
         return done;
       }
   if (reader.take('reset master') || reader.take('reset binary logs and gtids')) {

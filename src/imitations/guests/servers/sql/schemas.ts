@@ -12,7 +12,7 @@ import type { Session } from './session';
  */
 export const tableKey = (schema: string, name: string): string => (schema === 'public' ? name : `${schema}\0${name}`);
 export const schemaOf = (key: string): string => (key.includes('\0') ? key.split('\0')[0]! : 'public');
-export const nameOf = (key: string): string => key.slice(key.indexOf('\0') + 1);
+export const bareTableName = (key: string): string => key.slice(key.indexOf('\0') + 1);
 
 /** Returns a database's schemas, each mapped to its owner. */
 export const schemasOf = ({ data, database }: Pick<Session, 'data' | 'database'>): Readonly<Record<string, string>> =>
@@ -47,10 +47,11 @@ export const fitsName = (pattern: string, name: string): boolean =>
  * Returns true if a `psql` or `pg_dump` pattern matches a table. Without a schema, it only matches tables on the search
  * path.
  */
-export function isMeant(pattern: string, key: string, session: Session): boolean {
+export function matchesTablePattern(pattern: string, key: string, session: Session): boolean {
   const [name = '', schema] = pattern.match(/(?:"[^"]*"|[^.])+/g)?.reverse() ?? [];
   return (
-    fitsName(name, nameOf(key)) && (schema ? fitsName(schema, schemaOf(key)) : visibleKey(nameOf(key), session) === key)
+    fitsName(name, bareTableName(key)) &&
+    (schema ? fitsName(schema, schemaOf(key)) : visibleKey(bareTableName(key), session) === key)
   );
 }
 
@@ -98,4 +99,4 @@ export function changeSchema(reader: Reader, session: Session): SqlResult | unde
 
 /** Returns a table's name for messages, schema-qualified if the search path doesn't find it. */
 export const shownName = (key: string, session: Session): string =>
-  visibleKey(nameOf(key), session) === key ? nameOf(key) : `${schemaOf(key)}.${nameOf(key)}`;
+  visibleKey(bareTableName(key), session) === key ? bareTableName(key) : `${schemaOf(key)}.${bareTableName(key)}`;

@@ -1,10 +1,10 @@
 // Implements the system catalog tables, which scripts query before they create, copy or drop something.
 
-import { loginsOf, partsOf } from './accounts';
+import { loginsOf, splitAccount } from './accounts';
 import type { SqlResult } from './client';
 import type { Source } from './places';
 import type { Reader, Value } from './reader';
-import { nameOf, schemaOf, schemasOf } from './schemas';
+import { bareTableName, schemaOf, schemasOf } from './schemas';
 import type { Session } from './session';
 import { receiverPid } from './standby';
 import type { Data } from './tables';
@@ -25,7 +25,7 @@ const schemas = (session: Session): Value[][] =>
   ['pg_toast', 'pg_catalog', 'information_schema', ...Object.keys(schemasOf(session))].map((name) => [name]);
 
 /** Returns a made-up position in the write-ahead log, which grows with the data. */
-export const positionOf = (data: Data): string =>
+export const walPosition = (data: Data): string =>
   `0/${(0x3000060 + 8 * JSON.stringify(data).length).toString(16).toUpperCase()}`;
 
 /** The process ID that PostgreSQL reports for every session. */
@@ -46,7 +46,7 @@ const ofPostgres: Readonly<Record<string, View>> = {
     'schemaname tablename tableowner',
     (session) =>
       ownTables(session).flatMap(([name, table]) =>
-        table.view ? [] : [[schemaOf(name), nameOf(name), table.owner ?? owner(session)]],
+        table.view ? [] : [[schemaOf(name), bareTableName(name), table.owner ?? owner(session)]],
       ),
   ],
   pg_namespace: ['nspname', schemas],
@@ -65,7 +65,7 @@ const ofPostgres: Readonly<Record<string, View>> = {
     ({ data, slots, standbys }) =>
       (slots?.names ?? []).map((name) => {
         const at = standbys?.().findIndex(([, , slot]) => slot === name) ?? -1;
-        const use = at < 0 ? Array(6).fill(null) : [70 + at, null, null, positionOf(data), null, 'reserved'];
+        const use = at < 0 ? Array(6).fill(null) : [70 + at, null, null, walPosition(data), null, 'reserved'];
         return [name, null, 'physical', null, null, false, at >= 0, ...use, null, false];
       }),
     true,
@@ -73,7 +73,7 @@ const ofPostgres: Readonly<Record<string, View>> = {
   pg_stat_replication: [
     'pid usesysid usename application_name client_addr client_hostname client_port backend_start backend_xmin state sent_lsn write_lsn flush_lsn replay_lsn write_lag flush_lag replay_lag sync_priority sync_state reply_time',
     ({ data, known, standbys }) => {
-      const position = positionOf(data);
+      const position = walPosition(data);
       return (standbys?.() ?? []).map(([address, user], at) => [
         ...[70 + at, 16_384, user, 'walreceiver', address, null, 41_200 + at, known.now!, null, 'streaming'],
         ...[position, position, position, position, null, null, null, 0, 'async', known.now!],
@@ -87,7 +87,7 @@ const ofPostgres: Readonly<Record<string, View>> = {
       const primary = followed?.();
       if (!primary) return [];
       const { host, port, slot, user } = primary;
-      const [position, now] = [positionOf(data), known.now!];
+      const [position, now] = [walPosition(data), known.now!];
       const line = `user=${user} dbname=replication host=${host} port=${port} fallback_application_name=walreceiver`;
       return [
         [
@@ -117,7 +117,7 @@ const ofPostgres: Readonly<Record<string, View>> = {
       ownTables(session).map(([name, { view }]) => [
         session.database,
         schemaOf(name),
-        nameOf(name),
+        bareTableName(name),
         view ? 'VIEW' : 'BASE TABLE',
       ]),
   ],
@@ -144,7 +144,7 @@ const ofMysql: Readonly<Record<string, View>> = {
     'user host',
     ({ data }) =>
       Object.keys(loginsOf(data))
-        .map(partsOf)
+        .map(splitAccount)
         .sort((a, b) => Number(b[1] === '%') - Number(a[1] === '%')),
   ],
 };

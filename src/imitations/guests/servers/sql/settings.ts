@@ -3,8 +3,8 @@ import { optionValue } from '../../../../simulation/unix/option-value';
 import type { SqlResult } from './client';
 import { expression } from './expression';
 import { dataFolder } from './files';
-import { settingOf, variables } from './mysql-settings';
-import { missing, remember, scopeOf } from './places';
+import { mysqlSetting, mysqlVariables } from './mysql-settings';
+import { missingObjectError, scopeOf, setSessionVariable } from './places';
 import type { Dialect, Value } from './reader';
 import { Reader, SqlError } from './reader';
 import type { Session } from './session';
@@ -46,11 +46,11 @@ export function postgresSetting(
 }
 
 /** Returns the port that a server's flags, files or environment variables set, if any. */
-export function toldPort(dialect: Dialect, process: Pick<Process, 'argv' | 'env' | 'fs'>): number | undefined {
+export function configuredPort(dialect: Dialect, process: Pick<Process, 'argv' | 'env' | 'fs'>): number | undefined {
   const { argv, env } = process;
   const told =
     dialect === 'mysql'
-      ? (optionValue(argv, '--port', '-P') ?? settingOf(process, 'port') ?? env.get('MYSQL_TCP_PORT'))
+      ? (optionValue(argv, '--port', '-P') ?? mysqlSetting(process, 'port') ?? env.get('MYSQL_TCP_PORT'))
       : (optionValue(argv, '-p') ?? postgresSetting(process, 'port') ?? env.get('PGPORT'));
   return Number(told) || undefined;
 }
@@ -69,7 +69,10 @@ function selected(name: string, value: Value): Value {
 /** Returns MySQL's settings, keyed as `@@name`. */
 export const systemVariables = (process: Process, version: string): Record<string, Value> =>
   Object.fromEntries(
-    Object.entries(variables(process, version)).map(([name, value]) => [`@@${name}`, selected(`@@${name}`, value)]),
+    Object.entries(mysqlVariables(process, version)).map(([name, value]) => [
+      `@@${name}`,
+      selected(`@@${name}`, value),
+    ]),
   );
 
 /** Parses a list of schemas, and formats it as `SHOW search_path` does. */
@@ -97,7 +100,7 @@ export function keepSetting(reader: Reader, session: Session): SqlResult | undef
   reader.need(`alter ${word.toLowerCase()}`);
   const name = reader.take('current_user') ? session.user : reader.name();
   if (name !== 'all' && !Object.hasOwn(kind === 'role' ? data.users : data.databases, name))
-    throw missing(kind, name, session);
+    throw missingObjectError(kind, name, session);
   const key = `${kind} ${name}${reader.take('in database') ? ` ${reader.name()}` : ''}`;
   if (reader.takeAny('reset search_path', 'reset all', 'set search_path to default')) delete data.paths?.[key];
   else if (reader.takeAny('set search_path to', 'set search_path ='))
@@ -126,7 +129,7 @@ export function setVariables(reader: Reader, session: Session, globals: Record<s
       .toLowerCase()
       .replace(/^(?!@)/, '@@');
     const hasValue = reader.takeAny('=', ': =', 'to');
-    if (name === '@@search_path') return remember(session, name, pathAt(reader));
+    if (name === '@@search_path') return setSessionVariable(session, name, pathAt(reader));
     const { at } = reader;
     reader.skipItem();
     const text = reader.since(at);
@@ -137,7 +140,11 @@ export function setVariables(reader: Reader, session: Session, globals: Record<s
     const value = /^[a-z_]\w*$/i.test(text)
       ? text
       : expression(new Reader(text, reader.dialect)).of(scopeOf([], [], session));
-    remember(session, name, reader.dialect === 'mysql' && name.startsWith('@@') ? selected(name, value) : value);
+    setSessionVariable(
+      session,
+      name,
+      reader.dialect === 'mysql' && name.startsWith('@@') ? selected(name, value) : value,
+    );
     if (name === '@@autocommit' && session.known[name] === 1) session.transaction = undefined;
     if (isGlobal) globals[name] = session.known[name]!;
   });
@@ -152,7 +159,7 @@ export function showSettings(reader: Reader, process: Process, { known }: Sessio
   if (reader.dialect === 'postgres') {
     if (!reader.take('show')) return undefined;
     const name = reader.name();
-    const flag = name === 'port' ? toldPort('postgres', process) : postgresSetting(process, name);
+    const flag = name === 'port' ? configuredPort('postgres', process) : postgresSetting(process, name);
     const version = /PostgreSQL (\S+(?: \(.*?\))?)/.exec(String(known.version))?.[1];
     const value = known[`@@${name}`] ?? flag ?? (name === 'server_version' ? version : ofPostgres[name]);
     if (value === undefined) throw new SqlError(`the simulated database doesn't know the setting ${name}`);
@@ -164,7 +171,7 @@ export function showSettings(reader: Reader, process: Process, { known }: Sessio
   const Uptime = Math.floor((process.sim.now - (process.processes.get(1)?.started ?? 0)) / 1e6);
   const all: Readonly<Record<string, Value>> = isStatus
     ? { Aborted_connects: '0', Max_used_connections: '1', Threads_connected: '1', Threads_running: '2', Uptime }
-    : variables(process, String(known.version));
+    : mysqlVariables(process, String(known.version));
   const wanted = reader.take('like') || reader.take('where variable_name =') ? reader.text() : undefined;
   const pattern = new RegExp(`^${(wanted ?? '%').replaceAll('%', '.*').replaceAll('_', '.')}$`, 'i');
   const rows = Object.entries(all)

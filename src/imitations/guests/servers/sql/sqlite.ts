@@ -4,16 +4,16 @@ import { timestamp } from '../../../../simulation/runtime';
 import { noteUnchecked } from '../../../../simulation/runtime/unchecked';
 import type { Process } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
-import { ofUnknownRows, ofUnknownWork } from '../../languages/apps/libraries';
-import { constrained, constraintsOf } from './constraints';
+import { unknownFilesMarker, unknownRowsMarker } from '../../languages/apps/libraries';
+import { constraintsOf, runWithConstraints } from './constraints';
 import { isCalled, tableAt, tablesOf } from './places';
 import type { Found } from './query';
-import { asTable, rowsOf } from './query';
+import { asTable, subqueryRows } from './query';
 import { Reader, SqlError } from './reader';
 import type { Session } from './session';
 import { runStatement } from './statements';
 import type { Table, Tables } from './tables';
-import { keysOf } from './tables';
+import { allKeysOf } from './tables';
 
 const header = 'SQLite format 3, simulated\n';
 
@@ -115,7 +115,7 @@ function wordsFor({ message }: SqlError, sql: string, session: Session): string 
   const { name: given, key: name, table } = tableAt(new Reader(sql.slice(start.length), 'sqlite'), session);
   const empty = named(/^Column '(.*)' cannot be null/);
   if (empty) return `NOT NULL constraint failed: ${name}.${empty}`;
-  const taken = keysOf(table, given, 'sqlite').find((key) => key.name === named(/ for key '.*?\.(.*)'$/));
+  const taken = allKeysOf(table, given, 'sqlite').find((key) => key.name === named(/ for key '.*?\.(.*)'$/));
   if (taken) return `UNIQUE constraint failed: ${taken.columns.map((one) => `${name}.${one}`).join(', ')}`;
   const at = constraintsOf(table, name, 'sqlite').findIndex((one) => one.name === named(/check constraint "(.*)"/));
   const rule = table.constraints?.[at];
@@ -191,9 +191,9 @@ export class Sqlite {
     const path = name === ':memory:' || name === '' ? undefined : normalizePath(name, cwd);
     const connection = { path, text: '', checksKeys: 0, lastRow: 0 };
     if (path === undefined || (fs.exists(path) && !fs.isFolder(path))) return connection;
-    if (this.process.hasTool(ofUnknownRows)) throw new SqlError('an earlier program may have made the file');
+    if (this.process.hasTool(unknownRowsMarker)) throw new SqlError('an earlier program may have made the file');
     if (fs.isFolder(normalizePath('..', path)) && !fs.isFolder(path) && this.#write(connection, '')) return connection;
-    if (this.process.hasTool(ofUnknownWork)) throw new SqlError('the build may have made the folder');
+    if (this.process.hasTool(unknownFilesMarker)) throw new SqlError('the build may have made the folder');
     throw new Refusal('unable to open database file');
   }
 
@@ -273,7 +273,7 @@ export class Sqlite {
       database: 'main',
       variables: {},
       named: catalogue(sql, tables),
-      query: (inner) => rowsOf(inner, session),
+      query: (inner) => subqueryRows(inner, session),
       known: {
         current_timestamp: now,
         current_date: now.slice(0, 10),
@@ -285,7 +285,7 @@ export class Sqlite {
     if (!simulated.test(words) || overlooked.test(words) || sql.includes('\0')) throw reader.unknown();
     const ends = Object.values(tables).map(counting);
     try {
-      const found = constrained(reader, session, () => runStatement(reader, session));
+      const found = runWithConstraints(reader, session, () => runStatement(reader, session));
       reader.take(';');
       if (!reader.atEnd) throw reader.unknown();
       for (const end of ends) end();

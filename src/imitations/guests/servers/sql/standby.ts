@@ -124,7 +124,7 @@ export class Standbys {
 }
 
 /** Throws PostgreSQL's read-only error if the next statement would change data. */
-export function needReading(reader: Reader): void {
+export function rejectWrites(reader: Reader): void {
   if (reader.sees('alter system')) return;
   const kinds = ['create', 'drop', 'alter'].flatMap((verb) =>
     ['table', 'database', 'role', 'index', 'view', 'schema'].map((kind) => `${verb} ${kind}`),

@@ -1,5 +1,5 @@
 import type { Container } from '../../../../simulation/daemon/containers/container';
-import { say, serverLog } from '../../../../simulation/daemon/containers/logs/server-log';
+import { serverLog, writeServerLog } from '../../../../simulation/daemon/containers/logs/server-log';
 import { runsOwnEntrypoint } from '../../../../simulation/daemon/containers/processes/main-process';
 import type { GuestServer } from '../../../../simulation/daemon/guest';
 import type { Behaviour } from '../../../../simulation/daemon/images/definition';
@@ -7,21 +7,21 @@ import { millisecond } from '../../../../simulation/runtime';
 import type { Process } from '../../../../simulation/unix';
 import type { Run } from '../../../../simulation/unix/run-command';
 import { call, derive } from '../../../../simulation/unix/run-command';
-import { givenTo, isClosed, keepsData } from '../../common/start';
+import { envOrFileValue, isPortClosedByFlags, keepsData } from '../../common/start';
 import { Database } from './database';
 import {
   dataFolder,
+  dataFolderError,
   firstOwner,
   generatedPassword,
   hasDatabase,
   hasDataLine,
   keepFirstStart,
   makeDatabase,
-  otherVersion,
-  unfitFolder,
+  versionMismatchError,
 } from './files';
 import type { ServerDialect } from './reader';
-import { toldPort } from './settings';
+import { configuredPort } from './settings';
 import { standbyLog } from './standby';
 
 const folder = '/docker-entrypoint-initdb.d';
@@ -34,7 +34,9 @@ const places: Readonly<Record<ServerDialect, RegExp>> = {
 
 /** Returns the log lines in which MySQL and MariaDB report creating the database and user from their variables. */
 function madeLines(process: Process): readonly string[] {
-  const [database, user] = ['DATABASE', 'USER'].map((name) => givenTo(process, `MYSQL_${name}`, `MARIADB_${name}`));
+  const [database, user] = ['DATABASE', 'USER'].map((name) =>
+    envOrFileValue(process, `MYSQL_${name}`, `MARIADB_${name}`),
+  );
   return [
     ...(database ? [`Creating database ${database}`] : []),
     ...(user ? [`Creating user ${user}`] : []),
@@ -62,7 +64,7 @@ function* makeTables(container: Container, behaviour: Behaviour, dialect: Server
   if (generated) process.stdout(`${stamp}GENERATED ROOT PASSWORD: ${generated}\n`);
   const made = dialect === 'mysql' ? madeLines(process) : [];
   if (names.length + made.length === 0) {
-    say(container, behaviour, 'firstLogs', process);
+    writeServerLog(container, behaviour, 'firstLogs', process);
     return 0;
   }
   const log = databaseLog(dialect, behaviour.firstLogs ?? '', process);
@@ -106,7 +108,7 @@ function* makeTables(container: Container, behaviour: Behaviour, dialect: Server
 /** Adapts a database's startup log to its port and operating system. */
 function databaseLog(name: ServerDialect, usual: string, process: Process): string {
   if (!/5432|3306/.test(usual)) return usual;
-  let text = usual.replace(/\b(?:5432|3306)\b/g, (port) => `${toldPort(name, process) ?? port}`);
+  let text = usual.replace(/\b(?:5432|3306)\b/g, (port) => `${configuredPort(name, process) ?? port}`);
   if (name === 'postgres' && firstOwner(name, process).database !== 'postgres')
     text = text.replace(/^server started\n/m, '$&CREATE DATABASE\n\n');
   if (name === 'postgres') text = standbyLog(text, process, dataFolder(name, process));
@@ -122,9 +124,9 @@ export const sqlServer = (dialect: ServerDialect) =>
     hasData: (process) => hasDatabase(dialect, process),
     check({ container: { definition, mounts }, process }, { byEntryScript, isNew }) {
       const unfit =
-        isNew && byEntryScript && mounts.some((one) => !one.anonymous) && unfitFolder(definition.name, process);
+        isNew && byEntryScript && mounts.some((one) => !one.anonymous) && dataFolderError(definition.name, process);
       // Check the version only for the official image, as the tags of derived images don't always show it.
-      const said = unfit || (!isNew && definition.name === 'postgres' && otherVersion(process));
+      const said = unfit || (!isNew && definition.name === 'postgres' && versionMismatchError(process));
       return said ? { after: 100 * millisecond, said } : undefined;
     },
     begin({ container, process }, { isNew }) {
@@ -133,5 +135,5 @@ export const sqlServer = (dialect: ServerDialect) =>
     },
     initialize: ({ container, process }, { behaviour }) => makeTables(container, behaviour, dialect, process),
     log: (usual, { process }) => databaseLog(dialect, usual, process),
-    isClosed,
+    isClosed: isPortClosedByFlags,
   }) satisfies GuestServer;

@@ -1,12 +1,21 @@
-import { dropLogin, hostAt, loginsOf, openLogins, setLogin } from './accounts';
+import { dropLogin, loginsOf, openLogins, parseAccountHost, setLogin } from './accounts';
 import { alterTable } from './alter';
-import { changedRow, changesOf, conflictOf } from './changes';
+import { changedRow, conflictOf, parseAssignments } from './changes';
 import type { SqlResult } from './client';
-import { columnOf, namesIn, takeConstraint, takeOption } from './definitions';
+import { columnOf, parseNameList, takeConstraint, takeOption } from './definitions';
 import { expression, like } from './expression';
-import { isClosed, needOpen, showGrants } from './grants';
-import { defaultOf, isCalled, missing, place, remember, scopeOf, tableAt, tablesOf } from './places';
-import { asTable, filter, query, returned, seesQuery } from './query';
+import { lacksPrivileges, needPrivileges, showGrants } from './grants';
+import {
+  defaultOf,
+  isCalled,
+  missingObjectError,
+  resolveTableName,
+  scopeOf,
+  setSessionVariable,
+  tableAt,
+  tablesOf,
+} from './places';
+import { asTable, parseReturning, parseRowFilter, query, seesQuery } from './query';
 import type { Reader, Value } from './reader';
 import { SqlError, Reader as SqlReader } from './reader';
 import { createRoutine, dropRoutine } from './routines';
@@ -14,11 +23,11 @@ import { schemaOf, schemasOf, searchPath } from './schemas';
 import { processList } from './server-tables';
 import type { Session } from './session';
 import type { Table, Tables } from './tables';
-import { attributesOf, checkRow, clashesOf, kept, keysOf, rivalOf, uniqueKeys } from './tables';
+import { allKeysOf, attributesOf, checkRow, clashesOf, conflictingRow, toColumnValue, uniqueKeys } from './tables';
 
 function createTable(reader: Reader, session: Session, kind = 'TABLE', replaces = false): SqlResult {
   const mayExist = reader.take('if not exists');
-  const { tables, name, key } = place(reader, session, true);
+  const { tables, name, key } = resolveTableName(reader, session, true);
   let table: Table = { columns: [], primary: [], rows: [], next: 1 };
   let tag = `CREATE ${kind}`;
   if (reader.take('as') || kind === 'VIEW' || seesQuery(reader)) {
@@ -63,7 +72,10 @@ function createUniqueIndex(reader: Reader, session: Session): SqlResult {
     index.need('on');
     const { table } = tableAt(index, session);
     if (index.take('using')) index.skip();
-    table.keys = [...(table.keys ?? []).filter((key) => !name || key.name !== name), { name, columns: namesIn(index) }];
+    table.keys = [
+      ...(table.keys ?? []).filter((key) => !name || key.name !== name),
+      { name, columns: parseNameList(index) },
+    ];
   }
   return { tag: 'CREATE INDEX' };
 }
@@ -71,7 +83,7 @@ function createUniqueIndex(reader: Reader, session: Session): SqlResult {
 /** Runs `DROP INDEX`. Only unique indexes are stored, so dropping any other name succeeds. */
 function dropIndex(reader: Reader, session: Session): SqlResult {
   for (const words of ['concurrently', 'if exists']) reader.take(words);
-  const { tables, name, key, given } = place(reader, session);
+  const { tables, name, key, given } = resolveTableName(reader, session);
   if (/_p?key$/.test(name)) throw reader.unknown();
   reader.take('cascade');
   reader.needEnd();
@@ -83,7 +95,7 @@ function dropIndex(reader: Reader, session: Session): SqlResult {
 }
 
 function giveDatabase(name: string, owner: string, session: Session): void {
-  if (!Object.hasOwn(session.data.users, owner)) throw missing('role', owner, session);
+  if (!Object.hasOwn(session.data.users, owner)) throw missingObjectError('role', owner, session);
   session.data.owners = { ...session.data.owners, [name]: owner };
 }
 
@@ -100,7 +112,7 @@ function createDatabase(reader: Reader, session: Session): SqlResult {
   const mayExist = reader.take('if not exists');
   if (mayExist && session.dialect === 'postgres') throw new SqlError('syntax error at or near "NOT"');
   const name = reader.name();
-  needOpen(name, session);
+  needPrivileges(name, session);
   const { databases } = session.data;
   let template = 'template1';
   let owner = session.user;
@@ -108,7 +120,7 @@ function createDatabase(reader: Reader, session: Session): SqlResult {
     if (reader.takeAny('template =', 'template')) template = reader.text() ?? reader.name();
     else if (reader.takeAny('owner =', 'owner')) owner = reader.text() ?? reader.name();
     else reader.skip();
-  if (!/^template[01]$/.test(template) && !databases[template]) throw missing('database', template, session);
+  if (!/^template[01]$/.test(template) && !databases[template]) throw missingObjectError('database', template, session);
   if (Object.hasOwn(databases, name) && !mayExist)
     throw session.dialect === 'postgres'
       ? new SqlError(`database "${name}" already exists`)
@@ -127,9 +139,9 @@ function createUser(reader: Reader, session: Session, isNew = true, first = ['lo
   reader.list(() => {
     const isOwn = reader.sees('=') || reader.takeAny('current_user', 'user ( )');
     const name = isOwn ? user : (reader.text() ?? reader.name());
-    const account = isOwn ? String(session.known.current_user) : `${name}@${hostAt(reader)}`;
+    const account = isOwn ? String(session.known.current_user) : `${name}@${parseAccountHost(reader)}`;
     if (dialect === 'postgres' && !mayExist && name !== 'all' && isNew === Object.hasOwn(users, name))
-      throw isNew ? new SqlError(`role "${name}" already exists`) : missing('role', name, session);
+      throw isNew ? new SqlError(`role "${name}" already exists`) : missingObjectError('role', name, session);
     let password: string | undefined;
     let old: 'retain' | 'discard' | undefined;
     const attributes = new Set(isNew ? first : attributesOf(data, name));
@@ -163,7 +175,7 @@ function createUser(reader: Reader, session: Session, isNew = true, first = ['lo
 function grant(reader: Reader, session: Session): SqlResult {
   while (!reader.atEnd && !reader.sees(';') && !reader.take('to')) {
     const name = reader.take('on database') ? reader.name() : reader.skip();
-    if (typeof name === 'string' && !session.data.databases[name]) throw missing('database', name, session);
+    if (typeof name === 'string' && !session.data.databases[name]) throw missingObjectError('database', name, session);
   }
   const { at } = reader;
   reader.skipStatement();
@@ -184,7 +196,7 @@ function alterDatabase(reader: Reader, session: Session): SqlResult {
   const name = reader.name();
   if (reader.take('rename to')) {
     const next = reader.name();
-    if (!databases[name]) throw missing('database', name, session);
+    if (!databases[name]) throw missingObjectError('database', name, session);
     if (databases[next]) throw new SqlError(`database "${next}" already exists`);
     if (name === session.database) throw new SqlError('current database cannot be renamed');
     databases[next] = databases[name];
@@ -220,10 +232,10 @@ function insert(reader: Reader, session: Session, manner?: 'ignore' | 'replace')
     reader.need(')');
   }
   const unknown = names.find((one) => !columns.some((column) => column.name === one));
-  if (unknown !== undefined) throw missing('column', unknown, session);
+  if (unknown !== undefined) throw missingObjectError('column', unknown, session);
   const isDefault = reader.take('default values');
   const found = (seesQuery(reader) ? query(reader, session) : seriesOf(reader, session))?.rows;
-  const set = dialect === 'mysql' && reader.take('set') ? changesOf(reader, table, session) : undefined;
+  const set = dialect === 'mysql' && reader.take('set') ? parseAssignments(reader, table, session) : undefined;
   if (isDefault) names = [];
   else if (set) names = [...set.keys()].map((at) => columns[at]!.name);
   else if (!found && !reader.take('value')) reader.need('values');
@@ -237,11 +249,11 @@ function insert(reader: Reader, session: Session, manner?: 'ignore' | 'replace')
   const assigned = set && [[...set.values()].map((value) => value.of(scope))];
   const given = found ?? assigned ?? (isDefault ? [[]] : reader.list(values));
   const conflict = conflictOf(reader, { name, table }, session, manner);
-  const answer = returned(reader, { name, table }, session);
+  const answer = parseReturning(reader, { name, table }, session);
   const first = table.next;
   const before = [...table.rows];
   const fresh: Value[][] = [];
-  const clashes = given.length > 100 ? clashesOf(table, keysOf(table, name, dialect)) : () => true;
+  const clashes = given.length > 100 ? clashesOf(table, allKeysOf(table, name, dialect)) : () => true;
   let count = 0;
   let added: Value[] | undefined;
   try {
@@ -253,14 +265,14 @@ function insert(reader: Reader, session: Session, manner?: 'ignore' | 'replace')
         const value = values[names.indexOf(column.name)];
         if (value !== undefined && !(value === null && column.counts)) {
           if (column.counts) table.next = Math.max(table.next, dialect === 'postgres' ? 0 : Number(value) + 1);
-          return kept(value, column, dialect, at + 1);
+          return toColumnValue(value, column, dialect, at + 1);
         }
         if (column.counts) return table.next++;
         return defaultOf(column, session, at + 1);
       });
       const mayClash = clashes(row);
       const rivals = (mayClash ? conflict.keys : []).flatMap((key) =>
-        [rivalOf(table, key, row)].filter((one) => one !== undefined),
+        [conflictingRow(table, key, row)].filter((one) => one !== undefined),
       );
       const [rival] = rivals;
       if (manner === 'replace') table.rows = table.rows.filter((one) => !rivals.includes(one));
@@ -280,17 +292,21 @@ function insert(reader: Reader, session: Session, manner?: 'ignore' | 'replace')
     throw error;
   }
   if (dialect === 'sqlite' && added)
-    remember(session, 'last_insert_rowid', added[columns.findIndex(({ counts }) => counts)] ?? table.rows.length);
-  if (table.next > first) remember(session, 'last_insert_id', first);
+    setSessionVariable(
+      session,
+      'last_insert_rowid',
+      added[columns.findIndex(({ counts }) => counts)] ?? table.rows.length,
+    );
+  if (table.next > first) setSessionVariable(session, 'last_insert_id', first);
   return { ...answer(fresh), tag: `INSERT 0 ${count}`, ...(table.next > first && { id: first }) };
 }
 
 function update(reader: Reader, session: Session): SqlResult {
   const { name, table } = tableAt(reader, session);
   reader.need('set');
-  const changes = changesOf(reader, table, session);
-  const isMeant = filter(reader);
-  const answer = returned(reader, { name, table }, session);
+  const changes = parseAssignments(reader, table, session);
+  const isMeant = parseRowFilter(reader);
+  const answer = parseReturning(reader, { name, table }, session);
   const source = [{ name, table, rows: table.rows }];
   const meant: Value[][] = [];
   const before = table.rows;
@@ -302,7 +318,7 @@ function update(reader: Reader, session: Session): SqlResult {
   });
   table.rows = rows;
   try {
-    const keys = keysOf(table, name, session.dialect);
+    const keys = allKeysOf(table, name, session.dialect);
     const mayClash = meant.length <= 100 || rows.some(clashesOf({ ...table, rows: [] }, keys));
     for (const [at, row] of rows.entries())
       if (row !== before[at]) checkRow(table, name, row, session.dialect, mayClash);
@@ -315,9 +331,9 @@ function update(reader: Reader, session: Session): SqlResult {
 
 function remove(reader: Reader, session: Session): SqlResult {
   const { name, table } = tableAt(reader, session);
-  const isMeant = filter(reader);
+  const isMeant = parseRowFilter(reader);
   const source = [{ name, table, rows: table.rows }];
-  const answer = returned(reader, { name, table }, session);
+  const answer = parseReturning(reader, { name, table }, session);
   const gone = new Set(table.rows.filter((row) => isMeant(scopeOf(source, [row], session))));
   table.rows = table.rows.filter((row) => !gone.has(row));
   return { ...answer([...gone]), tag: `DELETE ${gone.size}` };
@@ -349,14 +365,15 @@ function drop(reader: Reader, session: Session): SqlResult {
   const what = kind === 'table' || kind === 'database' ? kind : 'role';
   const notices: string[] = [];
   reader.list(() => {
-    const found = kind === 'table' ? place(reader, session) : undefined;
+    const found = kind === 'table' ? resolveTableName(reader, session) : undefined;
     const tables = found?.tables ?? (kind === 'database' ? databases : users);
     const name = found?.name ?? reader.text() ?? reader.name();
-    if (what === 'role' && session.dialect === 'mysql') return dropLogin(session.data, name, hostAt(reader), mayLack);
+    if (what === 'role' && session.dialect === 'mysql')
+      return dropLogin(session.data, name, parseAccountHost(reader), mayLack);
     const key = found?.key ?? name;
     const lack = `${isView ? 'view' : what} "${name}" does not exist`;
     if (!Object.hasOwn(tables, key) && !mayLack)
-      throw session.dialect === 'postgres' ? new SqlError(lack) : missing(what, name, session);
+      throw session.dialect === 'postgres' ? new SqlError(lack) : missingObjectError(what, name, session);
     if (!Object.hasOwn(tables, key)) notices.push(`${lack}, skipping`);
     if (session.dialect === 'postgres' && kind === 'database' && name === session.database)
       throw new SqlError('cannot drop the currently open database');
@@ -386,7 +403,9 @@ function show(reader: Reader, session: Session, start: number): SqlResult {
       'performance_schema',
       ...(/^(?:5\.[56]|10\.[0-5])\./.test(version) ? [] : ['sys']),
     ];
-    const all = [...Object.keys(session.data.databases), ...own].filter((name) => !isClosed(name, session)).sort();
+    const all = [...Object.keys(session.data.databases), ...own]
+      .filter((name) => !lacksPrivileges(name, session))
+      .sort();
     const isOld = /^5\.[\d.]+$/.test(version);
     if (isOld) all.unshift(...all.splice(all.indexOf('information_schema'), 1));
     // Users other than root don't see the system databases.
@@ -395,7 +414,7 @@ function show(reader: Reader, session: Session, start: number): SqlResult {
   }
   if (reader.take('tables')) {
     const inside = reader.take('from') || reader.take('in') ? { ...session, database: reader.name() } : session;
-    if (inside !== session) needOpen(inside.database, session);
+    if (inside !== session) needPrivileges(inside.database, session);
     return listed(reader, `Tables_in_${inside.database}`, Object.keys(tablesOf(inside)).sort());
   }
   if (!reader.take('columns from')) throw reader.unknown();
@@ -488,8 +507,8 @@ export function runStatement(reader: Reader, session: Session): SqlResult {
     if (reader.take('describe') || reader.take('desc')) return describe(reader, session);
     if (reader.take('use')) {
       const name = reader.name();
-      needOpen(name, session);
-      if (!session.data.databases[name]) throw missing('database', name, session);
+      needPrivileges(name, session);
+      if (!session.data.databases[name]) throw missingObjectError('database', name, session);
       session.database = session.known.database = name;
       return {};
     }

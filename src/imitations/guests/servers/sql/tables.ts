@@ -117,7 +117,7 @@ function withAffinity(given: NonNullable<Value>, type: string): Value {
 }
 
 /** Converts a value to a column's type for storage. Throws if the value is invalid for that type. */
-export function kept(value: Value, { name, type }: Column, dialect: Dialect, row: number): Value {
+export function toColumnValue(value: Value, { name, type }: Column, dialect: Dialect, row: number): Value {
   if (value === null) return null;
   if (dialect === 'sqlite') return withAffinity(value, type);
   if (isNumber(type)) {
@@ -155,7 +155,7 @@ export function uniqueKeys({ columns, keys = [] }: Table, table: string, dialect
 }
 
 /** Returns all keys of a table, starting with the primary key. */
-export function keysOf(table: Table, name: string, dialect: Dialect): Key[] {
+export function allKeysOf(table: Table, name: string, dialect: Dialect): Key[] {
   const primary = { name: dialect === 'mysql' ? 'PRIMARY' : `${name}_pkey`, columns: table.primary };
   return [...(table.primary.length > 0 ? [primary] : []), ...uniqueKeys(table, name, dialect)];
 }
@@ -164,7 +164,7 @@ const placesOf = (table: Table, key: Key): number[] =>
   key.columns.map((one) => table.columns.findIndex((column) => column.name === one));
 
 /** Finds another row that has the same values in a key's columns. */
-export function rivalOf(table: Table, key: Key, row: readonly Value[]): Value[] | undefined {
+export function conflictingRow(table: Table, key: Key, row: readonly Value[]): Value[] | undefined {
   const at = placesOf(table, key);
   if (at.some((one) => row[one] === null)) return undefined;
   const [first = 0] = at;
@@ -200,8 +200,8 @@ export function checkRow(table: Table, name: string, row: readonly Value[], dial
           `null value in column "${empty.name}" of relation "${name}" violates not-null constraint\nDETAIL:  Failing row contains (${row.map((one) => one ?? 'null').join(', ')}).`,
         )
       : new SqlError(`Column '${empty.name}' cannot be null`, '1048 (23000)');
-  for (const key of mayClash ? keysOf(table, name, dialect) : []) {
-    if (!rivalOf(table, key, row)) continue;
+  for (const key of mayClash ? allKeysOf(table, name, dialect) : []) {
+    if (!conflictingRow(table, key, row)) continue;
     const values = placesOf(table, key).map((one) => row[one]);
     throw dialect === 'postgres'
       ? new SqlError(

@@ -4,7 +4,7 @@ import { SqlError } from './reader';
 import type { Session, Transaction } from './session';
 import type { Data } from './tables';
 
-export const begin = ({ data }: Session): Transaction => ({ base: JSON.stringify(data) });
+export const beginTransaction = ({ data }: Session): Transaction => ({ base: JSON.stringify(data) });
 
 /** Restores the data from the start of the transaction. Auto-increment counters aren't reset. */
 export function rollBack(session: Session): void {
@@ -39,12 +39,12 @@ export function transact(reader: Reader, session: Session): SqlResult | undefine
     if (isMysql && reader.seesName(/^(?:create|alter|drop|truncate|grant|lock|unlock)$/))
       session.transaction = undefined;
     else if (known['@@autocommit'] === 0 && reader.seesName(/^(?:insert|update|delete|replace)$/))
-      session.transaction ??= begin(session);
+      session.transaction ??= beginTransaction(session);
     return undefined;
   }
   if (/^(?:begin|start)/.test(word)) {
     reader.skipStatement();
-    session.transaction = (!isMysql && transaction) || begin(session);
+    session.transaction = (!isMysql && transaction) || beginTransaction(session);
     return { tag: word.toUpperCase() };
   }
   reader.takeAny('work', 'transaction');

@@ -2,7 +2,7 @@ import { startedDaemon } from '../../../../simulation/daemon/containers/processe
 import type { Guest } from '../../../../simulation/daemon/guest';
 import { derive } from '../../../../simulation/unix/derive';
 import type { Process, Program } from '../../../../simulation/unix/process';
-import { sampleSettings } from '../../../../simulation/unix/programs/packages/package-files';
+import { sampleSupervisorConfig } from '../../../../simulation/unix/programs/packages/package-files';
 import { finish } from '../../../../simulation/unix/run-command';
 import { toolName } from '../../../../simulation/unix/table';
 import { hasSupervisor } from '../../languages/apps/libraries';
@@ -22,7 +22,7 @@ function supervisorProgram(asking: Process): Program | undefined {
   if (name === 'echo_supervisord_conf')
     return ({ stdout }) => {
       stdout(
-        `${sampleSettings('/tmp/supervisord.log').replace(';nodaemon', 'nodaemon')};[include]\n;files = relative/directory/*.ini\n`,
+        `${sampleSupervisorConfig('/tmp/supervisord.log').replace(';nodaemon', 'nodaemon')};[include]\n;files = relative/directory/*.ini\n`,
       );
       return 0;
     };

@@ -1,11 +1,11 @@
-import { durationOf } from '../../../../formats/duration';
+import { tryParseDuration } from '../../../../formats/duration';
 import type { Labelled, Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { Guest, HttpReply, Server } from '../../../../simulation/daemon/guest';
 import { second } from '../../../../simulation/runtime';
 import type { Process, Wait } from '../../../../simulation/unix';
 import { sleep } from '../../../../simulation/unix';
 import { docker } from '../../../../simulation/unix/programs/docker';
-import { isDue, shorthands } from '../../../../simulation/unix/programs/processes/cron';
+import { cronShorthands, isDue } from '../../../../simulation/unix/programs/processes/cron';
 import { formattedTime } from '../../../../simulation/unix/programs/system/date';
 import { zoneOf } from '../../../../simulation/unix/programs/system/time-zone';
 import { derive, finish } from '../../../../simulation/unix/run-command';
@@ -22,9 +22,9 @@ type Schedule = (time: Date, age: number) => boolean;
  * invalid.
  */
 function scheduleOf(text: string): Schedule | undefined {
-  const pause = text.startsWith('@every ') ? durationOf(text.slice(7)) : undefined;
+  const pause = text.startsWith('@every ') ? tryParseDuration(text.slice(7)) : undefined;
   if (pause !== undefined) return (_, age) => age % Math.max(1, Math.floor(pause / 1e9)) === 0;
-  const whole = text.replace(/^@\w+$/, (word) => shorthands[word] ?? word).replaceAll('?', '*');
+  const whole = text.replace(/^@\w+$/, (word) => cronShorthands[word] ?? word).replaceAll('?', '*');
   const fields = whole
     .replace(/(?<![\w-])(\d+)\//g, '$1-59/')
     .trim()

@@ -1,6 +1,6 @@
 import type { Guest, HttpReply, Server } from '../../../../simulation/daemon/guest';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
-import { below, typeOf } from '../../common/site';
+import { joinWithin, mediaTypeOfFile } from '../../common/site';
 
 const folder = '/usr/local/tomcat/webapps';
 const usualPages = ['index.html', 'index.htm', 'index.jsp'];
@@ -20,7 +20,7 @@ class Tomcat implements Server {
       const isAssumed = machine?.mounts.some(({ assumed, target }) => assumed && `${target}/`.startsWith(`${folder}/`));
       return isAssumed ? { status: 200, body: '' } : this.#missing();
     }
-    const place = below(`${folder}/${own}`, own === first ? name.slice(first.length + 1) : name);
+    const place = joinWithin(`${folder}/${own}`, own === first ? name.slice(first.length + 1) : name);
     if (own === first && name === `/${first}`) return { status: 302, headers: { location: `${name}/` }, body: '' };
     const file = fs.isFolder(place) ? usualPages.map((one) => `${place}/${one}`).find((one) => fs.exists(one)) : place;
     const text = file === undefined ? undefined : fs.read(file);
@@ -28,7 +28,7 @@ class Tomcat implements Server {
     const isProgram = fs.exists(`${folder}/${own}.war`) || fs.exists(`${folder}/${own}/WEB-INF`);
     if (body === undefined && !isProgram) return this.#missing();
     if (body === undefined || (file!.endsWith('.jsp') && body.includes('<%'))) return { status: 200, body: '' };
-    return { status: 200, headers: { 'content-type': typeOf(file!, 'text/html') }, body };
+    return { status: 200, headers: { 'content-type': mediaTypeOfFile(file!, 'text/html') }, body };
   }
 
   get #name(): string {

@@ -1,5 +1,5 @@
 import type { Guest, HttpReply, Server } from '../../../../simulation/daemon/guest';
-import { hostOf } from '../../../../simulation/network/address';
+import { stripPrefixLength } from '../../../../simulation/network/address';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { delayAnswer } from '../../../../simulation/unix/answer-time';
 import { clientPort } from '../../../../simulation/unix/capture';
@@ -31,7 +31,9 @@ class Whoami implements Server {
     const [, wait, unit] = /[?&]wait=([\d.]+)(ms|s|m)(?:&|$)/.exec(path) ?? [];
     if (wait) delayAnswer(Number(wait) * (unit === 'ms' ? 1 : unit === 's' ? 1_000 : 60_000));
     const gateway = sandbox?.gatewayEndpoint;
-    const addresses = [...(sandbox?.endpoints ?? []), ...(gateway ? [gateway] : [])].map((one) => hostOf(one.address));
+    const addresses = [...(sandbox?.endpoints ?? []), ...(gateway ? [gateway] : [])].map((one) =>
+      stripPrefixLength(one.address),
+    );
     const ip = ['127.0.0.1', ...(machine?.loopback6 ? ['::1'] : []), ...new Set(addresses.filter(Boolean))];
     const remote = `${client ?? '127.0.0.1'}:${clientPort(this.process.sim.now)}`;
     const name = optionValue(argv, '--name', '-name') ?? (env.get('WHOAMI_NAME') || undefined);

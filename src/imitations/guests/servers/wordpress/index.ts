@@ -4,14 +4,14 @@ import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
 import { databaseQuery } from '../../../../simulation/unix/programs/http/http';
 import { unknownReply } from '../../common/http';
-import { askedPath, below, isOfRootAlone } from '../../common/site';
-import { givenTo } from '../../common/start';
-import { Apache, ofDebian, packagedPhp } from '../apache/apache';
+import { askedPath, isReadableOnlyByRoot, joinWithin } from '../../common/site';
+import { envOrFileValue } from '../../common/start';
+import { Apache, debianApacheHeader, packagedPhp } from '../apache/apache';
 
 /** Returns a page's response headers in Apache's order. */
 const headersWith = ({ env }: Process, own: Readonly<Record<string, string>>) => ({
   date: '',
-  server: ofDebian,
+  server: debianApacheHeader,
   'x-powered-by': `PHP/${env.get('PHP_VERSION') ?? packagedPhp}`,
   ...own,
   'content-type': 'text/html; charset=UTF-8',
@@ -38,7 +38,7 @@ class Wordpress implements Server {
   answer(port: number, request: HttpRequest): HttpReply {
     const { env, fs } = this.process;
     const path = askedPath(request);
-    const file = below('/var/www/html', path);
+    const file = joinWithin('/var/www/html', path);
     if (file !== '/var/www/html/index.php' && fs.stat(file)?.kind === 'file')
       return new Apache(this.process).answer(port, request);
     // Before 5.7 the image's entrypoint created the database itself, as root.
@@ -68,8 +68,8 @@ class Wordpress implements Server {
     }).map(([name, usual]) => {
       const variable = `WORDPRESS_DB_${name}`;
       // PHP runs as www-data, so a `_FILE` that only root can read yields an empty value.
-      if (isOfRootAlone(process, process.env.get(`${variable}_FILE`) ?? '/')) return '';
-      return givenTo(process, variable) || (process.env.has(variable) ? '' : usual);
+      if (isReadableOnlyByRoot(process, process.env.get(`${variable}_FILE`) ?? '/')) return '';
+      return envOrFileValue(process, variable) || (process.env.has(variable) ? '' : usual);
     });
     const [host = '', port] = place.split(':');
     const [address] = hostAddresses(process, host);

@@ -9,7 +9,7 @@ export const stateFile = '/etc/ufw/ufw.conf';
 export const rulesFiles = { 4: '/etc/ufw/user.rules', 6: '/etc/ufw/user6.rules' };
 export const defaultsFile = '/etc/default/ufw';
 
-export const targets: Readonly<Record<string, string>> = { allow: 'ACCEPT', deny: 'DROP', reject: 'REJECT' };
+export const ufwTargets: Readonly<Record<string, string>> = { allow: 'ACCEPT', deny: 'DROP', reject: 'REJECT' };
 
 export const isEnabled = ({ fs }: Pick<Process, 'fs'>): boolean =>
   /^ENABLED=yes$/m.test(fs.read(stateFile) ?? '') && !fs.exists(unitMark('ufw', 'stopped'));
@@ -17,11 +17,11 @@ export const isEnabled = ({ fs }: Pick<Process, 'fs'>): boolean =>
 /**
  * Translates a ufw rule to iptables syntax. An unknown application profile is assumed not to cover the swarm's ports.
  */
-export function translated(rule: Rule): string[] {
+export function toIptablesRules(rule: Rule): string[] {
   const { from, to, protocol, action } = rule;
   if ([from, to].some(({ app, port }) => app && !port)) return [];
   const options = { '-i': rule.in, '-o': rule.out, '-p': protocol, '-s': from.address, '-d': to.address };
-  const all = { ...options, '--sports': from.port, '--dports': to.port, '-j': targets[action] ?? 'ACCEPT' };
+  const all = { ...options, '--sports': from.port, '--dports': to.port, '-j': ufwTargets[action] ?? 'ACCEPT' };
   return [
     Object.entries(all)
       .filter(([, value]) => value !== '')
@@ -41,7 +41,7 @@ export function ufwChain(machine: Pick<Process, 'fs'>, chain: 'INPUT' | 'OUTPUT'
     ...rulesIn(read(rulesFiles[4]))
       .filter(({ isRoute, isOut }) => !isRoute && isOut === (chain === 'OUTPUT'))
       .flatMap((rule) => withPorts(machine, rule))
-      .flatMap(translated),
+      .flatMap(toIptablesRules),
     `-j ${policy ?? (chain === 'INPUT' ? 'DROP' : 'ACCEPT')}`,
   ];
 }

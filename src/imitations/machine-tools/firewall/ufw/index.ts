@@ -6,10 +6,10 @@ import type { Run } from '../../../../simulation/unix/run-command';
 import { isInLogin } from '../../../../terminal/tools/login';
 import { ownMachine } from '../../../../terminal/tools/own-machine';
 import { applyFilter, openPorts } from '../packet-filter';
-import { defaultsFile, isEnabled, rulesFiles, stateFile as state, targets, translated } from './chains';
+import { defaultsFile, isEnabled, rulesFiles, stateFile as state, toIptablesRules, ufwTargets } from './chains';
 import type { Rule } from './rule';
-import { byFamily, commandOf, readRule, refuse, rulesIn, rulesText, UfwError } from './rule';
-import { table, withKnownProfile, writtenProfiles } from './status';
+import { byFamily, readRule, rulesIn, rulesText, throwUfwError, UfwError, ufwRuleCommand } from './rule';
+import { ufwStatusTable, withKnownProfile, writtenProfiles } from './status';
 
 /** Maps ufw's directions to the chain names in its policy file. */
 const ways: Readonly<Record<string, string>> = { incoming: 'INPUT', outgoing: 'OUTPUT', routed: 'FORWARD' };
@@ -18,7 +18,7 @@ const ways: Readonly<Record<string, string>> = { incoming: 'INPUT', outgoing: 'O
 function defaultsOf({ fs }: Process): string {
   const text = fs.read(defaultsFile) ?? '';
   const policies = Object.entries(ways).map(([way, chain]) => {
-    const action = Object.keys(targets).find((one) => text.includes(`DEFAULT_${chain}_POLICY="${targets[one]}"`));
+    const action = Object.keys(ufwTargets).find((one) => text.includes(`DEFAULT_${chain}_POLICY="${ufwTargets[one]}"`));
     return `${action ?? 'deny'} (${way})`;
   });
   const level = /^LOGLEVEL=(\w+)/m.exec(fs.read(state) ?? '')?.[1] ?? 'low';
@@ -36,13 +36,15 @@ const controlNote =
 
 /** Returns true if two rules match the same packets. */
 function isAlike(one: Rule, other: Rule): boolean {
-  const [a, b] = [one, other].map((rule) => commandOf({ ...rule, action: '', log: '', comment: '' }));
+  const [a, b] = [one, other].map((rule) => ufwRuleCommand({ ...rule, action: '', log: '', comment: '' }));
   return a === b;
 }
 
 /** Removes a rule from a list. Returns true if it was there. */
 function remove(list: Rule[], rule: Rule): boolean {
-  const at = list.findIndex((one) => commandOf(one) === commandOf({ ...rule, comment: rule.comment || one.comment }));
+  const at = list.findIndex(
+    (one) => ufwRuleCommand(one) === ufwRuleCommand({ ...rule, comment: rule.comment || one.comment }),
+  );
   return at >= 0 && list.splice(at, 1).length > 0;
 }
 
@@ -54,21 +56,23 @@ function change(process: Process, lists: Lists, given: readonly string[], isOn: 
   const number = verb === 'insert' ? words.shift() : undefined;
   const whole = withKnownProfile(process, readRule(words, isRoute));
   const rules = byFamily(whole).filter(([family]) => family === 4 || hasSix(process));
-  if (rules.length === 0) refuse('IPv6 support not enabled');
+  if (rules.length === 0) throwUfwError('IPv6 support not enabled');
   // In the other IP family's list, the new rule goes before the counterpart of the numbered rule.
   const next = [...lists[4], ...lists[6]][Number(number) - 1];
   const isOfOwn = rules.some(([family]) => next && lists[family].includes(next));
-  if (number === '0') refuse("Cannot insert rule at position '0'");
-  if (verb === 'insert' && !isOfOwn) refuse(`Invalid position '${number}'`);
+  if (number === '0') throwUfwError("Cannot insert rule at position '0'");
+  if (verb === 'insert' && !isOfOwn) throwUfwError(`Invalid position '${number}'`);
   if (verb !== 'delete' && /^(?:deny|reject)$/.test(whole.action) && coversControl(whole)) process.stderr(controlNote);
   const done = (what: string) => (isOn ? `Rule ${what}` : 'Rules updated');
   const outcome = (list: Rule[], rule: Rule): string => {
     if (verb === 'delete') return remove(list, rule) ? done('deleted') : 'Could not delete non-existent rule';
     const known = list.findIndex((one) => isAlike(one, rule));
     const place =
-      verb === 'prepend' && list.length > 0 ? 0 : list.findIndex((one) => next && commandOf(one) === commandOf(next));
+      verb === 'prepend' && list.length > 0
+        ? 0
+        : list.findIndex((one) => next && ufwRuleCommand(one) === ufwRuleCommand(next));
     if (known >= 0 && verb !== 'add') return 'Skipping inserting existing rule';
-    if (known >= 0 && commandOf(list[known]!) === commandOf(rule)) return 'Skipping adding existing rule';
+    if (known >= 0 && ufwRuleCommand(list[known]!) === ufwRuleCommand(rule)) return 'Skipping adding existing rule';
     if (known >= 0) list[known] = rule;
     else list.splice(place < 0 ? list.length : place, 0, rule);
     return done(known >= 0 ? 'updated' : place >= 0 ? 'inserted' : 'added');
@@ -84,8 +88,8 @@ function* removeNumbered(
   isForced: boolean,
   isOn: boolean,
 ): Run<string> {
-  const rule = [...lists[4], ...lists[6]][number - 1] ?? refuse(`Could not find rule '${number}'`);
-  if (!isForced && !(yield* agrees(process, `Deleting:\n ${commandOf(rule)}\n`))) return 'Aborted\n';
+  const rule = [...lists[4], ...lists[6]][number - 1] ?? throwUfwError(`Could not find rule '${number}'`);
+  if (!isForced && !(yield* agrees(process, `Deleting:\n ${ufwRuleCommand(rule)}\n`))) return 'Aborted\n';
   const isSix = number > lists[4].length;
   remove(lists[isSix ? 6 : 4], rule);
   return `${isOn ? 'Rule deleted' : 'Rules updated'}${isSix ? ' (v6)' : ''}\n`;
@@ -140,14 +144,14 @@ function* run(process: Process): Run {
     case 'default': {
       const [action = 'deny', way = 'incoming'] = rest;
       const setting = new RegExp(`(?<=^DEFAULT_${ways[way]}_POLICY=).*`, 'm');
-      if (targets[action] && (yield* ownMachine(process)))
-        fs.write(defaultsFile, (fs.read(defaultsFile) ?? '').replace(setting, `"${targets[action]}"`));
+      if (ufwTargets[action] && (yield* ownMachine(process)))
+        fs.write(defaultsFile, (fs.read(defaultsFile) ?? '').replace(setting, `"${ufwTargets[action]}"`));
       stdout(`Default ${way} policy changed to '${action}'\n(be sure to update your rules accordingly)\n`);
       return 0;
     }
     case 'status': {
       const [form = ''] = rest;
-      const more = (form === 'verbose' ? defaultsOf(process) : '') + table(process, lists, form);
+      const more = (form === 'verbose' ? defaultsOf(process) : '') + ufwStatusTable(process, lists, form);
       stdout(isOn ? `Status: active\n${more}` : 'Status: inactive\n');
       return 0;
     }
@@ -159,12 +163,12 @@ function* run(process: Process): Run {
     case 'app': {
       const names = ['OpenSSH', ...writtenProfiles(process).keys()].sort();
       if (rest[0] === 'list') stdout(`Available applications:\n${names.map((name) => `  ${name}\n`).join('')}`);
-      else if (rest[0] !== 'update') refuse();
+      else if (rest[0] !== 'update') throwUfwError();
       return 0;
     }
     case 'show': {
-      if (rest[0] !== 'added') refuse();
-      const lines = new Set([...lists[4], ...lists[6]].map((rule) => `ufw ${commandOf(rule)}\n`));
+      if (rest[0] !== 'added') throwUfwError();
+      const lines = new Set([...lists[4], ...lists[6]].map((rule) => `ufw ${ufwRuleCommand(rule)}\n`));
       stdout(`Added user rules (see 'ufw status' for running firewall):\n${[...lines].join('') || '(None)\n'}`);
       return 0;
     }
@@ -177,7 +181,7 @@ function* run(process: Process): Run {
   );
   keep(rulesFiles[4], rulesText(lists[4]));
   const allowed = verb === 'allow' && !argv.includes('--dry-run') && readRule(operands);
-  if (allowed && !allowed.isOut) yield* openPorts(process, translated(allowed));
+  if (allowed && !allowed.isOut) yield* openPorts(process, toIptablesRules(allowed));
   if (hasSix(process)) keep(rulesFiles[6], rulesText(lists[6]));
   return 0;
 }

@@ -1,9 +1,9 @@
 import {
+  addressBits,
   formatAddress,
   formatPrefix,
   parseAddress,
   parsePrefix,
-  width,
 } from '../../../../simulation/network/ipam/prefix';
 
 /** The source or destination of a rule. An empty string means any. */
@@ -32,7 +32,7 @@ export interface Rule {
 /** An error whose message ufw prints after `ERROR:`. */
 export class UfwError extends Error {}
 
-export function refuse(why = 'Invalid syntax'): never {
+export function throwUfwError(why = 'Invalid syntax'): never {
   throw new UfwError(why);
 }
 
@@ -56,8 +56,10 @@ function addressOf(given: string, role: string): string {
   const text = given.replace(/(?<=\/)255(?:\.\d+){3}$/, (mask) => `${ones(mask)}`);
   const [one, prefix] = [parseAddress(text), parsePrefix(text)];
   if (one) return formatAddress(one.family, one.value);
-  if (!prefix) refuse(`Bad ${role} address`);
-  return prefix.length === width(prefix.family) ? formatAddress(prefix.family, prefix.first) : formatPrefix(prefix);
+  if (!prefix) throwUfwError(`Bad ${role} address`);
+  return prefix.length === addressBits(prefix.family)
+    ? formatAddress(prefix.family, prefix.first)
+    : formatPrefix(prefix);
 }
 
 /** Sorts a list of ports and ranges. Returns undefined if the list is malformed. */
@@ -76,18 +78,19 @@ function portsOf(text: string): string | undefined {
  */
 export function readRule([given = '', ...words]: readonly string[], isRoute = false): Rule {
   const action = given.toLowerCase();
-  if (!/^(?:allow|deny|limit|reject)$/.test(action) || words.length === 0) refuse();
+  if (!/^(?:allow|deny|limit|reject)$/.test(action) || words.length === 0) throwUfwError();
   const cards = { in: '', out: '' };
   const first = words[0]!.toLowerCase();
   while (/^(?:in|out)$/i.test(words[0] ?? '') && words.length > 1) {
     const way = words.shift()!.toLowerCase() as keyof typeof cards;
-    if (words[0] === 'on') cards[way] = words.splice(0, 2)[1] || refuse('Bad interface name: interface name is empty');
+    if (words[0] === 'on')
+      cards[way] = words.splice(0, 2)[1] || throwUfwError('Bad interface name: interface name is empty');
   }
-  if (words.some((word) => /^(?:in|out)$/.test(word))) refuse('Invalid interface clause');
+  if (words.some((word) => /^(?:in|out)$/.test(word))) throwUfwError('Invalid interface clause');
   const log = /^log(?:-all)?$/.test(words[0] ?? '') ? words.shift()! : '';
   const at = words.indexOf('comment');
-  const comment = at < 0 ? '' : (words.splice(at, 2)[1] ?? refuse("Option 'comment' missing required argument"));
-  if (comment.includes("'")) refuse();
+  const comment = at < 0 ? '' : (words.splice(at, 2)[1] ?? throwUfwError("Option 'comment' missing required argument"));
+  if (comment.includes("'")) throwUfwError();
   const ends = { from: { ...anyEnd }, to: { ...anyEnd } };
   let protocol = '';
   let ofService = '';
@@ -102,28 +105,28 @@ export function readRule([given = '', ...words]: readonly string[], isRoute = fa
     const [port = '', named = ''] = word.split('/');
     protocol = named;
     if (/^(?!\d+$)[a-z\d][\w+. -]*$/i.test(word) && !services.has(word)) ends.to.app = word;
-    else ends.to.port = portOf(port) ?? refuse('Bad port');
-    if (!protocols.test(named)) refuse('Bad port');
-    if (word && protocols.test(word)) refuse(`Could not find a profile matching '${word}'`);
-  } else if (words.length % 2 === 1) refuse('Wrong number of arguments');
-  else if (!hasCard && !words.includes('from') && !words.includes('to')) refuse("Need 'to' or 'from' clause");
+    else ends.to.port = portOf(port) ?? throwUfwError('Bad port');
+    if (!protocols.test(named)) throwUfwError('Bad port');
+    if (word && protocols.test(word)) throwUfwError(`Could not find a profile matching '${word}'`);
+  } else if (words.length % 2 === 1) throwUfwError('Wrong number of arguments');
+  else if (!hasCard && !words.includes('from') && !words.includes('to')) throwUfwError("Need 'to' or 'from' clause");
   let end: (typeof ends)['to'] | undefined;
   for (const [key, value = ''] of words.flatMap((_, place) => (place % 2 ? [] : [words.slice(place, place + 2)]))) {
     if (key === 'proto') protocol = value;
     else if (key === 'from' || key === 'to') {
       end = ends[key];
       end.address = addressOf(value, key === 'to' ? 'destination' : 'source');
-    } else if (key !== 'port' && key !== 'app') refuse(`Invalid token '${key}'`);
-    else if (!end) refuse(`Need 'from' or 'to' with '${key}'`);
-    else end[key] = key === 'app' ? value : (portOf(value) ?? refuse(`Bad port '${value}'`));
+    } else if (key !== 'port' && key !== 'app') throwUfwError(`Invalid token '${key}'`);
+    else if (!end) throwUfwError(`Need 'from' or 'to' with '${key}'`);
+    else end[key] = key === 'app' ? value : (portOf(value) ?? throwUfwError(`Bad port '${value}'`));
   }
-  if (!protocols.test(protocol)) refuse(`Unsupported protocol '${protocol}'`);
+  if (!protocols.test(protocol)) throwUfwError(`Unsupported protocol '${protocol}'`);
   protocol = protocol.replace('any', '') || ofService;
-  if (ofService && protocol !== ofService) refuse(`Protocol mismatch with specified protocol ${protocol}`);
+  if (ofService && protocol !== ofService) throwUfwError(`Protocol mismatch with specified protocol ${protocol}`);
   const ports = ends.from.port + ends.to.port;
-  if (protocol && ends.from.app + ends.to.app) refuse('Improper rule syntax');
-  if (ports && !/^(?:tcp|udp|)$/.test(protocol)) refuse(`Invalid port with protocol '${protocol}'`);
-  if (!protocol && /[,:]/.test(ports)) refuse("Must specify 'tcp' or 'udp' with multiple ports");
+  if (protocol && ends.from.app + ends.to.app) throwUfwError('Improper rule syntax');
+  if (ports && !/^(?:tcp|udp|)$/.test(protocol)) throwUfwError(`Invalid port with protocol '${protocol}'`);
+  if (!protocol && /[,:]/.test(ports)) throwUfwError("Must specify 'tcp' or 'udp' with multiple ports");
   return {
     action,
     isRoute,
@@ -141,7 +144,7 @@ export function byFamily(rule: Rule): readonly (readonly [family: 4 | 6, rule: R
   const named = new Set(
     [rule.from, rule.to].flatMap(({ address }) => (address ? ([address.includes(':') ? 6 : 4] as const) : [])),
   );
-  if (named.size > 1) refuse("Mixed IP versions for 'from' and 'to'");
+  if (named.size > 1) throwUfwError("Mixed IP versions for 'from' and 'to'");
   const plain = (end: End) => ({ ...end, address: end.address.endsWith('/0') ? '' : end.address });
   const families =
     named.size > 0 ? [...named] : /^(?:ipv6|igmp)$/.test(rule.protocol) ? ([4] as const) : ([4, 6] as const);
@@ -149,7 +152,7 @@ export function byFamily(rule: Rule): readonly (readonly [family: 4 | 6, rule: R
 }
 
 /** Formats a rule as the arguments of the ufw command that adds it. */
-export function commandOf(rule: Rule): string {
+export function ufwRuleCommand(rule: Rule): string {
   const { from, to, protocol } = rule;
   const app = (end: End) => (end.app.includes(' ') ? `'${end.app}'` : end.app);
   const clause = (word: string, end: End) =>
@@ -176,7 +179,7 @@ export function commandOf(rule: Rule): string {
 const mark = '### tuple ### ';
 
 export const rulesText = (rules: readonly Rule[]): string =>
-  rules.map((rule) => `${mark}${commandOf(rule)}\n`).join('');
+  rules.map((rule) => `${mark}${ufwRuleCommand(rule)}\n`).join('');
 
 /** Parses a rules file, skipping invalid lines. */
 export function rulesIn(text: string): Rule[] {

@@ -50,7 +50,11 @@ function cell({ protocol, from, to }: Rule, end: End, card: string, isSix: boole
 }
 
 /** Formats the table of `ufw status`, in its plain, `numbered` or `verbose` form. */
-export function table(process: Process, lists: Readonly<Record<4 | 6, readonly Rule[]>>, form: string): string {
+export function ufwStatusTable(
+  process: Process,
+  lists: Readonly<Record<4 | 6, readonly Rule[]>>,
+  form: string,
+): string {
   const [isNumbered, isVerbose] = [form === 'numbered', form === 'verbose'];
   const rules = ([4, 6] as const).flatMap((family) =>
     lists[family].flatMap((rule) => (isVerbose ? withPorts(process, rule) : rule)).map((rule) => ({ rule, family })),

@@ -1,7 +1,7 @@
 import type { Service } from '../../../../api';
 import type { EngineClient } from '../../../../client/engine-client';
-import { containerID, isPlaceholder, madeUp, shortID } from '../../pages/author-words';
-import { isAskedFor, namedBy, ofImageIn, ofSecretsIn } from '../meant-services';
+import { containerID, generatedNamePattern, isPlaceholder, shortID } from '../../pages/author-words';
+import { connectsToService, serviceByImage, serviceBySecrets, serviceInPlaceholder } from '../meant-services';
 import { areOfOneStack, newestFirst } from './find-service';
 import type { Meaning, NameState, Use } from './name-state';
 
@@ -33,7 +33,7 @@ async function findUnnamed(
   const all = await client.containers.list({ all: true });
   const names = all.map(({ Names }) => Names[0]!.slice(1));
   if (names.includes(word)) return { own: word };
-  const free = names.filter((name) => madeUp.test(name) && !page.words.has(name) && isFree(name));
+  const free = names.filter((name) => generatedNamePattern.test(name) && !page.words.has(name) && isFree(name));
   return free.length === 1 ? { own: free[0]! } : undefined;
 }
 
@@ -68,9 +68,9 @@ export async function findContainer(
   const services = await manager.services.list().catch(() => []);
   const listed =
     services.find(({ Spec }) => row?.some((one) => one.startsWith(`${Spec.Name}.`))) ??
-    namedBy(word, services) ??
-    ofImageIn(command, services);
-  const askers = services.filter((one) => !isAskedFor(one, command));
+    serviceInPlaceholder(word, services) ??
+    serviceByImage(command, services);
+  const askers = services.filter((one) => !connectsToService(one, command));
   const looked = state.listedService;
   const seen = askers.filter(
     ({ Spec }) => looked !== undefined && (Spec.Name === looked || Spec.Name.endsWith(`_${looked}`)),
@@ -98,7 +98,8 @@ export async function findContainer(
     askers,
   ];
   const likely = listed ? [listed] : newestFirst(choices.find((some) => some.length > 0) ?? services);
-  const reader = likely[0] && areOfOneStack(likely[0], likely[1]) && ofSecretsIn([...command, lines].join(' '), likely);
+  const reader =
+    likely[0] && areOfOneStack(likely[0], likely[1]) && serviceBySecrets([...command, lines].join(' '), likely);
   // Skip the service with the secret if another ID already maps to it: a second ID may mean a container without the
   // secret.
   const isReader =

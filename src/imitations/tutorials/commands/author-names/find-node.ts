@@ -1,6 +1,6 @@
 import type { Node } from '../../../../api';
 import type { EngineClient } from '../../../../client/engine-client';
-import { fewOfID, isPlaceholder, startOfID, swarmID } from '../../pages/author-words';
+import { isPlaceholder, shortIDPrefix, startOfID, swarmID } from '../../pages/author-words';
 import type { Meaning, NameState, Use } from './name-state';
 
 /**
@@ -39,7 +39,7 @@ export async function findNode(
 ): Promise<Meaning | undefined> {
   const row = page.rowOf(word);
   const isOpen = isPlaceholder(word);
-  const isShort = !row && fewOfID.test(word) && page.isOnlyAsked(word, 'node');
+  const isShort = !row && shortIDPrefix.test(word) && page.isOnlyAsked(word, 'node');
   if (!row && !swarmID.test(word) && !startOfID.test(word) && !isOpen && !isShort) return undefined;
   const all = await client.nodes.list();
   if (all.some(({ ID, Description }) => ID.startsWith(word) || Description.Hostname === word)) return { own: word };

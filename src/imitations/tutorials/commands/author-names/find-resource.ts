@@ -1,5 +1,5 @@
 import type { EngineClient } from '../../../../client/engine-client';
-import { fewOfID, isPlaceholder, swarmID } from '../../pages/author-words';
+import { isPlaceholder, shortIDPrefix, swarmID } from '../../pages/author-words';
 import type { Meaning, NameState } from './name-state';
 import { anyID } from './page-words';
 
@@ -34,7 +34,8 @@ export async function findVolume(_: NameState, client: EngineClient, word: strin
 export const secretOrConfigFinder =
   (kind: 'config' | 'secret') =>
   async (state: NameState, client: EngineClient, word: string): Promise<Meaning | undefined> => {
-    const isID = [swarmID, fewOfID, /^[a-z]\d\d$/].some((one) => one.test(word)) && !state.page.rowOf(word)?.length;
+    const isID =
+      [swarmID, shortIDPrefix, /^[a-z]\d\d$/].some((one) => one.test(word)) && !state.page.rowOf(word)?.length;
     const all =
       isPlaceholder(word) || (isID && state.page.isOnlyAsked(word, kind)) ? await client[`${kind}s`].list() : [];
     if (all.length !== 1) return listedName(state, word);

@@ -1,9 +1,9 @@
 import type { Service } from '../../../../api';
 import type { EngineClient } from '../../../../client/engine-client';
 import { stackLabel } from '../../../../stack/convert/namespace';
-import { isPlaceholder, madeUp, swarmID } from '../../pages/author-words';
-import { wordsOf } from '../../pages/placeholders';
-import { namedBy, ofImageIn } from '../meant-services';
+import { generatedNamePattern, isPlaceholder, swarmID } from '../../pages/author-words';
+import { lowercaseWords } from '../../pages/placeholders';
+import { serviceByImage, serviceInPlaceholder } from '../meant-services';
 import type { Meaning, NameState, Use } from './name-state';
 
 /** Words in a placeholder that describe a task's state, and the states that they stand for. */
@@ -26,7 +26,7 @@ export function areOfOneStack(one: Service, other: Service | undefined): boolean
 /** Returns true if the command line creates the service with this name, which the engine may have generated. */
 function isMadeBy(line: string, name: string): boolean {
   const given = / --name[ =](\S+)/.exec(line)?.[1];
-  return line.startsWith('docker service create ') && (given ? given === name : madeUp.test(name));
+  return line.startsWith('docker service create ') && (given ? given === name : generatedNamePattern.test(name));
 }
 
 /**
@@ -51,11 +51,11 @@ export async function findService(
   if (all.some(({ Spec }) => Spec.Name === word) || known.some(({ ID }) => ID.startsWith(word))) return { own: word };
   if (all.some(({ Spec }) => Spec.Name === row?.[0])) return { own: row![0]! };
   const [newest, before] = newestFirst(all.filter(({ Spec }) => !use?.taken?.includes(Spec.Name)));
-  const named = namedBy(word, all) ?? (isID ? ofImageIn(use?.argv ?? [], all) : undefined);
+  const named = serviceInPlaceholder(word, all) ?? (isID ? serviceByImage(use?.argv ?? [], all) : undefined);
   if (named) return { own: named.Spec.Name };
   if (isPlaceholder(word) && newest && !areOfOneStack(newest, before)) return { own: newest.Spec.Name };
   const nameless = all.filter(
-    ({ Spec: { Name, Labels } }) => madeUp.test(Name) && !words.has(Name) && !Labels?.[stackLabel],
+    ({ Spec: { Name, Labels } }) => generatedNamePattern.test(Name) && !words.has(Name) && !Labels?.[stackLabel],
   );
   const meant = (nameless.length > 0 || !isID ? nameless : all).map(({ Spec }) => Spec.Name);
   // Don't treat an image's name as a service: learners make this mistake, and it fails on a real swarm too.
@@ -77,7 +77,7 @@ export async function findTask(state: NameState, client: EngineClient, word: str
   const { isFree, page } = state;
   const states = isPlaceholder(word) ? stateWords.find(([words]) => words.test(word))?.[1] : undefined;
   if (states) {
-    const named = namedBy(word, await client.services.list());
+    const named = serviceInPlaceholder(word, await client.services.list());
     const tasks = newestFirst(await client.tasks.list()).filter((one) => !named || one.ServiceID === named.ID);
     const [found] = states.flatMap((wanted) => tasks.filter(({ Status }) => Status.State === wanted));
     return found && { own: found.ID };
@@ -104,6 +104,6 @@ export async function findTask(state: NameState, client: EngineClient, word: str
 export async function findStack(_: NameState, client: EngineClient, word: string): Promise<Meaning | undefined> {
   const all = isPlaceholder(word) ? newestFirst(await client.services.list()) : [];
   const names = all.flatMap(({ Spec }) => Spec.Labels?.[stackLabel] ?? []);
-  const own = names.find((name) => name === word || name === wordsOf(word).join('-')) ?? names[0];
+  const own = names.find((name) => name === word || name === lowercaseWords(word).join('-')) ?? names[0];
   return own === undefined ? undefined : { own };
 }

@@ -6,7 +6,7 @@ import { waitFor } from '../../../../terminal/shell/wait-for';
 import { sayGuess } from '../../notes';
 import { wholeJoin } from '../../pages/page-joins';
 import { withLastMade } from '../last-made';
-import { onLeavers } from '../page-leaves';
+import { redirectSwarmLeave } from '../page-leaves';
 import { findNode } from './find-node';
 import { kindOfCommand } from './kinds';
 import { NameState } from './name-state';
@@ -34,7 +34,7 @@ function* recordListings(state: NameState, process: Process, line: string): Run<
  */
 export function withOwnNames(page: string, typed: () => string, engine: (host: string | undefined) => EngineClient) {
   const state = new NameState(page, typed, engine);
-  const leave = onLeavers(page, engine, async (client, word) => {
+  const leave = redirectSwarmLeave(page, engine, async (client, word) => {
     const use = { verb: 'rm', argv: [], command: [] };
     return (state.meanings.get(word) ?? (await findNode(state, client, word, use)))?.own ?? word;
   });

@@ -1,4 +1,4 @@
-import { madeUp } from '../../pages/author-words';
+import { generatedNamePattern } from '../../pages/author-words';
 import type { Kind } from './kinds';
 import { commandsByKind } from './kinds';
 
@@ -17,7 +17,7 @@ export function readPageWords(page: string) {
   /**
    * Returns true if the engine generated this name. A stack's services (`stack_service`) have names of the same shape.
    */
-  const isMadeUp = (word: string): boolean => madeUp.test(word) && !words.has(word.split('_')[0]!);
+  const isMadeUp = (word: string): boolean => generatedNamePattern.test(word) && !words.has(word.split('_')[0]!);
   /** Returns true if the tutorial gives an object this name. */
   const isGiven = (word: string): boolean => new RegExp(`name[ =:]+["']?${word}\\b`).test(page);
   /** True if the tutorial runs a command that prints container IDs. */

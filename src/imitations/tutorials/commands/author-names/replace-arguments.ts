@@ -1,6 +1,6 @@
 import type { Process } from '../../../../simulation/unix';
 import { sayGuess } from '../../notes';
-import { containerID, isPlaceholder, ofHelp, ofTask, swarmID } from '../../pages/author-words';
+import { containerID, helpOperand, isPlaceholder, swarmID, taskContainerPattern } from '../../pages/author-words';
 import { typedVariable } from '../../pages/typed-lines';
 import { isRemoval } from '../removals';
 import { findContainer } from './find-container';
@@ -119,8 +119,8 @@ export async function replaceArguments(state: NameState, process: Process, asked
     }
     if (argv.slice(1, 3).includes('cp') && !given.includes(':')) continue;
     const ofStack = asked === 'service' ? /^<[^>]*>(?=_\w)/.exec(given)?.[0] : undefined;
-    const word = ofStack ?? ofTask.exec(given)?.[1] ?? given.split(/[=:]/)[0]!;
-    if (ofHelp.test(word) && page.isGiven(word)) break;
+    const word = ofStack ?? taskContainerPattern.exec(given)?.[1] ?? given.split(/[=:]/)[0]!;
+    if (helpOperand.test(word) && page.isGiven(word)) break;
     if (!isOfPage(word)) {
       if (takesOne) break;
       continue;
@@ -131,7 +131,13 @@ export async function replaceArguments(state: NameState, process: Process, asked
     }
     const takesTasks =
       argv[1] === 'inspect' || (asked === 'service' && argv[2] === 'logs' && guessKind(page, word) === 'task');
-    const kind = ofStack ? 'stack' : ofTask.test(given) ? 'service' : takesTasks ? guessKind(page, word, argv) : asked;
+    const kind = ofStack
+      ? 'stack'
+      : taskContainerPattern.test(given)
+        ? 'service'
+        : takesTasks
+          ? guessKind(page, word, argv)
+          : asked;
     const taken = result.filter((one, index) => one !== argv[index]);
     await resolveOperand(state, process, { word, kind, at, taken });
     result[at] = given.replace(word, () => meanings.get(word)?.own ?? word);

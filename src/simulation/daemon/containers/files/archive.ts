@@ -5,16 +5,16 @@ import { mountAt } from '../../../../formats/paths';
 import type { Micros } from '../../../runtime';
 import { second } from '../../../runtime';
 import type { TarEntry } from '../../../unix/archive/tar';
-import { farTar, readTar } from '../../../unix/archive/tar';
+import { readTar, writeLazyTar } from '../../../unix/archive/tar';
 import type { FileSystem } from '../../../unix/files/file-system';
 import { normalizePath } from '../../../unix/files/file-system';
-import { isKernels } from '../../../unix/files/made';
+import { isKernelPath } from '../../../unix/files/made';
 import { unpackError } from '../../errors';
 import { programFiles } from '../../images/image-archive';
 import type { Container } from '../container';
 import { groupID, userID } from '../users';
 import { ownLayerOf } from './changes';
-import { nameFiles } from './virtual-files';
+import { hostNameFiles } from './virtual-files';
 
 /** The content of the `X-Docker-Container-Path-Stat` header. */
 export interface PathStat {
@@ -95,7 +95,7 @@ export function readArchive(
   // The engine doesn't mount secrets and configs for `docker cp`, so it finds their empty mount points.
   const given = new Set([...(container.task?.files?.keys() ?? [])].map((filePath) => files.resolve(filePath)));
   const entries = [...entriesOf(files, place, top, Math.floor(time / second))];
-  return farTar(
+  return writeLazyTar(
     entries.map((entry) =>
       given.has(normalizePath(place + entry.name.slice(top.length))) ? { ...entry, data: nothing } : entry,
     ),
@@ -104,12 +104,12 @@ export function readArchive(
 
 export function exportArchive(container: Container, seen: FileSystem): Uint8Array | LazyBytes {
   const files = ownLayerOf(container, seen);
-  for (const path of ['/.dockerenv', ...nameFiles]) files.write(path, '');
+  for (const path of ['/.dockerenv', ...hostNameFiles]) files.write(path, '');
   const time = Math.floor(container.created / second);
-  return farTar(
+  return writeLazyTar(
     files
       .list('/')
-      .filter((name) => name !== 'dev' && !isKernels(`/${name}`))
+      .filter((name) => name !== 'dev' && !isKernelPath(`/${name}`))
       .flatMap((name) => [...entriesOf(files, `/${name}`, name, time)])
       .concat(programFiles(container.definition)),
   );
@@ -172,7 +172,7 @@ export function writeArchive(
   for (const { entry, place } of targets) {
     if (folder !== '/' && place !== folder && !place.startsWith(`${folder}/`))
       throw new DaemonError('system', `"${entry.name}" is outside of "${folder}"`);
-    const isMounted = nameFiles.includes(place) || container.mounts.some(({ target }) => target === place);
+    const isMounted = hostNameFiles.includes(place) || container.mounts.some(({ target }) => target === place);
     // The engine removes an existing file before writing the new one, which fails for a mounted file.
     if (isMounted && entry.kind !== 'folder' && !files.isFolder(place))
       throw unpackError(new Error(`RemoveAll ${nameOf(place)}: device or resource busy`), options.profile);

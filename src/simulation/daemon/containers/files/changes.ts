@@ -1,18 +1,18 @@
 import { FileSystem } from '../../../unix/files/file-system';
-import { layersOf, resolvedIn } from '../../images/contents';
+import { imageFileLayers, resolveImagePath } from '../../images/contents';
 import type { ImageDefinition } from '../../images/definition';
 import type { Container } from '../container';
-import { isServerStateFile, nameFiles } from './virtual-files';
+import { hostNameFiles, isServerStateFile } from './virtual-files';
 
 /**
  * Returns a container's writable layer: the files that it wrote, and the empty mount points that the runtime created.
  */
 export function ownLayerOf({ definition, mounts, task, startedAt }: Container, files: FileSystem): FileSystem {
-  const layer = new FileSystem(layersOf(definition));
+  const layer = new FileSystem(imageFileLayers(definition));
   layer.restore(files.state());
-  for (const path of [...nameFiles, ...[...layer.written.keys()].filter(isServerStateFile)]) layer.revert(path);
+  for (const path of [...hostNameFiles, ...[...layer.written.keys()].filter(isServerStateFile)]) layer.revert(path);
   const targets = [...mounts.map(({ target }) => target), ...(task?.files?.keys() ?? [])];
-  const paths = startedAt > 0 ? targets.map((target) => resolvedIn(definition, target)) : [];
+  const paths = startedAt > 0 ? targets.map((target) => resolveImagePath(definition, target)) : [];
   for (const path of paths) {
     const isCovered = ['/dev', '/proc', '/sys', ...paths].some((outer) => path.startsWith(`${outer}/`));
     if (isCovered || layer.exists(path)) continue;
@@ -55,7 +55,7 @@ export function changesOf(files: FileSystem, image?: ImageDefinition): PathChang
     changes.set(path, files.isOriginal(path) ? 0 : 1);
     around(path);
   }
-  const before = image && new FileSystem(layersOf(image));
+  const before = image && new FileSystem(imageFileLayers(image));
   for (const path of before ? Object.keys(files.state().facts ?? {}) : []) {
     const [old, now] = [before?.stat(path), files.stat(path)];
     if (!old || !now || changes.has(path) || path === '/') continue;

@@ -1,6 +1,6 @@
 import { usualFolderMode } from '../../../unix/files/file-facts';
 import { FileSystem, normalizePath } from '../../../unix/files/file-system';
-import { layersOf, resolvedIn } from '../../images/contents';
+import { imageFileLayers, resolveImagePath } from '../../images/contents';
 import type { ImageDefinition } from '../../images/definition';
 import type { Container, MountPoint } from '../container';
 import type { ContainerContext } from '../context';
@@ -13,14 +13,14 @@ import { writeAtStart } from './written-at-start';
  * there.
  */
 function resolveMount(point: MountPoint, image: ImageDefinition): MountPoint {
-  const target = resolvedIn(image, point.target);
+  const target = resolveImagePath(image, point.target);
   const isMade =
     point.type === 'tmpfs' && image.steps && (image.facts?.[target] ?? image.files?.[`${target}/`]) !== undefined;
   if (!isMade) return { ...point, target };
   return { mode: image.facts?.[target]?.mode ?? usualFolderMode(target), ...point, target };
 }
 
-export function filesOf(container: Container, context: ContainerContext): FileSystem {
+export function createContainerFileSystem(container: Container, context: ContainerContext): FileSystem {
   const now = () => context.sim.now;
   const { definition } = container;
   const mounts = mountedFiles(
@@ -29,12 +29,12 @@ export function filesOf(container: Container, context: ContainerContext): FileSy
     () => new FileSystem({ now, born: context.sim.now }),
     (name) => {
       const image = context.images.find(name)?.definition;
-      return new FileSystem(image && { ...layersOf(image), born: container.created });
+      return new FileSystem(image && { ...imageFileLayers(image), born: container.created });
     },
   );
   // A secret or config inside a mount is mounted on top of that mount.
   for (const [path, { content, facts }] of container.task?.files ?? []) {
-    const target = resolvedIn(definition, path);
+    const target = resolveImagePath(definition, path);
     if (!mounts.some((mount) => target.startsWith(`${mount.target}/`))) continue;
     const files = new FileSystem({ now });
     files.give('/file', content, facts);
@@ -44,7 +44,7 @@ export function filesOf(container: Container, context: ContainerContext): FileSy
   const folder = normalizePath(container.given.WorkingDir ?? '');
   const readOnly = container.hostConfig.ReadonlyRootfs === true;
   const files = new FileSystem({
-    ...layersOf(definition),
+    ...imageFileLayers(definition),
     made: virtualFiles(container, context),
     mounts,
     now,

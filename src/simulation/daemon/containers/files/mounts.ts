@@ -9,10 +9,10 @@ import { normalizePath } from '../../../unix/files/file-system';
 import type { ImageDefinition } from '../../images/definition';
 import { fillVolume, hasFolder } from '../../volumes/fill-volume';
 import type { DiskFolder, Disks } from '../../volumes/volume-place';
-import { checkBound, placeOf, whileMounting } from '../../volumes/volume-place';
+import { checkVolumeDevice, mountErrorPrefix, volumeLocation } from '../../volumes/volume-place';
 import type { VolumeRequest, VolumeStore } from '../../volumes/volume-store';
 import type { Container, MountPoint } from '../container';
-import { isMode, mountProblem, readBind } from '../validation/check-mounts';
+import { isMountMode, mountProblem, readBind } from '../validation/check-mounts';
 
 const noMounts: readonly MountPoint[] = [];
 
@@ -78,7 +78,7 @@ function createInnerMountPoints(points: readonly MountPoint[], { files: hostFile
   for (const { type, target, source: from } of points) {
     const outer = mountAround(points, target);
     if (!outer?.volume || outer.readOnly || mountedFolder(outer.volume.options)) continue;
-    const { files, source } = placeOf(outer.volume, { hostFiles, wire });
+    const { files, source } = volumeLocation(outer.volume, { hostFiles, wire });
     const path = source + (outer.part ?? '') + target.slice(outer.target.length);
     if (files.exists(path)) continue;
     if (type === 'bind' && !hostFiles.isFolder(from)) files.write(path, '');
@@ -90,7 +90,7 @@ function createInnerMountPoints(points: readonly MountPoint[], { files: hostFile
 function volumesOf(text: string, host: MountHost): MountPoint[] {
   if (text === '') throw invalid('volumes-from specification cannot be an empty string');
   const [name = '', mode = 'rw'] = text.split(/:(.*)/s);
-  if (!isMode(mode)) throw invalid(`invalid mode: ${mode}`);
+  if (!isMountMode(mode)) throw invalid(`invalid mode: ${mode}`);
   const other = host.find(name);
   if (!other) throw invalid(`No such container: ${name}`);
   const readOnly = mode.split(',').includes('ro');
@@ -211,9 +211,9 @@ function pointOf(
   const volume = volumes.create(volumeOf(mount));
   const { Subpath: part, NoCopy: staysEmpty = false } = mount.VolumeOptions ?? {};
   if (!staysEmpty && hasFolder(definition, target))
-    checkBound(volume, files, oldWords ? '' : `failed to populate volume: ${whileMounting(volume.name)}`);
+    checkVolumeDevice(volume, files, oldWords ? '' : `failed to populate volume: ${mountErrorPrefix(volume.name)}`);
   if (!staysEmpty && !hasReadOnlyOption(volume.options.o))
-    fillVolume(placeOf(volume, { hostFiles: files, wire }), target, definition);
+    fillVolume(volumeLocation(volume, { hostFiles: files, wire }), target, definition);
   return {
     type: 'volume',
     source: volume.name,
@@ -244,7 +244,7 @@ export const writesOnMachine = (points: readonly MountPoint[]): boolean =>
 /** Returns the location of a bind's or volume's files, or undefined for other mounts. */
 export function placeOfMount({ type, source, volume }: MountPoint, disks: Disks): DiskFolder | undefined {
   if (type === 'bind') return { files: disks.hostFiles, source: source === '/' ? '' : source };
-  return volume && placeOf(volume, disks);
+  return volume && volumeLocation(volume, disks);
 }
 
 export function mountedFiles(
@@ -274,10 +274,10 @@ export function mountedFiles(
       return {
         target,
         get files() {
-          return placeOf(volume, disks).files;
+          return volumeLocation(volume, disks).files;
         },
         get source() {
-          return placeOf(volume, disks).source + part;
+          return volumeLocation(volume, disks).source + part;
         },
         readOnly,
       };

@@ -3,7 +3,7 @@ import type { MadeFiles } from '../../../unix/files/made';
 import type { Limit } from '../../../unix/machine';
 import { hardwareFile } from '../../../unix/machine';
 import { processAtWork } from '../../../unix/process';
-import { chance, endlessContent, uuidText } from '../../../unix/programs/chance';
+import { endlessContent, seededRandomNumbers, uuidText } from '../../../unix/programs/chance';
 import { limitsText } from '../../../unix/shell/builtins/ulimit';
 import type { Container } from '../container';
 import type { ContainerContext } from '../context';
@@ -14,7 +14,7 @@ import { capabilityLines } from '../validation/capabilities';
 import { diskOf, isNoExec } from './mounts';
 
 /** The engine mounts these files in each container. */
-export const nameFiles = ['/etc/hostname', '/etc/hosts', '/etc/resolv.conf'];
+export const hostNameFiles = ['/etc/hostname', '/etc/hosts', '/etc/resolv.conf'];
 
 /**
  * Matches the files in which the imitated Redis keeps its data for a stored swarm. The real Redis has no such files.
@@ -53,7 +53,7 @@ function mountsText(container: Container): string {
     'mqueue /dev/mqueue mqueue rw,nosuid,nodev,noexec,relatime 0 0',
     `shm /dev/shm tmpfs rw,nosuid,nodev,noexec,relatime,size=${(Number(container.hostConfig.ShmSize) || 64 * 1_024 ** 2) / 1_024}k 0 0`,
     ...own,
-    ...nameFiles.map((path) => `/dev/sda1 ${path} ext4 ${root},relatime 0 0`).reverse(),
+    ...hostNameFiles.map((path) => `/dev/sda1 ${path} ext4 ${root},relatime 0 0`).reverse(),
     ...given,
   ].join('\n')}\n`;
 }
@@ -227,7 +227,7 @@ export function virtualFiles(container: Container, context: Machine): MadeFiles 
       if (deviceAt(path, container)?.kind === 'device')
         return endlessContent(path, context.sim.now, readerIn(container)?.pid ?? 1) ?? '';
       if (path === '/proc/sys/kernel/random/uuid') {
-        const next = chance(context.sim.now, readerIn(container)?.pid ?? 1);
+        const next = seededRandomNumbers(context.sim.now, readerIn(container)?.pid ?? 1);
         return `${uuidText(container.id.slice(0, 32).replace(/./g, (digit) => ((Number.parseInt(digit, 16) + next()) % 16).toString(16)))}\n`;
       }
       if (path.startsWith('/proc/sys/')) {
@@ -261,7 +261,7 @@ export function virtualFiles(container: Container, context: Machine): MadeFiles 
     },
     hides: isServerStateFile,
     *paths(folder) {
-      yield* ['/.dockerenv', ...nameFiles];
+      yield* ['/.dockerenv', ...hostNameFiles];
       if (!container.isUp || !/^\/(?:$|dev|proc|sys)/.test(folder)) return;
       for (const name of [...Object.keys(devices), ...Object.keys(deviceLinks), ...Object.keys(inMemory)])
         yield `/dev/${name}`;

@@ -3,13 +3,13 @@ import type { FileSystem } from '../../../unix/files/file-system';
 import { containerdSizes } from '../../images/layers';
 import { askGuests } from '../../installed-guests';
 import type { Container } from '../container';
-import { mainOf } from '../processes/main-process';
+import { mainProcessOf } from '../processes/main-process';
 
 /** Returns the files that the image's server writes at start, for a container that has been started. */
 export function writtenAtStart(container: Container): readonly (readonly [path: string, content: string])[] {
   const { writes } = container.definition.behaviour;
   if (!writes || container.startedAt === 0) return [];
-  if (mainOf(container).kind !== 'server' || askGuests((guest) => guest.skipsWrites?.(container))) return [];
+  if (mainProcessOf(container).kind !== 'server' || askGuests((guest) => guest.skipsWrites?.(container))) return [];
   return Object.entries(writes).map(([path, text]) => [path, text.replaceAll('{{hostname}}', container.hostname)]);
 }
 

@@ -7,7 +7,7 @@ import type { ContainerContext } from '../context';
 import { logDriverOf } from '../host-config-view';
 import type { ProcessHost } from '../processes/container-process';
 import type { LogLine } from './log-buffer';
-import { chosenAttributes, logOptionsOf } from './log-options';
+import { logOptionsOf, selectedLogAttributes } from './log-options';
 
 /** For each remote logging driver, the option that sets its server's address, and the default address. */
 const addressOptions: Readonly<Record<string, readonly [option: string, address: string]>> = {
@@ -93,7 +93,7 @@ export function sendLogs(container: Container, host: ProcessHost): (() => void) 
   if (name === '') return undefined;
   let chosen: Labels;
   try {
-    chosen = chosenAttributes(container, host.machineName);
+    chosen = selectedLogAttributes(container, host.machineName);
   } catch {
     return undefined;
   }

@@ -48,13 +48,13 @@ function wholeNumber(text: string): number {
 
 /** Attributes that `docker logs --details` shows before each line. */
 export const logAttributes = (container: Container, machine: string): Labels =>
-  logDriverOf(container) === 'json-file' ? chosenAttributes(container, machine) : {};
+  logDriverOf(container) === 'json-file' ? selectedLogAttributes(container, machine) : {};
 
 /**
  * Returns the labels, variables and tag that a container's log options select. Throws if the tag is an invalid
  * template.
  */
-export function chosenAttributes(container: Container, machine: string): Labels {
+export function selectedLogAttributes(container: Container, machine: string): Labels {
   const options = logOptionsOf(container);
   if (Object.keys(options).length === 0) return {};
   const { config, image } = container;

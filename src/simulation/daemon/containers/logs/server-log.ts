@@ -64,7 +64,7 @@ function write(container: Container, text: string, process: Process): void {
 }
 
 /** Writes one part of a server's log. `started` is set if a shell started the server. */
-export function say(
+export function writeServerLog(
   container: Container,
   behaviour: Behaviour,
   part: LogPart,
@@ -94,7 +94,7 @@ export function say(
 export function* logReady(container: Container, behaviour: Behaviour, process: Process, started?: StartedServer) {
   while (guestOf(behaviour)?.awaitsPeers?.(new GuestHost(container, process, started)))
     yield sleep(process.sim, Math.max(second, Math.round((process.sim.now - container.startedAt) / 20)));
-  say(container, behaviour, 'readyLogs', process);
+  writeServerLog(container, behaviour, 'readyLogs', process);
 }
 
 /** Returns true if a clustered server was still waiting for a majority of its members when the swarm was saved. */

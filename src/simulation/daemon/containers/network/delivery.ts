@@ -1,6 +1,6 @@
 // Applies network failures to the requests and pings of all clients, after their route has been found.
 import type { ConnectionFailure, Trouble } from '../../../../api';
-import { hostOf } from '../../../network/address';
+import { stripPrefixLength } from '../../../network/address';
 import type { BackendAffinity, Route, Tunnel } from '../../../network/libnetwork';
 import { unknownBackend } from '../../../network/libnetwork';
 import { noteTroubles } from '../../../network/troubles';
@@ -15,7 +15,7 @@ import type { ContainerContext } from '../context';
 /** The sizes in bytes of the IP and TCP headers, and of the IP and ICMP headers. */
 const [tcpHeaders, pingHeaders] = [52, 28];
 
-export const stayOf = ({ kept, isSequel }: HttpRequest): BackendAffinity | undefined =>
+export const backendAffinityOf = ({ kept, isSequel }: HttpRequest): BackendAffinity | undefined =>
   kept?.backend ?? (isSequel || (kept !== undefined && kept.idle > 0 && unknownBackend));
 
 /** Returns the idle seconds after which a container's kernel sends a TCP keepalive probe. */
@@ -80,7 +80,7 @@ export function deliver(
   return service === undefined ? outcome : { ...outcome, backend, hasOthers: route.hasOthers };
 }
 
-export const absent = (host: string, after?: Micros): HttpOutcome => ({
+export const noAnswerOutcome = (host: string, after?: Micros): HttpOutcome => ({
   kind: 'unreachable',
   cause: 'absent',
   ...(after && { after }),
@@ -91,17 +91,17 @@ export const absent = (host: string, after?: Micros): HttpOutcome => ({
  * Returns the outcome of connecting to an unused address on a container's network. The attempt hangs longer if the
  * container has used the address before.
  */
-export function absentFrom(
+export function unusedAddressOutcome(
   { sandbox }: Container,
   host: string,
   { wire, hostname, sim }: ContainerContext,
 ): HttpOutcome {
   const hasService = () =>
     [...(wire.swarm(hostname, 'a manager')?.all('service') ?? [])].some(({ Endpoint }) =>
-      Endpoint?.VirtualIPs?.some(({ Addr = '' }) => hostOf(Addr) === host),
+      Endpoint?.VirtualIPs?.some(({ Addr = '' }) => stripPrefixLength(Addr) === host),
     );
   const hang = sandbox!.arp.miss(host, sim.now, hasService);
-  return absent(host, hang > arpTimeout ? hang : undefined);
+  return noAnswerOutcome(host, hang > arpTimeout ? hang : undefined);
 }
 
 /** Returns true if a ping with `size` bytes of data, or its reply, is too large for the path. */

@@ -5,7 +5,7 @@ import type { HttpOutcome, HttpRequest } from '../../../unix';
 const installsDocker = '#!/bin/sh\n{ apt-get update && apt-get install -y docker-ce; } >/dev/null 2>&1 || true\n';
 
 /** Returns the assumed answer of a web server on the internet, whose pages are unknown. */
-export function fromOutside(host: string, port: number, { headers }: HttpRequest): HttpOutcome {
+export function internetAnswer(host: string, port: number, { headers }: HttpRequest): HttpOutcome {
   const hops = [`${host} is on the internet: the simulation assumes only web servers there, on ports 80 and 443`];
   const script = headers.host === 'get.docker.com' ? installsDocker : '';
   return port === 80 || port === 443
@@ -21,7 +21,7 @@ export function fromOutside(host: string, port: number, { headers }: HttpRequest
     : { kind: 'refused', hops };
 }
 
-export function metricsOf(text: string, { path }: HttpRequest, hostname: string): HttpOutcome {
+export function engineMetricsAnswer(text: string, { path }: HttpRequest, hostname: string): HttpOutcome {
   const hops = [`the engine of ${hostname}`];
   return path.split('?')[0] === '/metrics'
     ? {

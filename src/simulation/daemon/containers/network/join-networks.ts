@@ -1,11 +1,11 @@
 import type { Profile } from '../../../../api';
 import { DaemonError } from '../../../../api/errors';
-import { hostOf } from '../../../network/address';
+import { stripPrefixLength } from '../../../network/address';
 import type { Container } from '../container';
 import type { ContainerContext } from '../context';
-import { setLinkVariables, variablesOf } from './link-variables';
+import { setLinkVariables, variablesOfLink } from './link-variables';
 import type { ExtraHost } from './networking';
-import { networkMode, targetOf, wantedNetworks } from './networking';
+import { networkLookupKey, networkMode, wantedNetworks } from './networking';
 
 /**
  * Creates a container's sandbox and connects it to its networks. `addresses` holds its swarm attachments by network ID.
@@ -46,7 +46,7 @@ export function joinNetworks(
   const endpoints = task
     ? task.endpoints
     : wantedNetworks(container).map(([name, settings]) => {
-        const network = networking.network(targetOf([name, settings]));
+        const network = networking.network(networkLookupKey([name, settings]));
         networking.check(network, settings);
         return networking.endpointOptions(container, network, settings, addresses.get(network.id));
       });
@@ -101,9 +101,9 @@ function legacyLinks(
     const endpoint = other.sandbox?.endpoints.find((candidate) => candidate.networkID === bridge);
     if (!endpoint)
       throw new DaemonError('system', `Cannot link to /${other.name}, as it does not belong to the default network`);
-    const address = hostOf(endpoint.address);
+    const address = stripPrefixLength(endpoint.address);
     hosts.push({ ip: address, names: [...new Set([alias, other.hostname, other.name])] });
-    variables.push(...variablesOf(container, alias, other, address));
+    variables.push(...variablesOfLink(container, alias, other, address));
   }
   if (profile.linksSetVariables) setLinkVariables(container, variables);
   return hosts;

@@ -18,7 +18,7 @@ export function linkVariables(container: Container): readonly (readonly [string,
  * Returns the environment variables that one `--link` provides: the linked container's address, ports, name and own
  * variables.
  */
-export function variablesOf(container: Container, alias: string, other: Container, address: string) {
+export function variablesOfLink(container: Container, alias: string, other: Container, address: string) {
   const prefix = alias.toUpperCase().replaceAll('-', '_');
   const ports = Object.keys(other.config.ExposedPorts ?? {})
     .map((text) => text.split('/'))

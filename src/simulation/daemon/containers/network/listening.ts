@@ -8,7 +8,7 @@ import { applications, guestNamed, guestOf } from '../../installed-guests';
 import type { Wire } from '../../wire';
 import type { Container, StartedServer } from '../container';
 import { hasUnknownSettings } from '../files/unknown-files';
-import { mainOf } from '../processes/main-process';
+import { mainProcessOf } from '../processes/main-process';
 import { answersOn } from './answered-ports';
 
 export interface RequestEnvironment {
@@ -83,7 +83,7 @@ export function serverOn(
       known ?? (isBeside || answersOn(container, { ...behaviour, anyPort }, port, around.wire, isConfigured));
     return listens ? { behaviour, site, assumed: anyPort || undefined, isSure: known ?? !anyPort } : undefined;
   };
-  const main = mainOf(container);
+  const main = mainProcessOf(container);
   if (main.kind === 'server') return listening(main.behaviour, container.shellServer);
   const all = shellServers.flatMap((server) => listening(server.behaviour, server) ?? []);
   return all.findLast(({ isSure }) => isSure) ?? all.at(-1);

@@ -1,4 +1,4 @@
-import { hostOf } from '../../../network/address';
+import { stripPrefixLength } from '../../../network/address';
 import type { SandboxEndpoint } from '../../../network/libnetwork';
 import type { Micros } from '../../../runtime';
 import type { Store } from '../../../swarm/store';
@@ -35,7 +35,7 @@ interface ContainerSettings extends Labelled {
   readonly endpoints: readonly SandboxEndpoint[];
 }
 
-export const variablesOf = (env: readonly string[] = []): Readonly<Record<string, string | undefined>> =>
+export const envToRecord = (env: readonly string[] = []): Readonly<Record<string, string | undefined>> =>
   Object.fromEntries(env.map((pair) => pair.split(/=(.*)/s)));
 
 export interface Usage extends Labelled {
@@ -83,6 +83,8 @@ export function neighboursOf(context: ContainerContext, running: () => readonly 
     addressesOf: (name) =>
       running()
         .filter((container) => container.name === name)
-        .flatMap(({ sandbox }) => sandbox?.endpoints.map(({ address }) => hostOf(address)).filter(Boolean) ?? []),
+        .flatMap(
+          ({ sandbox }) => sandbox?.endpoints.map(({ address }) => stripPrefixLength(address)).filter(Boolean) ?? [],
+        ),
   };
 }

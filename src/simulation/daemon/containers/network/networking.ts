@@ -1,6 +1,6 @@
 import type { EndpointSettings, HostConfig, Profile } from '../../../../api';
 import { DaemonError } from '../../../../api/errors';
-import { hostOf } from '../../../network/address';
+import { stripPrefixLength } from '../../../network/address';
 import type {
   EndpointOptions,
   LocalNetwork,
@@ -33,7 +33,7 @@ export function wantedNetworks(container: Container): [string, ChosenEndpoint][]
  * Returns the name or ID by which to look up a container's network. A network that it was on before is found by ID,
  * even if the name was reused.
  */
-export function targetOf([name, settings]: readonly [string, EndpointSettings]): string {
+export function networkLookupKey([name, settings]: readonly [string, EndpointSettings]): string {
   return (!predefined.has(name) && settings.NetworkID) || name;
 }
 
@@ -228,7 +228,7 @@ function lastRunOf(container: Container, sandboxID: string, endpoints: readonly 
         id: networkID,
         name: networkName,
         aliases,
-        address: container.task ? hostOf(address) : '',
+        address: container.task ? stripPrefixLength(address) : '',
         ...(dnsNames.length > 0 ? { dnsNames } : {}),
       })),
   };

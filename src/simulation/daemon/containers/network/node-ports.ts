@@ -1,5 +1,5 @@
 import { DaemonError } from '../../../../api/errors';
-import { hostOf } from '../../../network/address';
+import { stripPrefixLength } from '../../../network/address';
 import type { Random } from '../../../runtime';
 import type { Container, PublishedPort } from '../container';
 import type { ContainerContext } from '../context';
@@ -149,7 +149,7 @@ export function checkAddresses(
   if (!endpoint?.address) return;
   const { hostIP, published, protocol, target } = wrong;
   const why = profile.checksNetworks
-    ? `failed to bind host port for ${hostIP}:${published}:${hostOf(endpoint.address)}:${target}/${protocol}: `
+    ? `failed to bind host port for ${hostIP}:${published}:${stripPrefixLength(endpoint.address)}:${target}/${protocol}: `
     : userlandProxyError(protocol, hostIP, published);
   const cause = ownsAddress(hostIP) ? 'address already in use' : 'cannot assign requested address';
   throw new DaemonError('system', `${connectivityError(name, endpoint.id)}: ${why}${cause}`);

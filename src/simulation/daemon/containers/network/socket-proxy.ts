@@ -3,7 +3,7 @@ import { proxyPasses, proxyRefusal } from '../../../../api';
 import type { HttpOutcome, HttpRequest } from '../../../unix';
 import type { Wire } from '../../wire';
 import type { Container } from '../container';
-import { variablesOf } from './neighbours';
+import { envToRecord } from './neighbours';
 
 /** Matches the host path of the engine's socket, or its folder. */
 const engineSocket = /^(?:\/var)?\/run(?:\/docker\.sock)?$/;
@@ -32,7 +32,7 @@ export function proxyOf(container: Container, node: string): SocketProxy | undef
   const { config, argv } = container;
   if (/\btcp4?-l(?:isten)?:\S+ ['"]?unix(?:-connect|-client)?:\S*docker\.sock\b/i.test(argv.join(' '))) return { node };
   if (!/\b(?:tecnativa\/docker|linuxserver)[-/]socket-proxy\b/.test(config.Image ?? '')) return undefined;
-  const variables = Object.entries({ EVENTS: '1', PING: '1', VERSION: '1', ...variablesOf(config.Env ?? []) });
+  const variables = Object.entries({ EVENTS: '1', PING: '1', VERSION: '1', ...envToRecord(config.Env ?? []) });
   return { node, switches: variables.filter(([, value]) => /^0*[1-9]\d*$/.test(value ?? '')).map(([name]) => name) };
 }
 

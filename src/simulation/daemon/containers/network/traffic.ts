@@ -1,28 +1,28 @@
 import type { Trouble } from '../../../../api';
-import { hostOf } from '../../../network/address';
-import { overlaps } from '../../../network/ipam';
+import { stripPrefixLength } from '../../../network/address';
+import { cidrsOverlap } from '../../../network/ipam';
 import type { BackendAffinity, Route } from '../../../network/libnetwork';
 import { noteTroubles } from '../../../network/troubles';
 import type { Random } from '../../../runtime';
 import type { HttpOutcome, HttpRequest } from '../../../unix';
 import { httpRequest } from '../../../unix';
-import { holdAnswer, timed } from '../../../unix/answer-time';
+import { holdAnswer, withAnswerDelay } from '../../../unix/answer-time';
 import type { Connection, Ping, Tap } from '../../../unix/capture';
-import { isCaptured, tell, telling } from '../../../unix/capture';
+import { isCaptured, reportConnection, reportExchange } from '../../../unix/capture';
 import type { Echo } from '../../../unix/process';
 import type { Holder } from '../../../unix/programs/http/http';
-import { certificatesIn, tlsHello, wantsTls } from '../../../unix/programs/http/http';
+import { certificatesIn, goPlainHttpError, tlsHello } from '../../../unix/programs/http/http';
 import type { Server } from '../../guest';
 import { hasTls } from '../../guest';
-import { contentsOf } from '../../images/contents';
+import { imageContents } from '../../images/contents';
 import { guestNamed } from '../../installed-guests';
 import type { OverlayPath } from '../../tunnels';
 import type { Container } from '../container';
 import type { ContainerContext } from '../context';
-import { isOneOfMany, mainOf } from '../processes/main-process';
-import { absent, absentFrom, deliver, dropsPing, keepAliveOf, stayOf } from './delivery';
+import { isInHighSlot, mainProcessOf } from '../processes/main-process';
+import { backendAffinityOf, deliver, dropsPing, keepAliveOf, noAnswerOutcome, unusedAddressOutcome } from './delivery';
 import { describedAnswer, foreignAnswer } from './described-answer';
-import { fromOutside, metricsOf } from './fixed-answers';
+import { engineMetricsAnswer, internetAnswer } from './fixed-answers';
 import type { RequestEnvironment } from './listening';
 import { isReady, serverOn } from './listening';
 import type { Neighbours } from './neighbours';
@@ -42,11 +42,11 @@ const isPublic = (address: string): boolean =>
 const isOwnAddress = ({ sandbox }: Container, host: string): boolean =>
   /^(?:127\.|0\.0\.0\.0$)/.test(host) ||
   host === 'localhost' ||
-  (sandbox?.endpoints.some((endpoint) => hostOf(endpoint.address) === host) ?? false);
+  (sandbox?.endpoints.some((endpoint) => stripPrefixLength(endpoint.address) === host) ?? false);
 
 /** Returns the container's endpoint whose subnet contains an address. */
 const endpointFor = ({ sandbox }: Container, address: string) =>
-  sandbox?.endpoints.find((endpoint) => endpoint.address !== '' && overlaps(endpoint.address, `${address}/32`));
+  sandbox?.endpoints.find((endpoint) => endpoint.address !== '' && cidrsOverlap(endpoint.address, `${address}/32`));
 
 function holderOf(container: Container, node: string): Holder {
   const { id, pid } = container;
@@ -89,7 +89,9 @@ export class Traffic {
     if (!isCaptured(container.sandbox) || (request.isProbe && isOwnAddress(container, host)))
       return this.#http(container, host, port, request);
     const way = { peer: host === 'localhost' ? '127.0.0.1' : host };
-    return telling(container.sandbox, way, { port, request }, () => this.#http(container, host, port, request));
+    return reportConnection(container.sandbox, way, { port, request }, () =>
+      this.#http(container, host, port, request),
+    );
   }
 
   #http(container: Container, host: string, port: number, request: HttpRequest): HttpOutcome {
@@ -101,7 +103,7 @@ export class Traffic {
       const machine = answer.kind === 'refused' && onHost && this.context.wire.addressOf(this.context.hostname);
       return machine ? this.toNode(machine, port, request, this.context.hostname) : answer;
     }
-    const found = this.#findTarget(container, host, stayOf(request));
+    const found = this.#findTarget(container, host, backendAffinityOf(request));
     if (found) {
       const { container: target, hops, isBalanced, route } = found;
       const sent = { ...request, client: this.#sourceOf(container, host, isBalanced) };
@@ -111,7 +113,7 @@ export class Traffic {
       );
     }
     // Packet captures still show the connection attempt, since the address may be on an unreachable node.
-    this.#tunnelled(this.#crossing(container, host), { port, request }, () => absent(host));
+    this.#tunnelled(this.#crossing(container, host), { port, request }, () => noAnswerOutcome(host));
     const near = endpointFor(container, host);
     if (!near && container.sandbox && !onHost && !container.sandbox.defaultRoute)
       return { kind: 'unreachable', cause: 'unrouted', hops: [`no route: ${container.name} has no gateway`] };
@@ -119,7 +121,7 @@ export class Traffic {
       return { kind: 'refused', hops: [`${host}: connection refused`] };
     if (near && this.#isFree(near.networkID, host)) {
       noteTroubles(() => this.#explainHiddenAddress(near.networkID, host, request));
-      return absentFrom(container, host, this.context);
+      return unusedAddressOutcome(container, host, this.context);
     }
     const { hostname, wire } = this.context;
     const source = wire.addressOf(hostname);
@@ -159,7 +161,7 @@ export class Traffic {
     { isConfigured, client }: HttpRequest,
   ): Trouble | undefined {
     const { name: network, driver, subnets } = this.context.networks.find(networkID)!;
-    const { subnet } = subnets.find((candidate) => overlaps(candidate.subnet, `${address}/32`))!;
+    const { subnet } = subnets.find((candidate) => cidrsOverlap(candidate.subnet, `${address}/32`))!;
     const mayBeOutside = (!isConfigured && !client) || this.context.wire.node(address) !== undefined;
     return driver === 'overlay' && mayBeOutside
       ? { kind: 'subnet-hides-address', network, subnet, address }
@@ -175,9 +177,9 @@ export class Traffic {
       const isIngress = networks
         .list()
         .flatMap(({ id }) => Object.entries(networks.endpoints(id)))
-        .some(([key, { IPv4Address }]) => key.endsWith('-sbox') && hostOf(IPv4Address) === host);
+        .some(([key, { IPv4Address }]) => key.endsWith('-sbox') && stripPrefixLength(IPv4Address) === host);
       if (!isIngress && networks.list().some(({ id, scope }) => scope === 'local' && this.#isFree(id, host)))
-        return absent(host);
+        return noAnswerOutcome(host);
       const isOwn = isIngress || host.startsWith('127.');
       return this.toNode(isOwn ? (wire.addressOf(hostname) ?? host) : host, port, request, hostname, source);
     }
@@ -197,8 +199,10 @@ export class Traffic {
     const { driver, subnets = [] } = networks.find(networkID) ?? {};
     return (
       (driver === 'bridge' || driver === 'overlay') &&
-      subnets.some(({ subnet, gateway }) => gateway !== address && overlaps(subnet, `${address}/32`)) &&
-      !Object.values(networks.endpoints(networkID)).some(({ IPv4Address }) => hostOf(IPv4Address) === address) &&
+      subnets.some(({ subnet, gateway }) => gateway !== address && cidrsOverlap(subnet, `${address}/32`)) &&
+      !Object.values(networks.endpoints(networkID)).some(
+        ({ IPv4Address }) => stripPrefixLength(IPv4Address) === address,
+      ) &&
       (driver === 'overlay' || !wire.node(address))
     );
   }
@@ -214,8 +218,8 @@ export class Traffic {
   #onBridge(address: string): { readonly container: Container; readonly gateway: string } | undefined {
     const { networks, wire, hostname } = this.context;
     for (const { id, scope, subnets } of networks.list()) {
-      const near = scope === 'local' && subnets.find(({ subnet }) => overlaps(subnet, `${address}/32`));
-      const isOwn = ({ sandbox }: Container) => hostOf(sandbox?.gatewayEndpoint?.address ?? '') === address;
+      const near = scope === 'local' && subnets.find(({ subnet }) => cidrsOverlap(subnet, `${address}/32`));
+      const isOwn = ({ sandbox }: Container) => stripPrefixLength(sandbox?.gatewayEndpoint?.address ?? '') === address;
       const container = near && (wire.find([id], address, hostname) ?? this.running().find(isOwn));
       if (container) return { container, gateway: near.gateway };
     }
@@ -230,12 +234,12 @@ export class Traffic {
     const { wire, hostname } = this.context;
     const isHere = from === hostname && this.#isBridge(host);
     const node = wire.node(isHere ? (wire.addressOf(hostname) ?? '') : host);
-    if (!node && isPublic(host) && wire.internet(from ?? hostname)) return fromOutside(host, port, request);
+    if (!node && isPublic(host) && wire.internet(from ?? hostname)) return internetAnswer(host, port, request);
     if (!node || (from !== undefined && !wire.connected(from, node.hostname)))
       return { kind: 'unreachable', hops: [`no answer: ${host}`] };
-    const published = node.published(request.isUdp ? 'udp' : 'tcp', port, stayOf(request));
+    const published = node.published(request.isUdp ? 'udp' : 'tcp', port, backendAffinityOf(request));
     const { api, metricsPort } = (published ? undefined : node.ownPorts) ?? {};
-    if (port === metricsPort) return metricsOf(wire.metrics(node.hostname), request, node.hostname);
+    if (port === metricsPort) return engineMetricsAnswer(wire.metrics(node.hostname), request, node.hostname);
     const client = source ?? (from === node.hostname ? '127.0.0.1' : host);
     if (!request.isUdp && api?.port === port && (!api.isLocal || client === '127.0.0.1'))
       return proxyAnswer({ node: node.hostname }, request, [`${node.hostname} port ${port}: the engine`]);
@@ -303,7 +307,7 @@ export class Traffic {
   #sourceOf(container: Container, address: string, isBalanced = false): string | undefined {
     const near = endpointFor(container, address);
     if (!near) return undefined;
-    return (isBalanced && this.context.networks.balancerOn(near.networkID)) || hostOf(near.address);
+    return (isBalanced && this.context.networks.balancerOn(near.networkID)) || stripPrefixLength(near.address);
   }
 
   /** Returns the result of a ping from a container. Each router on the path decrements the TTL. */
@@ -311,7 +315,7 @@ export class Traffic {
     const ttl = this.#echo(container, address, ping);
     if (!ping || ttl === 'no route') return ttl;
     const exchange = { kind: 'ping', peer: address, ping, isAnswered: ttl !== 'silence' } as const;
-    tell(container.sandbox, exchange);
+    reportExchange(container.sandbox, exchange);
     const way = this.#crossing(container, address);
     if (way) this.context.wire.tunnels.carry({ ...exchange, ...way });
     return ttl;
@@ -324,9 +328,12 @@ export class Traffic {
     const { endpoints, gatewayEndpoint: gateway } = sandbox;
     const onHost = endpoints.some(({ networkName }) => networkName === 'host');
     const interfaces = gateway ? [...endpoints, gateway] : endpoints;
-    const near = interfaces.find((endpoint) => endpoint.address !== '' && overlaps(endpoint.address, `${address}/32`));
+    const near = interfaces.find(
+      (endpoint) => endpoint.address !== '' && cidrsOverlap(endpoint.address, `${address}/32`),
+    );
     if (!near && !onHost && !sandbox.defaultRoute) return 'no route';
-    if (near && (hostOf(near.address) === address || this.#isGateway(near.networkID, address))) return ownTtl;
+    if (near && (stripPrefixLength(near.address) === address || this.#isGateway(near.networkID, address)))
+      return ownTtl;
     // The node's own load balancer answers a ping to a virtual IP, regardless of the tasks (DISC-111).
     if (near && this.context.networks.isVirtualIP(near.networkID, address)) return ownTtl;
     const { container: target, isPaused, route } = this.#findTarget(container, address) ?? {};
@@ -335,7 +342,13 @@ export class Traffic {
     if (target) {
       if (this.#isPacketLost(container, address) || dropsPing(route?.tunnel, ping?.size)) return 'silence';
       if (ping && near)
-        tell(target.sandbox, { kind: 'ping', peer: hostOf(near.address), isIncoming: true, ping, isAnswered: true });
+        reportExchange(target.sandbox, {
+          kind: 'ping',
+          peer: stripPrefixLength(near.address),
+          isIncoming: true,
+          ping,
+          isAnswered: true,
+        });
       return ownTtl;
     }
     if (near) return this.#isOfOverlay(near.networkID, address) ? ownTtl : 'silence';
@@ -427,7 +440,7 @@ export class Traffic {
     if (!isCaptured(sandbox) || peer === undefined || isOwnAddress(container, peer))
       return this.#answer(container, port, request, hops);
     const way = { peer, isIncoming: true };
-    return telling(sandbox, way, { port, request }, () => this.#answer(container, port, request, hops));
+    return reportConnection(sandbox, way, { port, request }, () => this.#answer(container, port, request, hops));
   }
 
   #answer(container: Container, port: number, request: HttpRequest, hops: readonly string[]): HttpOutcome {
@@ -440,8 +453,8 @@ export class Traffic {
       if (answer.kind !== 'refused') return answer;
     }
     // An engine that runs in the container publishes its ports on the container's address.
-    const [endpoint] = contentsOf(container.definition).tools.has('dockerd') ? sandbox.endpoints : [];
-    return endpoint ? this.toNode(hostOf(endpoint.address), port, request) : own;
+    const [endpoint] = imageContents(container.definition).tools.has('dockerd') ? sandbox.endpoints : [];
+    return endpoint ? this.toNode(stripPrefixLength(endpoint.address), port, request) : own;
   }
 
   onMachine(port: number): Container | undefined {
@@ -477,7 +490,7 @@ export class Traffic {
       return { kind: 'answer', status: 200, headers: {}, body, hops: way, secure };
     }
     if (certificate !== undefined && request.isPlain && behaviour.server === 'registry')
-      return { kind: 'answer', status: 400, headers: {}, body: wantsTls, hops: way, secure };
+      return { kind: 'answer', status: 400, headers: {}, body: goPlainHttpError, hops: way, secure };
     if (port === 11_211 && request.method === 'UPTIME')
       return { kind: 'answer', status: 200, headers: {}, body: `${this.context.sim.now - container.startedAt}`, hops };
     const raw = assumed ? undefined : foreignAnswer(behaviour, port, request);
@@ -496,10 +509,10 @@ export class Traffic {
     if ((site && !isDescribed) || guestNamed(behaviour.server)) {
       const asked =
         request.check && request.check.container !== container.id ? { ...request, check: undefined } : request;
-      const [served = refused, took, behind] = timed(() =>
+      const [served = refused, took, behind] = withAnswerDelay(() =>
         this.#serve(site || container.server, port, asked, way, secure),
       );
-      if (server.site?.mayChange && !isOneOfMany(container)) container.health?.wake();
+      if (server.site?.mayChange && !isInHighSlot(container)) container.health?.wake();
       const known = 'isUnknown' in served ? described() : served;
       if (took === 0 || known.kind !== 'answer') return known;
       const held = site?.waits ? holderOf(container, hostname) : behind && { ...behind, isPassed: true };
@@ -510,7 +523,7 @@ export class Traffic {
   }
 
   trouble(container: Container): string | undefined {
-    const main = mainOf(container);
+    const main = mainProcessOf(container);
     const behaviour = main.kind === 'server' ? main.behaviour : container.shellServer?.behaviour;
     if (container.status !== 'running' || !isReady(container, behaviour, this.context.sim.now)) return 'not ready yet';
     const missing = this.unmetDependency(container);
@@ -522,7 +535,7 @@ export class Traffic {
     if (this.#depth >= maxProxyDepth) return undefined;
     this.#depth++;
     try {
-      return mainOf(container).kind === 'server'
+      return mainProcessOf(container).kind === 'server'
         ? container.definition.behaviour.needs?.find((need) => !this.#isDependencyMet(container, need))
         : undefined;
     } finally {
@@ -538,7 +551,7 @@ export class Traffic {
     return addresses.some((address) => {
       const found = this.#findTarget(container, address)?.container;
       if (found?.status !== 'running' || found.health?.status === 'unhealthy') return false;
-      const main = mainOf(found);
+      const main = mainProcessOf(found);
       const asked = port ? [Number(port)] : main.kind === 'server' ? main.behaviour.listens : undefined;
       return (
         !asked?.length ||

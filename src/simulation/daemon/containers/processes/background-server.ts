@@ -4,7 +4,7 @@ import { derive } from '../../../unix/derive';
 import { GuestHost } from '../../guest';
 import { guestNamed, guestOf } from '../../installed-guests';
 import type { Container, StartedServer } from '../container';
-import { say } from '../logs/server-log';
+import { writeServerLog } from '../logs/server-log';
 
 /**
  * Returns true if a starting server replaces an earlier one. Several Redis servers or applications can run side by
@@ -44,7 +44,7 @@ function handleSignal(container: Container, server: StartedServer, process: Proc
   // The server's shutdown log names the image's stop signal, so it is printed only for that signal.
   const usual = container.definition.stopSignal ?? 'SIGTERM';
   if (usual === (number === 2 ? 'SIGINT' : number === 3 ? 'SIGQUIT' : 'SIGTERM'))
-    say(container, server.behaviour, 'stopLogs', process);
+    writeServerLog(container, server.behaviour, 'stopLogs', process);
   guest?.end?.(new GuestHost(container, process, server), true);
   endServer(container, server, onTerm);
   return true;

@@ -8,7 +8,7 @@ import { socatLine } from '../../../unix/programs/network/socat';
 import { yum } from '../../../unix/programs/packages/yum';
 import { launcherOf } from '../../../unix/programs/processes/launchers';
 import { wrappers } from '../../../unix/programs/processes/wrappers';
-import { without } from '../../../unix/programs/without';
+import { unavailableTool } from '../../../unix/programs/without';
 import type { Command } from '../../guest';
 import { installedServer } from '../../images/catalogue/packages';
 import { daemonizes, databaseTools, serverCheckTools, serverHelper } from '../../images/catalogue/programs';
@@ -20,9 +20,9 @@ import type { Container } from '../container';
 import { environmentOf } from '../environment';
 import { addServer, runAsChild } from './background-server';
 import { describedOutput, isJob, isShortLived } from './command-kinds';
-import { unwrapped } from './entry-scripts';
+import { withoutEntrypointScript } from './entry-scripts';
 import { showServer } from './first-processes';
-import { endsIn, scriptOf } from './last-commands';
+import { scriptEndsWith, scriptRunBy } from './last-commands';
 import { serverOf } from './main-process';
 import { serverProgram } from './server-process';
 
@@ -64,7 +64,7 @@ export function commandProgram(command: Command, exec: boolean): Program | undef
   const known = askGuests((guest) => guest.command?.(command)) ?? serviceCommand(command);
   if (known) return known;
   const before = launcherOf(argv);
-  const isCommand = before && first && unwrapped(definition, container.argv)[0] === argv[0];
+  const isCommand = before && first && withoutEntrypointScript(definition, container.argv)[0] === argv[0];
   if (before) return isCommand ? (process) => before(derive(process, { takesPlace: true })) : before;
   if (probe) {
     const guess: Program = (process) => probeOwnServer(container, process, probe);
@@ -82,8 +82,8 @@ export function commandProgram(command: Command, exec: boolean): Program | undef
 
 function inExec({ container, name }: Command): Program | undefined {
   if (/^(?:yum|(?:micro)?dnf)$/.test(name)) return yum;
-  if (serverCheckTools.test(name) && container.home!.trouble(container) !== undefined) return without('server');
-  return databaseTools.test(name) ? without('work') : undefined;
+  if (serverCheckTools.test(name) && container.home!.trouble(container) !== undefined) return unavailableTool('server');
+  return databaseTools.test(name) ? unavailableTool('work') : undefined;
 }
 
 function startedByShell({ container, argv }: Command, behaviour: Behaviour, exec: boolean): Program {
@@ -123,7 +123,9 @@ function isLastInScript({ container, process, argv }: Command): boolean {
   const supervised = process.env.has('SUPERVISOR_ENABLED')
     ? process.processes.list().map((running) => running.argv)
     : [];
-  return [words, config.Cmd ?? [], ...supervised].some((line) => endsIn(scriptOf(line, read) ?? '', argv, read));
+  return [words, config.Cmd ?? [], ...supervised].some((line) =>
+    scriptEndsWith(scriptRunBy(line, read) ?? '', argv, read),
+  );
 }
 
 /** Passes a health check whose program isn't simulated if the container's server answers. */

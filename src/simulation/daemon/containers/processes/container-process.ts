@@ -13,8 +13,8 @@ import type { Echo } from '../../../unix/process';
 import { OutOfMemoryKill, ofLibraries, ofPackages, unlisted } from '../../../unix/process';
 import { namedEngine, ownEnginePort } from '../../../unix/remote-commands';
 import { call, derive } from '../../../unix/run-command';
-import { ofSystem, waitsForServer } from '../../images/catalogue/programs';
-import { contentsOf, placeOf } from '../../images/contents';
+import { systemPackageTools, waitsForServer } from '../../images/catalogue/programs';
+import { imageContents, programPathInImage } from '../../images/contents';
 import { applications } from '../../installed-guests';
 import type { Container, Listener } from '../container';
 import { environmentOf } from '../environment';
@@ -27,7 +27,7 @@ import { groupID, groupsOf, userID } from '../users';
 import { hasCapability } from '../validation/capabilities';
 import { commandProgram, probeOwnServer } from './commands';
 import { commandPid, firstProcesses } from './first-processes';
-import { freezes } from './freezer';
+import { deferIfPaused } from './freezer';
 
 export interface ProcessHost {
   readonly sim: Simulation;
@@ -163,7 +163,7 @@ export class ContainerProcess implements Process {
   }
 
   freezes(step: () => void): boolean {
-    return freezes(this.container, step);
+    return deferIfPaused(this.container, step);
   }
 
   get hostname(): string {
@@ -265,7 +265,7 @@ export class ContainerProcess implements Process {
   }
 
   placeOf(name: string): string {
-    return placeOf(name, this.container.definition);
+    return programPathInImage(name, this.container.definition);
   }
 
   toFirst(stream: 'stdout' | 'stderr', text: string): void {
@@ -309,7 +309,7 @@ export class ContainerProcess implements Process {
     const { extraTools, definition } = this.container;
     const has =
       extraTools?.has(name) ||
-      contentsOf(definition).tools.has(name) ||
+      imageContents(definition).tools.has(name) ||
       this.isOfMachine ||
       this.isAssumedInstalled(name);
     if (!has && this.extra?.probe) this.extra.probe.failed = true;
@@ -322,12 +322,13 @@ export class ContainerProcess implements Process {
    */
   private isAssumedInstalled(name: string): boolean {
     const { definition, extraTools, argv, builds } = this.container;
-    const has = (mark: string) => extraTools?.has(mark) || contentsOf(definition).tools.has(mark);
+    const has = (mark: string) => extraTools?.has(mark) || imageContents(definition).tools.has(mark);
     if (builds && has(unlisted)) return true;
     if (!builds && applications()?.lacksLibrary(name, definition, extraTools)) return false;
     // A language's installer, such as npm, doesn't add network tools. An unknown system package may add them, but
     // rarely curl or wget.
-    if (ofSystem.test(name) && has(ofLibraries) && (/^(?:curl|wget)$/.test(name) || !has(unlisted))) return false;
+    if (systemPackageTools.test(name) && has(ofLibraries) && (/^(?:curl|wget)$/.test(name) || !has(unlisted)))
+      return false;
     // An unsimulated program may have come with an application's image, or from an installer that ran.
     const mayBeBrought = !isSimulated(name) && (definition.base !== 'alpine' || !otherPackageManagers.has(name));
     if (builds && mayBeBrought && [...builds.guessed].some((source) => source !== ofPackages)) return true;

@@ -1,7 +1,7 @@
 // Works out which command an image's entrypoint script runs.
 import { toolName } from '../../../unix';
 import { serverHelper } from '../../images/catalogue/programs';
-import { contentsOf } from '../../images/contents';
+import { imageContents } from '../../images/contents';
 import type { ImageDefinition } from '../../images/definition';
 import { isServerArgument, wholeCommand, withoutInit } from '../../images/made-image';
 import { ambiguousCommands } from './command-kinds';
@@ -67,7 +67,7 @@ function commandAfterScript(
  * Strips the image's entrypoint script from a command line. Such a script runs its arguments, and puts its own server
  * before leading flags.
  */
-export function unwrapped(definition: ImageDefinition, argv: readonly string[]): readonly string[] {
+export function withoutEntrypointScript(definition: ImageDefinition, argv: readonly string[]): readonly string[] {
   const [script = ''] = definition.entrypoint ?? [];
   if (!definition.entrypointRunsArguments || toolName(argv[0] ?? '') !== toolName(script))
     return commandAfterScript(definition, argv) ?? withoutInit(argv, definition);
@@ -80,7 +80,7 @@ export function unwrapped(definition: ImageDefinition, argv: readonly string[]):
   // command.
   if (first.startsWith('-') && usual.length === 0) return [];
   const { subcommands } = definition;
-  const isTool = contentsOf(definition).tools.has(toolName(first));
+  const isTool = imageContents(definition).tools.has(toolName(first));
   // In a command such as `consul agent`, drop `consul`: the entrypoint script would put it before `agent` anyway.
   if (subcommands === true && isTool && usual.length > 0 && rest[1] === usual[0]) return rest.slice(1);
   const isOwn =

@@ -3,8 +3,8 @@ import { toolName } from '../../../unix';
 import type { ProcessEntry } from '../../../unix/process-table';
 import { askGuests } from '../../installed-guests';
 import type { Container } from '../container';
-import { unwrapped } from './entry-scripts';
-import { mainOf, runsOwnEntrypoint } from './main-process';
+import { withoutEntrypointScript } from './entry-scripts';
+import { mainProcessOf, runsOwnEntrypoint } from './main-process';
 
 type ListedProcess = Omit<ProcessEntry, 'signal' | 'vanish'>;
 
@@ -22,9 +22,11 @@ function serverUser(container: Container): string | undefined {
 export function firstProcesses(container: Container): ListedProcess[] {
   const { definition, argv, startedAt: started } = container;
   // List the command rather than the image's entrypoint script, which has replaced itself with that command.
-  const main = mainOf(container);
+  const main = mainProcessOf(container);
   const next = container.shellServer?.exec ? container.shellServer : undefined;
-  const words = next?.argv ?? (definition.unknown && main.kind === 'program' ? main.argv : unwrapped(definition, argv));
+  const words =
+    next?.argv ??
+    (definition.unknown && main.kind === 'program' ? main.argv : withoutEntrypointScript(definition, argv));
   const isServer = (next ?? (main.kind === 'server' ? main : undefined))?.behaviour.site !== undefined;
   const titles = (isServer && askGuests((guest) => guest.titles?.(toolName(words[0] ?? ''), words, container))) || {};
   const given = container.user || 'root';

@@ -7,7 +7,7 @@ import type { Container } from '../container';
 const waiting = new WeakMap<Container, (() => void)[]>();
 
 /** Defers a process's next step until its container is unpaused. Returns false if the container isn't paused. */
-export function freezes(container: Container, step: () => void): boolean {
+export function deferIfPaused(container: Container, step: () => void): boolean {
   if (container.status !== 'paused') return false;
   if (!waiting.has(container)) waiting.set(container, []);
   waiting.get(container)!.push(step);

@@ -52,7 +52,7 @@ type Reader = (path: string) => string | undefined;
 const deepest = 5;
 
 /** Returns the text of the script that a command line runs: `sh -c TEXT`, `sh FILE` or an executable file. */
-export function scriptOf(words: readonly string[], read: Reader): string | undefined {
+export function scriptRunBy(words: readonly string[], read: Reader): string | undefined {
   const option = words.findIndex((word) => /^-\w*c$/.test(word));
   if (option >= 0) return words[option + 1];
   const isShell = /^(?:.*\/)?(?:ba|da|a)?sh$/.test(words[0] ?? '');
@@ -68,7 +68,12 @@ export function scriptOf(words: readonly string[], read: Reader): string | undef
  * Returns true if a script ends with a command or starts it in the background, as it would a server. Earlier commands
  * exit, like the first in `npm run migrate && npm start`.
  */
-export function endsIn(script: string, argv: readonly string[], read: Reader = () => undefined, depth = 0): boolean {
+export function scriptEndsWith(
+  script: string,
+  argv: readonly string[],
+  read: Reader = () => undefined,
+  depth = 0,
+): boolean {
   try {
     return lastOfAll(parseShell(script).statements).some(({ name, args }) => {
       const words = [...(name ? [name] : []), ...args].map(literalText);
@@ -79,11 +84,11 @@ export function endsIn(script: string, argv: readonly string[], read: Reader = (
       // A script may end by running another script.
       const next =
         depth < deepest &&
-        scriptOf(
+        scriptRunBy(
           words.filter((word) => word !== undefined),
           read,
         );
-      return next ? endsIn(next, argv, read, depth + 1) : false;
+      return next ? scriptEndsWith(next, argv, read, depth + 1) : false;
     });
   } catch (error) {
     if (!(error instanceof ShellSyntaxError)) throw error;

@@ -1,6 +1,6 @@
 import type { Profile } from '../../../../api';
 import { assumedText } from '../../../../api';
-import { closest } from '../../../../formats/spelling';
+import { closestSpelling } from '../../../../formats/spelling';
 import { goQuote } from '../../../../formats/template/literals';
 import { second } from '../../../runtime';
 import type { Process, Program, Wait } from '../../../unix';
@@ -11,8 +11,8 @@ import { launcherOf } from '../../../unix/programs/processes/launchers';
 import { asksVersion } from '../../../unix/programs/versions';
 import { onPath } from '../../../unix/search-path';
 import { kernelRefusal } from '../../../unix/table';
-import { clientTools, formerNames, prompts, serverAliases } from '../../images/catalogue/programs';
-import { contentsOf, resolvedIn } from '../../images/contents';
+import { clientTools, formerNames, promptInterpreters, serverAliases } from '../../images/catalogue/programs';
+import { imageContents, resolveImagePath } from '../../images/contents';
 import type { Behaviour, ImageDefinition } from '../../images/definition';
 import { assumedServer } from '../../images/made-image';
 import { programFile } from '../../images/system-files';
@@ -30,7 +30,7 @@ import {
   isShortLived,
   isSimulatedProgram,
 } from './command-kinds';
-import { unwrapped } from './entry-scripts';
+import { withoutEntrypointScript } from './entry-scripts';
 
 /** A container's main process: the image's own server, or a program. */
 export type MainProcess =
@@ -46,14 +46,15 @@ const openPrompt: MainProcess = { kind: 'server', behaviour: { onTerm: 'ignored'
 const mains = new WeakMap<readonly string[], MainProcess>();
 
 /** Decides what a container runs: the image's server for its default command, otherwise the named program. */
-export function mainOf(container: Container): MainProcess {
+export function mainProcessOf(container: Container): MainProcess {
   const { definition, argv } = container;
   if (container.builds) return { kind: 'program', argv };
   const { AttachStdin, OpenStdin } = container.given;
   if (OpenStdin) {
-    const [program = '', ...words] = unwrapped(definition, argv);
+    const [program = '', ...words] = withoutEntrypointScript(definition, argv);
     // An interactive prompt keeps running while its input is open, as with `docker run -dit python`.
-    if (!AttachStdin && prompts.test(toolName(program)) && words.every((word) => word === '-a')) return openPrompt;
+    if (!AttachStdin && promptInterpreters.test(toolName(program)) && words.every((word) => word === '-a'))
+      return openPrompt;
     if (argv.length === 1 && applications()?.isInterpreted(argv)) return { kind: 'program', argv };
   }
   if (runsGivenScript(container)) return { kind: 'program', argv };
@@ -68,10 +69,10 @@ export function mainOf(container: Container): MainProcess {
 
 /** Decides what a starting container runs. Opens its file system if a mount may supply a file that the image lacks. */
 export function mainAtStart(container: Container, openFiles: () => unknown): MainProcess {
-  const main = mainOf(container);
+  const main = mainProcessOf(container);
   if (main !== unknownFile || container.mounts.length === 0) return main;
   openFiles();
-  return mainOf(container);
+  return mainProcessOf(container);
 }
 
 const usualFolders = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'];
@@ -94,7 +95,7 @@ function runsGivenScript({ argv: [name = ''], mounts, task }: Container): boolea
 /** Returns true if a container runs a file with unknown content, from its image or from an assumed host folder. */
 function runsUnknownFile(container: Container): boolean {
   const { definition, argv, mounts, task, files, config } = container;
-  const words = unwrapped(definition, argv);
+  const words = withoutEntrypointScript(definition, argv);
   const file = /^(?:.*\/)?(?:ba|da|a)?sh$/.test(words[0] ?? '') ? words[1] : words[0];
   if (file === undefined || file.startsWith('-') || !/[./]/.test(file) || isHelperOf(definition, file)) return false;
   const given = task?.files?.get(file);
@@ -105,10 +106,10 @@ function runsUnknownFile(container: Container): boolean {
   if (mounts.some(({ assumed, target }) => assumed && `${file}/`.startsWith(`${target}/`))) return true;
   if (definition.anyTool) return file === words[1];
   if (!file.startsWith('/') || usualFolders.some((folder) => file.startsWith(`${folder}/`))) return false;
-  if (contentsOf(definition).files.has(file) || lacksFile(container, file)) return false;
+  if (imageContents(definition).files.has(file) || lacksFile(container, file)) return false;
   // A misspelt name of the image's own script isn't treated as an unknown script.
   const own = [...(definition.entrypoint ?? []), ...(definition.command ?? [])];
-  return hasUnlistedFiles(definition) && !own.includes(file) && closest(file, own) === undefined;
+  return hasUnlistedFiles(definition) && !own.includes(file) && closestSpelling(file, own) === undefined;
 }
 
 /** Returns true if a command is a shell script in an image that was built in the simulation. */
@@ -118,7 +119,7 @@ function isOwnScript(command: string, image: ImageDefinition): boolean {
   const paths = command.includes('/')
     ? [normalizePath(command, workingDir)]
     : [...usualFolders, ...(/\.sh$/.test(command) ? [workingDir] : [])].map((folder) => normalizePath(command, folder));
-  const content = paths.map((path) => files[resolvedIn(image, path)]).find((file) => file !== undefined);
+  const content = paths.map((path) => files[resolveImagePath(image, path)]).find((file) => file !== undefined);
   return typeof content === 'string' && /^(?:#!.*\b(?:ba|da|a)?sh\b|(?!#!|\x7fELF|#assumed))/.test(content);
 }
 
@@ -131,8 +132,8 @@ function isOwnProgram(name: string, usual: string, { entrypoint = [], servers }:
 }
 
 function classifyMain(definition: ImageDefinition, argv: readonly string[]): MainProcess {
-  const usual = unwrapped(definition, usualArgv(definition));
-  const wanted = unwrapped(definition, argv);
+  const usual = withoutEntrypointScript(definition, usualArgv(definition));
+  const wanted = withoutEntrypointScript(definition, argv);
   const name = wanted[0] ?? '';
   if (wanted.length === 0 && usual.length > 0) return { kind: 'server', behaviour: exitsAtOnce };
   if (definition.scripted && argv === usualArgv(definition)) return { kind: 'server', behaviour: definition.behaviour };
@@ -156,8 +157,8 @@ function classifyMain(definition: ImageDefinition, argv: readonly string[]): Mai
   // These build tools really run, because they may write their results to a mounted folder.
   const leavesFiles =
     /^(?:go|gradle|mvn|npm|pnpm|yarn)$/.test(name) &&
-    (contentsOf(definition).tools.has(name) ||
-      (applications()?.installs(wanted) && contentsOf(definition).tools.has('*')));
+    (imageContents(definition).tools.has(name) ||
+      (applications()?.installs(wanted) && imageContents(definition).tools.has('*')));
   if (isJob(wanted, definition))
     return leavesFiles ? { kind: 'program', argv: wanted } : { kind: 'server', behaviour: job };
   // Guess that an unknown image's entrypoint is the program that the image is named after: `alpine/git version` runs
@@ -194,7 +195,7 @@ function classifyMain(definition: ImageDefinition, argv: readonly string[]): Mai
     const ends = definition.behaviour.runsFor !== undefined;
     return { kind: 'server', behaviour: ends ? assumedServer : definition.behaviour };
   }
-  const { tools, files } = contentsOf(definition);
+  const { tools, files } = imageContents(definition);
   // systemd treats the stop signal as a request to re-execute itself.
   if (/^(?:init|systemd)$/.test(toolName(name)) && tools.has('systemd') && tools.has('init'))
     return { kind: 'server', behaviour: { onTerm: 'ignored' } };
@@ -211,7 +212,7 @@ function classifyMain(definition: ImageDefinition, argv: readonly string[]): Mai
  * Returns true for a task with a slot number above 10. To save time, such a task starts its application only on the
  * first request.
  */
-export const isOneOfMany = ({ name, task }: Container): boolean =>
+export const isInHighSlot = ({ name, task }: Container): boolean =>
   task !== undefined && Number(name.split('.')[1]) > 10;
 
 /** Returns the behaviour of the image's own server, if a command in the container's shell names that server. */
@@ -221,13 +222,14 @@ export function serverOf(definition: ImageDefinition, argv: readonly string[]): 
   if (applications()?.installs(argv)) return undefined;
   const made = definition.servers?.[toolName(argv[0] ?? '')];
   if (made) return isShortLived(argv) ? undefined : made;
-  const usual = unwrapped(definition, usualArgv(definition))[0] ?? '';
-  const [name] = unwrapped(definition, argv);
+  const usual = withoutEntrypointScript(definition, usualArgv(definition))[0] ?? '';
+  const [name] = withoutEntrypointScript(definition, argv);
   if (name === undefined) return usual === '' ? undefined : exitsAtOnce;
   const isOwn = isOwnProgram(name, usual, definition) && !isSimulatedProgram(usual, definition);
   // An interpreter's image exits at once by default, but that behaviour doesn't apply when the interpreter is given a
   // program.
-  if (argv.length > 1 && prompts.test(toolName(name)) && definition.behaviour.runsFor !== undefined) return undefined;
+  if (argv.length > 1 && promptInterpreters.test(toolName(name)) && definition.behaviour.runsFor !== undefined)
+    return undefined;
   if (!isOwn || isShortLived(argv) || (definition.behaviour.runsFor !== undefined && isJob(argv, definition)))
     return undefined;
   return isAdminCommand(argv, definition) ? adminCommand : definition.behaviour;
@@ -282,8 +284,8 @@ export function programOf(
 }
 
 /** Returns true if the program in a container is unknown to the simulation. */
-export function isAssumed(container: Container): boolean {
-  const main = mainOf(container);
+export function runsUnknownProgram(container: Container): boolean {
+  const main = mainProcessOf(container);
   const behaviour = main.kind === 'server' ? main.behaviour : container.shellServer?.behaviour;
   return behaviour?.anyPort ?? false;
 }

@@ -5,7 +5,7 @@ import type { Container } from '../container';
 import { processesIn } from './first-processes';
 
 /** Returns the loads that programs such as `stress` create in a container, with their start times. */
-export const loads = (container: Container) =>
+export const cpuLoadsOf = (container: Container) =>
   processesIn(container).flatMap(({ argv, started }) => {
     const load = loadOf(argv);
     return load ? { ...load, started } : [];
@@ -37,9 +37,9 @@ function fairCpuShare(counts: ReadonlyMap<number, number>, cpus: number): number
  */
 export function processorUse(container: Container, at: Micros, cpus: number): { time: Micros; cpus: number } {
   const use = { time: 0, cpus: 0 };
-  if (loads(container).length === 0) return use;
+  if (cpuLoadsOf(container).length === 0) return use;
   const starts = (container.home?.running() ?? [container])
-    .flatMap((owner) => loads(owner).map((load) => ({ ...load, owner })))
+    .flatMap((owner) => cpuLoadsOf(owner).map((load) => ({ ...load, owner })))
     .filter(({ started }) => started <= at)
     .sort((a, b) => a.started - b.started);
   const wishes = new Map<Container, number>();

@@ -1,5 +1,5 @@
 import { isAtOrBelow, mountAt } from '../../../../formats/paths';
-import { closest } from '../../../../formats/spelling';
+import { closestSpelling } from '../../../../formats/spelling';
 import type { Process } from '../../../unix';
 import { hostAddresses } from '../../../unix';
 import { normalizePath } from '../../../unix/files/file-system';
@@ -34,7 +34,7 @@ function isRefused(setting: string, { any, except, misspelt = [] }: Refusal): bo
   if (any) return isAmong(name, any.map(normalizeName));
   if (except) return !isAmong(name, except.map(normalizeName));
   const known = misspelt.map(normalizeName);
-  return !isAmong(name, known) && closest(name, known) !== undefined;
+  return !isAmong(name, known) && closestSpelling(name, known) !== undefined;
 }
 
 /** Returns the first file named by these settings that certainly doesn't exist. A volume might contain any file. */

@@ -4,7 +4,7 @@ import { millisecond, second } from '../../../runtime';
 import { noteUnchecked } from '../../../runtime/unchecked';
 import type { Process, Program, Wait } from '../../../unix';
 import { forever, sleep } from '../../../unix';
-import { standsIn } from '../../../unix/built-program';
+import { markStandIn } from '../../../unix/built-program';
 import type { Run } from '../../../unix/run-command';
 import type { Applications, FailedStart, Start } from '../../guest';
 import { GuestHost } from '../../guest';
@@ -13,11 +13,17 @@ import { applications, guestNamed, guestOf } from '../../installed-guests';
 import type { Container, StartedServer } from '../container';
 import { lockData, wasLockedOut } from '../files/folder-locks';
 import { writesOnMachine } from '../files/mounts';
-import { awaitsDependencies, awaitsMajority, logAndAwaitDependencies, logReady, say } from '../logs/server-log';
+import {
+  awaitsDependencies,
+  awaitsMajority,
+  logAndAwaitDependencies,
+  logReady,
+  writeServerLog,
+} from '../logs/server-log';
 import { portRefusal } from '../network/taken-ports';
 import { hasCapability } from '../validation/capabilities';
 import { adminCommand } from './command-kinds';
-import { isOneOfMany, mainOf, runsOwnEntrypoint } from './main-process';
+import { isInHighSlot, mainProcessOf, runsOwnEntrypoint } from './main-process';
 import { refusedFolder, refusedSetting, unknownServer } from './refused-settings';
 import { missingVariable } from './required-variables';
 
@@ -85,14 +91,14 @@ function* assumeFinished({ sim, stderr }: Process): Generator<Wait, number, void
 
 /** Returns the imitated language runtimes, if they should run the application in this container. */
 export const applicationIn = (container: Container, { anyPort, site }: Behaviour): Applications | undefined =>
-  anyPort && !site && !isOneOfMany(container) ? applications() : undefined;
+  anyPort && !site && !isInHighSlot(container) ? applications() : undefined;
 
 /**
  * Makes a running server read its files before a command changes them. Servers don't read them at start, since most
  * never get a request.
  */
 export function loadSettingsBeforeExec(container: Container): void {
-  const main = mainOf(container);
+  const main = mainProcessOf(container);
   const process = container.serverProcess();
   if (main.kind === 'server' && process && !container.site)
     guestOf(main.behaviour)?.beforeExec?.(new GuestHost(container, process, container.shellServer));
@@ -115,7 +121,7 @@ function noteStandIn(container: Container, { site, server }: Behaviour, process:
   noteUnchecked(process.sim, 'program', `of the image ${container.definition.name}`);
   if (!writesOnMachine(container.mounts) || guestNamed(site)?.writesRealFiles) return;
   if (site || server || !applications()?.mayRun(new GuestHost(container, process, container.shellServer)))
-    standsIn(process);
+    markStandIn(process);
 }
 
 const unprivileged =
@@ -163,7 +169,7 @@ function* startUp(host: GuestHost, behaviour: Behaviour): Run<number | undefined
   const lockedOut = guest?.lock && (yield* lockData(container, guest.lock(process), process));
   if (lockedOut) return lockedOut;
   if (awaitsDependencies(behaviour)) yield* logAndAwaitDependencies(container, behaviour, process);
-  else say(container, behaviour, 'logs', process);
+  else writeServerLog(container, behaviour, 'logs', process);
   const limit = container.hostConfig.Memory ?? 0;
   if (behaviour.memory !== undefined && limit > 0 && limit < behaviour.memory) {
     yield sleep(process.sim, 200 * millisecond);
@@ -177,7 +183,7 @@ function* startUp(host: GuestHost, behaviour: Behaviour): Run<number | undefined
   if (start.isNew && guest?.initialize) {
     const status = yield* guest.initialize(host, start);
     if (status !== 0) return status;
-  } else if (start.isNew) say(container, behaviour, 'firstLogs', process);
+  } else if (start.isNew) writeServerLog(container, behaviour, 'firstLogs', process);
   yield* logReady(container, behaviour, process, host.started);
   return undefined;
 }

@@ -4,8 +4,8 @@ import type { Behaviour } from '../../images/definition';
 import { guestNamed } from '../../installed-guests';
 import type { Container } from '../container';
 import type { ContainerContext } from '../context';
-import { say } from '../logs/server-log';
-import { mainOf } from './main-process';
+import { writeServerLog } from '../logs/server-log';
+import { mainProcessOf } from './main-process';
 import { applicationIn } from './server-process';
 
 const names = signalNames.map((name) => (name === 'POLL' ? 'IO' : name));
@@ -53,7 +53,7 @@ export function deliverSignal(container: Container, number: number, context: Con
     running.end(137);
     return;
   }
-  const main = mainOf(container);
+  const main = mainProcessOf(container);
   const heard = [2, 3, 15, signalNumber(container.stopSignal)];
   const { shellServer } = container;
   const behaviour = main.kind === 'server' ? main.behaviour : shellServer?.exec ? shellServer.behaviour : undefined;
@@ -63,7 +63,7 @@ export function deliverSignal(container: Container, number: number, context: Con
     const { onTerm, termDelay = 0 } = behaviour;
     if (onTerm !== 'ignored') {
       if (!heard.includes(number)) return;
-      say(container, behaviour, 'stopLogs', running.process, shellServer);
+      writeServerLog(container, behaviour, 'stopLogs', running.process, shellServer);
       context.work(termDelay, () => running.end(onTerm));
       return;
     }
@@ -74,7 +74,7 @@ export function deliverSignal(container: Container, number: number, context: Con
 
 /** Returns the exit code of a stopped container: its server's own code, or else that of a process ended by a signal. */
 export function exitWhenStopped(container: Container): number {
-  const main = mainOf(container);
+  const main = mainProcessOf(container);
   const { shellServer } = container;
   const behaviour = main.kind === 'server' ? main.behaviour : shellServer?.exec ? shellServer.behaviour : undefined;
   if (behaviour && behaviour.onTerm !== 'ignored') return behaviour.onTerm;

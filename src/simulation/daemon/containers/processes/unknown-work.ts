@@ -1,13 +1,13 @@
 import type { Micros } from '../../../runtime';
 import { minute } from '../../../runtime';
-import { duration } from '../../../unix/programs/duration';
+import { parseSleepDuration } from '../../../unix/programs/duration';
 import { loopsForever } from '../../../unix/shell/endless';
 import { usualArgv } from '../configuration';
 import type { Container } from '../container';
-import { mainOf } from './main-process';
+import { mainProcessOf } from './main-process';
 
 function serverOf(container: Container) {
-  const main = mainOf(container);
+  const main = mainProcessOf(container);
   return container.shellServer?.behaviour ?? (main.kind === 'server' ? main.behaviour : undefined);
 }
 
@@ -29,7 +29,7 @@ export function isAboutToExit(container: Container): boolean {
   const { argv, processes, running, task } = container;
   if (!running || (processes && loopsForever.has(processes))) return false;
   const pauses = ([name, time = '']: readonly string[]) =>
-    name === 'sleep' && (duration(time) ?? Number.POSITIVE_INFINITY) < 10 * minute;
+    name === 'sleep' && (parseSleepDuration(time) ?? Number.POSITIVE_INFINITY) < 10 * minute;
   // A `sleep` at the end of the script is meant to keep the container alive for further commands.
   const stays = /\bsleep [\d.]+[smh]?[\s;]*$/.test(argv.join(' '));
   const commands = processes?.list().map((process) => process.argv) ?? [argv];

@@ -20,7 +20,7 @@ export function notFoundLine({ argv: [script = ''], definition, hostConfig }: Co
  * Returns a program that fails like an entrypoint script or init that can't find its command. The Node image's script
  * passes an unknown command to `node`, which reports a missing module.
  */
-export const withoutProgram =
+export const commandNotFoundProgram =
   (container: Container): Program =>
   ({ argv: [name = ''], cwd, stderr }) => {
     const { argv, definition } = container;

@@ -12,7 +12,7 @@ const modeGroups = [
 ] as const;
 const propagations: readonly string[] = modeGroups[4];
 
-export function isMode(text: string): boolean {
+export function isMountMode(text: string): boolean {
   if (text === '') return true;
   const groups = text
     .split(',')
@@ -25,8 +25,9 @@ export function readBind(text: string, driver: string): Mount {
   const parts = text.split(':');
   const specification = `invalid volume specification: '${text}'`;
   const [first = '', second, mode = ''] = parts;
-  if (first === '' || parts.length > 3 || (parts.length === 2 && isMode(second ?? ''))) throw new Error(specification);
-  if (!isMode(mode)) throw new Error(`invalid mode: ${mode}`);
+  if (first === '' || parts.length > 3 || (parts.length === 2 && isMountMode(second ?? '')))
+    throw new Error(specification);
+  if (!isMountMode(mode)) throw new Error(`invalid mode: ${mode}`);
   const words = mode.split(',');
   const propagation = words.find((word) => propagations.includes(word));
   const [source, target] = second === undefined ? ['', first] : [first, second];

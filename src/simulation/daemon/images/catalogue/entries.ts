@@ -7,7 +7,7 @@ import systems from './systems.json';
 import web from './web.json';
 
 /** The built-in entries as raw JSON. Each is parsed on first use. */
-export const entries: ReadonlyMap<string, { readonly name: string }> = new Map(
+export const catalogueEntries: ReadonlyMap<string, { readonly name: string }> = new Map(
   [...systems, ...web, ...demos, ...databases, ...monitoring, ...development, ...applications].map((entry) => [
     entry.name,
     entry,
@@ -21,7 +21,7 @@ const behavioursOf = ({ behaviour = {}, variants = {} }: Entry): Named[] => [
   behaviour,
   ...Object.values(variants).flatMap(behavioursOf),
 ];
-const behaviours = ([...entries.values()] as Entry[]).flatMap(behavioursOf);
+const behaviours = ([...catalogueEntries.values()] as Entry[]).flatMap(behavioursOf);
 const namesOf = (field: keyof Named) => [...new Set(behaviours.flatMap((behaviour) => behaviour[field] ?? []))];
 
 /** The server names that the catalogue uses, which a user's description may use too. */

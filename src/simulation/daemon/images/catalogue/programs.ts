@@ -89,10 +89,10 @@ export const waitsForServer =
   /^(?:\S*\/)?(?:pg_isready(?!.* (?:-V|--version|--help))|(?:mysqladmin|mariadb-admin|(?:redis|valkey|keydb)-cli)\b.* (?:ping|status))/i;
 
 /** Programs that come only from system packages. Small images lack them, which breaks many health checks. */
-export const ofSystem = /^(?:bash|curl|dig|ifconfig|ip|nc|netstat|nslookup|pgrep|ping|ps|ss|wget)$/;
+export const systemPackageTools = /^(?:bash|curl|dig|ifconfig|ip|nc|netstat|nslookup|pgrep|ping|ps|ss|wget)$/;
 
 /** Interpreters that open a prompt when run without arguments. */
-export const prompts = /^(?:irb|jshell|node|php|python3?)$/;
+export const promptInterpreters = /^(?:irb|jshell|node|php|python3?)$/;
 
 /** Flags with which a server goes into the background by itself. */
 export const daemonizes =

@@ -2,9 +2,9 @@
 
 import { namesDebian } from '../assumed-image';
 import type { ImageDefinition } from '../definition';
-import { isBefore } from '../releases';
+import { isOlderVersion } from '../releases';
 import { oracleRelease } from '../system-files';
-import { entries } from './entries';
+import { catalogueEntries } from './entries';
 
 const commonTools = new Set(['bash', 'curl', 'git', 'gpg', 'perl', 'wget']);
 
@@ -18,8 +18,8 @@ const toolsKeptOnAlpine: Readonly<Record<string, RegExp>> = {
 export function adaptedToTag(image: ImageDefinition, name: string, tag: string): ImageDefinition {
   if (image.base === 'alpine' && namesDebian(tag)) return { ...image, base: 'debian' };
   if (image.base !== 'debian') return image;
-  const isAlpine = hasWord(tag, 'alpine');
-  if (!isAlpine && !hasWord(tag, 'slim')) return image;
+  const isAlpine = tagHasWord(tag, 'alpine');
+  if (!isAlpine && !tagHasWord(tag, 'slim')) return image;
   const tools = image.tools?.filter(
     (tool) => !commonTools.has(tool) || (!isAlpine && tool === 'bash') || toolsKeptOnAlpine[tool]?.test(name),
   );
@@ -42,12 +42,12 @@ const buildTools = new Map([
 ]);
 
 export function withBuildTools(image: ImageDefinition, tag: string): ImageDefinition {
-  const more = image.base === 'debian' && !hasWord(tag, 'slim') && buildTools.get(image.name);
+  const more = image.base === 'debian' && !tagHasWord(tag, 'slim') && buildTools.get(image.name);
   return more ? { ...image, tools: [...new Set([...(image.tools ?? []), ...more.split(' ')])] } : image;
 }
 
 /** Returns true if a tag contains a word, as `16-alpine3.21` contains `alpine`. */
-export const hasWord = (tag: string, word: string) =>
+export const tagHasWord = (tag: string, word: string) =>
   [...tag.split(/[-_]/), ...tag.split(/\.(?=[a-z])/)].some((part) => part.startsWith(word));
 
 /**
@@ -59,8 +59,9 @@ export function withRuntime(image: ImageDefinition, described: ImageDefinition, 
   if (!usual || described.releases) return image;
   const series = /(?<![a-z])php(\d\.\d)/.exec(tag)?.[1];
   const version =
-    (entries.get('php') as Partial<ImageDefinition>).releases?.find((release) => release.startsWith(`${series}.`)) ??
-    usual;
+    (catalogueEntries.get('php') as Partial<ImageDefinition>).releases?.find((release) =>
+      release.startsWith(`${series}.`),
+    ) ?? usual;
   const env = image.env!.map((pair) => (isOfPhp(pair) ? `PHP_VERSION=${version}` : pair));
   const { headers, logs } = image.behaviour;
   const said = (text: string): string => text.replace(`PHP/${usual}`, `PHP/${version}`);
@@ -74,8 +75,9 @@ export function withRuntime(image: ImageDefinition, described: ImageDefinition, 
 
 /** MySQL's images use Oracle Linux from 8.0.29 on. Images that are `like` MySQL keep their own systems. */
 export function withOwnSystem(image: ImageDefinition, tag = 'latest'): ImageDefinition {
-  if (image.name !== 'mysql' || image.base !== 'debian' || namesDebian(tag) || isBefore(tag, '8.0.29')) return image;
-  const isOlder = tag.includes('oraclelinux8') || isBefore(tag, '8.0.37') || /^8\.[1-3]\b/.test(tag);
+  if (image.name !== 'mysql' || image.base !== 'debian' || namesDebian(tag) || isOlderVersion(tag, '8.0.29'))
+    return image;
+  const isOlder = tag.includes('oraclelinux8') || isOlderVersion(tag, '8.0.37') || /^8\.[1-3]\b/.test(tag);
   const files = { ...oracleRelease(isOlder ? '8.9' : '9.5'), ...image.files };
   return { ...image, files, tools: [...(image.tools ?? []), 'microdnf'] };
 }

@@ -60,7 +60,7 @@ export function mapFields(
 /**
  * Applies `change` to the content of a base64 text. Invalid base64 stays invalid, with its letters and digits masked.
  */
-export function inBase64(data: string, change: (text: string) => string): string {
+export function mapBase64Text(data: string, change: (text: string) => string): string {
   const letters = data.replace(/[\r\n]/g, '');
   if (!/^[A-Za-z0-9+/]*={0,2}$/.test(letters) || letters.length % 4 !== 0) return data.replace(/[A-Za-z0-9]/g, 'x');
   return toBase64(bytesOf(change(contentOf(fromBase64(letters)))));
@@ -75,7 +75,7 @@ export function redactField(left: Redactor, text: string, field: Field, isOfSecr
   left.name(name);
   if (above === 'files') return redactFile(left, name, text);
   if (/^(?:spec)?$/i.test(above) && /^data$/i.test(name))
-    return inBase64(text, (content) => (isOfSecret ? left.secret(content) : left.within(content)));
+    return mapBase64Text(text, (content) => (isOfSecret ? left.secret(content) : left.within(content)));
   if (/^env$/i.test(name)) return rest(redactVariable(left, text));
   if (/^action$/i.test(name) && text.startsWith('exec_')) return rest(shownText(text, left.hide));
   if (name === 'createdBy') return rest(redactPairs(left, text));

@@ -1,6 +1,6 @@
 // Finds passwords in variables, and in the files that set variables.
 
-import { isNaming, runnableValue, shownText } from '../../../../formats/credentials';
+import { holdsPlainName, runnableValue, shownText } from '../../../../formats/credentials';
 import { isNamedCredential } from '../../../../formats/credentials/names';
 import type { Redactor } from './redactor';
 
@@ -12,7 +12,7 @@ export function redactValue(left: Redactor, name: string, value: string): string
   if (/^left-out-\d+$/.test(value)) return left.secret(value);
   // A harmless word such as `Hello` is redacted in the variable itself, but not where it appears in programs and web
   // pages.
-  if (!isNamedCredential(name, value) && (isNaming(name, value) || /^[A-Z][A-Za-z]{0,6}$/.test(value)))
+  if (!isNamedCredential(name, value) && (holdsPlainName(name, value) || /^[A-Z][A-Za-z]{0,6}$/.test(value)))
     left.name(value);
   return runnableValue(name, value, left.hide);
 }

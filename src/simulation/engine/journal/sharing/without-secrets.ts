@@ -1,25 +1,25 @@
 import { shownMember } from '../../../../formats/credentials';
-import { parsed } from '../../../../formats/json';
+import { tryParseJson } from '../../../../formats/json';
 import { LazyBytes } from '../../../../formats/lazy-bytes';
 import { bytesOf, contentOf } from '../../../../formats/octets';
-import { finish } from '../../../../formats/steps';
+import { runToCompletion } from '../../../../formats/steps';
 import type { StoredDisk } from '../../../daemon/host-disk';
 import { fromBase64 } from '../../../runtime/base64';
 import { splitPath } from '../../router/version';
 import type { StateRecord } from '../../state/state';
-import { ownDigest } from '../blobs';
-import { bodyOf } from '../entries';
+import { portableDigest } from '../blobs';
+import { entryBodyFields } from '../entries';
 import type { JournalEntry, RequestEntry } from '../format';
 import { isInput, isRequest } from '../format';
 import { blobLine, digestsOf, isBlobLine, readBlobLine } from '../with-blobs';
 import { redactArchive, redactBuildContext } from './archives';
 import type { Field } from './fields';
-import { inBase64, mapFields, redactField } from './fields';
+import { mapBase64Text, mapFields, redactField } from './fields';
 import { isSecretFile, redactDockerfile, redactValue } from './passwords';
 import { Redactor } from './redactor';
 
 /** Removes the secrets from a journal's lines, for sharing. `docs/sharing.md` lists what is removed. */
-export const withoutSecrets = (lines: readonly string[]): string[] => finish(leaveOutSecrets(lines));
+export const withoutSecrets = (lines: readonly string[]): string[] => runToCompletion(leaveOutSecrets(lines));
 
 /** Like `withoutSecrets`, but yields after each line. */
 export function* leaveOutSecrets([head, ...lines]: readonly string[]): Generator<void, string[]> {
@@ -78,7 +78,7 @@ class Cleaner {
     if ('kind' in line) return this.#record(line);
     if (isRequest(line)) return this.#request(line);
     if (!isInput(line) || line.input === undefined) return line;
-    return { ...line, input: inBase64(line.input, (text) => this.#redactor.within(text)) };
+    return { ...line, input: mapBase64Text(line.input, (text) => this.#redactor.within(text)) };
   }
 
   #record({ dockerFolder: _, hostFiles, ...record }: StateRecord): unknown {
@@ -147,7 +147,7 @@ class Cleaner {
     const given = (blob && this.blobs.get(blob)) || (bytes ? fromBase64(bytes) : bytesOf(text ?? ''));
     if (given.length === 0) return bare;
     const shown = this.#body(path, query, given);
-    return { ...bare, ...(blob ? { blob: shown === given ? blob : this.#put(shown) } : bodyOf(shown)) };
+    return { ...bare, ...(blob ? { blob: shown === given ? blob : this.#put(shown) } : entryBodyFields(shown)) };
   }
 
   /** Returns a request's path with the secrets removed from its query, or undefined if nothing changes. */
@@ -159,7 +159,8 @@ class Cleaner {
     const argument = (value: string, { name }: Field) => left.within(redactValue(left, name, value));
     const shown = new URLSearchParams();
     for (const [name, value] of query) {
-      if (name === 'buildargs') shown.append(name, JSON.stringify(mapFields(left, parsed(value), argument)) ?? value);
+      if (name === 'buildargs')
+        shown.append(name, JSON.stringify(mapFields(left, tryParseJson(value), argument)) ?? value);
       else if (name === 'changes') shown.append(name, left.within(redactDockerfile(left, value)));
       else shown.append(name, left.within(value, false));
       if (/^(?:name|t|repo|fromImage)$/.test(name)) left.name(value);
@@ -173,7 +174,7 @@ class Cleaner {
     // Leave an image archive unredacted, because its digests must match its files.
     if (path.startsWith('/images/')) return body;
     const text = contentOf(body);
-    const json = parsed(text);
+    const json = tryParseJson(text);
     return bytesOf(json === undefined ? this.#redactor.within(text) : JSON.stringify(this.#json(path, json)));
   }
 
@@ -188,7 +189,7 @@ class Cleaner {
 
   #put(bytes: Uint8Array): string {
     if (!this.#isClosed) return '';
-    const digest = ownDigest(LazyBytes.of(bytes));
+    const digest = portableDigest(LazyBytes.of(bytes));
     this.blobs.set(digest, bytes);
     return digest;
   }
@@ -200,5 +201,5 @@ function withoutLogin(headers: Readonly<Record<string, string>>): Readonly<Recor
   if (!given) return headers;
   const madeUp = (account: string) =>
     /"(?:username|identitytoken|auth)": ?"[^"]/i.test(account) ? '{"identitytoken":"left-out"}' : '{}';
-  return { ...headers, 'x-registry-auth': inBase64(given.padEnd(4 * Math.ceil(given.length / 4), '='), madeUp) };
+  return { ...headers, 'x-registry-auth': mapBase64Text(given.padEnd(4 * Math.ceil(given.length / 4), '='), madeUp) };
 }

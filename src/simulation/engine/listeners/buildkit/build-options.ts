@@ -1,5 +1,5 @@
 /** Parses a client's BuildKit request, and refuses features that can't be simulated. */
-import { codes, GrpcError } from './grpc';
+import { GrpcError, grpcCodes } from './grpc';
 import type { Message } from './protobuf';
 
 /** The options of a frontend, such as `target` or `build-arg:NAME`. */
@@ -13,17 +13,18 @@ export interface Output {
 }
 
 // Returns an error with the code `unknown`. With `unimplemented`, buildx would advise a newer frontend.
-export const refusal = (what: string, advice: string) =>
-  new GrpcError(codes.unknown, `${what} isn't simulated: ${advice}`);
+export const notSimulatedGrpcError = (what: string, advice: string) =>
+  new GrpcError(grpcCodes.unknown, `${what} isn't simulated: ${advice}`);
 
 /** Reads the output of a `Control.Solve` request. Older clients send a single exporter in other fields. */
-export function outputOf(request: Message): Output {
+export function readBuildOutput(request: Message): Output {
   const exporters = request.messages(13).map((exporter) => [exporter.text(1), exporter.map(2)] as const);
   if (exporters.length === 0 && request.text(3) !== '') exporters.push([request.text(3), request.map(4)]);
   for (const [type] of exporters)
-    if (type !== 'moby' && type !== 'image') throw refusal(`--output type=${type}`, 'use --load or --push');
+    if (type !== 'moby' && type !== 'image')
+      throw notSimulatedGrpcError(`--output type=${type}`, 'use --load or --push');
   for (const cache of request.message(8).messages(4))
-    if (cache.text(1) !== 'inline') throw refusal(`--cache-to type=${cache.text(1)}`, 'leave it out');
+    if (cache.text(1) !== 'inline') throw notSimulatedGrpcError(`--cache-to type=${cache.text(1)}`, 'leave it out');
   return {
     keep: exporters.length > 0,
     names: [...new Set(exporters.flatMap(([, settings]) => listOf(settings.get('name'))))],
@@ -36,17 +37,17 @@ const listOf = (text = ''): string[] => text.split(',').filter((item) => item !=
 /** Throws unless a BuildKit frontend image is one that reads Dockerfiles. */
 export function checkSyntax(image: string): void {
   if (!/(?:^|\/)docker\/dockerfile(?:-upstream)?(?:[:@]|$)/.test(image))
-    throw refusal(`the frontend ${image}`, 'use a Dockerfile with the syntax docker/dockerfile');
+    throw notSimulatedGrpcError(`the frontend ${image}`, 'use a Dockerfile with the syntax docker/dockerfile');
 }
 
 /** Returns the options for the Dockerfile frontend. Throws for any other kind of build. */
-export function optionsOf(frontend: string, options: Options): Options {
-  if (frontend === '') throw refusal('a build from LLB', 'use a Dockerfile');
+export function dockerfileFrontendOptions(frontend: string, options: Options): Options {
+  if (frontend === '') throw notSimulatedGrpcError('a build from LLB', 'use a Dockerfile');
   if (frontend !== 'dockerfile.v0') checkSyntax(options.get('source') ?? frontend);
-  if (options.has('requestid')) throw refusal('--call or --check', 'leave it out');
+  if (options.has('requestid')) throw notSimulatedGrpcError('--call or --check', 'leave it out');
   const [named] = Object.keys(withPrefix(options, 'context:'));
   if (named !== undefined)
-    throw refusal(
+    throw notSimulatedGrpcError(
       `the additional context ${named}`,
       'name an image in the Dockerfile, or move the files into the context',
     );
@@ -66,7 +67,7 @@ export const withPrefix = (options: Options, prefix: string): Record<string, str
   );
 
 /** Converts the options to the query of `POST /build`. Only the first of several platforms is built. */
-export function queryOf(options: Options, { names }: Output, dockerfile: string): URLSearchParams {
+export function toBuildQuery(options: Options, { names }: Output, dockerfile: string): URLSearchParams {
   const query = new URLSearchParams({
     version: '2',
     dockerfile,

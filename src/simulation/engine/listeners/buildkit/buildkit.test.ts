@@ -8,7 +8,7 @@ import { Lab } from '../../testing/lab';
 import type { HttpListener } from '../http-listener';
 import { listenHttp } from '../http-listener';
 import { packets } from './client-session';
-import { codes, frame, GrpcError } from './grpc';
+import { frame, GrpcError, grpcCodes } from './grpc';
 import type { Fields } from './protobuf';
 import { pairs } from './protobuf';
 import { Buildx, offering } from './testing/buildx';
@@ -83,7 +83,7 @@ describe('a BuildKit build', () => {
     await buildx.offer('own', async (asked) => {
       if (!asked.headers[':path']?.endsWith('/GetSecret')) return files(asked);
       for await (const one of asked.requests) if (one.text(1) === 'a') return { 1: 'hush' };
-      throw new GrpcError(codes.notFound, 'not found');
+      throw new GrpcError(grpcCodes.notFound, 'not found');
     });
     await buildx.build();
     expect(buildx.shown).toContain('hush\n');

@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import { LazyBytes, longestArchive } from '../../../../formats/lazy-bytes';
 import type { TarEntry } from '../../../unix/archive/tar';
 import { Spool } from '../spool';
-import { call, codes, frame, GrpcError } from './grpc';
+import { callGrpcMethod, frame, GrpcError, grpcCodes } from './grpc';
 import type { Message } from './protobuf';
 
 /** The packet types of the protocol with which a BuildKit client transfers a folder. */
@@ -55,7 +55,7 @@ export class ClientSession {
       let path = posix.normalize(name);
       for (let hops = 0; hops < 40; hops++) {
         const entry = entries.find((candidate) => candidate.name === path);
-        if (entry?.kind === 'file') return textOf(entry);
+        if (entry?.kind === 'file') return tarEntryText(entry);
         if (entry?.target === undefined) break;
         path = posix.resolve('/', posix.dirname(path), entry.target).slice(1);
       }
@@ -78,7 +78,12 @@ export class ClientSession {
   /** Copies files from the client, which lists them first and then sends the requested ones, interleaved. */
   async #copy(folder: string, filter: string, patterns: readonly string[]): Promise<TarEntry[]> {
     const headers = { 'dir-name': folder, [filter]: patterns.map(encodeURIComponent), [`${filter}-encoded`]: '1' };
-    const { stream, answers } = call(this.connection, '/moby.filesync.v1.FileSync/DiffCopy', headers, this.signal);
+    const { stream, answers } = callGrpcMethod(
+      this.connection,
+      '/moby.filesync.v1.FileSync/DiffCopy',
+      headers,
+      this.signal,
+    );
     const listed: { readonly entry: ReturnType<typeof entryOf>; readonly parts: [number, number][] }[] = [];
     const spool = new Spool();
     let awaited: Set<number> | undefined;
@@ -122,7 +127,8 @@ export class ClientSession {
   async upload({ host, pathname }: URL): Promise<Uint8Array | LazyBytes> {
     const headers = { urlhost: host, urlpath: pathname };
     const spool = new Spool();
-    for await (const piece of call(this.connection, '/moby.upload.v1.Upload/Pull', headers, this.signal).answers) {
+    for await (const piece of callGrpcMethod(this.connection, '/moby.upload.v1.Upload/Pull', headers, this.signal)
+      .answers) {
       checkSize(spool.length + piece.bytes(1).length);
       spool.write(piece.bytes(1));
     }
@@ -131,14 +137,19 @@ export class ClientSession {
 
   /** Fetches a secret by its ID. Returns undefined if the client doesn't have it. */
   async secret(id: string): Promise<Uint8Array | undefined> {
-    const { stream, answers } = call(this.connection, '/moby.buildkit.secrets.v1.Secrets/GetSecret', {}, this.signal);
+    const { stream, answers } = callGrpcMethod(
+      this.connection,
+      '/moby.buildkit.secrets.v1.Secrets/GetSecret',
+      {},
+      this.signal,
+    );
     stream.end(frame({ 1: id }));
     let data: Uint8Array | undefined;
     try {
       for await (const given of answers) data = given.bytes(1);
     } catch (error) {
       const isAbsent =
-        error instanceof GrpcError && (error.code === codes.notFound || error.code === codes.unimplemented);
+        error instanceof GrpcError && (error.code === grpcCodes.notFound || error.code === grpcCodes.unimplemented);
       if (!isAbsent) throw error;
     }
     return data;
@@ -146,7 +157,7 @@ export class ClientSession {
 
   /** Fetches the client's credentials for a registry, encoded for the `X-Registry-Auth` header. */
   async account(host: string): Promise<string> {
-    const { stream, answers } = call(this.connection, '/moby.filesync.v1.Auth/Credentials', {}, this.signal);
+    const { stream, answers } = callGrpcMethod(this.connection, '/moby.filesync.v1.Auth/Credentials', {}, this.signal);
     stream.end(frame({ 1: host }));
     let account = {};
     for await (const given of answers) {
@@ -160,7 +171,7 @@ export class ClientSession {
 /** The maximum size of a Dockerfile or `.dockerignore`, in bytes. */
 const longestFile = 2 ** 20;
 
-export function textOf({ name, data }: TarEntry): string {
+export function tarEntryText({ name, data }: TarEntry): string {
   if (data.length > longestFile) throw new Error(`${name} is larger than 1 MiB`);
   return new TextDecoder().decode(LazyBytes.of(data).all());
 }

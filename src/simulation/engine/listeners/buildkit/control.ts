@@ -8,10 +8,10 @@ import { once } from 'node:events';
 import { messageOf } from '../../../../api/errors';
 import type { Profile } from '../../../../api/profile';
 import type { Options } from './build-options';
-import { optionsOf, outputOf } from './build-options';
+import { dockerfileFrontendOptions, readBuildOutput } from './build-options';
 import type { EngineCaller } from './engine-caller';
 import type { Call, Method } from './grpc';
-import { codes, GrpcError, unary } from './grpc';
+import { GrpcError, grpcCodes, unary } from './grpc';
 import type { Fields } from './protobuf';
 import { encode, pairs } from './protobuf';
 import type { Sessions } from './sessions';
@@ -70,7 +70,7 @@ export function controlMethods(
     if (ref === '' || ref.length > 256) throw new Error('invalid build ID');
     if (builds.size === mostBuilds) {
       const [over] = [...builds].find(([, { ended }]) => ended.signal.aborted) ?? [];
-      if (over === undefined) throw new GrpcError(codes.exhausted, 'too many builds at once');
+      if (over === undefined) throw new GrpcError(grpcCodes.exhausted, 'too many builds at once');
       builds.delete(over);
     }
     const build = { status: new Status(ref), returned: new AbortController(), ended: new AbortController() };
@@ -89,8 +89,8 @@ export function controlMethods(
       const isDirect = request.text(6) !== '' || request.has(2);
       if (!isDirect) await until(build.returned, call);
       if (build.failure) throw build.failure;
-      const output = outputOf(request);
-      const options = isDirect ? optionsOf(request.text(6), request.map(7)) : build.options;
+      const output = readBuildOutput(request);
+      const options = isDirect ? dockerfileFrontendOptions(request.text(6), request.map(7)) : build.options;
       // A client probes the builder's capabilities with an empty build.
       if (!options) return {};
       const sessionFor = (folder: string) =>
@@ -133,14 +133,14 @@ export function controlMethods(
     Ping: () => ({ 1: enabled(gatewayAbilities), 2: enabled(builderAbilities) }),
     // This call only records the options. The build starts with `Return`.
     Solve: unary((request, call) => {
-      atGateway(call).options = optionsOf(request.text(2), request.map(3));
+      atGateway(call).options = dockerfileFrontendOptions(request.text(2), request.map(3));
       return { 3: { 3: placeholder() } };
     }),
     Evaluate: () => ({}),
     Return: unary((request, call) => {
       const build = atGateway(call);
       const error = request.message(2);
-      if (request.has(2)) build.failure = new GrpcError(error.number(1) || codes.unknown, error.text(2));
+      if (request.has(2)) build.failure = new GrpcError(error.number(1) || grpcCodes.unknown, error.text(2));
       build.returned.abort();
       return {};
     }),

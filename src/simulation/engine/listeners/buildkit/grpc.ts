@@ -5,7 +5,7 @@ import { messageOf } from '../../../../api/errors';
 import type { Fields } from './protobuf';
 import { encode, Message } from './protobuf';
 
-export const codes = { canceled: 1, unknown: 2, notFound: 5, exhausted: 8, unimplemented: 12 } as const;
+export const grpcCodes = { canceled: 1, unknown: 2, notFound: 5, exhausted: 8, unimplemented: 12 } as const;
 
 /** The status of a failed gRPC call. Each detail is a `google.protobuf.Any`. */
 export class GrpcError extends Error {
@@ -53,10 +53,10 @@ async function* messagesOf(stream: http2.Http2Stream): AsyncGenerator<Message> {
     if (have < needed) continue;
     let bytes = Buffer.concat(chunks);
     for (needed = headLength; bytes.length >= needed; needed = headLength) {
-      if (bytes[0] !== 0) throw new GrpcError(codes.unimplemented, "compressed messages aren't simulated");
+      if (bytes[0] !== 0) throw new GrpcError(grpcCodes.unimplemented, "compressed messages aren't simulated");
       const length = bytes.readUInt32BE(1);
       if (length > longestMessage)
-        throw new GrpcError(codes.exhausted, `received message larger than max (${length} vs. ${longestMessage})`);
+        throw new GrpcError(grpcCodes.exhausted, `received message larger than max (${length} vs. ${longestMessage})`);
       needed += length;
       if (bytes.length < needed) break;
       yield new Message(bytes.subarray(headLength, needed));
@@ -95,7 +95,7 @@ export const unary =
   };
 
 /** Serves a gRPC call. Never rejects. */
-export async function answer(
+export async function serveGrpcCall(
   stream: http2.ServerHttp2Stream,
   headers: http2.IncomingHttpHeaders,
   method: Method | undefined,
@@ -107,11 +107,11 @@ export async function answer(
   stream.once('wantTrailers', () => stream.sendTrailers(trailers));
   try {
     stream.respond({ ':status': 200, ...grpcType }, { waitForTrailers: true });
-    if (!method) throw new GrpcError(codes.unimplemented, `${headers[':path']} isn't simulated`);
+    if (!method) throw new GrpcError(grpcCodes.unimplemented, `${headers[':path']} isn't simulated`);
     const result = await method({ requests: messagesOf(stream), headers, stream, signal: gone.signal });
     if (result) stream.write(frame(result));
   } catch (error) {
-    trailers = trailersOf(error instanceof GrpcError ? error : new GrpcError(codes.unknown, messageOf(error)));
+    trailers = trailersOf(error instanceof GrpcError ? error : new GrpcError(grpcCodes.unknown, messageOf(error)));
   }
   stream.resume().end();
 }
@@ -134,7 +134,7 @@ function trailersOf({ code, message, details }: GrpcError): http2.OutgoingHttpHe
  * Calls a gRPC method. Iterating over `answers` throws if the call fails. The call ends when the iteration stops or the
  * signal aborts.
  */
-export function call(
+export function callGrpcMethod(
   connection: http2.ClientHttp2Session,
   path: string,
   headers: http2.OutgoingHttpHeaders,
@@ -148,8 +148,8 @@ export function call(
   async function* answers(): AsyncGenerator<Message> {
     try {
       yield* messagesOf(stream);
-      const { 'grpc-status': code = codes.canceled, 'grpc-message': why = 'the client has left' } = last;
-      if (code !== '0') throw new GrpcError(Number(code) || codes.unknown, querystring.unescape(String(why)));
+      const { 'grpc-status': code = grpcCodes.canceled, 'grpc-message': why = 'the client has left' } = last;
+      if (code !== '0') throw new GrpcError(Number(code) || grpcCodes.unknown, querystring.unescape(String(why)));
     } finally {
       afterReading(() => stream.destroy());
     }

@@ -6,7 +6,7 @@ import { profiles } from '../../../../api/profile';
 import type { RequestHandler } from '../http-listener';
 import { controlMethods } from './control';
 import { EngineCaller } from './engine-caller';
-import { answer, maxSessionMemory } from './grpc';
+import { maxSessionMemory, serveGrpcCall } from './grpc';
 import { Sessions } from './sessions';
 
 /**
@@ -35,7 +35,7 @@ export class BuildKit {
   #serve(socket: net.Socket, profile: ProfileName): void {
     const methods = controlMethods(this.#caller, profiles[profile], this.#sessions);
     const server = http2.createServer({ maxSessionMemory, settings: { maxConcurrentStreams: 1_000 } });
-    server.on('stream', (stream, headers) => void answer(stream, headers, methods.get(headers[':path'] ?? '')));
+    server.on('stream', (stream, headers) => void serveGrpcCall(stream, headers, methods.get(headers[':path'] ?? '')));
     server.on('session', (connection) => connection.once('close', () => socket.destroy()));
     server.emit('connection', socket);
   }

@@ -3,16 +3,16 @@ import { messageOf } from '../../../../api/errors';
 import type { Profile } from '../../../../api/profile';
 import { StepFailure, showBuildProgress, showExportStep } from '../../../daemon/build/buildkit-progress';
 import type { Instruction } from '../../../daemon/build/dockerfile';
-import { directives, readDockerfile } from '../../../daemon/build/dockerfile';
-import { planOf, wholeName } from '../../../daemon/build/plan';
-import { mountsOf } from '../../../daemon/build/run-mounts';
+import { parserDirectives, readDockerfile } from '../../../daemon/build/dockerfile';
+import { planBuildSteps, qualifiedImageName } from '../../../daemon/build/plan';
+import { parseRunMounts } from '../../../daemon/build/run-mounts';
 import type { Options, Output } from './build-options';
-import { checkSyntax, queryOf, withPrefix } from './build-options';
+import { checkSyntax, toBuildQuery, withPrefix } from './build-options';
 import type { ClientSession } from './client-session';
 import type { EngineCaller } from './engine-caller';
-import { codes, GrpcError } from './grpc';
+import { GrpcError, grpcCodes } from './grpc';
 import type { Sources } from './sources';
-import { sourcesOf } from './sources';
+import { fetchBuildSources } from './sources';
 import type { Status } from './status';
 
 export interface Job {
@@ -34,23 +34,23 @@ interface ListedImage {
 /** Builds the image, and returns the exporter's metadata about it. */
 export async function solve(job: Job): Promise<Record<string, string>> {
   const { caller, profile, options, output, status, signal } = job;
-  const sources = await sourcesOf(options, status, job.sessionFor);
-  const [, syntax] = /^#\s*syntax\s*=\s*(\S+)/im.exec(directives(sources.text.split(/\r?\n/))) ?? [];
+  const sources = await fetchBuildSources(options, status, job.sessionFor);
+  const [, syntax] = /^#\s*syntax\s*=\s*(\S+)/im.exec(parserDirectives(sources.text.split(/\r?\n/))) ?? [];
   if (syntax !== undefined) checkSyntax(syntax);
   const images = await caller.get<ListedImage[]>('/images/json');
   const before = new Set(images.flatMap(({ Id, RepoTags }) => [Id, ...(RepoTags ?? [])]));
-  const own = output.names.map(wholeName);
+  const own = output.names.map(qualifiedImageName);
   const passing: string[] = [];
   let instructions: readonly Instruction[] = [];
   try {
     instructions = readDockerfile(sources.text);
-    const plan = planOf(instructions, withPrefix(options, 'build-arg:'), options.get('target') ?? '');
+    const plan = planBuildSteps(instructions, withPrefix(options, 'build-arg:'), options.get('target') ?? '');
     for (const image of plan.images) {
       status.begin(`[internal] load metadata for ${image}`);
       status.end();
     }
     const body = await sources.archive(plan.copies, await secretsFor(job, instructions));
-    const path = `/build?${queryOf(options, output, sources.dockerfile)}`;
+    const path = `/build?${toBuildQuery(options, output, sources.dockerfile)}`;
     const answer = caller.progress({ path, headers: { 'content-type': 'application/x-tar' }, body, signal });
     const id = await showBuildProgress(answer, status, { instructions, plan, pulled: passing });
     if (!output.keep) {
@@ -69,7 +69,8 @@ export async function solve(job: Job): Promise<Record<string, string>> {
     throw withSourceLines(error, sources, instructions);
   } finally {
     // Remove the temporary images, because real BuildKit keeps them in its cache and not in the image list.
-    for (const name of passing) if (!before.has(name) && !own.includes(wholeName(name))) await caller.removeImage(name);
+    for (const name of passing)
+      if (!before.has(name) && !own.includes(qualifiedImageName(name))) await caller.removeImage(name);
   }
 }
 
@@ -79,7 +80,9 @@ export async function solve(job: Job): Promise<Record<string, string>> {
 async function secretsFor({ options, sessionFor }: Job, instructions: readonly Instruction[]) {
   const args = new Map(Object.entries(withPrefix(options, 'build-arg:')));
   const ids = new Set(
-    instructions.flatMap((instruction) => mountsOf(instruction, args, '/')).flatMap(({ secret }) => secret?.id ?? []),
+    instructions
+      .flatMap((instruction) => parseRunMounts(instruction, args, '/'))
+      .flatMap(({ secret }) => secret?.id ?? []),
   );
   const secrets = new Map<string, Uint8Array>();
   for (const id of ids) {
@@ -115,5 +118,5 @@ function withSourceLines(error: unknown, { filename, text }: Sources, instructio
     ranges: [{ start: { line: first }, end: { line: last } }],
   };
   const detail = { 1: 'github.com/moby/buildkit/errdefs.Source+json', 2: JSON.stringify(source) };
-  return new GrpcError(codes.unknown, message, [detail]);
+  return new GrpcError(grpcCodes.unknown, message, [detail]);
 }

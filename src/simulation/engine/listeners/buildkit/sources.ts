@@ -1,13 +1,13 @@
 import { posix } from 'node:path';
 import { LazyBytes } from '../../../../formats/lazy-bytes';
 import { withSecrets } from '../../../daemon/build/secrets';
-import { farTar, readTar } from '../../../unix/archive/tar';
+import { readTar, writeLazyTar } from '../../../unix/archive/tar';
 import { archiveIn } from '../../router/body';
 import { Spool } from '../spool';
 import type { Options } from './build-options';
-import { refusal } from './build-options';
+import { notSimulatedGrpcError } from './build-options';
 import type { ClientSession } from './client-session';
-import { checkSize, textOf } from './client-session';
+import { checkSize, tarEntryText } from './client-session';
 import type { Status } from './status';
 
 type Secrets = ReadonlyMap<string, Uint8Array>;
@@ -30,7 +30,7 @@ export interface Sources {
 const hiddenDockerfile = '.dockerfile.0';
 
 /** Fetches the Dockerfile. `sessionFor` returns the session that offers the named folder. */
-export async function sourcesOf(
+export async function fetchBuildSources(
   options: Options,
   status: Status,
   sessionFor: (folder: string) => Promise<ClientSession>,
@@ -40,15 +40,16 @@ export async function sourcesOf(
   const remote = options.get('context');
   if (remote !== undefined) {
     if (!remote.startsWith('http://buildkit-session/'))
-      throw refusal(`the context ${remote}`, 'clone the repository and build its folder');
+      throw notSimulatedGrpcError(`the context ${remote}`, 'clone the repository and build its folder');
     status.begin('[internal] load remote build context');
     const sent = await (await sessionFor('')).upload(new URL(remote));
     const entries = readTar(archiveIn(sent), { links: true });
     const entry = entries.find(({ name }) => name === posix.normalize(filename));
     status.end();
     if (!entry) throw missing();
-    const archive = async (_: boolean, secrets?: Secrets) => (secrets ? farTar(withSecrets(entries, secrets)) : sent);
-    return { filename, text: textOf(entry), dockerfile: filename, archive };
+    const archive = async (_: boolean, secrets?: Secrets) =>
+      secrets ? writeLazyTar(withSecrets(entries, secrets)) : sent;
+    return { filename, text: tarEntryText(entry), dockerfile: filename, archive };
   }
   const read = async (step: string, folder: string, names: readonly string[]) => {
     status.begin(`[internal] load ${step}`);
@@ -70,7 +71,7 @@ export async function sourcesOf(
     const bytes = entries.reduce((sum, { data }) => sum + data.length, 0);
     const own = { name: hiddenDockerfile, kind: 'file', mode: 0o600, time: 0, data: Buffer.from(text) } as const;
     const all = [...entries.filter(({ name }) => name !== hiddenDockerfile), own];
-    const packed = LazyBytes.of(farTar(secrets ? withSecrets(all, secrets) : all));
+    const packed = LazyBytes.of(writeLazyTar(secrets ? withSecrets(all, secrets) : all));
     checkSize(packed.length);
     const spool = new Spool();
     for (const piece of packed.pieces()) spool.write(piece);

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Writable } from 'node:stream';
 import type { StepDisplay } from '../../../daemon/build/buildkit-progress';
-import { mostWaiting } from '../raw-connection';
+import { maxBufferedBytes } from '../raw-connection';
 import { frame } from './grpc';
 import type { Fields } from './protobuf';
 
@@ -54,7 +54,7 @@ export class Status implements StepDisplay {
 
   /** Sends a line of a step's output. Lines are dropped while the client doesn't read. */
   printed(line: string): void {
-    if ((this.#reader?.writableLength ?? this.#earlyBytes) > mostWaiting) return;
+    if ((this.#reader?.writableLength ?? this.#earlyBytes) > maxBufferedBytes) return;
     this.#send({ 3: { 1: this.#vertex?.[1], 2: now(), 3: 1, 4: `${line.slice(0, 2 ** 20)}\n` } });
   }
 

@@ -11,7 +11,7 @@ export type FrozenModule = (module: { exports: unknown }, exports: unknown, requ
  * In a browser, the editor or the web page sets `load` to a function that loads the earlier release's simulation. Node
  * finds that module by itself.
  */
-export const packed: { load?: () => FrozenModule | Promise<FrozenModule> } = {};
+export const frozenModuleLoader: { load?: () => FrozenModule | Promise<FrozenModule> } = {};
 
 /** The exports of the earlier release's packed simulation. */
 interface Frozen {

@@ -1,5 +1,5 @@
 import { Buffer } from 'node:buffer';
-import { formerOpener, packed } from './frozen';
+import { formerOpener, frozenModuleLoader } from './frozen';
 
 /** The Node modules that the earlier release's packed simulation requires. */
 const modules: Readonly<Record<string, unknown>> = {
@@ -11,6 +11,6 @@ const modules: Readonly<Record<string, unknown>> = {
 
 /** Opens journals of format 1 in a browser. */
 export const openFormer = formerOpener(
-  () => packed.load!(),
+  () => frozenModuleLoader.load!(),
   (name) => modules[name],
 );

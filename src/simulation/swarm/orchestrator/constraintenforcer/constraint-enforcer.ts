@@ -5,7 +5,7 @@ import type { ControlContext, ControlLoop } from '../../control-loop';
 import type { StoredNode, StoredService, StoredTask } from '../../objects';
 import type { Change, Watch } from '../../store';
 import { constraintsOf } from '../node-validity';
-import { isPast } from '../slot';
+import { isPastState } from '../slot';
 import { AvailableResources } from './available-resources';
 
 /** Rejects tasks whose node no longer meets their requirements (ORCH-75 to ORCH-77). The orchestrators replace them. */
@@ -132,7 +132,7 @@ export class ConstraintEnforcer implements ControlLoop {
       available.claim(held);
     }
     // Don't reject tasks that already failed, since they are being replaced anyway.
-    return rejected.filter((task) => !isPast(task, 'complete'));
+    return rejected.filter((task) => !isPastState(task, 'complete'));
   }
 
   #isConcerned(task: StoredTask): boolean {

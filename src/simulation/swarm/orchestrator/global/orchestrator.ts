@@ -5,7 +5,7 @@ import { isInvalidNode, meetsConstraints } from '../node-validity';
 import { checkTasks } from '../restart/taskinit';
 import { isGlobal } from '../service-mode';
 import { ServiceOrchestrator } from '../service-orchestrator';
-import { isLive, isPast } from '../slot';
+import { isLive, isPastState } from '../slot';
 import { reconcileGlobal, reconcileNode } from './reconcile';
 
 /** Keeps one task of each global service on each eligible node (ORCH-30 to ORCH-36). */
@@ -34,7 +34,7 @@ export class GlobalOrchestrator extends ServiceOrchestrator {
 
   protected taskChanged({ action, object: task }: Change & { readonly kind: 'task' }): void {
     if (action !== 'update' || !task.ServiceID || !this.#services.has(task.ServiceID)) return;
-    if (isLive(task) && isPast(task, 'running')) this.toRestart.add(task.ID);
+    if (isLive(task) && isPastState(task, 'running')) this.toRestart.add(task.ID);
   }
 
   protected nodeChanged(changed: StoredNode, removed: boolean): void {
@@ -75,7 +75,7 @@ export class GlobalOrchestrator extends ServiceOrchestrator {
     for (const task of checkTasks(this.context, this.restarts, isGlobal, true)) {
       if (!isLive(task)) continue;
       if (!task.NodeID || isInvalidNode(store.get('node', task.NodeID))) misplaced.push(task);
-      else if (isPast(task, 'running')) this.toRestart.add(task.ID);
+      else if (isPastState(task, 'running')) this.toRestart.add(task.ID);
     }
     if (misplaced.length === 0) return;
     store.update((tx) => {

@@ -7,7 +7,7 @@ import { setDesired } from '../desired';
 import { newTask } from '../new-task';
 import { constraintsOf, isInvalidNode } from '../node-validity';
 import type { RestartSupervisor } from '../restart/supervisor';
-import { isLiveInJob, isPast } from '../slot';
+import { isLiveInJob, isPastState } from '../slot';
 
 /** Returns true if a node is active and READY. Only such nodes get tasks of global jobs (ORCH-43). */
 function takesJobs(node: StoredNode): boolean {
@@ -49,10 +49,10 @@ function reconcileOnNode(
   const constraints = constraintsOf(service.Spec.TaskTemplate.Placement?.Constraints);
   const matches = !node || nodeMatches(constraints, node);
   if (!node || (matches && isInvalidNode(node))) {
-    for (const task of live) if (!isPast(task, 'running')) setDesired(store, tx, task.ID, 'shutdown');
+    for (const task of live) if (!isPastState(task, 'running')) setDesired(store, tx, task.ID, 'shutdown');
     return;
   }
-  for (const task of live) if (isPast(task, 'complete')) restarts.restart(tx, service, task);
+  for (const task of live) if (isPastState(task, 'complete')) restarts.restart(tx, service, task);
   if (!matches || !takesJobs(node) || live.length > 0) return;
   // As in real engines, a node whose failed task wasn't restarted counts as having no task. So it gets a new one when
   // the job's next task fails on any node.

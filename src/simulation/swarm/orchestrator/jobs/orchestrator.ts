@@ -6,7 +6,7 @@ import { isInvalidNode } from '../node-validity';
 import { RestartSupervisor } from '../restart/supervisor';
 import { checkTasks } from '../restart/taskinit';
 import { isJob, modeOf } from '../service-mode';
-import { isLiveInJob, isPast } from '../slot';
+import { isLiveInJob, isPastState } from '../slot';
 import { reconcileGlobalJob } from './global';
 import { reconcileReplicatedJob } from './replicated';
 
@@ -70,12 +70,12 @@ export class JobsOrchestrator implements ControlLoop {
 
   /** Reconciles a job on all nodes when one of its tasks completes or fails, to restart that task or start the next. */
   #taskChanged(task: StoredTask): void {
-    if (!task.ServiceID || !isPast(task, 'running') || !isLiveInJob(task)) return;
+    if (!task.ServiceID || !isPastState(task, 'running') || !isLiveInJob(task)) return;
     const service = this.#context.store.get('service', task.ServiceID);
     if (!service || !isJob(service)) return;
     // Reconcile a global job once per failure, since one pass may shut a failed task down and the next create a new one
     // on its node.
-    if (isGlobalJob(service) && isPast(task, 'complete') && this.#toReconcile.has(service.ID)) this.#tick();
+    if (isGlobalJob(service) && isPastState(task, 'complete') && this.#toReconcile.has(service.ID)) this.#tick();
     this.#toReconcile.add(service.ID);
   }
 

@@ -3,7 +3,7 @@ import type { StoredService } from '../../objects';
 import { setDesired } from '../desired';
 import { newTask } from '../new-task';
 import type { RestartSupervisor } from '../restart/supervisor';
-import { isLiveInJob, isPast } from '../slot';
+import { isLiveInJob, isPastState } from '../slot';
 
 /** Returns a replicated job's concurrency and total completions, with defaults applied (ORCH-40). */
 function jobSize(service: StoredService): { readonly maxConcurrent: number; readonly total: number } {
@@ -30,7 +30,7 @@ export function reconcileReplicatedJob(
   let complete = 0;
   for (const task of store.tasksOfService(service.ID).values()) {
     if ((task.JobIteration?.Index ?? 0) !== iteration) {
-      if (!isPast(task, 'running') && task.DesiredState !== 'remove') toRemove.push(task.ID);
+      if (!isPastState(task, 'running') && task.DesiredState !== 'remove') toRemove.push(task.ID);
     } else if (task.Status.State === 'complete') {
       complete++;
       used.add(task.Slot ?? 0);
@@ -38,7 +38,7 @@ export function reconcileReplicatedJob(
       // Failed tasks count as running until they are restarted.
       running++;
       used.add(task.Slot ?? 0);
-      if (isPast(task, 'complete')) toRestart.push(task.ID);
+      if (isPastState(task, 'complete')) toRestart.push(task.ID);
     }
   }
   const { maxConcurrent, total } = jobSize(service);

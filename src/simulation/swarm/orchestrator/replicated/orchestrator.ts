@@ -4,7 +4,7 @@ import { isInvalidNode } from '../node-validity';
 import { checkTasks } from '../restart/taskinit';
 import { isReplicated } from '../service-mode';
 import { ServiceOrchestrator } from '../service-orchestrator';
-import { isLive, isPast } from '../slot';
+import { isLive, isPastState } from '../slot';
 import { reconcileReplicated } from './reconcile';
 
 /**
@@ -38,7 +38,10 @@ export class ReplicatedOrchestrator extends ServiceOrchestrator {
     const { store } = this.context;
     if (!isLive(task)) return;
     const { ID, NodeID } = task;
-    if (isPast(task, 'running') || (NodeID !== undefined && (nodeGone || isInvalidNode(store.get('node', NodeID)))))
+    if (
+      isPastState(task, 'running') ||
+      (NodeID !== undefined && (nodeGone || isInvalidNode(store.get('node', NodeID))))
+    )
       this.toRestart.add(ID);
   }
 

@@ -1,7 +1,7 @@
 import { taskStateOrder } from '../../../../api';
 import type { StoredService, StoredTask } from '../../objects';
 import { restartPolicyOf } from '../restart/policy';
-import { isLive, isPast, statusTime } from '../slot';
+import { isLive, isPastState, statusTime } from '../slot';
 
 export interface HistoryVerdict {
   readonly surplus: readonly string[];
@@ -17,11 +17,11 @@ export function historyLimit(service: StoredService, clusterLimit: number): numb
 
 /** Returns true if a task has ended or will never be assigned. Only such tasks may be deleted (ORCH-71). */
 function isDeletable(task: StoredTask): boolean {
-  return isPast(task, 'running') || (taskStateOrder[task.Status.State] < taskStateOrder.assigned && !isLive(task));
+  return isPastState(task, 'running') || (taskStateOrder[task.Status.State] < taskStateOrder.assigned && !isLive(task));
 }
 
 /** Picks the oldest deletable tasks of a slot beyond its limit (ORCH-70, ORCH-71). */
-export function surplusOf(slot: readonly StoredTask[], limit: number): HistoryVerdict {
+export function surplusHistory(slot: readonly StoredTask[], limit: number): HistoryVerdict {
   if (limit < 0 || slot.length <= limit) return { surplus: [], lookAgain: false };
   const oldestFirst = [...slot].sort((a, b) => {
     const [left, right] = [statusTime(a), statusTime(b)];

@@ -3,7 +3,7 @@ import type { RestartPolicy, TaskState } from '../../../../api';
 import { hour, millisecond, minute, second } from '../../../runtime';
 import type { StoredTask } from '../../objects';
 import { FakeSwarm, images } from '../testing/fake-swarm';
-import { historyLimit, surplusOf } from './history';
+import { historyLimit, surplusHistory } from './history';
 import { TaskReaper } from './task-reaper';
 
 interface World {
@@ -106,13 +106,16 @@ describe('task reaper', () => {
       task('4', 'pending', 'shutdown'),
       task('1', 'complete', 'shutdown'),
     ];
-    expect(surplusOf(slot, 5)).toEqual({ surplus: [], lookAgain: false });
-    expect(surplusOf(slot, 4)).toEqual({ surplus: ['1'], lookAgain: false });
-    expect(surplusOf(slot, 3)).toEqual({ surplus: ['1', '3'], lookAgain: false });
-    expect(surplusOf(slot, 1)).toEqual({ surplus: ['1', '3', '4'], lookAgain: true });
-    expect(surplusOf([...slot, task('0', 'assigned', 'shutdown')], 5)).toEqual({ surplus: ['1'], lookAgain: false });
-    expect(surplusOf(slot, -1)).toEqual({ surplus: [], lookAgain: false });
-    expect(surplusOf([task('1', 'pending', 'running'), task('2', 'ready', 'running')], 0).surplus).toEqual([]);
+    expect(surplusHistory(slot, 5)).toEqual({ surplus: [], lookAgain: false });
+    expect(surplusHistory(slot, 4)).toEqual({ surplus: ['1'], lookAgain: false });
+    expect(surplusHistory(slot, 3)).toEqual({ surplus: ['1', '3'], lookAgain: false });
+    expect(surplusHistory(slot, 1)).toEqual({ surplus: ['1', '3', '4'], lookAgain: true });
+    expect(surplusHistory([...slot, task('0', 'assigned', 'shutdown')], 5)).toEqual({
+      surplus: ['1'],
+      lookAgain: false,
+    });
+    expect(surplusHistory(slot, -1)).toEqual({ surplus: [], lookAgain: false });
+    expect(surplusHistory([task('1', 'pending', 'running'), task('2', 'ready', 'running')], 0).surplus).toEqual([]);
   });
 
   it('ORCH-71: the reaper checks a slot again later if one of its tasks was still stopping', () => {

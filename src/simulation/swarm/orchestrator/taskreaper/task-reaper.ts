@@ -6,7 +6,7 @@ import type { StoredTask } from '../../objects';
 import type { Change, Watch } from '../../store';
 import { slotKey } from '../../store';
 import { modeOf } from '../service-mode';
-import { historyLimit, surplusOf } from './history';
+import { historyLimit, surplusHistory } from './history';
 
 /** The time for which the reaper collects marked slots and tasks before processing them (ORCH-72). */
 const batchingInterval: Micros = 250 * millisecond;
@@ -133,7 +133,7 @@ export class TaskReaper implements ControlLoop {
     if (mode !== 'replicated' && mode !== 'global') return false;
     const clusterLimit = store.cluster?.Spec.Orchestration?.TaskHistoryRetentionLimit ?? defaultHistoryLimit;
     const tasks = [...store.tasksInSlot(serviceID, slot, nodeID).values()];
-    const { surplus, lookAgain } = surplusOf(tasks, historyLimit(service, clusterLimit));
+    const { surplus, lookAgain } = surplusHistory(tasks, historyLimit(service, clusterLimit));
     for (const id of surplus) doomed.add(id);
     return lookAgain;
   }

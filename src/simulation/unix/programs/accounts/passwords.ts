@@ -6,12 +6,12 @@ import { hasKeyboard, readAll, readNewPassword, readPassword } from '../../input
 import { readOptions, refuse } from '../../options';
 import type { Process, Program } from '../../process';
 import type { Run } from '../../run-command';
-import { secretChance } from '../chance';
+import { randomForSecrets } from '../chance';
 
 const letters = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
 
 function saltOf(process: Process, length: number): string {
-  const next = secretChance(process);
+  const next = randomForSecrets(process);
   return Array.from({ length }, () => letters[next() % letters.length]).join('');
 }
 
@@ -209,7 +209,7 @@ export const pwgen: Program = (process) => {
   const signs = [...`${letters.slice(2)}${has('y') ? '!#$%&()*+,-./:;<=>?@[]^_{|}~' : ''}`].filter(
     (sign) => !left.includes(sign) && !(has('0') && /\d/.test(sign)) && !(has('A') && /[A-Z]/.test(sign)),
   );
-  const next = secretChance(process);
+  const next = randomForSecrets(process);
   for (let line = 0; line < count; line++)
     stdout(`${Array.from({ length }, () => signs[next() % signs.length]).join('')}\n`);
   return 0;

@@ -1,4 +1,4 @@
-import { passedOn } from '../../file-locks';
+import { passedDescriptors } from '../../file-locks';
 import { hasPerson } from '../../input';
 import type { Process } from '../../process';
 import type { Run } from '../../run-command';
@@ -27,7 +27,7 @@ export function homeOnMachine({ env, fs, outside }: Process, user: string): stri
 }
 
 /** The environment variable that holds the Docker config folder that a process used before it switched user. */
-export const callersSettings = 'SWARMSCOPE_DOCKER_CONFIG';
+export const callerDockerConfigVariable = 'SWARMSCOPE_DOCKER_CONFIG';
 
 /**
  * Changes `HOME` for a process on a machine. `docker` keeps using the registry logins in the original home folder,
@@ -35,7 +35,7 @@ export const callersSettings = 'SWARMSCOPE_DOCKER_CONFIG';
  */
 export function moveHome(env: Map<string, string>, home: string): void {
   const before = env.get('HOME') ?? home;
-  if (before !== home && !env.has(callersSettings)) env.set(callersSettings, `${before}/.docker`);
+  if (before !== home && !env.has(callerDockerConfigVariable)) env.set(callerDockerConfigVariable, `${before}/.docker`);
   env.set('HOME', home);
 }
 
@@ -85,7 +85,7 @@ export function* sudoKeeping(process: Process, more?: RegExp): Run {
   }
   const isLogin = words.length === 0 && letters.includes('i') && hasPerson(process);
   const argv = [name, ...(isLogin ? ['-l'] : words.slice(1))];
-  const inner = derive(process, { argv, env, user, cwd, descriptors: passedOn(process) });
+  const inner = derive(process, { argv, env, user, cwd, descriptors: passedDescriptors(process) });
   if (typeof findProgram(inner, name) !== 'string') return yield* call(inner);
   process.stderr(`sudo: ${name}: command not found\n`);
   return 1;

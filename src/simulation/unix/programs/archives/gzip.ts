@@ -15,7 +15,7 @@ import type { Run } from '../../run-command';
  * Returns true for the placeholder that stands for a simulated download with unknown content. It counts as an empty
  * archive.
  */
-export const isAssumed = (bytes: Uint8Array): boolean =>
+export const isPlaceholderDownload = (bytes: Uint8Array): boolean =>
   bytes.length <= assumedText.length + 1 && contentOf(bytes).trimEnd() === assumedText;
 
 export const isCompressed = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
@@ -53,7 +53,7 @@ const piece = 16_384;
  * damaged or isn't gzip.
  */
 export function decompressed(bytes: Uint8Array): Uint8Array {
-  if (isAssumed(bytes)) return new Uint8Array();
+  if (isPlaceholderDownload(bytes)) return new Uint8Array();
   if (!isCompressed(bytes)) throw new Error('invalid magic');
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const parts: Uint8Array[] = [];

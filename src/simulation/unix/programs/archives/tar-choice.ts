@@ -11,13 +11,13 @@ const fitsStart = (pattern: string, name: string): boolean =>
   fitsPattern(pattern, name) || fitsPattern(`${pattern}/*`, name);
 
 /** Returns true if an `--exclude` pattern matches a path, from its start or after any of its slashes. */
-export function excludes(pattern: string, name: string): boolean {
+export function matchesExcludePattern(pattern: string, name: string): boolean {
   const parts = name.split('/');
   return parts.some((_, from) => fitsStart(pattern, parts.slice(from).join('/')));
 }
 
 /** Returns true if an operand of `tar` selects an archive entry. `./a` and `a` are different names. */
-export function asksFor(operand: string, name: string, isPattern: boolean): boolean {
+export function selectsTarEntry(operand: string, name: string, isPattern: boolean): boolean {
   const wanted = operand.replace(/\/+$/, '');
   return `${name}/`.startsWith(`${wanted}/`) || (isPattern && fitsStart(wanted, name));
 }
@@ -26,7 +26,7 @@ export function asksFor(operand: string, name: string, isPattern: boolean): bool
  * Parses the value of a time option: a date, or a file whose name starts with a slash or a dot. For any other text,
  * warns and returns the epoch, as GNU tar does.
  */
-export function timeOf({ fs, cwd, sim, stderr }: Process, text: string | undefined): Micros | undefined {
+export function parseTarTime({ fs, cwd, sim, stderr }: Process, text: string | undefined): Micros | undefined {
   if (text === undefined) return undefined;
   const time = /^[./]/.test(text) ? fs.stat(normalizePath(text, cwd))?.modified : pointInTime(text, sim.now);
   if (time === undefined) stderr(`tar: Substituting 1970-01-01 00:00 for unknown date format ‘${text}’\n`);
@@ -40,7 +40,7 @@ export const isCache = ({ fs }: Process, path: string): boolean =>
   fs.read(`${path}/${cacheTag}`)?.startsWith('Signature: 8a477f597d28d172789f06886806bc55') === true;
 
 /** Treats `-I gzip` and `-I pigz` as `-z`. */
-export function withPacker(options: Options): Options {
+export function withGzipProgramOption(options: Options): Options {
   if (!/^(?:\S*\/)?(?:gzip|gunzip|pigz|unpigz)(?: |$)/.test(options.value('I') ?? '')) return options;
   return { ...options, has: (name) => name === 'z' || options.has(name) };
 }

@@ -8,7 +8,7 @@ const substitution = /^(?:flags=(\w*);)?s(.)((?:\\.|(?!\2)[^\\])*)\2((?:\\.|(?!\
  * Returns a function that renames entries by the expressions of `tar --transform`. Throws if an expression can't be
  * parsed.
  */
-export function renamer(expressions: readonly string[] = []): (entry: TarEntry) => TarEntry {
+export function tarTransformer(expressions: readonly string[] = []): (entry: TarEntry) => TarEntry {
   const steps: ((entry: TarEntry) => TarEntry)[] = [];
   for (let rest of expressions)
     for (let scope = 's'; rest !== ''; ) {

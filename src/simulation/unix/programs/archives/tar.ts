@@ -16,11 +16,18 @@ import type { Process, Program } from '../../process';
 import type { Run } from '../../run-command';
 import { turnsOf } from '../../run-command';
 import { modeText, userId } from '../accounts/accounts';
-import { textAt } from '../given';
+import { readFileText } from '../given';
 import { writeFile } from '../text/tee';
-import { compressed, decompressed, isAssumed, isCompressed } from './gzip';
-import { asksFor, cacheTag, excludes, isCache, timeOf, withPacker } from './tar-choice';
-import { renamer } from './tar-names';
+import { compressed, decompressed, isCompressed, isPlaceholderDownload } from './gzip';
+import {
+  cacheTag,
+  isCache,
+  matchesExcludePattern,
+  parseTarTime,
+  selectsTarEntry,
+  withGzipProgramOption,
+} from './tar-choice';
+import { tarTransformer } from './tar-names';
 
 const spec = {
   flags: 'cxtrudvzjJamokOhpPwSWU=%!^',
@@ -130,7 +137,7 @@ function otherPacker(options: Options): string | undefined {
  */
 export const tar: Program = function* (process): Run {
   const [, first = '', ...rest] = process.argv;
-  const options = withPacker(
+  const options = withGzipProgramOption(
     readOptions(/^[a-zA-Z]/.test(first) ? oldStyle(first, rest) : process.argv.slice(1), spec),
   );
   const gnu = isOfPackage(process, 'tar');
@@ -154,7 +161,7 @@ export const tar: Program = function* (process): Run {
     const content = name === '-' ? yield* readAll(process) : process.fs.read(normalizePath(name, process.cwd));
     if (content === undefined) throw new Failure(`can't open '${name}': No such file or directory`);
     const bytes = bytesOf(content);
-    if (isAssumed(bytes)) {
+    if (isPlaceholderDownload(bytes)) {
       process.guesses?.('an archive', true);
       return 0;
     }
@@ -178,7 +185,7 @@ export const tar: Program = function* (process): Run {
 function* listedNames(process: Process, options: Options): Run<string[]> {
   const lists: string[][] = [];
   for (const file of options.values.get('T') ?? []) {
-    const text = file === '-' ? yield* readAll(process) : textAt(process.fs, normalizePath(file, process.cwd));
+    const text = file === '-' ? yield* readAll(process) : readFileText(process.fs, normalizePath(file, process.cwd));
     if (text === undefined) throw new Failure(`can't open '${file}': No such file or directory`);
     lists.push(text.split(options.has('0') || text.includes('\0') ? '\0' : '\n'));
   }
@@ -247,7 +254,7 @@ function idleOptions({ given, operands }: Options): string {
  * trailing slashes literally.
  */
 function isExcluded({ excluded }: Place, name: string, gnu: boolean): boolean {
-  return excluded.some((pattern) => excludes(gnu ? pattern : pattern.replace(/^\/|\/$/g, ''), name));
+  return excluded.some((pattern) => matchesExcludePattern(gnu ? pattern : pattern.replace(/^\/|\/$/g, ''), name));
 }
 
 /**
@@ -276,10 +283,10 @@ function* create(process: Process, options: Options, names: readonly string[]): 
   let status = 0;
   /** The prefix of the current operand (`/` or `../`) that is stripped from names in the archive. */
   let lead = '';
-  const [fixedTime, since] = [timeOf(process, options.value('<')), timeOf(process, options.value('>'))];
+  const [fixedTime, since] = [parseTarTime(process, options.value('<')), parseTarTime(process, options.value('>'))];
   const old = options.has('c') ? undefined : extended(process, options, target);
   const times = new Map(options.has('u') ? old?.entries.map(({ name, time }) => [name, time]) : []);
-  const renamed = renamer(options.values.get('@'));
+  const renamed = tarTransformer(options.values.get('@'));
   const unread = (message: string): void => {
     const isForgiven = gnu && options.has('&');
     process.stderr(`tar: ${isForgiven ? message.replace(': Cannot', ': Warning: Cannot') : message}\n`);
@@ -422,15 +429,15 @@ function* unpack(
    * because writing their files would change them.
    */
   const [links, folders]: [(() => void)[], (() => void)[]] = [[], []];
-  const renamed = renamer(options.values.get('@'));
+  const renamed = tarTransformer(options.values.get('@'));
   let status = 0;
   const gnu = isOfPackage(process, 'tar');
-  const since = timeOf(process, options.value('>'));
+  const since = parseTarTime(process, options.value('>'));
   const turn = turnsOf(process);
   for (const entry of entries) {
     yield* turn();
     const own = plain(entry.name);
-    const reason = wanted.find((name) => asksFor(name, own, !gnu || options.has('*')));
+    const reason = wanted.find((name) => selectsTarEntry(name, own, !gnu || options.has('*')));
     if (wanted.length > 0 && reason === undefined) continue;
     if (isExcluded(place, own, gnu) || isExcluded(absolute, `/${own}`, gnu)) continue;
     if (since !== undefined && entry.time * second < since) continue;

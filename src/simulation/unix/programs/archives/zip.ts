@@ -9,9 +9,9 @@ import type { Program } from '../../process';
 import type { Run } from '../../run-command';
 import { turnsOf } from '../../run-command';
 import { fitsPattern } from '../../shell/expansion/pattern';
-import { asking } from '../careful';
+import { yesNoPrompt } from '../careful';
 import { writeFile } from '../text/tee';
-import { isAssumed } from './gzip';
+import { isPlaceholderDownload } from './gzip';
 
 /**
  * A fixed timestamp in local time, as zip stores it, so that the same files produce the same bytes in every time zone.
@@ -28,7 +28,7 @@ const fits = (name: string, patterns: readonly string[]): boolean => patterns.so
 function entriesOf(text: string | undefined): Record<string, Uint8Array> | undefined {
   if (text === undefined) return undefined;
   try {
-    return isAssumed(bytesOf(text)) ? {} : unzipSync(bytesOf(text));
+    return isPlaceholderDownload(bytesOf(text)) ? {} : unzipSync(bytesOf(text));
   } catch {
     return undefined;
   }
@@ -145,7 +145,7 @@ export const unzip: Program = function* (process) {
     return listed.length === 0 && wanted.length > 0 ? 11 : 0;
   }
   const folder = value('d')?.replace(/\/?$/, '/') ?? '';
-  const ask = asking(process);
+  const ask = yesNoPrompt(process);
   for (const [name, bytes] of Object.entries(entries)) {
     // Strips `../` and leading slashes, so that no entry is written outside the target folder.
     const inner = name.replace(has('j') ? /.*\// : /(?<=^|\/)\.\.\/|^\/+/g, '');

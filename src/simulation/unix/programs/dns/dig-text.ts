@@ -3,17 +3,25 @@ import type { DnsRecord, DnsReply } from '../../../../api';
 import type { Micros } from '../../../runtime';
 import { dateText } from '../system/date';
 
-export const version = '9.18.49-1~deb12u3-Debian';
+export const digVersion = '9.18.49-1~deb12u3-Debian';
 const withoutRecursion = ';; WARNING: recursion requested but not available\n';
 /** The size in bytes of a DNS reply that has only a header. */
 const headerSize = 12;
 
 type Part = 'cmd' | 'comments' | 'question' | 'answer' | 'authority' | 'additional' | 'stats';
-export const parts: readonly Part[] = ['cmd', 'comments', 'question', 'answer', 'authority', 'additional', 'stats'];
+export const digSections: readonly Part[] = [
+  'cmd',
+  'comments',
+  'question',
+  'answer',
+  'authority',
+  'additional',
+  'stats',
+];
 
 /** Returns settings that show all sections of dig's output, or none. */
-export function everything(shown: boolean): Record<Part, boolean> {
-  return Object.fromEntries(parts.map((part) => [part, shown])) as Record<Part, boolean>;
+export function allDigSections(shown: boolean): Record<Part, boolean> {
+  return Object.fromEntries(digSections.map((part) => [part, shown])) as Record<Part, boolean>;
 }
 
 /** The settings of a query that affect dig's output. */
@@ -30,7 +38,7 @@ export interface Asked {
 }
 
 /** The settings of a query when dig is run without options. */
-export const usualQuestion: Asked = {
+export const defaultDigQuery: Asked = {
   type: 'A',
   dnsClass: 'IN',
   opcode: 'QUERY',
@@ -38,7 +46,7 @@ export const usualQuestion: Asked = {
   recurse: true,
   authenticData: true,
   checkingDisabled: false,
-  show: everything(true),
+  show: allDigSections(true),
 };
 
 /** The reply for the last name that dig queried. */
@@ -58,8 +66,8 @@ interface Occasion {
 }
 
 /** Returns the banner that dig prints above its first answer, which repeats the arguments. */
-export function banner(args: string): string {
-  return `\n; <<>> DiG ${version} <<>> ${args}\n;; global options: +cmd\n`;
+export function digBanner(args: string): string {
+  return `\n; <<>> DiG ${digVersion} <<>> ${args}\n;; global options: +cmd\n`;
 }
 
 /** Returns the output of `dig` with these arguments for a reply that arrived without delay at time `now`. */
@@ -67,10 +75,12 @@ export function digText(reply: DnsReply, now: Micros, args: string): string {
   const { server, question } = reply;
   if (reply.silent) {
     const error = `;; communications error to ${server}#53: timed out\n`;
-    return `${error.repeat(3)}${banner(args)};; no servers could be reached\n`;
+    return `${error.repeat(3)}${digBanner(args)};; no servers could be reached\n`;
   }
   const received = { reply, forwarded: reply.edns !== undefined, name: question.name, tcp: false };
-  return banner(args) + answerText({ ...usualQuestion, type: question.type }, received, { server, now, took: 0 });
+  return (
+    digBanner(args) + digAnswerText({ ...defaultDigQuery, type: question.type }, received, { server, now, took: 0 })
+  );
 }
 
 /** Pads text to a column with tabs, then spaces. Adds one column if the text already reaches it. */
@@ -97,7 +107,7 @@ function withDot(name: string): string {
 }
 
 /** Formats the NOTIMP reply to an unknown opcode: only a header, with the query's flags and no question. */
-export function refusalText(question: Asked, { reply, tcp }: Received, when: Occasion): string {
+export function digNotImplementedText(question: Asked, { reply, tcp }: Received, when: Occasion): string {
   const flags = ['qr', question.recurse && 'rd', question.authenticData && 'ad', question.checkingDisabled && 'cd'];
   const notes = question.recurse ? `${withoutRecursion}\n` : '\n';
   const edns =
@@ -117,7 +127,7 @@ function stats(question: Asked, { server, now, took }: Occasion, size: number, t
 }
 
 /** Formats a complete DNS answer as dig prints it, section by section. */
-export function answerText(question: Asked, found: Received, when: Occasion): string {
+export function digAnswerText(question: Asked, found: Received, when: Occasion): string {
   const { reply, forwarded, tcp } = found;
   const { show } = question;
   const opt = forwarded && question.edns !== undefined;

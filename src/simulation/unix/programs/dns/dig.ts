@@ -3,8 +3,24 @@ import type { Micros } from '../../../runtime';
 import { second } from '../../../runtime';
 import type { Process, Program, Wait } from '../../process';
 import type { Asked, Received } from './dig-text';
-import { answerText, banner, everything, parts, refusalText, usualQuestion, version } from './dig-text';
-import { asked, noteOtherServer, patienceOf, recordTypes, reverseName, searchList, serverOf } from './dns-client';
+import {
+  allDigSections,
+  defaultDigQuery,
+  digAnswerText,
+  digBanner,
+  digNotImplementedText,
+  digSections,
+  digVersion,
+} from './dig-text';
+import {
+  nameServerOf,
+  noteOtherServer,
+  queryWithTimeout,
+  recordTypes,
+  resolverRetryOptions,
+  reverseName,
+  searchList,
+} from './dns-client';
 
 const classes = new Set(['IN', 'CH', 'HS', 'ANY']);
 const opcodes = ['QUERY', 'IQUERY', 'STATUS', 'RESERVED3', 'NOTIFY', 'UPDATE'];
@@ -32,8 +48,8 @@ interface CommandLine {
 
 /** Returns dig's default settings. The timeout and number of tries come from /etc/resolv.conf. */
 function settingsOf(process: Process): Settings {
-  const { timeout, attempts: tries } = patienceOf(process, 3);
-  return { ...usualQuestion, short: false, tcp: false, ignoreTruncation: false, timeout, tries, search: false };
+  const { timeout, attempts: tries } = resolverRetryOptions(process, 3);
+  return { ...defaultDigQuery, short: false, tcp: false, ignoreTruncation: false, timeout, tries, search: false };
 }
 
 /** Applies one of dig's `+option` arguments. Unknown options are ignored. */
@@ -58,9 +74,9 @@ function withOption(settings: Settings, text: string): Settings {
     case 'retry':
       return { ...settings, tries: (Number(value) || 0) + 1 };
     case 'edns':
-      return { ...settings, edns: on ? (settings.edns ?? usualQuestion.edns) : undefined };
+      return { ...settings, edns: on ? (settings.edns ?? defaultDigQuery.edns) : undefined };
     case 'bufsize':
-      return { ...settings, edns: Number(value) || usualQuestion.edns };
+      return { ...settings, edns: Number(value) || defaultDigQuery.edns };
     case 'rec':
     case 'recurse':
     case 'rdflag':
@@ -77,9 +93,9 @@ function withOption(settings: Settings, text: string): Settings {
     case 'opcode':
       return withOpcode(settings, value);
     case 'all':
-      return { ...settings, show: everything(on) };
+      return { ...settings, show: allDigSections(on) };
     default:
-      return (parts as readonly string[]).includes(option)
+      return (digSections as readonly string[]).includes(option)
         ? { ...settings, show: { ...settings.show, [option]: on } }
         : settings;
   }
@@ -142,13 +158,13 @@ function* askName(
   tcp: boolean,
 ): Generator<Wait, Received | undefined> {
   for (let attempt = 0; attempt < question.tries; attempt++) {
-    const found = yield* asked(process, name, question.type, question.timeout, {
+    const found = yield* queryWithTimeout(process, name, question.type, question.timeout, {
       ...(question.edns === undefined ? {} : { ednsSize: question.edns }),
       transport: tcp ? 'tcp' : 'udp',
       recursionDesired: question.recurse,
     });
     if (found) return { ...found, name, tcp };
-    process.stdout(`;; communications error to ${serverOf(process)}#53: timed out\n`);
+    process.stdout(`;; communications error to ${nameServerOf(process)}#53: timed out\n`);
   }
   return undefined;
 }
@@ -182,20 +198,20 @@ function isMalformed(question: Question, { answers, authority }: DnsReply): bool
 /** Simulates `dig` from BIND 9.18. Exits with 9 if no server replies, and with 10 for an invalid name. */
 export const dig: Program = function* (process) {
   if (process.argv[1] === '-v') {
-    process.stderr(`DiG ${version}\n`);
+    process.stderr(`DiG ${digVersion}\n`);
     return 0;
   }
   const { questions, showsCommand } = parse(process.argv.slice(1), settingsOf(process));
   noteOtherServer(process, process.argv.find((word) => word.startsWith('@'))?.slice(1));
-  let head = showsCommand ? banner(process.argv.slice(1).join(' ')) : '';
+  let head = showsCommand ? digBanner(process.argv.slice(1).join(' ')) : '';
   let status = 0;
   for (const question of questions) {
     if (question.name.split('.').some((label) => label.length > 63)) {
       process.stderr(`dig: '${question.name}' is not a legal name (label too long)\n`);
       return 10;
     }
-    if (!process.outside && process.echo(serverOf(process)) === 'no route') {
-      const server = serverOf(process);
+    if (!process.outside && process.echo(nameServerOf(process)) === 'no route') {
+      const server = nameServerOf(process);
       const why = `;; UDP setup with ${server}#53(${server}) for ${question.name} failed: network unreachable.\n`;
       process.stdout(`${why.repeat(question.tries)};; no servers could be reached\n`);
       status = 9;
@@ -203,18 +219,18 @@ export const dig: Program = function* (process) {
     }
     const began = process.sim.now;
     const found = yield* ask(process, question);
-    const when = { server: serverOf(process), now: process.sim.now, took: process.sim.now - began };
+    const when = { server: nameServerOf(process), now: process.sim.now, took: process.sim.now - began };
     if (!found) {
       process.stdout(`${head};; no servers could be reached\n${head === '' ? '' : '\n'}`);
       status = 9;
     } else if (question.short) process.stdout(found.reply.answers.map(({ data }) => `${data}\n`).join(''));
     else if (question.opcode !== 'QUERY' && question.opcode !== 'NOTIFY')
-      process.stdout(head + refusalText(question, found, when));
+      process.stdout(head + digNotImplementedText(question, found, when));
     else {
       const warning = isMalformed(question, found.reply)
         ? ';; Warning: Message parser reports malformed message packet.\n'
         : '';
-      process.stdout(warning + head + answerText(question, found, when));
+      process.stdout(warning + head + digAnswerText(question, found, when));
     }
     head = '';
   }

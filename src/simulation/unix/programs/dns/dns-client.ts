@@ -2,7 +2,7 @@ import type { DnsHop, DnsReply, Trouble } from '../../../../api';
 import type { QueryOptions } from '../../../network/libnetwork';
 import type { Micros } from '../../../runtime';
 import { millisecond, second } from '../../../runtime';
-import { isCaptured, tell } from '../../capture';
+import { isCaptured, reportExchange } from '../../capture';
 import { isGnu } from '../../gnu';
 import type { Process } from '../../process';
 import { sleep } from '../../process';
@@ -54,7 +54,7 @@ function expandIpv6(address: string): string[] | undefined {
 }
 
 /** Returns the first name server in /etc/resolv.conf. */
-export function serverOf(process: Process): string {
+export function nameServerOf(process: Process): string {
   if (process.outside) return process.outside.server(process);
   const text = process.fs.read('/etc/resolv.conf') ?? '';
   return /^nameserver\s+(\S+)/m.exec(text)?.[1] ?? '127.0.0.1';
@@ -64,7 +64,7 @@ export function serverOf(process: Process): string {
  * Prints a notice if a command in a container names a different DNS server than the one that the simulation queries.
  */
 export function noteOtherServer(process: Process, named: string | undefined): void {
-  if (named === undefined || process.outside || named === serverOf(process) || named === '127.0.0.11') return;
+  if (named === undefined || process.outside || named === nameServerOf(process) || named === '127.0.0.11') return;
   process.stderr(`# The simulation asks the container's own name server, not ${named}\n`);
 }
 
@@ -119,11 +119,11 @@ export function lookup(process: Process, name: string, type: string, options: Qu
  */
 function tellQuestion(process: Process, { reply, took }: Found, trace: readonly DnsHop[], hasEdns: boolean): void {
   const question = { kind: 'question', reply, took, hasEdns } as const;
-  const peer = serverOf(process);
-  tell(process.sandbox, { ...question, peer });
+  const peer = nameServerOf(process);
+  reportExchange(process.sandbox, { ...question, peer });
   const attempts = trace.flatMap((hop) => (hop.hop === 'forward' && peer === '127.0.0.11' ? (hop.attempts ?? []) : []));
   for (const { server, from, outcome } of attempts)
-    if (from === 'container' && outcome === reply.rcode) tell(process.sandbox, { ...question, peer: server });
+    if (from === 'container' && outcome === reply.rcode) reportExchange(process.sandbox, { ...question, peer: server });
 }
 
 /** Queries DNS once, like `lookup`, but also works for a process outside a container. */
@@ -161,7 +161,7 @@ export const hasMusl = (process: Process): boolean => !isGnu(process) && process
  * Returns the names that getaddrinfo tries. musl skips the search domains for a name with `ndots` dots or more
  * (DISC-8).
  */
-export function candidatesOf(process: Process, name: string): string[] {
+export function getaddrinfoCandidates(process: Process, name: string): string[] {
   const all = searchList(process, name);
   return all.length > 1 && hasMusl(process) && hasEnoughDots(process, name) ? [name] : all;
 }
@@ -169,13 +169,13 @@ export function candidatesOf(process: Process, name: string): string[] {
 /** Returns a diagnosis for a name that glibc would find in a search domain, but that musl doesn't find. */
 export function skippedSearch(process: Process, name: string): Trouble[] {
   const fullName = searchList(process, name)
-    .slice(candidatesOf(process, name).length)
+    .slice(getaddrinfoCandidates(process, name).length)
     .find((one) => process.sandbox?.lookup(one.replace(/\.?$/, '.'), 'A').answers.length);
   return fullName ? [{ kind: 'search-skipped', name, fullName, ndots: ndotsOf(process) }] : [];
 }
 
 /** Sends a DNS query and waits for the answer. Returns undefined on a timeout. */
-export function* asked(
+export function* queryWithTimeout(
   process: Process,
   name: string,
   type: string,
@@ -192,7 +192,7 @@ export function* asked(
 /**
  * Resolves a name without DNS: an IP address, `localhost`, or an entry of /etc/hosts with all the names on its line.
  */
-export function known(process: Process, name: string): HostEntry | undefined {
+export function resolveWithoutDns(process: Process, name: string): HostEntry | undefined {
   if (isAddress(name)) return { names: [name], addresses: [name] };
   if (name === 'localhost') return { names: [name], addresses: ['127.0.0.1'] };
   const wanted = name.toLowerCase();
@@ -219,9 +219,9 @@ export interface HostEntry {
  * addresses.
  */
 export function hostAddresses(process: Process, name: string): string[] {
-  const listed = known(process, name);
+  const listed = resolveWithoutDns(process, name);
   if (listed) return [...listed.addresses];
-  for (const candidate of candidatesOf(process, name)) {
+  for (const candidate of getaddrinfoCandidates(process, name)) {
     const addresses = whole(process, candidate)?.reply.answers.filter((record) => record.type === 'A') ?? [];
     if (addresses.length > 0) return addresses.map((record) => record.data);
   }
@@ -238,7 +238,7 @@ function whole(process: Process, name: string): Found | undefined {
  * Returns a DNS client's timeout and number of attempts: the options in /etc/resolv.conf, or else the C library's
  * defaults.
  */
-export function patienceOf(
+export function resolverRetryOptions(
   process: Process,
   usualAttempts = 2,
 ): { readonly timeout: Micros; readonly attempts: number } {
@@ -250,26 +250,26 @@ export function patienceOf(
 }
 
 /** Resolves a host name like `hostAddresses`, but waits as long as the DNS queries take. */
-export function* addressesOf(process: Process, name: string): Run<readonly string[]> {
-  return (yield* hostOf(process, name)).addresses;
+export function* resolveHostAddresses(process: Process, name: string): Run<readonly string[]> {
+  return (yield* resolveHostEntry(process, name)).addresses;
 }
 
 /** Resolves a host name. Returns its addresses and the names under which they were found. */
-export function* hostOf(process: Process, name: string): Run<HostEntry> {
+export function* resolveHostEntry(process: Process, name: string): Run<HostEntry> {
   // C libraries parse the host `0` as the address 0.0.0.0, as in `curl 0:8080`.
-  const listed = known(process, name === '0' ? '0.0.0.0' : name);
+  const listed = resolveWithoutDns(process, name === '0' ? '0.0.0.0' : name);
   if (listed) return listed;
   const none = { names: [name], addresses: [] };
   if (!process.sandbox && !process.outside) return { ...none, unanswered: true };
-  const candidates = candidatesOf(process, name);
-  const { timeout, attempts } = patienceOf(process);
+  const candidates = getaddrinfoCandidates(process, name);
+  const { timeout, attempts } = resolverRetryOptions(process);
   let unanswered = false;
   for (let candidate = candidates.shift(); candidate !== undefined; candidate = candidates.shift()) {
     let found: Found | undefined;
     for (let attempt = 0; attempt < attempts && !found; attempt++)
-      found = yield* asked(process, candidate, 'A', timeout);
+      found = yield* queryWithTimeout(process, candidate, 'A', timeout);
     if (found?.reply.flags.tc) {
-      found = yield* asked(process, candidate, 'A', timeout, { transport: 'tcp' });
+      found = yield* queryWithTimeout(process, candidate, 'A', timeout, { transport: 'tcp' });
     }
     unanswered = !found;
     // If no server answers, the remaining search domains are skipped, but the name as written is still tried (as
@@ -285,7 +285,7 @@ export function* hostOf(process: Process, name: string): Run<HostEntry> {
 }
 
 /** Looks up the host name of an IP address with a PTR query. */
-export function* nameOf(process: Process, address: string): Run<string | undefined> {
+export function* reverseLookupName(process: Process, address: string): Run<string | undefined> {
   const found = yield* query(process, reverseName(address), 'PTR');
   return found?.reply.answers.find(({ type }) => type === 'PTR')?.data.replace(/\.$/, '');
 }

@@ -1,7 +1,7 @@
 import { isGnu } from '../../gnu';
 import type { Process } from '../../process';
 import type { Run } from '../../run-command';
-import { hostOf, isAddress, lookup, reverseName } from './dns-client';
+import { isAddress, lookup, resolveHostEntry, reverseName } from './dns-client';
 
 /** Returns the entries of /etc/hosts, each as an address followed by its names. */
 export function hostLines({ fs }: { readonly fs: Pick<Process['fs'], 'read'> }): string[][] {
@@ -48,7 +48,7 @@ export function* getent(process: Process): Run {
   const isAlpine = !isGnu(process) && process.fs.exists('/etc/alpine-release');
   let status = 0;
   for (const key of keys) {
-    const { addresses, names } = yield* hostOf(process, key);
+    const { addresses, names } = yield* resolveHostEntry(process, key);
     const ofAddress = database === 'hosts' && isAddress(key);
     const name = ofAddress ? nameOf(process, key) : database === 'hosts' ? names.join(' ') : names[0];
     if (addresses.length === 0 || name === undefined) {

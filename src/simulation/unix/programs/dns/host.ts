@@ -1,7 +1,7 @@
 import { second } from '../../../runtime';
 import { readOptions } from '../../options';
 import type { Program } from '../../process';
-import { asked, isAddress, reverseName, searchList } from './dns-client';
+import { isAddress, queryWithTimeout, reverseName, searchList } from './dns-client';
 
 /** BIND's `host NAME [SERVER]` prints the DNS records of a name or address. */
 export const host: Program = function* (process) {
@@ -20,7 +20,7 @@ export const host: Program = function* (process) {
   for (const one of names) {
     let known = false;
     for (const kind of kinds) {
-      const found = yield* asked(process, one, kind, 5 * second);
+      const found = yield* queryWithTimeout(process, one, kind, 5 * second);
       if (!found) {
         process.stdout(';; communications error to 127.0.0.11#53: timed out\n;; no servers could be reached\n');
         return 1;

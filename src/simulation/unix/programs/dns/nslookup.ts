@@ -9,17 +9,17 @@ import { failureText } from '../network/connection';
 import { dateText } from '../system/date';
 import type { Found } from './dns-client';
 import {
-  addressesOf,
-  asked,
   isAddress,
-  nameOf,
+  nameServerOf,
   noteOtherServer,
-  patienceOf,
   query,
+  queryWithTimeout,
   recordTypes,
+  resolveHostAddresses,
+  resolverRetryOptions,
+  reverseLookupName,
   reverseName,
   searchList,
-  serverOf,
 } from './dns-client';
 import { hostLines } from './getent';
 
@@ -36,13 +36,13 @@ function flagsOf({ flags }: DnsReply): string {
 }
 
 function hasNoRoute(process: Process): boolean {
-  return !process.outside && process.echo(serverOf(process)) === 'no route';
+  return !process.outside && process.echo(nameServerOf(process)) === 'no route';
 }
 
 function* ask(process: Process, question: Question): Run<Found | undefined> {
   for (let attempt = 0; attempt < question.tries; attempt++) {
     const transport = question.tcp ? 'tcp' : 'udp';
-    const found = yield* asked(process, question.name, question.type, question.timeout, { transport });
+    const found = yield* queryWithTimeout(process, question.name, question.type, question.timeout, { transport });
     if (found) return found;
   }
   return undefined;
@@ -96,7 +96,7 @@ export const drill: Program = function* (process) {
       `;; flags: ${flagsOf(reply)} ; QUERY: 1, ANSWER: ${reply.answers.length}, AUTHORITY: ${reply.authority.length}, ADDITIONAL: 0 \n` +
       `;; QUESTION SECTION:\n;; ${name}\tIN\t${question.type}\n\n;; ANSWER SECTION:\n${reply.answers.map(record).join('')}\n` +
       `;; AUTHORITY SECTION:\n${reply.authority.map(record).join('')}\n;; ADDITIONAL SECTION:\n\n;; Query time: ${Math.floor(found.took / millisecond)} msec\n` +
-      `;; SERVER: ${serverOf(process)}\n;; WHEN: ${dateText(process.sim.now, '')}\n;; MSG SIZE  rcvd: ${reply.size}\n`,
+      `;; SERVER: ${nameServerOf(process)}\n;; WHEN: ${dateText(process.sim.now, '')}\n;; MSG SIZE  rcvd: ${reply.size}\n`,
   );
   return 0;
 };
@@ -105,7 +105,7 @@ const nslookupTimeout: Micros = 5 * second;
 
 /** Runs BIND's version of `nslookup [-type=TYPE] NAME [SERVER]`. */
 function* bindNslookup(process: Process, name: string, type: string | undefined): Run {
-  const server = serverOf(process);
+  const server = nameServerOf(process);
   const head = `Server:\t\t${server}\nAddress:\t${server}#53\n\n`;
   const reverse = isAddress(name);
   const names = reverse ? [reverseName(name)] : [...new Set(searchList(process, name))];
@@ -143,17 +143,18 @@ function* bindNslookup(process: Process, name: string, type: string | undefined)
 function* oldNslookup(process: Process, name: string, server: string | undefined, isAlpine: boolean): Run {
   const refuse = (word: string) =>
     process.stderr(`nslookup: can't resolve '${word}'${isAlpine ? ': Name does not resolve' : ''}\n`);
-  const shown = server ?? (isAlpine ? undefined : serverOf(process));
+  const shown = server ?? (isAlpine ? undefined : nameServerOf(process));
   if (shown === undefined) refuse('(null)');
   process.stdout(shown === undefined ? '\n' : `Server:    ${shown}\nAddress 1: ${shown}\n\n`);
-  const addresses = yield* addressesOf(process, name);
+  const addresses = yield* resolveHostAddresses(process, name);
   if (addresses.length === 0) {
     refuse(name);
     return 1;
   }
   process.stdout(`Name:      ${name}\n`);
   for (const [index, address] of addresses.entries()) {
-    const owner = hostLines(process).find(([one]) => one === address)?.[1] ?? (yield* nameOf(process, address));
+    const owner =
+      hostLines(process).find(([one]) => one === address)?.[1] ?? (yield* reverseLookupName(process, address));
     process.stdout(`Address ${index + 1}: ${address}${owner ? ` ${owner}` : ''}\n`);
   }
   return 0;
@@ -169,12 +170,12 @@ export const nslookup: Program = function* (process) {
   }
   if (hasNoRoute(process)) {
     process.stderr(
-      `nslookup: can't connect to remote host (${serverOf(process)}): ${failureText(process, 'unrouted')}\n`,
+      `nslookup: can't connect to remote host (${nameServerOf(process)}): ${failureText(process, 'unrouted')}\n`,
     );
     return 1;
   }
   noteOtherServer(process, words[1]);
-  const { timeout } = patienceOf(process);
+  const { timeout } = resolverRetryOptions(process);
   const type = /-(?:query)?(?:type|q)=(\w+)/i.exec(process.argv.join(' '))?.[1]?.toUpperCase();
   if (isOfPackage(process, 'bind-tools')) return yield* bindNslookup(process, name, type);
   const isOldAlpine = /^3\.(?:\d|10)\./.test(process.fs.read('/etc/alpine-release') ?? '');
@@ -212,7 +213,7 @@ export const nslookup: Program = function* (process) {
     process.stdout(';; connection timed out; no servers could be reached\n\n');
     return 1;
   }
-  const server = serverOf(process);
+  const server = nameServerOf(process);
   process.stdout(`Server:\t\t${server}\nAddress:\t${server}:53\n\n`);
   const unanswered = waiting.map((one) => `*** Can't find ${one}: No answer\n`).join('');
   process.stdout(text + (unanswered === '' ? '' : `${unanswered}\n`));

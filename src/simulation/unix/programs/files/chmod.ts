@@ -5,7 +5,7 @@ import { isGnu } from '../../gnu';
 import { readOptions, usage } from '../../options';
 import type { Program } from '../../process';
 import { modeText } from '../accounts/accounts';
-import { missing } from './on-files';
+import { throwNoSuchFile } from './on-files';
 
 export const validMode = /^(?:0*[0-7]{1,4}|(?:(?:^|,)[ugoa]*(?:[-+=](?:[ugo]|[rwxXst]*))+)+)$/;
 const bitsOfUsers: Readonly<Record<string, number>> = { u: 0o4700, g: 0o2070, o: 0o1007, a: 0o7777 };
@@ -74,7 +74,7 @@ export const chmod: Program = (process) => {
   const change = (name: string, path: string): void => {
     const isThere = name !== '' && fs.exists(path);
     try {
-      if (!isThere) missing();
+      if (!isThere) throwNoSuchFile();
       const isFolder = fs.isFolder(path);
       const before = (fs.stat(path)?.mode ?? (isFolder ? 0o755 : 0o644)) & 0o7777;
       const mode = changedMode(text, before, isFolder, process.mask ?? usualMask);

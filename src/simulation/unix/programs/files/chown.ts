@@ -1,7 +1,7 @@
 import { normalizePath } from '../../files/file-system';
 import { readOptions, usage } from '../../options';
 import type { Process, Program } from '../../process';
-import { missing, onFiles } from './on-files';
+import { forEachFileOperand, throwNoSuchFile } from './on-files';
 
 /** Returns the UID or GID for a name. A name that the image may define, but the simulation doesn't know, gets 1000. */
 function idOf({ fs, anyFile }: Process, file: string, name: string): number | undefined {
@@ -27,7 +27,7 @@ export const chown: Program = (process) => {
   }
   const isBanned = process.machine?.lacks?.('CHOWN');
   const change = (path: string): void => {
-    if (!process.fs.exists(path)) missing();
+    if (!process.fs.exists(path)) throwNoSuchFile();
     const own = isBanned ? process.fs.stat(path) : undefined;
     // A file's owner needs no CHOWN capability to change the file to one of the owner's groups.
     if (own && uid !== undefined && uid !== own.uid) throw new Error('Operation not permitted');
@@ -35,5 +35,5 @@ export const chown: Program = (process) => {
     if (options.has('R') && process.fs.isFolder(path))
       for (const name of process.fs.list(path)) change(normalizePath(name, path));
   };
-  return onFiles(process, files, change);
+  return forEachFileOperand(process, files, change);
 };

@@ -8,10 +8,10 @@ import { readOptions, usage } from '../../options';
 import type { Process, Program } from '../../process';
 import type { Run } from '../../run-command';
 import { turnsOf } from '../../run-command';
-import { asking, asksBy, physicalPath } from '../careful';
-import { textAt } from '../given';
+import { isPromptOptionSet, physicalPath, yesNoPrompt } from '../careful';
+import { readFileText } from '../given';
 import { backUp, backupNote, backupOptions } from './backups';
-import { wayFrom } from './realpath';
+import { relativePathFrom } from './realpath';
 
 /** The source and target of one copy, move or link: as given on the command line, and as absolute paths. */
 interface Way {
@@ -60,7 +60,7 @@ function toPlaces(spec: OptionSpec, text: string, step: Step): Program {
       return complain(`target '${last}'${isThere ? ' is not a directory' : ': No such file or directory'}`);
     }
     let status = 0;
-    const ask = asking(process);
+    const ask = yesNoPrompt(process);
     for (const from of operands) {
       // `cp --parents` keeps the source's folders in the target path.
       const below = options.has('%') ? from.replace(/^\/+/, '') : own(from);
@@ -95,7 +95,7 @@ function toPlaces(spec: OptionSpec, text: string, step: Step): Program {
       }
       if (
         isFile &&
-        asksBy(options, 'i') &&
+        isPromptOptionSet(options, 'i') &&
         !(yield* ask(`${name}: ${name === 'ln' ? 'replace' : 'overwrite'} '${to}'? `))
       )
         continue;
@@ -159,7 +159,7 @@ function copyWhole(process: Process, whole: Way, options: Options, told: boolean
       if (facts) keepFacts(fs, target, facts);
       return failure;
     } else {
-      const content = textAt(fs, source);
+      const content = readFileText(fs, source);
       if (content === undefined)
         return stat ? `cannot open '${from}' for reading: Permission denied` : missing(process, from, "can't stat");
       if (isInWay) fs.remove(target);
@@ -198,7 +198,7 @@ function makeLink(process: Process, { from, to, source, target }: Way, options: 
     fs.remove(target);
   }
   // A hard link is simulated as a copy, so writing to one file doesn't change the other.
-  if (symbolic) fs.link(target, options.has('r') ? wayFrom(normalizePath('..', target), source) : from);
+  if (symbolic) fs.link(target, options.has('r') ? relativePathFrom(normalizePath('..', target), source) : from);
   else fs.write(target, fs.read(source) ?? '');
   if (options.has('v')) stdout(`${backup ? `'${backup}' ~ ` : ''}'${to}' -> '${from}'\n`);
   return undefined;

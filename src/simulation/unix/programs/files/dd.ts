@@ -3,13 +3,13 @@ import { bytesOf, contentOf } from '../../../../formats/octets';
 import { whyUnread } from '../../files';
 import { normalizePath } from '../../files/file-system';
 import { isGnu } from '../../gnu';
-import { hold } from '../../memory';
+import { holdMemory } from '../../memory';
 import { usage } from '../../options';
 import type { Program } from '../../process';
 import { deviceBytes } from '../chance';
-import { givenBytes, textAt } from '../given';
+import { readFileText, streamInputBytes } from '../given';
 import { writeFile } from '../text/tee';
-import { longestFile } from './mount';
+import { maxZeroFileSize } from './mount';
 
 const multipliers: Readonly<Record<string, number>> = {
   c: 1,
@@ -86,8 +86,8 @@ export const dd: Program = function* (process) {
   if (/^\/dev\/(zero|urandom|random)$/.test(path)) {
     const to = given.get('of');
     // dd's block counts toward the container's memory, and so do files in /dev/shm.
-    if (count > 0) hold(process, bs + (to?.startsWith('/dev/shm/') ? Math.min(bs * count, sharedMemory) : 0));
-    const isWhole = skip === 0 && seek === 0 && to !== undefined && bs * count <= longestFile(process);
+    if (count > 0) holdMemory(process, bs + (to?.startsWith('/dev/shm/') ? Math.min(bs * count, sharedMemory) : 0));
+    const isWhole = skip === 0 && seek === 0 && to !== undefined && bs * count <= maxZeroFileSize(process);
     if (isWhole && bs * count > most) {
       const isDevice = normalizePath(to, process.cwd).startsWith('/dev/');
       const whole =
@@ -107,10 +107,10 @@ export const dd: Program = function* (process) {
     taken = deviceBytes(process, path, bs * count);
   } else if (from === undefined || path === '/dev/stdin') {
     const parts: Uint8Array[] = [];
-    yield* givenBytes(process, '-', { skip: skip * bs, most: count * bs }, (part) => parts.push(part));
+    yield* streamInputBytes(process, '-', { skip: skip * bs, most: count * bs }, (part) => parts.push(part));
     taken = LazyBytes.joined(parts).all();
   } else {
-    const content = textAt(process.fs, path);
+    const content = readFileText(process.fs, path);
     if (content === undefined) {
       process.stderr(`dd: can't open '${from}': ${whyUnread(process.fs, path)}\n`);
       return 1;

@@ -4,8 +4,8 @@ import { readOptions, usage } from '../../options';
 import type { Program } from '../../process';
 import type { Run } from '../../run-command';
 import { turnsOf } from '../../run-command';
-import { excludes } from '../archives/tar-choice';
-import { gnuSize, humanSize, kilobytes, sizeOf } from '../human';
+import { matchesExcludePattern } from '../archives/tar-choice';
+import { gnuSize, humanSize, kilobytes, parseSizeArgument } from '../human';
 
 /** `du [-sahcm] [-d N] [-B SIZE] [-t SIZE] [--exclude PATTERN] [FILE...]` prints disk usage. */
 export const du: Program = function* (process) {
@@ -29,7 +29,7 @@ export const du: Program = function* (process) {
   const deepest = options.has('s') ? 0 : Number(options.value('d') ?? Number.POSITIVE_INFINITY);
   const block = options.value('B') ?? (options.has('m') ? '1M' : options.has('b') && !options.has('k') ? '1' : '1K');
   const limit = options.value('t') ?? '0';
-  const [unit, threshold] = [sizeOf(block), sizeOf(limit.replace(/^-/, ''))];
+  const [unit, threshold] = [parseSizeArgument(block), parseSizeArgument(limit.replace(/^-/, ''))];
   if (!unit) return usage(process, 'du', `invalid -B argument '${block}'`);
   if (threshold === undefined) return usage(process, 'du', `invalid -t argument '${limit}'`);
   // If the block size is a unit without a number (`-BM`), that unit is printed after each size.
@@ -39,7 +39,7 @@ export const du: Program = function* (process) {
   let status = 0;
   const visit = function* (name: string, path: string, depth: number): Run {
     yield* turn();
-    if (options.values.get('-')?.some((pattern) => excludes(pattern, name))) return 0;
+    if (options.values.get('-')?.some((pattern) => matchesExcludePattern(pattern, name))) return 0;
     // `link/` means the folder that a symbolic link points to.
     const stat = fs.stat(path, !/\/\.?$/.test(name) && name !== '.');
     const folder = stat?.kind === 'folder';

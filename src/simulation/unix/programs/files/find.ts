@@ -11,7 +11,7 @@ import { call, derive } from '../../run-command';
 import { fitsPattern } from '../../shell/expansion/pattern';
 import { groupName, modeText, userName } from '../accounts/accounts';
 import type { Asking } from '../careful';
-import { asking } from '../careful';
+import { yesNoPrompt } from '../careful';
 import { kilobytes } from '../human';
 import { dateText, formattedTime } from '../system/date';
 import { pointInTime } from '../system/time-text';
@@ -373,7 +373,7 @@ class Search {
       case '-exec':
       case '-execdir':
       case '-ok':
-        return acts(this.#execution(word === '-execdir', word === '-ok' ? asking(process) : undefined));
+        return acts(this.#execution(word === '-execdir', word === '-ok' ? yesNoPrompt(process) : undefined));
     }
     return undefined;
   }

@@ -21,7 +21,7 @@ interface Mounted {
 export const diskBlocks = [61_255_492, 12_406_608] as const;
 
 /** Returns the largest size in bytes of a file of zeros. On a machine, that is the free disk space. */
-export const longestFile = ({ outside }: Process): number =>
+export const maxZeroFileSize = ({ outside }: Process): number =>
   outside ? (diskBlocks[0] - diskBlocks[1]) * 1_024 : longestArchive;
 
 const onDisk = { device: '/dev/sda1', type: 'ext4', blocks: diskBlocks };

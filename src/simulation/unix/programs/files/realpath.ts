@@ -1,10 +1,10 @@
 import { normalizePath } from '../../files/file-system';
 import { readOptions, usage } from '../../options';
 import type { Program } from '../../process';
-import { missing, onFiles } from './on-files';
+import { forEachFileOperand, throwNoSuchFile } from './on-files';
 
 /** Returns the relative path from a folder to a path. */
-export function wayFrom(folder: string, path: string): string {
+export function relativePathFrom(folder: string, path: string): string {
   const parts = (text: string) => text.split('/').filter((part) => part !== '');
   const [from, to] = [parts(folder), parts(path)];
   let same = 0;
@@ -63,12 +63,12 @@ export const realpath: Program = (process) => {
   const [base, folder = base] = [options.value('B'), options.value('T')].map(
     (name) => name && placeOf(normalizePath(name, cwd)),
   );
-  const isBelow = (path: string): boolean => !base || wayFrom(base, path).split('/')[0] !== '..';
-  return onFiles(process, options.operands, (path) => {
+  const isBelow = (path: string): boolean => !base || relativePathFrom(base, path).split('/')[0] !== '..';
+  return forEachFileOperand(process, options.operands, (path) => {
     if (!options.has('m') && !(options.has('e') ? fs.exists(path) : fs.isFolder(normalizePath(`${path}/..`))))
-      missing();
+      throwNoSuchFile();
     const real = placeOf(path);
-    const shown = folder && isBelow(folder) && isBelow(real) ? wayFrom(folder, real) : real;
+    const shown = folder && isBelow(folder) && isBelow(real) ? relativePathFrom(folder, real) : real;
     process.stdout(shown + (options.has('z') ? '\0' : '\n'));
   });
 };

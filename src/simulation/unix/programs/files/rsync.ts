@@ -2,9 +2,9 @@ import { keepFacts } from '../../files';
 import { normalizePath } from '../../files/file-system';
 import type { Process, Program } from '../../process';
 import type { Run } from '../../run-command';
-import { lacks } from '../without';
+import { reportUnsimulated } from '../without';
 import type { Side } from './copy-sides';
-import { copy, isSame } from './copy-sides';
+import { copyBetweenSides, isSameCopySide } from './copy-sides';
 
 /** Matches the rsync options whose value is the next argument. */
 const valued =
@@ -65,16 +65,17 @@ function* rsync(process: Process, remote?: Remote): Run {
     return 1;
   }
   const far = remote ? undefined : [...words, target].find((word) => /^[^/]+:/.test(word));
-  if (far !== undefined) return lacks(process, `other hosts, as in ${far}`);
+  if (far !== undefined) return reportUnsimulated(process, `other hosts, as in ${far}`);
   const local = (word: string): Side => ({ fs: process.fs, path: normalizePath(word, process.cwd) });
   const to = remote ? yield* remote.sideOf(process, target) : local(target);
   if (!to) return 255;
   // Unsimulated options are refused only for a local target, where the files are real. On another machine, extra copies
   // do no harm.
   const refused = to.machine === undefined ? given.find((word) => unknown.test(word)) : undefined;
-  if (refused !== undefined) return lacks(process, `the option ${refused}`);
+  if (refused !== undefined) return reportUnsimulated(process, `the option ${refused}`);
   const keepsOld = has(/^(?:-[a-zA-Z]*b|--backup$)/);
-  if (keepsOld && has(/^--delete/) && to.machine === undefined) return lacks(process, '--backup with --delete');
+  if (keepsOld && has(/^--delete/) && to.machine === undefined)
+    return reportUnsimulated(process, '--backup with --delete');
   const isDeep = has(/^(?:-[b-zA-Z]*a[a-zA-Z]*|-[a-zA-Z]*r[a-zA-Z]*|--archive|--recursive)$/);
   const itemizes = has(/^(?:-[a-zA-Z]*i[a-zA-Z]*|--itemize-changes)$/);
   const isDry = has(/^(?:-[a-zA-Z]*n[a-zA-Z]*|--dry-run)$/);
@@ -97,7 +98,7 @@ function* rsync(process: Process, remote?: Remote): Run {
   }
   const transfer = (from: Side, path: string, into: string): void => {
     // The source folder may contain the target, which must not be copied into itself.
-    if (path !== '' && (isExcluded(path, excluded) || isSame(from, to))) return;
+    if (path !== '' && (isExcluded(path, excluded) || isSameCopySide(from, to))) return;
     const target = normalizePath(into, to.path);
     const link = keepsLinks && path !== '' ? from.fs.readLink(from.path) : undefined;
     if (link !== undefined) {
@@ -117,7 +118,7 @@ function* rsync(process: Process, remote?: Remote): Run {
       // Copy even an identical file to another machine: its home folder only mirrors the local files until it gets its
       // own copies.
       if (isThere && !stays && !isDry && to.machine !== undefined && to.machine !== process.hostname)
-        copy(from, { ...to, path: target });
+        copyBetweenSides(from, { ...to, path: target });
       if (stays || isThere) return;
       told.push(into);
       if (itemizes)
@@ -127,8 +128,9 @@ function* rsync(process: Process, remote?: Remote): Run {
       if (isDry) return;
       const above = normalizePath('..', target);
       if (!to.fs.isFolder(above)) to.fs.makeFolder(above);
-      if (keepsOld && to.fs.stat(target)?.kind === 'file') copy({ ...to, path: target }, { ...to, path: `${target}~` });
-      copy(from, { ...to, path: target });
+      if (keepsOld && to.fs.stat(target)?.kind === 'file')
+        copyBetweenSides({ ...to, path: target }, { ...to, path: `${target}~` });
+      copyBetweenSides(from, { ...to, path: target });
       archive(from, target);
       return;
     }

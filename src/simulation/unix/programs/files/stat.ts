@@ -6,7 +6,7 @@ import { readOptions, refuse, usage } from '../../options';
 import type { Process, Program } from '../../process';
 import { groupName, modeText, userName } from '../accounts/accounts';
 import { kilobytes } from '../human';
-import { formatted } from '../text/printf';
+import { formatPrintf } from '../text/printf';
 
 /** Returns an inode number for a path. It is a hash, so the same path always gets the same number. */
 export function inode(path: string): number {
@@ -92,7 +92,9 @@ export const stat: Program = (process) => {
         return flag === '-' ? (value ?? '').padEnd(width) : (value ?? '').padStart(width, flag || ' ');
       });
       if (unknown) return refuse(process, `the format ${unknown}`);
-      process.stdout(options.value('P') === undefined ? `${text}\n` : formatted(text.replaceAll('%', '%%'), []).text);
+      process.stdout(
+        options.value('P') === undefined ? `${text}\n` : formatPrintf(text.replaceAll('%', '%%'), []).text,
+      );
       continue;
     }
     const user = `(${String(found.uid).padStart(5)}/${userName(process.fs, found.uid).padStart(8)})`;

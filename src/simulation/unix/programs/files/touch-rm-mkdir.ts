@@ -8,8 +8,8 @@ import { readOptions, usage } from '../../options';
 import type { Process, Program } from '../../process';
 import type { Run } from '../../run-command';
 import { derive, finish } from '../../run-command';
-import { asking, asksBy, physicalPath } from '../careful';
-import { pointInTime, stamp } from '../system/time-text';
+import { isPromptOptionSet, physicalPath, yesNoPrompt } from '../careful';
+import { parseTouchTimestamp, pointInTime } from '../system/time-text';
 
 /** The wording of a program's error about a path: BusyBox's text, and GNU's text with its quotation marks. */
 interface Words {
@@ -80,7 +80,7 @@ export const touch = onPaths(
     }
     const [date, time, like] = [options.value('d'), options.value('t'), options.value('r')];
     let modified = date === undefined ? sim.now : pointInTime(date, sim.now);
-    if (time !== undefined) modified = stamp(time, sim.now);
+    if (time !== undefined) modified = parseTouchTimestamp(time, sim.now);
     if (like !== undefined) modified = fs.stat(normalizePath(like, cwd))?.modified;
     if (modified === undefined) return `invalid date format ‘${date ?? time ?? like}’`;
     if (fs.exists(path)) fs.change(path, { modified });
@@ -141,9 +141,9 @@ export const remove: Program = (process) => {
   const options = readOptions(argv.slice(1), ofRemove);
   const { operands } = options;
   const whole = options.has('r') || options.has('R');
-  const asksOnce = asksBy(options, 'I') && (whole || operands.length > 3);
-  if (options.wrong !== undefined || (!asksOnce && !asksBy(options, 'i'))) return removeAll(process);
-  const ask = asking(process);
+  const asksOnce = isPromptOptionSet(options, 'I') && (whole || operands.length > 3);
+  if (options.wrong !== undefined || (!asksOnce && !isPromptOptionSet(options, 'i'))) return removeAll(process);
+  const ask = yesNoPrompt(process);
   function* one(name: string): Run {
     const path = normalizePath(name, cwd);
     const stat = name === '' ? undefined : fs.stat(path, true);

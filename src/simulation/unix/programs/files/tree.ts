@@ -2,7 +2,7 @@ import { normalizePath } from '../../files/file-system';
 import { isOfPackage } from '../../gnu';
 import { readOptions } from '../../options';
 import type { Program } from '../../process';
-import { lacks } from '../without';
+import { reportUnsimulated } from '../without';
 
 /** Formats a size as `tree -h` does, rounded to the nearest digit: `4.0K` or ` 20K`. */
 function shortSize(bytes: number): string {
@@ -16,7 +16,7 @@ export const tree: Program = (process) => {
   const { argv, cwd, env, fs, stdout } = process;
   const spec = { flags: 'adfhs', values: 'L', long: { du: 'U', noreport: 'R' } };
   const { has, operands, value, wrong } = readOptions(argv.slice(1), spec);
-  if (wrong !== undefined) return lacks(process, wrong);
+  if (wrong !== undefined) return reportUnsimulated(process, wrong);
   const isPackage = isOfPackage(process, 'tree');
   const isPlain = isPackage && !/utf-?8/i.test(env.get('LC_ALL') || env.get('LANG') || '');
   const [branch, last, bar] = isPlain ? ['|-- ', '`-- ', '|   '] : ['├── ', '└── ', '│\u00a0\u00a0 '];

@@ -3,13 +3,13 @@ import { normalizePath } from '../../files/file-system';
 import { isGnu } from '../../gnu';
 import { readOptions, usage } from '../../options';
 import type { Program } from '../../process';
-import { missing, onFiles } from './on-files';
+import { forEachFileOperand, throwNoSuchFile } from './on-files';
 
 export const unlink: Program = (process) =>
-  onFiles(process, process.argv.slice(1), (path) => {
+  forEachFileOperand(process, process.argv.slice(1), (path) => {
     if (process.fs.read(path) !== undefined || process.fs.readLink(path) !== undefined) process.fs.remove(path);
     else if (process.fs.isFolder(path)) throw new Error('Is a directory');
-    else missing();
+    else throwNoSuchFile();
   });
 
 /** `rmdir [-pv] [--ignore-fail-on-non-empty] FOLDER...` removes empty folders. */
@@ -22,7 +22,7 @@ export const rmdir: Program = (process) => {
     if (has('v')) process.stdout(`rmdir: removing directory, '${name}'\n`);
     const path = normalizePath(name, cwd);
     try {
-      const { kind } = (name !== '' && fs.stat(path, true)) || missing();
+      const { kind } = (name !== '' && fs.stat(path, true)) || throwNoSuchFile();
       if (kind !== 'folder') throw new Error('Not a directory');
       if (/(?:^|\/)\.\/*$/.test(name)) throw new Error('Invalid argument');
       if (fs.list(path).length === 0) fs.remove(path);
@@ -45,8 +45,8 @@ export const shred: Program = (process) => {
     values: 'ns',
     long: { remove: 'u', iterations: 'n' },
   });
-  return onFiles(process, options.operands, (path) => {
-    const { length } = process.fs.read(path) ?? missing();
+  return forEachFileOperand(process, options.operands, (path) => {
+    const { length } = process.fs.read(path) ?? throwNoSuchFile();
     if (options.has('u')) process.fs.remove(path);
     else process.fs.write(path, '\0'.repeat(length));
   });

@@ -4,8 +4,8 @@ import { readOptions } from '../../options';
 import { askHttp } from '../../outside';
 import type { Program } from '../../process';
 import { sleep } from '../../process';
-import { addressesOf } from '../dns/dns-client';
-import { errorNumbers, failureOf, failureText } from '../network/connection';
+import { resolveHostAddresses } from '../dns/dns-client';
+import { awaitConnectFailure, errorNumbers, failureText } from '../network/connection';
 import type { HttpOutcome, HttpRequest } from './http';
 import { httpRequest } from './http';
 import { answerHeaders, base64, byteLength, headerIn, parseHeader, parseUrl, statusLine } from './http-client';
@@ -60,7 +60,7 @@ export const ab: Program = function* (process) {
 
   stdout(banner);
   stdout(`Benchmarking ${target.host} (be patient)${count > 150 ? '\n' : '...'}`);
-  const [address] = yield* addressesOf(process, target.host);
+  const [address] = yield* resolveHostAddresses(process, target.host);
   if (address === undefined) return fail(`\nab: Could not resolve host ${target.host}: Name or service not known`, 1);
   const began = sim.now;
   const times: number[] = [];
@@ -84,7 +84,7 @@ export const ab: Program = function* (process) {
       isOpen = options.has('k') && staysOpen(request, outcome);
       kept += Number(isOpen);
       if (outcome.kind !== 'answer') {
-        const failure = yield* failureOf(process, outcome, 30 * second);
+        const failure = yield* awaitConnectFailure(process, outcome, 30 * second);
         const code = errorNumbers[failure];
         return fail(`\napr_socket_recv: ${failureText(process, failure)} (${code})`, code);
       }

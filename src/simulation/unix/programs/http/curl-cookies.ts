@@ -2,7 +2,7 @@
 import { normalizePath } from '../../files/file-system';
 import type { Process } from '../../process';
 import { writeFile } from '../text/tee';
-import { givenCookies } from './http-client';
+import { splitSetCookie } from './http-client';
 
 export interface Cookies {
   /** The file to save the cookies to. */
@@ -29,7 +29,7 @@ export function cookiesFor({ cookies = [] }: Cookies, authority: string | undefi
 /** Stores the cookies of a `Set-Cookie` header, and writes the cookie file (`curl -c`). */
 export function keepCookies(process: Process, options: Cookies, authority: string | undefined, header = ''): void {
   if (!options.cookies) return;
-  for (const text of givenCookies(header)) {
+  for (const text of splitSetCookie(header)) {
     const [, name, value] = /^([^=]+)=([^;]*)/.exec(text) ?? [];
     if (name === undefined) continue;
     const fields = [

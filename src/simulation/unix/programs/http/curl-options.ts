@@ -1,7 +1,7 @@
 import { bytesOf } from '../../../../formats/octets';
 import { normalizePath } from '../../files/file-system';
 import type { Process } from '../../process';
-import { duration } from '../duration';
+import { parseSleepDuration } from '../duration';
 import type { Cookies } from './curl-cookies';
 import { cookiesIn } from './curl-cookies';
 
@@ -292,7 +292,7 @@ function withValue(request: CurlRequest, name: string, value: string, process: P
     if (!/^\d+(?:\/|$)/.test(value)) return mistake('option --rate: expected a proper numerical parameter');
     const [, count, units, unit = 'h'] = /^(\d+)(?:\/(\d*)([smhd]).*)?$/.exec(value) ?? [];
     if (!Number(count)) return mistake('option --rate: is badly used here');
-    request.spacing = duration(`${units || 1}${unit}`)! / Number(count);
+    request.spacing = parseSleepDuration(`${units || 1}${unit}`)! / Number(count);
   } else if (refused.includes(name)) return mistake(`option --${name}: is not simulated`);
   else if (lacksFile(name, value, process))
     return { code: 26, text: '(26) Failed to open/read local data from file/application' };

@@ -11,18 +11,18 @@ establish a secure connection to it. To learn more about this situation and
 how to fix it, please visit the web page mentioned above.`;
 
 /** Returns the file of CA certificates that curl trusts, if an option or variable names one. */
-export const authoritiesOf = ({ env }: Process, options: CurlRequest): string | undefined =>
+export const curlCaFile = ({ env }: Process, options: CurlRequest): string | undefined =>
   options.cacert ?? (env.get('CURL_CA_BUNDLE') || env.get('SSL_CERT_FILE') || undefined);
 
 /** Returns curl's error if it rejects the server's certificate, or undefined if it accepts it. */
-export function distrust(
+export function curlCertificateError(
   process: Process,
   options: CurlRequest,
   host: string,
   shown: Handshake,
 ): CurlMistake | undefined {
   if (options.insecure) return undefined;
-  const file = authoritiesOf(process, options);
+  const file = curlCaFile(process, options);
   if (file !== undefined && !process.fs.read(normalizePath(file, process.cwd))?.includes('-----BEGIN '))
     return { code: 77, text: `error setting certificate file: ${file}` };
   if (shown.problem) return { code: 60, text: `SSL certificate problem: ${shown.problem.text}${advice}` };

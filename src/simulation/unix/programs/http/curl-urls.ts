@@ -27,7 +27,7 @@ function rangeOf(from: string, to: string, step: number): readonly string[] | un
 }
 
 /** Expands curl's URL globs, such as `{one,two}`, `[1-10]` and `[a-z:2]`. */
-export function urlsOf(text: string): readonly Globbed[] | CurlMistake {
+export function expandUrlGlobs(text: string): readonly Globbed[] | CurlMistake {
   let made: readonly Globbed[] = [{ url: '', parts: [] }];
   const wrong = (what: string, at: number): CurlMistake => ({
     code: 3,

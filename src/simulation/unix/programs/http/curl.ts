@@ -1,6 +1,6 @@
 import type { Micros } from '../../../runtime';
 import { millisecond, second } from '../../../runtime';
-import { awaited } from '../../answer-time';
+import { awaitSlowAnswer } from '../../answer-time';
 import { derive } from '../../derive';
 import { normalizePath } from '../../files/file-system';
 import { isGnu } from '../../gnu';
@@ -8,15 +8,15 @@ import { readAll } from '../../input';
 import type { Process, Program } from '../../process';
 import { onTerminal, sleep, textInput } from '../../process';
 import type { Run } from '../../run-command';
-import { addressesOf } from '../dns/dns-client';
+import { resolveHostAddresses } from '../dns/dns-client';
 import { askSocket, engineStream } from '../engine-socket';
-import { failureOf, failureText } from '../network/connection';
+import { awaitConnectFailure, failureText } from '../network/connection';
 import { writeFile } from '../text/tee';
 import { cookiesFor, keepCookies } from './curl-cookies';
 import type { CurlRequest } from './curl-options';
 import { readCurl } from './curl-options';
-import { authoritiesOf, certificateLines, distrust } from './curl-tls';
-import { urlsOf } from './curl-urls';
+import { certificateLines, curlCaFile, curlCertificateError } from './curl-tls';
+import { expandUrlGlobs } from './curl-urls';
 import type { HttpOutcome } from './http';
 import { httpRequest, showPage } from './http';
 import type { Target } from './http-client';
@@ -133,7 +133,7 @@ function* requestOnce(
   const kept = closes ? new KeptConnections() : options.kept;
   const open = kept.addressOf(target);
   const known = socket || open || fixed;
-  const [address] = known === undefined ? yield* addressesOf(process, target.host) : [known];
+  const [address] = known === undefined ? yield* resolveHostAddresses(process, target.host) : [known];
   if (address === undefined) {
     tell(`* Could not resolve host: ${target.host}\n`);
     return { code: 6, text: `Could not resolve host: ${target.host}` };
@@ -147,9 +147,9 @@ function* requestOnce(
   const { path } = target;
   const shown =
     target.scheme === 'https' && process.outside && !open && !socket && (options.verbose || !options.insecure)
-      ? yield* process.outside.handshake(process, address, target, authoritiesOf(process, options))
+      ? yield* process.outside.handshake(process, address, target, curlCaFile(process, options))
       : undefined;
-  const refusal = shown && distrust(process, options, target.host, shown);
+  const refusal = shown && curlCertificateError(process, options, target.host, shown);
   if (refusal) return refusal;
   const isPlain = target.scheme === 'http';
   const request = httpRequest(path, {
@@ -160,7 +160,7 @@ function* requestOnce(
     tls: tlsOffer(target, protocol === 'http2' && !options.noAlpn),
     terms: {
       isInsecure: options.insecure,
-      authorities: authoritiesOf(process, options),
+      authorities: curlCaFile(process, options),
       connectTime: options.connectTimeout,
     },
     ...((isIPv6(target) || (options.ipv6 && target.host === 'localhost')) && { isOverIPv6: true }),
@@ -184,7 +184,7 @@ function* requestOnce(
       options.connectTimeout ?? Number.POSITIVE_INFINITY,
     );
     const left = Number.isFinite(limit) ? Math.max(0, limit * second - (sim.now - begun)) : kernelTimeout;
-    const failure = yield* failureOf(process, outcome, left);
+    const failure = yield* awaitConnectFailure(process, outcome, left);
     const waited = failure === 'refused' && !outcome.after ? 0 : Math.floor((sim.now - begun) / millisecond);
     const text =
       failure === 'timeout' && Number.isFinite(limit)
@@ -211,7 +211,7 @@ function* requestOnce(
     tell(`> ${name.replace(/(^|-)[a-z]/g, (letters) => letters.toUpperCase())}: ${value}\n`);
   tell('> \n');
   if (body) tell(`* upload completely sent off: ${byteLength(body)} bytes\n`);
-  const late = yield* awaited(process, outcome, options.maxTime);
+  const late = yield* awaitSlowAnswer(process, outcome, options.maxTime);
   if (late?.raw === '') return emptyReply;
   if (!late) return timedOut(sim.now - begun);
   yield sleep(sim, roundTrip);
@@ -492,7 +492,7 @@ export const curl: Program = function* (process) {
   let next = 0;
   const kept = new KeptConnections();
   for (const [index, text] of options.urls.entries()) {
-    const urls = options.globOff ? [{ url: text, parts: [] }] : urlsOf(text);
+    const urls = options.globOff ? [{ url: text, parts: [] }] : expandUrlGlobs(text);
     if ('code' in urls) {
       if (!options.silent || options.showError) process.stderr(`curl: ${urls.text}\n`);
       return urls.code;

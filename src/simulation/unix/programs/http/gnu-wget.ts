@@ -1,5 +1,5 @@
 import { millisecond, second, timestamp } from '../../../runtime';
-import { awaited } from '../../answer-time';
+import { awaitSlowAnswer } from '../../answer-time';
 import { derive } from '../../derive';
 import { normalizePath } from '../../files/file-system';
 import { readAll } from '../../input';
@@ -8,10 +8,10 @@ import { readOptions, refuse } from '../../options';
 import type { Process, Program } from '../../process';
 import { onTerminal, sleep } from '../../process';
 import type { Run } from '../../run-command';
-import { addressesOf } from '../dns/dns-client';
-import { failureOf, failureText } from '../network/connection';
+import { resolveHostAddresses } from '../dns/dns-client';
+import { awaitConnectFailure, failureText } from '../network/connection';
 import { writeFile } from '../text/tee';
-import { lacks } from '../without';
+import { reportUnsimulated } from '../without';
 import type { Cookies } from './curl-cookies';
 import { cookiesFor, cookiesIn, keepCookies } from './curl-cookies';
 import type { HttpAnswer } from './http';
@@ -156,7 +156,7 @@ class Download {
     for (let attempt = 1; ; attempt++) {
       this.#tell(`--${this.#time}--  ${attempt > 1 ? `(try:${String(attempt).padStart(2)})  ` : ''}${url}\n`);
       const open = this.session.kept.addressOf(target);
-      const [address] = open ? [open] : yield* addressesOf(process, target.host);
+      const [address] = open ? [open] : yield* resolveHostAddresses(process, target.host);
       const isNumber = address === target.host;
       if (open) this.#tell(`Reusing existing connection to ${place}.\n`);
       else if (!isNumber && attempt === 1)
@@ -195,7 +195,7 @@ class Download {
           this.#tell(`ERROR: ${outcome.failure.text}\n`);
           return outcome.failure.code === 60 ? ofCertificate : ofNetwork;
         }
-        const answer = yield* awaited(process, outcome, limit);
+        const answer = yield* awaitSlowAnswer(process, outcome, limit);
         if (!answer || answer.isCut) {
           this.#tell('HTTP request sent, awaiting response... Read error (Connection timed out) in headers.\n');
           if (yield* this.#retries(attempt, tries)) continue;
@@ -219,7 +219,7 @@ class Download {
         this.#tell('OpenSSL: error:0A00010B:SSL routines::wrong version number\nUnable to establish SSL connection.\n');
         return ofNetwork;
       }
-      const failure = yield* failureOf(process, outcome, Number(options.value('T') ?? 134) * second);
+      const failure = yield* awaitConnectFailure(process, outcome, Number(options.value('T') ?? 134) * second);
       this.#tell(`failed: ${failureText(process, failure)}.\n`);
       if (failure === 'refused' ? !options.has('@') : failure !== 'timeout') return ofNetwork;
       if (!(yield* this.#retries(attempt, tries))) return ofNetwork;
@@ -344,7 +344,7 @@ export const gnuWget: Program = function* (process) {
     process.stderr(`wget: ${options.wrong}\n${explain}`);
     return 2;
   }
-  if (['r', 'm', 'p'].some(options.has)) return lacks(process, 'recursive downloads');
+  if (['r', 'm', 'p'].some(options.has)) return reportUnsimulated(process, 'recursive downloads');
   if (options.has('x')) return refuse(process, '--force-directories');
   const log = options.value('o') ?? options.value('a');
   if (log !== undefined && !writeFile(process, log, '', !options.values.has('o'))) return 1;

@@ -137,7 +137,7 @@ export function answerHeaders(
   };
   const all = own.some(([name]) => name === 'date') ? own : Object.entries({ ...usual, ...Object.fromEntries(own) });
   return all.flatMap(([name, value]) =>
-    (name === 'set-cookie' ? givenCookies(value) : [value || (usual[name] ?? '')]).map(
+    (name === 'set-cookie' ? splitSetCookie(value) : [value || (usual[name] ?? '')]).map(
       (one) => [spelled.get(name) ?? headerName(name), one] as const,
     ),
   );
@@ -150,7 +150,7 @@ export const headerIn = (lines: ReturnType<typeof answerHeaders>, wanted: string
 /**
  * Splits a response's `Set-Cookie` value into cookies. The simulation carries them in one header, separated by commas.
  */
-export const givenCookies = (header = ''): string[] => header.split(/, ?(?=[\w.-]+=)/).filter(Boolean);
+export const splitSetCookie = (header = ''): string[] => header.split(/, ?(?=[\w.-]+=)/).filter(Boolean);
 
 /** Parses `Name: value` or `Name:` into a lower-case name and a value. Returns undefined if the line isn't a header. */
 export function parseHeader(line: string): readonly [name: string, value: string] | undefined {
@@ -181,13 +181,13 @@ export function parseRequest(text: string): HttpRequest | undefined {
 }
 
 /** Serializes an HTTP request as a client sends it. */
-export function httpText({ method, path, headers, body }: HttpRequest): string {
+export function httpRequestText({ method, path, headers, body }: HttpRequest): string {
   const lines = Object.entries(headers).map(([name, value]) => `${headerName(name)}: ${value}\r\n`);
   return `${method} ${path} HTTP/1.1\r\n${lines.join('')}\r\n${body}`;
 }
 
 /** Serializes an HTTP response as a server sends it. */
-export function answerText(process: Pick<Process, 'sim'>, answer: HttpAnswer, method: string): string {
+export function httpResponseText(process: Pick<Process, 'sim'>, answer: HttpAnswer, method: string): string {
   const { headers, body } = answer;
   const lines = answerHeaders(process, answer).map(([name, value]) => `${name}: ${value}\r\n`);
   const chunk = body && `${byteLength(body).toString(16)}\r\n${body}\r\n`;

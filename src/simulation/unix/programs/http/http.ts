@@ -179,7 +179,7 @@ export const tlsHello = 'HELLO';
  * Separates a server's certificate chains. The server presents the first chain that matches the requested name, or else
  * the last.
  */
-export const otherCertificates = '\nor\n';
+export const certificateChainSeparator = '\nor\n';
 
 /** A certificate that a server has generated for itself. Without an `issuer`, it is self-signed. */
 export interface OwnCertificate {
@@ -210,7 +210,7 @@ export function showPage(process: Process, text: string): void {
 }
 
 /** The response of a Go HTTPS server to a client that doesn't use TLS. */
-export const wantsTls = 'Client sent an HTTP request to an HTTPS server.\n';
+export const goPlainHttpError = 'Client sent an HTTP request to an HTTPS server.\n';
 
 /** Extracts the certificates from a PEM file's text, which may also contain the key. */
 export const certificatesIn = (text = ''): string =>

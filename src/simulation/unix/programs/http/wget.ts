@@ -1,6 +1,6 @@
 import { messageOf } from '../../../../api/errors';
 import { millisecond, second } from '../../../runtime';
-import { awaited } from '../../answer-time';
+import { awaitSlowAnswer } from '../../answer-time';
 import { normalizePath } from '../../files/file-system';
 import { isOfPackage } from '../../gnu';
 import type { Options } from '../../options';
@@ -9,8 +9,8 @@ import { askHttp } from '../../outside';
 import type { Process, Program } from '../../process';
 import { sleep } from '../../process';
 import type { Run } from '../../run-command';
-import { addressesOf } from '../dns/dns-client';
-import { failureOf, failureText } from '../network/connection';
+import { resolveHostAddresses } from '../dns/dns-client';
+import { awaitConnectFailure, failureText } from '../network/connection';
 import { gnuWget } from './gnu-wget';
 import { httpRequest, showPage } from './http';
 import type { Target } from './http-client';
@@ -51,7 +51,7 @@ function* download(process: Process, options: Options, first: Target): Run {
   if (file !== undefined && body === undefined) return fail(`can't open '${file}': No such file or directory`);
   let target = first;
   for (let redirects = 0; ; redirects++) {
-    const [address] = yield* addressesOf(process, target.host);
+    const [address] = yield* resolveHostAddresses(process, target.host);
     if (address === undefined) return fail(`bad address '${target.authority}'`);
     const headers: Record<string, string> = {
       host: target.authority,
@@ -85,11 +85,11 @@ function* download(process: Process, options: Options, first: Target): Run {
     });
     const asked = yield* askHttp(process, address, target.port, request);
     if (asked.kind !== 'answer') {
-      const failure = yield* failureOf(process, asked, Number(options.value('T') ?? 900) * second);
+      const failure = yield* awaitConnectFailure(process, asked, Number(options.value('T') ?? 900) * second);
       if (failure === 'timeout') return fail('download timed out');
       return fail(`can't connect to remote host${isOverIPv6 ? '' : ` (${address})`}: ${failureText(process, failure)}`);
     }
-    const outcome = yield* awaited(process, asked, Number(options.value('T') ?? 900));
+    const outcome = yield* awaitSlowAnswer(process, asked, Number(options.value('T') ?? 900));
     if (!outcome) return fail('download timed out');
     yield sleep(sim, millisecond);
     if (target.scheme === 'https' && target.port !== 443 && !outcome.secure) {

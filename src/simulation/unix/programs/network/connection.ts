@@ -6,10 +6,10 @@ import { askHttp } from '../../outside';
 import type { Process } from '../../process';
 import { sleep } from '../../process';
 import type { Run } from '../../run-command';
-import { addressesOf, hasMusl } from '../dns/dns-client';
+import { hasMusl, resolveHostAddresses } from '../dns/dns-client';
 import type { HttpOutcome } from '../http/http';
 import { httpRequest } from '../http/http';
-import { answerText, parseRequest } from '../http/http-client';
+import { httpResponseText, parseRequest } from '../http/http-client';
 
 /** The time for which the kernel retries a connection attempt that gets no answer. */
 export const kernelTimeout: Micros = 134 * second;
@@ -29,7 +29,7 @@ export function failureWithin({ kind, cause, after }: Unanswered, limit: Micros)
 }
 
 /** Waits until a client with timeout `limit` sees that its connection failed, and returns the failure. */
-export function* failureOf({ sim }: Process, outcome: Unanswered, limit = kernelTimeout): Run<Failure> {
+export function* awaitConnectFailure({ sim }: Process, outcome: Unanswered, limit = kernelTimeout): Run<Failure> {
   const [failure, took] = failureWithin(outcome, limit);
   if (took > 0) yield sleep(sim, took);
   return failure;
@@ -62,10 +62,10 @@ export function* connect(
   limit = kernelTimeout,
   isSequel = false,
 ): Run<Connected> {
-  const [address] = yield* addressesOf(process, host);
+  const [address] = yield* resolveHostAddresses(process, host);
   if (address === undefined) return { kind: 'unknown' };
   const outcome = yield* askHttp(process, address, port, httpRequest('/', { isProbe: true, isSequel }));
-  return { kind: outcome.kind === 'answer' ? 'open' : yield* failureOf(process, outcome, limit), address };
+  return { kind: outcome.kind === 'answer' ? 'open' : yield* awaitConnectFailure(process, outcome, limit), address };
 }
 
 /** Returns memcached's reply to the commands that health checks use. Its uptime starts at 2 seconds. */
@@ -116,7 +116,7 @@ function* replyTo(
   if (closes) delete sent['keep-alive'];
   if (version === '1.0') delete sent['transfer-encoding'];
   const answer = { status, headers: sent, spellings: outcome?.spellings, body };
-  return { text: answerText(process, answer, request?.method ?? 'GET'), closes };
+  return { text: httpResponseText(process, answer, request?.method ?? 'GET'), closes };
 }
 
 /** Returns the length of the first complete request in a text, or undefined if more input is needed. */
@@ -146,7 +146,7 @@ export const textProtocols = new Map<number, TextProtocol>();
  * Sends stdin to a server and prints its replies, until either side closes. Returns true if the server closed the
  * connection.
  */
-export function* talk(process: Process, address: string, port: number): Run<boolean> {
+export function* relayStdinToServer(process: Process, address: string, port: number): Run<boolean> {
   const protocol = textProtocols.get(port);
   const ask = protocol?.connect() ?? replyTo;
   let pending = '';

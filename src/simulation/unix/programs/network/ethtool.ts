@@ -1,8 +1,8 @@
 import { readCard } from '../../../../api';
 import type { Program } from '../../process';
-import { lacks } from '../without';
+import { reportUnsimulated } from '../without';
 import { interfacesOf } from './interfaces';
-import { otherEnd } from './ip';
+import { vethPeerIndex } from './ip';
 
 /** `ethtool -S NAME` prints the interface index of a veth pair's other end. */
 export const ethtool: Program = (process) => {
@@ -15,10 +15,10 @@ export const ethtool: Program = (process) => {
   // Accept `-K` without doing anything: outgoing checksum offloading is handled elsewhere, and other features have no
   // effect in the simulation.
   if (process.outside && /^(?:-K|--offload)$/.test(option)) return 0;
-  if (!/^(?:-S|--statistics)$/.test(option)) return lacks(process, 'more than -S');
+  if (!/^(?:-S|--statistics)$/.test(option)) return reportUnsimulated(process, 'more than -S');
   const own = interfacesOf(process).find((one) => one.name === name);
-  const other = own && otherEnd(own, process);
-  if (!other) return lacks(process, `statistics of ${name ?? 'all interfaces'}`);
+  const other = own && vethPeerIndex(own, process);
+  if (!other) return reportUnsimulated(process, `statistics of ${name ?? 'all interfaces'}`);
   process.stdout(`NIC statistics:\n     peer_ifindex: ${other}\n`);
   return 0;
 };

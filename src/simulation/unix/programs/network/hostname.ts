@@ -1,9 +1,9 @@
-import { hostOf as hostAddress } from '../../../network/address';
+import { stripPrefixLength } from '../../../network/address';
 import { isGnu } from '../../gnu';
 import { hostnameOf } from '../../machine';
 import { usage } from '../../options';
 import type { Program } from '../../process';
-import { hostOf } from '../dns/dns-client';
+import { resolveHostEntry } from '../dns/dns-client';
 import { interfacesOf } from './interfaces';
 
 /**
@@ -18,7 +18,7 @@ export const hostname: Program = function* (process) {
       `${interfacesOf(process)
         .flatMap(({ address, address6 }) => [address, address6])
         .filter((address) => address !== '')
-        .map((address) => `${hostAddress(address)} `)
+        .map((address) => `${stripPrefixLength(address)} `)
         .join('')}\n`,
     );
     return 0;
@@ -34,7 +34,7 @@ export const hostname: Program = function* (process) {
     process.stdout(`${option === '-s' ? hostname.split('.')[0] : hostname}\n`);
     return 0;
   }
-  const { names, addresses, unanswered } = yield* hostOf(process, hostname);
+  const { names, addresses, unanswered } = yield* resolveHostEntry(process, hostname);
   if (addresses.length === 0) {
     const why = unanswered ? 'Host name lookup failure' : 'Unknown host';
     process.stderr(`hostname: ${hostname}: ${why}\n`);

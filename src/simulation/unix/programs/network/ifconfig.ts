@@ -1,4 +1,4 @@
-import { hostOf } from '../../../network/address';
+import { stripPrefixLength } from '../../../network/address';
 import { isGnu } from '../../gnu';
 import { readOptions, usage } from '../../options';
 import type { Process, Program } from '../../process';
@@ -6,7 +6,7 @@ import type { Run } from '../../run-command';
 import type { Interface } from './interfaces';
 import { interfacesOf, routesOf, subnetOf } from './interfaces';
 import { neighbourMac } from './ip';
-import { isOfSix, listenersOf } from './listeners';
+import { isIPv6Listener, listenersOf } from './listeners';
 
 function counters(queue: number): string {
   const line = (way: string, last: string) => `          ${way} packets:0 errors:0 dropped:0 overruns:0 ${last}:0\n`;
@@ -19,7 +19,7 @@ const loopback =
 
 function addressLines({ address, address6 }: Interface): string {
   const { broadcast, mask } = subnetOf(address);
-  const four = `          inet addr:${hostOf(address)}  Bcast:${broadcast}  Mask:${mask}\n`;
+  const four = `          inet addr:${stripPrefixLength(address)}  Bcast:${broadcast}  Mask:${mask}\n`;
   return `${address === '' ? '' : four}${address6 === '' ? '' : `          inet6 addr: ${address6} Scope:Global\n`}`;
 }
 
@@ -44,7 +44,9 @@ function newText(shown?: Interface): string {
   const line = (text: string): string => `        ${text}\n`;
   return (
     `${name}: flags=${shown ? flags : '73<UP,LOOPBACK,RUNNING>'}  mtu ${mtu}\n` +
-    (address === '' ? '' : line(`inet ${hostOf(address)}  netmask ${mask}${shown ? `  broadcast ${broadcast}` : ''}`)) +
+    (address === ''
+      ? ''
+      : line(`inet ${stripPrefixLength(address)}  netmask ${mask}${shown ? `  broadcast ${broadcast}` : ''}`)) +
     (address6 === '' ? '' : line(`inet6 ${address6.replace('/', '  prefixlen ')}  scopeid 0x0<global>`)) +
     line(shown ? `ether ${mac}  txqueuelen 0  (Ethernet)` : 'loop  txqueuelen 1000  (Local Loopback)') +
     line('RX packets 0  bytes 0 (0.0 B)') +
@@ -138,7 +140,7 @@ export const netstat: Program = function* (process): Run {
   for (const listener of listeners) {
     const { protocol, address, port, by } = listener;
     if (!wanted(protocol[0]!)) continue;
-    const six = isOfSix(listener);
+    const six = isIPv6Listener(listener);
     const [here, others] = six ? [`:::${port}`, ':::*'] : [`${address}:${port}`, '0.0.0.0:*'];
     const state = protocol === 'tcp' ? 'LISTEN' : '';
     const program = options.has('p') ? (by ? `${by.pid}/${by.name}` : '-') : '';

@@ -1,4 +1,4 @@
-import { hostOf } from '../../../network/address';
+import { stripPrefixLength } from '../../../network/address';
 import type { Link } from '../../machine';
 import type { Process } from '../../process';
 
@@ -84,7 +84,7 @@ export function routesOf(process: Process): readonly {
     ...subnetOf(address),
     gateway: undefined,
     device: name,
-    source: hostOf(address),
+    source: stripPrefixLength(address),
   }));
   own.sort((a, b) => (a.network < b.network ? -1 : a.network > b.network ? 1 : 0));
   const way = process.machine?.links?.[0] ?? process.sandbox?.defaultRoute;
@@ -95,7 +95,7 @@ export function routesOf(process: Process): readonly {
       mask: '0.0.0.0',
       gateway: way.gateway,
       device: way.interfaceName,
-      source: hostOf(way.address),
+      source: stripPrefixLength(way.address),
     };
   return first ? [first, ...own] : own;
 }

@@ -1,5 +1,5 @@
-import { hostOf } from '../../../network/address';
-import { overlaps } from '../../../network/ipam';
+import { stripPrefixLength } from '../../../network/address';
+import { cidrsOverlap } from '../../../network/ipam';
 import { formatPrefix, parsePrefix } from '../../../network/ipam/prefix';
 import { isOfPackage } from '../../gnu';
 import { refuse, usage } from '../../options';
@@ -35,7 +35,7 @@ const isFull = (process: Process): boolean => isOfPackage(process, 'iproute2');
  * Returns the interface index of a veth pair's other end. For a container's interface, that end is outside the
  * container.
  */
-export const otherEnd = ({ index, pair }: Interface, { outside, machine }: Process): number | undefined =>
+export const vethPeerIndex = ({ index, pair }: Interface, { outside, machine }: Process): number | undefined =>
   pair?.index ?? (outside || machine?.links || index === 1 ? undefined : index + 1);
 
 /**
@@ -48,7 +48,7 @@ function namespaceNumber(shown: Interface, process: Process): number {
       ({ interfaceName, networkID }) => interfaceName === name && networkID?.length === 25,
     );
   const placeOf = ({ name, pair }: Interface) => (pair || isOfSwarm(name) ? name : '');
-  const paired = interfacesOf(process).filter((one) => otherEnd(one, process));
+  const paired = interfacesOf(process).filter((one) => vethPeerIndex(one, process));
   return [...new Set(paired.map(placeOf))].indexOf(placeOf(shown));
 }
 
@@ -67,7 +67,7 @@ function linkLines(shown: Interface, process: Process, isDetailed: boolean): rea
       '    link/loopback 00:00:00:00:00:00 brd 00:00:00:00:00:00',
     ];
   }
-  const other = otherEnd(shown, process);
+  const other = vethPeerIndex(shown, process);
   const flags = `<${flagsOf(shown)}${other && !group ? ',M-DOWN' : ''}>`;
   const state = `${pair?.bridge ? `master ${pair.bridge} ` : ''}state ${stateOf(shown, other)}`;
   const details = isDetailed && other ? `\n    ${pair?.details ?? 'veth'} ` : '';
@@ -120,14 +120,14 @@ function isAsked({ name, address, pair }: Interface, words: readonly string[]): 
   const kind = pair?.details.split(' ')[0] ?? (/^(?:br|docker)/.test(name) ? 'bridge' : '');
   if (type !== undefined && type !== kind) return false;
   if (scope !== undefined && (scope === 'host') !== (name === 'lo')) return false;
-  return prefix === undefined || (address !== '' && overlaps(prefix, `${hostOf(address)}/32`));
+  return prefix === undefined || (address !== '' && cidrsOverlap(prefix, `${stripPrefixLength(address)}/32`));
 }
 
 /**
  * Returns an interface as `ip -j` prints it. Without `family`, returns the form of `ip link`, which has no addresses.
  */
 function factsOf(shown: Interface, process: Process, family: Family | undefined, isBrief: boolean) {
-  const other = otherEnd(shown, process);
+  const other = vethPeerIndex(shown, process);
   const { name: ifname, index, mac, mtu, pair } = shown;
   const isLoopback = ifname === 'lo';
   const flags = (isLoopback ? 'LOOPBACK,UP,LOWER_UP' : flagsOf(shown)).split(',');
@@ -185,7 +185,7 @@ function showInterfaces(
   if (json) return json(asked.flatMap((one) => factsOf(one, process, link ? undefined : family, form === 'brief')));
   for (const one of asked) {
     if (form === 'brief') {
-      process.stdout(briefLine(one, otherEnd(one, process), link, family));
+      process.stdout(briefLine(one, vethPeerIndex(one, process), link, family));
       continue;
     }
     const [first = '', hardware = ''] = linkLines(one, process, form === 'detailed');

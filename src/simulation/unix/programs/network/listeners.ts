@@ -2,7 +2,7 @@ import { hashText } from '../../../runtime/hash';
 import type { Listener } from '../../outside';
 import type { Process } from '../../process';
 import type { Run } from '../../run-command';
-import { serverOf } from '../dns/dns-client';
+import { nameServerOf } from '../dns/dns-client';
 import { httpRequest } from '../http/http';
 
 /** Common server ports, which are probed to find those that a container listens on. */
@@ -15,7 +15,7 @@ const usualPorts = [
 export const enginePid = 812;
 
 /** Returns true if a socket accepts IPv6 connections. */
-export const isOfSix = ({ address }: Listener): boolean => address === '*' || address === '::';
+export const isIPv6Listener = ({ address }: Listener): boolean => address === '*' || address === '::';
 
 /** Returns the listening sockets of a machine or container. */
 export function* listenersOf(process: Process): Run<readonly Listener[]> {
@@ -34,7 +34,7 @@ function inContainer(process: Process): readonly Listener[] {
   const servers = usualPorts
     .filter(isOpen)
     .map((port): Listener => ({ protocol: 'tcp', address: '0.0.0.0', port, by }));
-  if (serverOf(process) !== '127.0.0.11') return servers;
+  if (nameServerOf(process) !== '127.0.0.11') return servers;
   // Only a process of the machine can see that dockerd owns the socket.
   const resolver = { address: '127.0.0.11', ...(process.isOfMachine && { by: { pid: enginePid, name: 'dockerd' } }) };
   return [

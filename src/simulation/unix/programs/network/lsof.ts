@@ -2,7 +2,7 @@ import { hashText } from '../../../runtime/hash';
 import type { Listener } from '../../outside';
 import type { Program } from '../../process';
 import type { Run } from '../../run-command';
-import { isOfSix, listenersOf } from './listeners';
+import { isIPv6Listener, listenersOf } from './listeners';
 import { portNames } from './port-names';
 
 /** The short options of lsof that take a value, either attached or as the next argument. */
@@ -36,7 +36,7 @@ function matcherOf(wanted: string): (one: Listener) => boolean {
     return [Number(from), Number(to)] as const;
   });
   return (one) =>
-    (!family || isOfSix(one) === (family === '6')) &&
+    (!family || isIPv6Listener(one) === (family === '6')) &&
     (!protocol || one.protocol === protocol.toLowerCase()) &&
     (!ranges || ranges.some(([from, to]) => one.port >= from && one.port <= to));
 }
@@ -63,7 +63,7 @@ export const lsof: Program = function* (process): Run {
     return {
       command: one.by.name.slice(0, 9),
       pid: String(one.by.pid),
-      rest: `root ${String(one.by.file ?? 3).padStart(4)}u  IPv${isOfSix(one) ? 6 : 4}  ${device}      0t0  ${one.protocol.toUpperCase()} ${host}:${port}${state}`,
+      rest: `root ${String(one.by.file ?? 3).padStart(4)}u  IPv${isIPv6Listener(one) ? 6 : 4}  ${device}      0t0  ${one.protocol.toUpperCase()} ${host}:${port}${state}`,
     };
   });
   rows.unshift({ command: 'COMMAND', pid: 'PID', rest: 'USER   FD   TYPE DEVICE SIZE/OFF NODE NAME' });

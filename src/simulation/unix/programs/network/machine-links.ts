@@ -1,5 +1,5 @@
 import { natAddress } from '../../../../api';
-import { hostOf } from '../../../network/address';
+import { stripPrefixLength } from '../../../network/address';
 import type { Link } from '../../machine';
 import { neighbourMac } from './ip';
 
@@ -29,8 +29,8 @@ export function machineLinks(
     // Skips the odd indexes from 7 up, which belong to the machine's ends of veth pairs.
     interfaceIndex: Math.max(2 + at, 2 * at - 2),
     address,
-    macAddress: neighbourMac(hostOf(address)),
-    gateway: at === 0 ? hostOf(address).replace(/\d+$/, hasNat ? '2' : '1') : '',
+    macAddress: neighbourMac(stripPrefixLength(address)),
+    gateway: at === 0 ? stripPrefixLength(address).replace(/\d+$/, hasNat ? '2' : '1') : '',
     mtu,
     isIdle,
   }));

@@ -4,16 +4,16 @@ import type { Options } from '../../options';
 import { readOptions, usage } from '../../options';
 import type { Process, Program } from '../../process';
 import type { Run } from '../../run-command';
-import { addressesOf } from '../dns/dns-client';
-import { lacks } from '../without';
+import { resolveHostAddresses } from '../dns/dns-client';
+import { reportUnsimulated } from '../without';
 import type { Connected } from './connection';
-import { connect, failureText, kernelTimeout, talk } from './connection';
-import { listen } from './listen';
+import { connect, failureText, kernelTimeout, relayStdinToServer } from './connection';
+import { netcatListen } from './listen';
 import { portNames } from './port-names';
 
 /** UDP needs no connection, so any host whose name resolves counts as reachable. */
 function* reached(process: Process, host: string): Run<Connected> {
-  const [address] = yield* addressesOf(process, host);
+  const [address] = yield* resolveHostAddresses(process, host);
   return address === undefined ? { kind: 'unknown' } : { kind: 'open', address };
 }
 
@@ -35,7 +35,7 @@ function* ncatClient(process: Process, options: Options, host: string, port: num
   }
   say(`Connected to ${connected.address}:${port}.`);
   if (options.has('z')) say('0 bytes sent, 0 bytes received in 0.01 seconds.');
-  else if (!options.has('u')) yield* talk(process, connected.address, port);
+  else if (!options.has('u')) yield* relayStdinToServer(process, connected.address, port);
   return 0;
 }
 
@@ -57,9 +57,9 @@ export const nc: Program = function* (process) {
   });
   const [host, portText] = options.operands;
   const text = 'nc [OPTIONS] HOST PORT  - connect\nnc [OPTIONS] -l -p PORT [HOST] [PORT]  - listen';
-  if (options.wrong !== undefined && isNcat) return lacks(process, options.wrong);
+  if (options.wrong !== undefined && isNcat) return reportUnsimulated(process, options.wrong);
   if (options.wrong !== undefined) return usage(process, text, options.wrong);
-  if (options.has('l')) return yield* listen(process, options, command);
+  if (options.has('l')) return yield* netcatListen(process, options, command);
   if (host === undefined || portText === undefined) return usage(process, text);
   const ports = portText.split('-').map(Number);
   const [first = Number.NaN, last = first] = ports;
@@ -93,7 +93,7 @@ export const nc: Program = function* (process) {
         );
       status = 0;
       if (!options.has('z') && !options.has('u')) {
-        yield* talk(process, address, port);
+        yield* relayStdinToServer(process, address, port);
         return 0;
       }
     } else if (connected.kind === 'timeout' && options.value('w') !== undefined) {

@@ -1,7 +1,7 @@
 import { readOptions } from '../../options';
 import type { Process, Program } from '../../process';
 import type { Run } from '../../run-command';
-import { addressesOf, nameOf } from '../dns/dns-client';
+import { resolveHostAddresses, reverseLookupName } from '../dns/dns-client';
 import { connect } from './connection';
 import { portNames } from './port-names';
 
@@ -18,7 +18,7 @@ const names: Readonly<Record<number, string>> = {
 function* discover(process: Process, target: string): Run {
   const [host = '', bits = '32'] = target.split('/');
   const count = 2 ** (32 - Number(bits));
-  const [address] = yield* addressesOf(process, host);
+  const [address] = yield* resolveHostAddresses(process, host);
   if (address === undefined || !(count >= 1 && count <= 4_096)) {
     process.stderr(`nmap: name a host, or a subnet of up to 4,096 addresses: nmap -sn 10.0.1.0/24\n`);
     return 1;
@@ -29,7 +29,7 @@ function* discover(process: Process, target: string): Run {
     const own = number - (number % count) + at;
     const one = [24, 16, 8, 0].map((shift) => (own >>> shift) & 255).join('.');
     if (typeof process.echo(one) !== 'number') continue;
-    const name = yield* nameOf(process, one);
+    const name = yield* reverseLookupName(process, one);
     process.stdout(`Nmap scan report for ${name ? `${name} (${one})` : one}\nHost is up (0.00010s latency).\n`);
     found++;
   }
@@ -58,7 +58,7 @@ export const nmap: Program = function* (process) {
     return Array.from({ length: Math.min(65_536, last - first + 1) || 0 }, (_, at) => first + at);
   });
   process.stdout(start);
-  const [address] = yield* addressesOf(process, host);
+  const [address] = yield* resolveHostAddresses(process, host);
   if (address === undefined) {
     process.stdout(`Failed to resolve "${host}".\nWARNING: No targets were specified, so 0 hosts scanned.\n`);
     return 0;

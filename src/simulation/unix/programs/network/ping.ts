@@ -4,7 +4,7 @@ import { isOfPackage } from '../../gnu';
 import { readOptions, usage } from '../../options';
 import type { Process, Program } from '../../process';
 import { sleep } from '../../process';
-import { addressesOf, isAddress, nameOf } from '../dns/dns-client';
+import { isAddress, resolveHostAddresses, reverseLookupName } from '../dns/dns-client';
 import { failureText } from './connection';
 import { interfacesOf, routeFor } from './interfaces';
 
@@ -95,7 +95,10 @@ export const ping: Program = function* (process) {
   }
   const { c: count = Number.POSITIVE_INFINITY, s: size = 56, i: interval = 1, W: linger = 10, w: deadline } = numbers;
   // BusyBox's ping ignores a `:PORT` suffix.
-  const [address] = yield* addressesOf(process, words === busybox ? host.replace(/(?<=^[^:]+):\d+$/, '') : host);
+  const [address] = yield* resolveHostAddresses(
+    process,
+    words === busybox ? host.replace(/(?<=^[^:]+):\d+$/, '') : host,
+  );
   if (address === undefined) {
     process.stderr(words.unknown(host));
     return words.noAddress;
@@ -103,7 +106,9 @@ export const ping: Program = function* (process) {
   const isNamed = words === iputils && !isAddress(host);
   // If the reverse lookup finds no name, a container shows the address, as for a service. A machine shows the host
   // name, since it finds other machines in /etc/hosts.
-  const name = isNamed ? ((yield* nameOf(process, address)) ?? (process.outside ? host : address)) : undefined;
+  const name = isNamed
+    ? ((yield* reverseLookupName(process, address)) ?? (process.outside ? host : address))
+    : undefined;
   const from = name === undefined ? address : `${name} (${address})`;
   const mtu = options.value('M') === 'do' ? mtuTo(process, address) : Number.POSITIVE_INFINITY;
   const isTooLong = size + 28 > mtu;

@@ -3,7 +3,7 @@ import { readOptions } from '../../options';
 import type { HttpAnswer, Program } from '../../process';
 import { forever } from '../../process';
 import { hostAddresses } from '../dns/dns-client';
-import { listen } from './listen';
+import { netcatListen } from './listen';
 import { nc } from './nc';
 
 const closed: HttpAnswer = { status: 200, headers: {}, body: '', raw: '' };
@@ -46,5 +46,5 @@ export function socatLine([name = '', ...words]: readonly string[]): Program | u
   if (host && /^(?:-|stdio)$/i.test(from)) return (process) => nc(derive(process, { argv: ['nc', host, target] }));
   if (!port || !command || command.includes('\\')) return undefined;
   const options = readOptions([port, ...(more.includes(',fork') ? ['-k'] : [])], { flags: 'k' });
-  return (process) => listen(process, options, ['sh', '-c', command]);
+  return (process) => netcatListen(process, options, ['sh', '-c', command]);
 }

@@ -2,7 +2,7 @@ import { readOptions } from '../../options';
 import type { Listener } from '../../outside';
 import type { Program } from '../../process';
 import type { Run } from '../../run-command';
-import { isOfSix, listenersOf } from './listeners';
+import { isIPv6Listener, listenersOf } from './listeners';
 
 /** The columns of `ss`, each as wide as its content. Addresses and ports are aligned at the colon. */
 const columns = [
@@ -40,7 +40,7 @@ export const ss: Program = function* (process): Run {
     .sort((a, b) => Number(a.protocol === 'tcp') - Number(b.protocol === 'tcp'))
     .filter((listener) => {
       const isWanted = kinds.length === 0 || kinds.includes(listener.protocol[0]!);
-      const [family, other] = isOfSix(listener) ? ['6', '4'] : ['4', '6'];
+      const [family, other] = isIPv6Listener(listener) ? ['6', '4'] : ['4', '6'];
       return isWanted && (options.has(family) || !options.has(other));
     })
     .map((listener) => rowOf(listener, options.has('p')));

@@ -1,7 +1,7 @@
 import { isGnu } from '../../gnu';
 import { usage } from '../../options';
 import type { Program } from '../../process';
-import { connect, failureText, talk } from './connection';
+import { connect, failureText, relayStdinToServer } from './connection';
 
 /** `telnet HOST [PORT]` connects stdin and stdout to a server, with BusyBox's or GNU's messages. */
 export const telnet: Program = function* (process) {
@@ -28,7 +28,7 @@ export const telnet: Program = function* (process) {
     return 1;
   }
   process.stdout(`Connected to ${host}${gnu ? ".\nEscape character is '^]'." : ''}\n`);
-  if (!(yield* talk(process, connected.address, port))) return 0;
+  if (!(yield* relayStdinToServer(process, connected.address, port))) return 0;
   process.stderr(`Connection closed by foreign host${gnu ? '.' : '\r'}\n`);
   return 1;
 };

@@ -3,7 +3,7 @@ import { isGnu } from '../../gnu';
 import { readOptions, usage } from '../../options';
 import type { Program } from '../../process';
 import { sleep } from '../../process';
-import { addressesOf, lookup, reverseName } from '../dns/dns-client';
+import { lookup, resolveHostAddresses, reverseName } from '../dns/dns-client';
 import { failureText } from './connection';
 
 /**
@@ -23,7 +23,7 @@ export const traceroute: Program = function* (process) {
     process.stderr(`traceroute: invalid number\n`);
     return 1;
   }
-  const [address] = yield* addressesOf(process, host);
+  const [address] = yield* resolveHostAddresses(process, host);
   if (address === undefined) {
     process.stderr(`traceroute: bad address '${host}'\n`);
     return 1;

@@ -5,7 +5,7 @@ import { fitsPattern } from '../../shell/expansion/pattern';
 import { installedPackages, installFiles } from './packages';
 
 /** Matches the `dpkg` options that query installed packages. */
-export const asksOfPackages = /^(?:-[ls]|--list|--status|--get-selections)$/;
+export const dpkgQueryOption = /^(?:-[ls]|--list|--status|--get-selections)$/;
 
 const listHead =
   'Desired=Unknown/Install/Remove/Purge/Hold\n' +
@@ -110,7 +110,7 @@ function compareVersions(process: Process, [one = '', relation = '', other]: rea
 /** `dpkg` queries packages, compares versions, and installs .deb files. */
 export const dpkg: Program = (process) => {
   const [action = '', ...names] = process.argv.slice(1);
-  if (asksOfPackages.test(action)) return dpkgQuery(process);
+  if (dpkgQueryOption.test(action)) return dpkgQuery(process);
   if (action === '--compare-versions') return compareVersions(process, names);
   if (action === '-i' || action === '--install') return installFiles(names, process);
   if (action === '--version') process.stdout("Debian 'dpkg' package management program version 1.21.22 (amd64).\n");

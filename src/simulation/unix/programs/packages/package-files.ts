@@ -26,12 +26,12 @@ const apacheServer = (root: string): string =>
   `<VirtualHost *:80>\n\tServerAdmin webmaster@localhost\n\tDocumentRoot ${root}\n</VirtualHost>\n`;
 
 /** Returns supervisord.conf as Supervisor's packages ship it, including the `nodaemon` line that Dockerfiles edit. */
-export const sampleSettings = (log: string): string =>
+export const sampleSupervisorConfig = (log: string): string =>
   `[unix_http_server]\nfile=/var/run/supervisor.sock\n\n[supervisord]\nlogfile=${log}\n;nodaemon=false\n\n[rpcinterface:supervisor]\nsupervisor.rpcinterface_factory = supervisor.rpcinterface:make_main_rpcinterface\n\n[supervisorctl]\nserverurl=unix:///var/run/supervisor.sock\n\n`;
 
 /** Returns supervisord.conf for a distribution's log path and its pattern of program config files. */
 const supervisorSettings = (log: string, programs: string): string =>
-  `${sampleSettings(log)}[include]\nfiles = ${programs}\n`;
+  `${sampleSupervisorConfig(log)}[include]\nfiles = ${programs}\n`;
 
 /** The files of the web server, Supervisor and cron packages on Debian and Ubuntu. */
 const ofDebian: Readonly<Record<string, Brought>> = {
@@ -96,7 +96,7 @@ const ofRedHat: Readonly<Record<string, Brought>> = {
 };
 
 /** Removes a path on the simulated machine only. A real file or folder of the user's at that path isn't touched. */
-export function clearPlace(fs: Files, path: string): void {
+export function removeSimulatedPath(fs: Files, path: string): void {
   let folder = normalizePath('..', path);
   while (!fs.exists(folder)) folder = normalizePath('..', folder);
   fs.spare?.(folder);
@@ -108,7 +108,7 @@ export function clearPlace(fs: Files, path: string): void {
  * Installs a package's files, keeping any that already exist. With `replaces`, the package's files hide the user's real
  * files that a machine shows at the same paths.
  */
-export function bringFiles(
+export function installPackageFiles(
   { fs }: Process,
   name: string,
   system: 'alpine' | 'debian' | 'redhat',
@@ -117,7 +117,7 @@ export function bringFiles(
   const files = { alpine: ofAlpine, debian: ofDebian, redhat: ofRedHat }[system];
   if (!Object.hasOwn(files, name)) return;
   for (const [path, text] of Object.entries(files[name]!)) {
-    if (replaces) clearPlace(fs, path);
+    if (replaces) removeSimulatedPath(fs, path);
     if (fs.exists(path)) continue;
     const folder = path.slice(0, path.lastIndexOf('/'));
     if (!fs.isFolder(folder)) fs.makeFolder(folder);

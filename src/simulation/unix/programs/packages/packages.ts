@@ -7,7 +7,7 @@ import { readAnswer } from '../../input';
 import type { Process, Program } from '../../process';
 import { hasPackages, ofPackages, sleep } from '../../process';
 import type { Run } from '../../run-command';
-import { bringFiles } from './package-files';
+import { installPackageFiles } from './package-files';
 import type { Package } from './package-lists';
 import { alpinePackage, debianPackage } from './package-lists';
 
@@ -116,7 +116,7 @@ export const apk: Program = function* (given) {
     yield sleep(process.sim, 150 * millisecond);
     process.stdout(`(${index + 1}/${wanted.length}) Installing ${name} (${alpinePackage(name)!.version})\n`);
     bring(process, name, alpinePackage(name)!);
-    bringFiles(process, name, 'alpine');
+    installPackageFiles(process, name, 'alpine');
   }
   process.fs.write(world, `${[...new Set([...worldOf(process), ...names])].sort().join('\n')}\n`);
   if (wanted.length > 0) process.stdout('Executing busybox-1.37.0-r12.trigger\n');
@@ -170,7 +170,7 @@ function assumesYes(words: readonly string[], { fs }: Process): boolean {
 }
 
 /** Asks apt's "Do you want to continue?", unless its options or settings assume yes. Returns true to continue. */
-export function* aptGoesOn(process: Process): Run<boolean> {
+export function* confirmAptInstall(process: Process): Run<boolean> {
   if (assumesYes(process.argv.slice(1), process)) return true;
   const answer = yield* readAnswer(process, 'Do you want to continue? [Y/n] ');
   if (answer !== undefined && /^(?:y|$)/i.test(answer)) return true;
@@ -243,7 +243,7 @@ export const apt: Program = function* (process) {
   );
   // apt asks for confirmation if it installs more packages than were named.
   const isMore = fresh.some((name) => !names.includes(name) || (process.isBuild && neverAlone(name, process)));
-  if (isMore && !(yield* aptGoesOn(process))) return 1;
+  if (isMore && !(yield* confirmAptInstall(process))) return 1;
   for (const [index, name] of fresh.entries()) {
     yield sleep(process.sim, 200 * millisecond);
     process.stdout(
@@ -260,7 +260,7 @@ export const apt: Program = function* (process) {
     yield sleep(process.sim, 200 * millisecond);
     process.stdout(`Setting up ${name} (${debianPackage(name)!.version}) ...\n`);
     bring(process, name, debianPackage(name)!);
-    bringFiles(process, name, 'debian');
+    installPackageFiles(process, name, 'debian');
   }
   process.fs.write(status, [...before, ...fresh].filter((name) => name !== '').join('\n'));
   process.stdout('Processing triggers for libc-bin (2.36-9+deb12u10) ...\n');

@@ -3,7 +3,7 @@ import { noteUnchecked } from '../../../runtime/unchecked';
 import { readAnswer } from '../../input';
 import type { Process, Program } from '../../process';
 import { sleep } from '../../process';
-import { bringFiles } from './package-files';
+import { installPackageFiles } from './package-files';
 import { debianPackage } from './package-lists';
 
 /** Maps Red Hat's package names to Debian's, where they differ. */
@@ -34,7 +34,7 @@ export function installServers(process: Process): void {
   for (const { name, tools, folder } of servers.filter(({ name }) =>
     argv.some((word) => word.replace(/-\d.*/, '') === name),
   )) {
-    bringFiles(process, name, 'redhat');
+    installPackageFiles(process, name, 'redhat');
     if (!fs.isFolder(folder)) fs.makeFolder(folder);
     process.addTools(tools);
   }

@@ -38,7 +38,7 @@ export const crontab: Program = function* (process) {
   return 0;
 };
 
-export const shorthands: Readonly<Record<string, string>> = {
+export const cronShorthands: Readonly<Record<string, string>> = {
   '@hourly': '0 * * * *',
   '@daily': '0 0 * * *',
   '@midnight': '0 0 * * *',
@@ -103,7 +103,7 @@ function* jobsOf(process: Process, own: string | undefined, time?: Date) {
     for (const line of isDebian && !text.endsWith('\n') ? [] : text.split('\n')) {
       const [, name, value = ''] = /^(\w+) *= *["']?(.*?)["']?$/.exec(line) ?? [];
       if (name) env.set(name, value);
-      const whole = line.trim().replace(/^@\w+/, (word) => shorthands[word] ?? word);
+      const whole = line.trim().replace(/^@\w+/, (word) => cronShorthands[word] ?? word);
       const [, when, rest = ''] = /^(@reboot|[\d*]\S*(?:\s+\S+){4})\s+(.+)/.exec(whole) ?? [];
       if (!when || !(time ? when !== '@reboot' && isDue(when.split(/\s+/), time) : when === '@reboot')) continue;
       const [user = '', command = ''] = ofSystem.includes(path)

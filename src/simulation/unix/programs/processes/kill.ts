@@ -23,7 +23,7 @@ function takeSignal(words: string[]): number | string {
  * Sends a signal to a process. Returns false if, in a container, a non-root user signals root's process. Signal 0 only
  * checks the permission.
  */
-export function signalled({ user, outside }: Process, entry: ProcessEntry, number: number): boolean {
+export function signalIfPermitted({ user, outside }: Process, entry: ProcessEntry, number: number): boolean {
   const isRoot = (name = '') => /^(?:root|0|)(?::|$)/.test(name);
   if (!outside && !isRoot(user) && isRoot(entry.user)) return false;
   if (number !== 0) entry.signal(number);
@@ -32,7 +32,7 @@ export function signalled({ user, outside }: Process, entry: ProcessEntry, numbe
 
 /** Sends a signal to several processes, and reports each refusal. Returns true if at least one received it. */
 function signalAll(process: Process, entries: readonly ProcessEntry[], number: number): boolean {
-  const refused = entries.filter((entry) => !signalled(process, entry, number));
+  const refused = entries.filter((entry) => !signalIfPermitted(process, entry, number));
   for (const { pid } of refused) process.stderr(`${process.argv[0]}: can't kill pid ${pid}: Operation not permitted\n`);
   return refused.length < entries.length;
 }

@@ -2,7 +2,7 @@ import { isGnu } from '../../gnu';
 import { readOptions, usage } from '../../options';
 import type { Process, Program } from '../../process';
 import { forever, sleep } from '../../process';
-import { duration } from '../duration';
+import { parseSleepDuration } from '../duration';
 
 /** Prints sleep's error for invalid or missing durations, and returns the exit code. */
 function refusal(process: Process, wrong: readonly string[]): number {
@@ -18,7 +18,9 @@ function refusal(process: Process, wrong: readonly string[]): number {
 
 export const sleepProgram: Program = function* (process) {
   const words = process.argv.slice(1);
-  const parts = words.map((word) => (/^inf(inity)?$/i.test(word) ? Number.POSITIVE_INFINITY : duration(word)));
+  const parts = words.map((word) =>
+    /^inf(inity)?$/i.test(word) ? Number.POSITIVE_INFINITY : parseSleepDuration(word),
+  );
   const wrong = words.filter((_, at) => parts[at] === undefined);
   if (words.length === 0 || wrong.length > 0) return refusal(process, wrong);
   const total = parts.reduce<number>((sum, part) => sum + part!, 0);

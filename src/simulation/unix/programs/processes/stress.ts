@@ -1,10 +1,10 @@
 import { second } from '../../../runtime';
-import { limitOf, readsForever } from '../../memory';
+import { containerMemoryLimit, readsForever } from '../../memory';
 import { readOptions } from '../../options';
 import type { Program } from '../../process';
 import { forever, sleep } from '../../process';
 import { toolName } from '../../table';
-import { duration } from '../duration';
+import { parseSleepDuration } from '../duration';
 
 /** The CPU and memory load that a process puts on its machine. */
 export interface Load {
@@ -59,7 +59,7 @@ export const stress: Program = function* (process) {
   };
   const hogs = kinds.filter((kind) => name === 'stress' || count[kind]! > 0).map((kind) => `${count[kind]} ${kind}`);
   say('info', `dispatching hogs: ${hogs.join(', ')}`);
-  if (name === 'stress' && memory > limitOf(process)) {
+  if (name === 'stress' && memory > containerMemoryLimit(process)) {
     yield sleep(sim, second / 2);
     process.loseChild?.();
     say('FAIL', `(415) <-- worker ${pid + 5} got signal 9`);
@@ -67,7 +67,7 @@ export const stress: Program = function* (process) {
     say('FAIL', '(451) failed run completed in 0s');
     return 1;
   }
-  const time = duration(options.value('t') ?? '');
+  const time = parseSleepDuration(options.value('t') ?? '');
   if (time === undefined) yield forever;
   yield sleep(sim, time!);
   const took = time! / second;

@@ -7,7 +7,7 @@ import { Running } from '../../process';
 import { derive } from '../../run-command';
 import { signalOf } from '../../signal-names';
 import { findProgram } from '../../table';
-import { duration } from '../duration';
+import { parseSleepDuration } from '../duration';
 
 /**
  * `timeout [-s SIGNAL] [-k SECONDS] SECONDS COMMAND...` runs a command with a time limit. On a timeout, BusyBox's exits
@@ -28,8 +28,8 @@ export const timeout: Program = function* (process) {
       'timeout [-s SIG] [-k KILL_SECS] SECS PROG ARGS\n\nRun PROG. Send SIG to it if it is not gone in SECS seconds.\nDefault SIG: TERM.If it still exists in KILL_SECS seconds, send KILL.',
       options.wrong,
     );
-  const limit = duration(limitText);
-  const kill = options.value('k') === undefined ? undefined : duration(options.value('k')!);
+  const limit = parseSleepDuration(limitText);
+  const kill = options.value('k') === undefined ? undefined : parseSleepDuration(options.value('k')!);
   if (limit === undefined || (options.value('k') !== undefined && kill === undefined)) {
     const wrong = limit === undefined ? limitText : options.value('k');
     if (isGnu(process)) return usage(process, '', `invalid time interval ‘${wrong}’`);

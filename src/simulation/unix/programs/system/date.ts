@@ -9,7 +9,7 @@ import { pointInTime, utcTime } from './time-text';
 import type { Zone } from './time-zone';
 import { utc, zoneOf } from './time-zone';
 
-export const clockStays = '# The clock of a simulated machine goes on as it is: sleep lets time pass\n';
+export const clockUnchangedNotice = '# The clock of a simulated machine goes on as it is: sleep lets time pass\n';
 
 const weekdays = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
@@ -212,7 +212,7 @@ export const date: Program = (process) => {
   if (time === undefined) return fail(`invalid date ${quoted(typed!)}`);
   if (options.values.has('s')) {
     if (!process.outside) return fail("can't set date: Operation not permitted");
-    process.stderr(clockStays);
+    process.stderr(clockUnchangedNotice);
   }
   const format = given?.slice(1) ?? namedFormat(options) ?? '%a %b %e %H:%M:%S %Z %Y';
   process.stdout(`${formattedTime(time, format, zone(time))}\n`);

@@ -23,7 +23,7 @@ const usual: Readonly<Record<string, string>> = {
 const fileOf = (name: string): string => `/proc/sys/${name.replaceAll('.', '/')}`;
 
 /** Returns the default content of a file in `/proc/sys`, or undefined for other files. */
-export const usualSetting = (path: string): string | undefined =>
+export const defaultSysctlText = (path: string): string | undefined =>
   Object.entries(usual)
     .find(([name]) => fileOf(name) === path)?.[1]
     .concat('\n');

@@ -176,7 +176,7 @@ export function pointInTime(text: string, now: Micros, zone = 0): Micros | undef
 }
 
 /** Parses a `touch -t` timestamp, `[[CC]YY]MMDDhhmm[.ss]`. */
-export function stamp(text: string, now: Micros): Micros | undefined {
+export function parseTouchTimestamp(text: string, now: Micros): Micros | undefined {
   const [, year = '', rest = '', seconds = '00'] = /^(\d{2}|\d{4})?(\d{8})(?:\.(\d\d))?$/.exec(text) ?? [];
   if (rest === '') return undefined;
   const whole = year === '' ? new Date(now / 1_000).getUTCFullYear() : year.length === 4 ? year : `20${year}`;

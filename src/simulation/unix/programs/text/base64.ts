@@ -2,7 +2,7 @@ import { contentOf } from '../../../../formats/octets';
 import { fromBase64, toBase64 } from '../../../runtime/base64';
 import { readOptions, usage } from '../../options';
 import type { Program } from '../../process';
-import { given, givenBytes } from '../given';
+import { readFileOrStdin, streamInputBytes } from '../given';
 
 /** A binary-to-text encoding, such as Base64. */
 interface Code {
@@ -29,7 +29,7 @@ const coder = ({ name, group, garbage, readable, encode, decode }: Code): Progra
     if (options.wrong !== undefined) return fail(options.wrong);
     if (extra !== undefined) return fail(`extra operand ‘${extra}’`);
     if (options.has('d') || options.has('D')) {
-      const text = yield* given(process, file);
+      const text = yield* readFileOrStdin(process, file);
       if (text === undefined) return 1;
       const plain = text.replace(options.has('i') ? garbage : /\s/g, '');
       const good = readable.exec(plain)![0];
@@ -40,7 +40,7 @@ const coder = ({ name, group, garbage, readable, encode, decode }: Code): Progra
     }
     const width = Number(options.value('w') ?? 76);
     if (!(width >= 0)) return fail(`invalid wrap size: ‘${options.value('w')}’`);
-    const size = yield* givenBytes(process, file, { unit: group[0] * (width || 1) }, (bytes) => {
+    const size = yield* streamInputBytes(process, file, { unit: group[0] * (width || 1) }, (bytes) => {
       const encoded = encode(bytes);
       if (width === 0) return process.stdout(encoded);
       // Writes many lines at once, because each write to a file is expensive.

@@ -5,8 +5,8 @@ import { isGnu } from '../../gnu';
 import { moreInput } from '../../input';
 import type { Program } from '../../process';
 import { sleep } from '../../process';
-import { textAt } from '../given';
-import { isCut } from './numbers';
+import { readFileText } from '../given';
+import { hasLimitedReader } from './numbers';
 
 /** Returns a function that applies cat's options, such as `-A` and `-n`, to text that arrives in chunks. */
 function shownWith(letters: string): (text: string) => string {
@@ -50,7 +50,7 @@ export const cat: Program = function* (process) {
       continue;
     }
     const path = normalizePath(file, process.cwd);
-    const content = textAt(process.fs, path);
+    const content = readFileText(process.fs, path);
     if (content === undefined) {
       process.stderr(
         process.fs.isFolder(path)
@@ -64,7 +64,8 @@ export const cat: Program = function* (process) {
         process.stdout(content);
         // Slow down when a script reads /dev/urandom only to keep a CPU busy, so that the simulation doesn't really do
         // that work.
-        const isLoad = path === '/dev/urandom' && count >= 32 && !process.descriptors?.get(1)?.file && !isCut(process);
+        const isLoad =
+          path === '/dev/urandom' && count >= 32 && !process.descriptors?.get(1)?.file && !hasLimitedReader(process);
         yield sleep(process.sim, isLoad ? second : millisecond);
       }
     } else process.stdout(show(content));

@@ -1,5 +1,5 @@
 import type { Program } from '../../process';
-import { octetsOf } from './digests';
+import { readInputBytes } from './digests';
 
 const table = Int32Array.from({ length: 256 }, (_, byte) => {
   let crc = byte << 24;
@@ -14,7 +14,7 @@ export const cksum: Program = function* (process) {
   const files = process.argv.slice(1);
   let status = 0;
   for (const name of files.length > 0 ? files : [undefined]) {
-    const bytes = yield* octetsOf(process, name);
+    const bytes = yield* readInputBytes(process, name);
     if (!bytes) {
       status = 1;
       continue;

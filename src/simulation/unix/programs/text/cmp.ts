@@ -3,10 +3,10 @@ import { derive } from '../../derive';
 import { isGnu } from '../../gnu';
 import { readOptions, refuse, usage } from '../../options';
 import type { Program } from '../../process';
-import { given } from '../given';
-import { sizeOf } from '../human';
+import { readFileOrStdin } from '../given';
+import { parseSizeArgument } from '../human';
 
-const countOf = (word: string): number => sizeOf(word) ?? Number(word);
+const countOf = (word: string): number => parseSizeArgument(word) ?? Number(word);
 
 /** `cmp [-ls] [-n COUNT] [-i SKIP[:SKIP]] FILE1 [FILE2 [SKIP1 [SKIP2]]]` compares two files byte by byte. */
 export const cmp: Program = function* (process) {
@@ -20,7 +20,7 @@ export const cmp: Program = function* (process) {
   const odd = sizes.find((word) => Number.isNaN(countOf(word)));
   if (odd !== undefined) return refuse(process, `the size '${odd}'`);
   const reader = options.has('s') ? derive(process, { stderr: () => {} }) : process;
-  const [one, other] = [yield* given(reader, first), yield* given(reader, second)];
+  const [one, other] = [yield* readFileOrStdin(reader, first), yield* readFileOrStdin(reader, second)];
   if (one === undefined || other === undefined) return 2;
   if (one === other && skip === otherSkip) return 0;
   const [from, otherFrom, most] = sizes.map(countOf);

@@ -1,8 +1,8 @@
-import { widthOf } from '../../../../formats/cells';
+import { lineCellWidth } from '../../../../formats/cells';
 import { readOptions, usage } from '../../options';
 import type { Process, Program } from '../../process';
 import type { Run } from '../../run-command';
-import { allGiven } from '../given';
+import { readFilesOrStdin } from '../given';
 
 /** Lays out words in tab-separated columns that fit `width`, top to bottom or, with `across`, left to right. */
 function filled(words: readonly string[], width: number, across: boolean): string {
@@ -43,7 +43,7 @@ export const column: Program = function* (process: Process): Run {
     },
   });
   if (options.wrong !== undefined) return usage(process, 'column [-t] [-s SIGNS] [FILE]...', options.wrong);
-  const content = yield* allGiven(process, options.operands);
+  const content = yield* readFilesOrStdin(process, options.operands);
   const lines = content.text
     .replace(/\n$/, '')
     .split('\n')
@@ -75,13 +75,13 @@ export const column: Program = function* (process: Process): Run {
     );
   const [right, hidden] = [places('R'), places('H')];
   const shown = Array.from({ length: count }, (_, index) => index).filter((index) => !hidden.has(index));
-  const widths = shown.map((index) => Math.max(...rows.map((row) => widthOf(row[index] ?? ''))));
+  const widths = shown.map((index) => Math.max(...rows.map((row) => lineCellWidth(row[index] ?? ''))));
   for (const row of rows)
     process.stdout(
       `${shown
         .map((index, at) => {
           const cell = row[index] ?? '';
-          const blanks = ' '.repeat(widths[at]! - widthOf(cell));
+          const blanks = ' '.repeat(widths[at]! - lineCellWidth(cell));
           if (right.has(index)) return blanks + cell;
           return at === shown.length - 1 ? cell : cell + blanks;
         })

@@ -1,7 +1,7 @@
 import { isGnu } from '../../gnu';
 import { readOptions, usage } from '../../options';
 import type { Program } from '../../process';
-import { given } from '../given';
+import { readFileOrStdin } from '../given';
 import { OrderCheck, orderOptions } from './order-check';
 
 /**
@@ -16,7 +16,7 @@ export const comm: Program = function* (process) {
   if (wrong !== undefined || operands.length < 2) return usage(process, 'comm [-123] FILE1 FILE2', wrong);
   const files: string[][] = [];
   for (const name of operands) {
-    const text = yield* given(process, name);
+    const text = yield* readFileOrStdin(process, name);
     if (text === undefined) return 1;
     files.push(text === '' ? [] : text.replace(/\n$/, '').split('\n'));
   }

@@ -4,7 +4,7 @@ import { moreInput } from '../../input';
 import { readOptions, refuse } from '../../options';
 import type { Program } from '../../process';
 import { textInput } from '../../process';
-import { given } from '../given';
+import { readFileOrStdin } from '../given';
 
 type Range = readonly [from: number, to: number];
 
@@ -66,7 +66,7 @@ export const cut: Program = function* (process) {
   };
   let status = 0;
   for (const file of options.operands.length > 0 ? options.operands : ['-']) {
-    const content = file === '-' ? undefined : yield* given(process, file);
+    const content = file === '-' ? undefined : yield* readFileOrStdin(process, file);
     if (file !== '-' && content === undefined) {
       status = 1;
       continue;

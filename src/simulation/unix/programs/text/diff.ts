@@ -6,7 +6,7 @@ import type { Process, Program } from '../../process';
 import type { Run } from '../../run-command';
 import { derive } from '../../run-command';
 import { fitsPattern } from '../../shell/expansion/pattern';
-import { textAt } from '../given';
+import { readFileText } from '../given';
 
 /**
  * Removes the hunks that only add or remove empty lines from diff's output. With `withBlanks`, whitespace-only lines
@@ -33,7 +33,7 @@ function* compareBinary(process: Process, options: readonly string[], ...names: 
   if (options.some((word) => /^-[a-zA-Z]*a|^--text$/.test(word))) return undefined;
   const missing = hasNew(options) ? '' : undefined;
   const texts = names.map((name) =>
-    name === '-' ? '' : (textAt(process.fs, normalizePath(name, process.cwd)) ?? missing),
+    name === '-' ? '' : (readFileText(process.fs, normalizePath(name, process.cwd)) ?? missing),
   );
   if (texts.includes(undefined) || !texts.some((text) => text!.slice(0, firstBlock).includes('\0'))) return undefined;
   if (names.includes('-')) texts[names.indexOf('-')] = yield* readAll(process);

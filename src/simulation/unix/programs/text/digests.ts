@@ -17,7 +17,7 @@ import { derive } from '../../run-command';
 export const hashes = { md5sum: md5, sha1sum: sha1, sha256sum: sha256, sha512sum: sha512 };
 
 /** Returns the bytes of a file or of stdin. Prints an error and returns undefined if the file can't be read. */
-export function* octetsOf(process: Process, name: string | undefined): Run<LazyBytes | undefined> {
+export function* readInputBytes(process: Process, name: string | undefined): Run<LazyBytes | undefined> {
   if (name === undefined || name === '-') return LazyBytes.of(bytesOf(yield* readAll(process)));
   const path = normalizePath(name, process.cwd);
   const command = process.argv[0];
@@ -43,14 +43,14 @@ type Name = keyof typeof hashes;
 
 const tagOf = (name: Name): string => name.slice(0, -3).toUpperCase();
 
-export function* sumOf(process: Process, name: Name, file: string): Run<string | undefined> {
-  const bytes = yield* octetsOf(process, file);
+export function* fileDigestHex(process: Process, name: Name, file: string): Run<string | undefined> {
+  const bytes = yield* readInputBytes(process, file);
   return bytes && bytesToHex(bytes.into(hashes[name].create()).digest());
 }
 
 /** Verifies files against the digests in a checksum list, for `-c`. */
 function* check(process: Process, name: Name, file: string, options: Options): Run {
-  const list = yield* octetsOf(process, file);
+  const list = yield* readInputBytes(process, file);
   if (!list) return 1;
   const gnu = isGnu(process);
   const digits = `([0-9a-fA-F]{${hashes[name].outputLen * 2}})`;
@@ -76,7 +76,7 @@ function* check(process: Process, name: Name, file: string, options: Options): R
   }
   let [different, unread] = [0, 0];
   for (const [, expected = '', path = ''] of wanted) {
-    const sum = yield* sumOf(process, name, path);
+    const sum = yield* fileDigestHex(process, name, path);
     // The placeholder for a download from the internet matches any digest.
     const isGood = sum === expected.toLowerCase() || sum === bytesToHex(hashes[name](utf8ToBytes(`${assumedText}\n`)));
     if (sum === undefined) unread++;
@@ -123,7 +123,7 @@ const digest = (name: Name): Program =>
         status = (yield* check(process, name, file, options)) || status;
         continue;
       }
-      const sum = yield* sumOf(process, name, file);
+      const sum = yield* fileDigestHex(process, name, file);
       if (sum === undefined) status = 1;
       else if (options.has('T')) process.stdout(`${tagOf(name)} (${file}) = ${sum}\n`);
       else process.stdout(`${sum} ${mark}${file}${options.has('z') ? '\0' : '\n'}`);

@@ -3,7 +3,7 @@ import { readOptions, usage } from '../../options';
 import type { Input, Process, Program } from '../../process';
 import { textInput } from '../../process';
 import type { Run } from '../../run-command';
-import { given } from '../given';
+import { readFileOrStdin } from '../given';
 
 /** `fold [-bs] [-w WIDTH] [FILE...]` wraps lines, and prints each as soon as it is full. */
 export const fold: Program = function* (process) {
@@ -17,7 +17,7 @@ export const fold: Program = function* (process) {
   }
   let status = 0;
   for (const file of options.operands.length > 0 ? options.operands : ['-']) {
-    const content = file === '-' ? null : yield* given(process, file);
+    const content = file === '-' ? null : yield* readFileOrStdin(process, file);
     if (content === undefined) status = 1;
     else yield* folded(process, content === null ? process.stdin : textInput(content), width, options.has('s'));
   }

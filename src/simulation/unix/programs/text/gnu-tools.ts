@@ -5,9 +5,9 @@ import { usualMachine } from '../../machine';
 import { readOptions, refuse, usage } from '../../options';
 import type { Program } from '../../process';
 import { call, derive } from '../../run-command';
-import { orderChance, secretChance, uuidText } from '../chance';
+import { randomForSecrets, randomForShuffle, uuidText } from '../chance';
 import { backupOptions } from '../files/backups';
-import { given as inputOf } from '../given';
+import { readFileOrStdin } from '../given';
 
 /** `envsubst ['$NAMES']` substitutes environment variables in its input. */
 const envsubst: Program = function* (process) {
@@ -46,13 +46,13 @@ const shuf: Program = function* (process) {
     ? Array.from({ length: Math.min(high - low + 1, 1_000_000) }, (_, index) => String(low + index))
     : options.has('e')
       ? [...options.operands]
-      : (yield* inputOf(process, file))
+      : (yield* readFileOrStdin(process, file))
           ?.split(/(?<=\n)/)
           .filter((line) => line !== '')
           .map((line) => line.replace(/\n$/, ''));
   if (!lines) return 1;
   if (options.has('r') && !options.values.has('n')) return refuse(process, '-r without -n');
-  const next = orderChance(process);
+  const next = randomForShuffle(process);
   for (let left = lines.length - 1; left > 0; left--) {
     const other = next() % (left + 1);
     [lines[left], lines[other]] = [lines[other]!, lines[left]!];
@@ -145,7 +145,7 @@ export const gnuTools = {
   install,
   shuf,
   uuidgen: (process) => {
-    const next = secretChance(process);
+    const next = randomForSecrets(process);
     const digits = Array.from({ length: 32 }, () => (next() % 16).toString(16)).join('');
     process.stdout(`${uuidText(digits)}\n`);
     return 0;

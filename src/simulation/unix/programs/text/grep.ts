@@ -4,7 +4,14 @@ import { whyUnread } from '../../files';
 import { normalizePath } from '../../files/file-system';
 import { isGnu } from '../../gnu';
 import { moreInput, readAll } from '../../input';
-import { Expression, endless, endOfList, fromBasic, native, withoutPerl } from '../../library/expression';
+import {
+  Expression,
+  endOfList,
+  fromBasic,
+  nativeRegExp,
+  nestedQuantifiers,
+  withoutPerl,
+} from '../../library/expression';
 import type { Options } from '../../options';
 import { readOptions, refuse, usage } from '../../options';
 import type { Input, Process, Program } from '../../process';
@@ -14,7 +21,7 @@ import { derive } from '../../run-command';
 import { fitsPattern } from '../../shell/expansion/pattern';
 import { toolName } from '../../table';
 import { decompressed, isCompressed } from '../archives/gzip';
-import { textAt } from '../given';
+import { readFileText } from '../given';
 
 /** Returns the positions of a pattern's matches in a line, in order. */
 type Finder = (line: string) => Iterable<{ readonly start: number; readonly end: number }>;
@@ -38,10 +45,10 @@ function perlFinder(given: string, ignoreCase: boolean): Finder {
     return (line) =>
       Array.from(expression.all(line), ({ end, groups }) => ({ start: end - (groups[group]?.length ?? 0), end }));
   }
-  if (endless.test(source)) throw new Error('it may never end');
+  if (nestedQuantifiers.test(source)) throw new Error('it may never end');
   // Each `\K` becomes a lookahead group that captures the rest of the line.
   const marked = source.replace(/\\K/g, (_, place: number) => `(?=(?<rest${place}>[\\s\\S]*))`);
-  const expression = native(marked, ignoreCase ? 'gi' : 'g');
+  const expression = nativeRegExp(marked, ignoreCase ? 'gi' : 'g');
   return (line) =>
     Array.from(line.matchAll(expression), ({ 0: text, index, groups = {} }) => {
       const rest = Object.entries(groups).findLast(([name, found]) => name.startsWith('rest') && found !== undefined);
@@ -344,7 +351,7 @@ export const grep: Program = function* (process) {
   if (options.has('T')) return refuse(process, '-T');
   const patterns = [...(options.values.get('e') ?? [])];
   for (const file of options.values.get('f') ?? []) {
-    const text = file === '-' ? yield* readAll(process) : textAt(fs, normalizePath(file, cwd));
+    const text = file === '-' ? yield* readAll(process) : readFileText(fs, normalizePath(file, cwd));
     if (text === undefined) return complain(`${file}: ${whyUnread(fs, normalizePath(file, cwd))}`);
     if (text !== '') patterns.push(text.replace(/\n$/, ''));
   }
@@ -409,7 +416,7 @@ export const grep: Program = function* (process) {
         if (fs.denies?.(inner.path, 4)) status = complain(`${inner.name}: Permission denied`);
         else if (yield* look(inner.name, textInput(fs.read(inner.path) ?? ''))) return 0;
     } else {
-      const content = textAt(fs, path);
+      const content = readFileText(fs, path);
       if (content === undefined) status = complain(`${file}: ${whyUnread(fs, path)}`);
       else if (isIncluded(file.replace(/.*\//, ''), options) && (yield* look(file, textInput(content)))) return 0;
     }

@@ -1,21 +1,21 @@
 import { longestArchive } from '../../../../formats/lazy-bytes';
 import { bytesOf, contentOf as textOf } from '../../../../formats/octets';
 import { second } from '../../../runtime';
-import { written } from '../../file-watch';
+import { waitForWrite } from '../../file-watch';
 import { whyUnread } from '../../files';
 import { byteLength } from '../../files/file-facts';
 import { normalizePath } from '../../files/file-system';
 import { isGnu } from '../../gnu';
 import { moreInput, readAll } from '../../input';
-import { endless, hold } from '../../memory';
+import { endlessDevices, holdMemory } from '../../memory';
 import type { Options } from '../../options';
 import { readOptions, usage } from '../../options';
 import { Source } from '../../pipe';
 import type { Process, Program } from '../../process';
 import { sleep } from '../../process';
 import type { Run } from '../../run-command';
-import { deviceBytes, enough } from '../chance';
-import { textAt } from '../given';
+import { deviceBytes, endlessReadSize } from '../chance';
+import { readFileText } from '../given';
 
 const multipliers: Readonly<Record<string, number>> = {
   b: 512,
@@ -49,9 +49,9 @@ function options(process: Process): Options {
 /** Returns a file's content. For an endless device, returns at least `least` bytes. */
 function contentOf(process: Process, path: string, least: number): string | undefined {
   if (process.outside?.isReal?.() && /^\/dev\/u?random$/.test(path))
-    return textOf(deviceBytes(process, path, Math.max(least, enough)));
-  const content = textAt(process.fs, path);
-  return content && endless.has(path) ? content.repeat(Math.ceil(least / enough) || 1) : content;
+    return textOf(deviceBytes(process, path, Math.max(least, endlessReadSize)));
+  const content = readFileText(process.fs, path);
+  return content && endlessDevices.has(path) ? content.repeat(Math.ceil(least / endlessReadSize) || 1) : content;
 }
 
 /** Slices a string by byte offsets. */
@@ -142,7 +142,7 @@ export const head: Program = function* (process) {
     process.stderr(`head: invalid number '${text}'\n`);
     return 1;
   }
-  if (bytes && count > longestArchive && given.operands.some((one) => endless.has(one))) {
+  if (bytes && count > longestArchive && given.operands.some((one) => endlessDevices.has(one))) {
     process.stderr('head: write error: No space left on device\n');
     return 1;
   }
@@ -179,7 +179,7 @@ function* follow(process: Process, { operands, has, value }: Options, pause: num
   const paths = operands.map((file) => normalizePath(file, process.cwd));
   try {
     do {
-      yield hears ? written(process, paths, pause) : sleep(process.sim, pause);
+      yield hears ? waitForWrite(process, paths, pause) : sleep(process.sim, pause);
       show();
       // Write an empty string to end tail if its pipe's reader has exited, as `grep -m1` does after a match.
       if (process.outside && !process.descriptors?.get(1)?.file) process.stdout('');
@@ -208,7 +208,7 @@ export const tail: Program = function* (process) {
   const status = yield* eachFile(process, given, 0, function* (content) {
     const last = lastOf(content ?? (yield* readAll(process)), count, bytes, text.startsWith('+'));
     // tail holds a pipe's last lines in memory until it closes. A file is read from its end, which needs no memory.
-    if (content === undefined && !text.startsWith('+')) hold(process, last.length);
+    if (content === undefined && !text.startsWith('+')) holdMemory(process, last.length);
     process.stdout(last);
   });
   const [file] = given.operands;

@@ -3,8 +3,8 @@ import { readOptions, refuse, usage } from '../../options';
 import type { Process, Program } from '../../process';
 import type { Run } from '../../run-command';
 import type { Span } from '../given';
-import { given, givenBytes } from '../given';
-import { formatted } from './printf';
+import { readFileOrStdin, streamInputBytes } from '../given';
+import { formatPrintf } from './printf';
 
 const hex = (value: number, width: number) => value.toString(16).padStart(width, '0');
 const printable = (byte: number) => (byte >= 32 && byte < 127 ? String.fromCharCode(byte) : '.');
@@ -24,7 +24,7 @@ function* byFormat(process: Process, formats: readonly string[], files: readonly
   const isKnown = units.every(({ text }) => /^[^%]*(?:%[-\d.]*[douxX][^%]*)?$/.test(text));
   const unit = units.reduce((sum, { count, size }) => sum + count * size, 0);
   if (formats.length > 1 || !isKnown || unit === 0) return refuse(process, `-e '${formats.at(-1)}'`);
-  const length = yield* givenBytes(process, files, { ...span, unit }, (bytes) => {
+  const length = yield* streamInputBytes(process, files, { ...span, unit }, (bytes) => {
     for (let at = 0; at < bytes.length; )
       for (const { text, count, size } of units)
         for (let turn = 1; turn <= count && (size === 0 || at < bytes.length); turn++, at += size) {
@@ -32,7 +32,7 @@ function* byFormat(process: Process, formats: readonly string[], files: readonly
           const word = String(/%[-\d.]*d/.test(text) ? BigInt.asIntN(8 * size, number) : number);
           // The last of several repetitions omits its trailing space.
           process.stdout(
-            formatted(count > 1 && turn === count ? text.replace(/ $/, '') : text, size ? [word] : []).text,
+            formatPrintf(count > 1 && turn === count ? text.replace(/ $/, '') : text, size ? [word] : []).text,
           );
         }
   });
@@ -49,7 +49,7 @@ export const hexdump: Program = function* (process) {
   const span = { skip: start, most: Number(options.value('n') ?? Number.POSITIVE_INFINITY), unit: 16 };
   if (options.values.has('e')) return yield* byFormat(process, options.values.get('e')!, files, span);
   const width = options.has('C') ? 8 : 7;
-  const length = yield* givenBytes(process, files, span, (bytes, done) => {
+  const length = yield* streamInputBytes(process, files, span, (bytes, done) => {
     for (let at = 0; at < bytes.length; at += 16) {
       const line = bytes.slice(at, at + 16);
       if (options.has('C')) {
@@ -80,7 +80,7 @@ export const xxd: Program = function* (process) {
     return usage(process, 'xxd [-pru] [-c N] [-g N] [-l N] [-s N] [FILE]', options.wrong);
   const [file] = options.operands;
   if (options.has('r')) {
-    const text = yield* given(process, file);
+    const text = yield* readFileOrStdin(process, file);
     if (text === undefined) return 1;
     const digits = options.has('p') ? text : text.replace(/^\w+:| {2}.*$/gm, '');
     const pairs = digits.replace(/\s/g, '').match(/[\da-f]{2}/gi) ?? [];
@@ -93,7 +93,7 @@ export const xxd: Program = function* (process) {
     ? Number(options.value('c') ?? 30) || Number.POSITIVE_INFINITY
     : Math.min(Number(options.value('c')) || 16, 256);
   const group = Number(options.value('g') ?? 2) || width;
-  const length = yield* givenBytes(process, file, { skip: start, most, unit: width }, (bytes, done) => {
+  const length = yield* streamInputBytes(process, file, { skip: start, most, unit: width }, (bytes, done) => {
     for (let at = 0; at < bytes.length; at += width) {
       const line = bytes.slice(at, at + width);
       if (options.has('p')) {

@@ -1,7 +1,7 @@
 import { bytesOf, contentOf } from '../../../../formats/octets';
 import { readOptions, refuse, usage } from '../../options';
 import type { Program } from '../../process';
-import { allGiven } from '../given';
+import { readFilesOrStdin } from '../given';
 import { writeFile } from './tee';
 
 /** The highest code point of each encoding. */
@@ -42,7 +42,7 @@ export const iconv: Program = function* (process) {
   const [from = '', to = ''] = names.map((name) => name.replace(/[-_]|\/\/.*/g, ''));
   const unknown = [from, to].findIndex((name) => !Object.hasOwn(highest, name));
   if (unknown >= 0) return refuse(process, `the encoding ${names[unknown]}`);
-  const { text: content, status } = yield* allGiven(process, options.operands);
+  const { text: content, status } = yield* readFilesOrStdin(process, options.operands);
   let [text, isWhole] = ['', true];
   for (const character of decoded(content, from)) {
     const code = character.codePointAt(0)!;

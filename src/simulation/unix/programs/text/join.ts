@@ -1,6 +1,6 @@
 import { readOptions } from '../../options';
 import type { Program } from '../../process';
-import { given } from '../given';
+import { readFileOrStdin } from '../given';
 import { OrderCheck, orderOptions } from './order-check';
 
 type Row = readonly string[];
@@ -34,7 +34,7 @@ export const join: Program = function* (process) {
   const files: Row[][] = [];
   const texts: string[][] = [];
   for (const name of operands) {
-    const text = yield* given(process, name);
+    const text = yield* readFileOrStdin(process, name);
     if (text === undefined) return 1;
     const lines = text === '' ? [] : text.replace(/\n$/, '').split('\n');
     texts.push(lines);

@@ -3,7 +3,7 @@ import { isGnu } from '../../gnu';
 import { readOptions, usage } from '../../options';
 import type { Process, Program } from '../../process';
 import { sleep } from '../../process';
-import { formatted } from './printf';
+import { formatPrintf } from './printf';
 
 /** The number of lines that `seq` and `yes` write at once before simulated time advances. */
 const burst = 256;
@@ -48,7 +48,7 @@ export const seq: Program = function* (process) {
     const padded = digits.startsWith('-')
       ? `-${digits.slice(1).padStart(width - 1, '0')}`
       : digits.padStart(width, '0');
-    const shown = options.value('f') === undefined ? padded : formatted(options.value('f')!, [digits]).text;
+    const shown = options.value('f') === undefined ? padded : formatPrintf(options.value('f')!, [digits]).text;
     text += `${index === 0 ? '' : separator}${shown}`;
     if ((index + 1) % burst !== 0) continue;
     process.stdout(text);
@@ -66,7 +66,7 @@ const quickBursts = 2_048;
  * Returns true if one of the next three processes in a pipeline exits after reading enough, as `head` and `dd count=`
  * do.
  */
-export const isCut = ({ processes, pid }: Process): boolean =>
+export const hasLimitedReader = ({ processes, pid }: Process): boolean =>
   [1, 2, 3].some((next) => /^(?:head(?: |$)|dd .*\bcount=)/.test(processes.get(pid + next)?.argv.join(' ') ?? ''));
 
 /** `yes [TEXT...]` prints a line repeatedly, in bursts, until its reader exits. */
@@ -76,7 +76,7 @@ export const yes: Program = function* (process) {
   // Write fast if the reader will stop, as in `yes | head -c 10M`. Any other reader would consume the output forever,
   // so write slowly.
   for (let count = 0; ; count++) {
-    const isQuick = count < quickBursts && isCut(process);
+    const isQuick = count < quickBursts && hasLimitedReader(process);
     stdout(line.repeat(isQuick && count > 0 ? Math.ceil(65_536 / line.length) : burst));
     yield sleep(sim, isQuick ? second / 10_000 : second);
   }

@@ -1,6 +1,6 @@
 import { readOptions, usage } from '../../options';
 import type { Program } from '../../process';
-import { givenBytes } from '../given';
+import { streamInputBytes } from '../given';
 
 const escapes: Readonly<Record<number, string>> = {
   0: '\\0',
@@ -60,7 +60,7 @@ export const od: Program = function* (process) {
   let before = '';
   let starred = false;
   const span = { skip: start, most: Number(options.value('N') ?? Number.POSITIVE_INFINITY), unit: perLine };
-  const length = yield* givenBytes(process, options.operands, span, (bytes, done) => {
+  const length = yield* streamInputBytes(process, options.operands, span, (bytes, done) => {
     for (let at = 0; at < bytes.length; at += perLine) {
       const line = bytes.subarray(at, at + perLine);
       let cells = '';

@@ -1,6 +1,6 @@
 import { readOptions, usage } from '../../options';
 import type { Program } from '../../process';
-import { given } from '../given';
+import { readFileOrStdin } from '../given';
 
 const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', 0: '' };
 
@@ -24,7 +24,7 @@ export const paste: Program = function* (process) {
   const files: string[][] = [];
   for (const name of names) {
     const earlier = name === '-' ? files[names.indexOf(name)] : undefined;
-    const text = earlier ? '' : yield* given(process, name);
+    const text = earlier ? '' : yield* readFileOrStdin(process, name);
     if (text === undefined) return 1;
     files.push(earlier ?? (text === '' ? [] : text.replace(/\n$/, '').split('\n').reverse()));
   }

@@ -55,7 +55,7 @@ const joined = (text: string): string => (/[\udc80-\udcff]/.test(text) ? content
 const conversion = /%(?:%|([-+ 0#']*)(\*|\d*)(?:\.(\*|\d*))?(?:(?:hh|h|ll|l|q|j|z|t)(?=[a-zA-Z]))?(\([^)]*\)T|.))/gs;
 const widest = 10_000;
 
-export function padded(text: string, flags: string, width: number): string {
+export function padPrintfField(text: string, flags: string, width: number): string {
   if (flags.includes('-')) return text.padEnd(width);
   return flags.includes('0') && /^[+-]?[\da-f.]/i.test(text)
     ? (/^[+-]/.exec(text)?.[0] ?? '') + text.replace(/^[+-]/, '').padStart(width - (/^[+-]/.test(text) ? 1 : 0), '0')
@@ -88,7 +88,7 @@ function exponent(text: string): string {
   return text.replace(/e([+-])(\d)$/, 'e$10$2');
 }
 
-export function floating(kind: string, value: number, precision: number): string {
+export function formatPrintfFloat(kind: string, value: number, precision: number): string {
   if (!Number.isFinite(value)) return String(value).toLowerCase().replace('infinity', 'inf');
   if (/f/i.test(kind)) return fixed(value, Math.min(precision, 100));
   if (/e/i.test(kind)) return exponent(value.toExponential(Math.min(precision, 100)));
@@ -112,7 +112,7 @@ export function shellQuoted(word: string): string {
  * counts as 1.5, unlike in BusyBox. `timeText` formats the seconds of `%(FORMAT)T`, which are -1 if the argument is
  * missing.
  */
-export function formatted(
+export function formatPrintf(
   format: string,
   words: readonly string[],
   isBash = false,
@@ -149,9 +149,9 @@ export function formatted(
         const word = next();
         // Field widths count bytes, not characters.
         const filled = (text: string): string =>
-          padded(text, signs.replace('0', ''), width && width - bytesOf(text).length + text.length);
+          padPrintfField(text, signs.replace('0', ''), width && width - bytesOf(text).length + text.length);
         if (kind === 's') return filled((word ?? '').slice(0, precision));
-        if (kind === 'c') return padded((word ?? '').slice(0, 1), signs.replace('0', ''), width);
+        if (kind === 'c') return padPrintfField((word ?? '').slice(0, 1), signs.replace('0', ''), width);
         if (kind === 'b') {
           const inner = unescaped(word ?? '', false);
           if (inner.stop) [stop, unwritten] = [true, plain.text.length - at - all.length];
@@ -168,13 +168,13 @@ export function formatted(
         if (/^[feg]/i.test(kind)) {
           const value = Number((word ?? '0').trim() || 0);
           if (Number.isNaN(value)) bad.push(word!);
-          const plainNumber = floating(
+          const plainNumber = formatPrintfFloat(
             kind,
             Number.isNaN(value) ? (takesBeginning && Number.parseFloat(word!)) || 0 : value,
             precision ?? 6,
           );
           const number = /[EG]/.test(kind) ? plainNumber.toUpperCase() : plainNumber;
-          return padded(signs.includes('+') && !number.startsWith('-') ? `+${number}` : number, signs, width);
+          return padPrintfField(signs.includes('+') && !number.startsWith('-') ? `+${number}` : number, signs, width);
         }
         if (/^[diuxXo]/.test(kind)) {
           const value = whole();
@@ -187,7 +187,7 @@ export function formatted(
           if (signs.includes('#') && base === 8 && !number.startsWith('0')) number = `0${number}`;
           if (signs.includes('+') && value >= 0n && base === 10) number = `+${number}`;
           else if (signs.includes(' ') && value >= 0n && base === 10) number = ` ${number}`;
-          return padded(number, precision === undefined ? signs : signs.replace('0', ''), width);
+          return padPrintfField(number, precision === undefined ? signs : signs.replace('0', ''), width);
         }
         wrong ??= kind[0];
         return all;
@@ -199,7 +199,7 @@ export function formatted(
 }
 
 /** Returns the output of dash's `echo`, which supports only `-n` and always expands escapes. */
-export function echoedByDash(words: readonly string[]): string {
+export function dashEchoOutput(words: readonly string[]): string {
   const isOpen = words[0] === '-n';
   // dash doesn't support the escapes `\x` and `\u`.
   const { text, stop } = unescaped(
@@ -213,7 +213,7 @@ export function echoedByDash(words: readonly string[]): string {
 }
 
 /** Returns the output of `echo` for its arguments. */
-export function echoed(words: readonly string[]): string {
+export function echoOutput(words: readonly string[]): string {
   let rest = words;
   let end = '\n';
   let escapes = false;
@@ -229,7 +229,7 @@ export function echoed(words: readonly string[]): string {
 }
 
 export const echo: Program = ({ argv, stdout }) => {
-  stdout(echoed(argv.slice(1)));
+  stdout(echoOutput(argv.slice(1)));
   return 0;
 };
 
@@ -240,7 +240,7 @@ export const printf: Program = (process) => {
     stderr('BusyBox multi-call binary.\n\nUsage: printf FORMAT [ARG]...\n');
     return 1;
   }
-  const { text, bad } = formatted(format, values, false, isGnu(process));
+  const { text, bad } = formatPrintf(format, values, false, isGnu(process));
   for (const word of bad) stderr(`printf: invalid number '${word}'\n`);
   stdout(text);
   return bad.length > 0 ? 1 : 0;

@@ -4,8 +4,8 @@ import { isGnu } from '../../gnu';
 import { readAll } from '../../input';
 import { readOptions, usage } from '../../options';
 import type { Program } from '../../process';
-import { orderChance } from '../chance';
-import { textAt } from '../given';
+import { randomForShuffle } from '../chance';
+import { readFileText } from '../given';
 import { writeFile } from './tee';
 
 /** The start or end of a sort key: a field, and a character within it. Character 0 means the end of the field. */
@@ -138,7 +138,7 @@ export const sort: Program = function* (process) {
     const content =
       file === '-'
         ? yield* readAll(process, process.turn ? undefined : 32e6)
-        : textAt(process.fs, normalizePath(file, process.cwd));
+        : readFileText(process.fs, normalizePath(file, process.cwd));
     if (content === undefined)
       return complain(
         `${isGnu(process) ? 'cannot read: ' : ''}${file}: ${whyUnread(process.fs, normalizePath(file, process.cwd))}`,
@@ -147,7 +147,7 @@ export const sort: Program = function* (process) {
   }
   const lines = text.split(end).slice(0, -1);
   // With `-R`, equal keys get the same random position.
-  const next = orderChance(process);
+  const next = randomForShuffle(process);
   const places = new Map<string, number>();
   const drawn = (key: string): number => places.get(key) ?? places.set(key, next() % 65_521).get(key)!;
   // Computes each line's keys only once. The comparison functions take line indexes.

@@ -2,7 +2,7 @@ import { bytesOf, contentOf } from '../../../../formats/octets';
 import { normalizePath } from '../../files/file-system';
 import { readOptions, usage } from '../../options';
 import type { Program } from '../../process';
-import { given } from '../given';
+import { readFileOrStdin } from '../given';
 
 const units: Readonly<Record<string, number>> = {
   '': 1,
@@ -31,7 +31,7 @@ export const split: Program = function* (process) {
   });
   if (options.wrong !== undefined) return usage(process, 'split [OPTIONS] [INPUT [PREFIX]]', options.wrong);
   const [file, prefix = 'x'] = options.operands;
-  const text = yield* given(process, file);
+  const text = yield* readFileOrStdin(process, file);
   if (text === undefined) return 1;
   const pieces: string[] = [];
   const [, number, unit = ''] = /^(\d+)([kKmMG]?)$/.exec(options.value('b') ?? '') ?? [];

@@ -1,6 +1,6 @@
 import { readOptions, usage } from '../../options';
 import type { Program } from '../../process';
-import { given } from '../given';
+import { readFileOrStdin } from '../given';
 
 /**
  * `tac [-s SEPARATOR] [FILE...]` prints each file's lines in reverse. It adds no newline to a last line that lacks one.
@@ -11,7 +11,7 @@ export const tac: Program = function* (process) {
   const end = (options.value('s') ?? '\n') || '\0';
   let status = 0;
   for (const name of options.operands.length > 0 ? options.operands : ['-']) {
-    const lines = (yield* given(process, name))?.split(end);
+    const lines = (yield* readFileOrStdin(process, name))?.split(end);
     if (!lines) status = 1;
     else process.stdout(lines.pop() + ['', ...lines].reverse().join(end));
   }

@@ -3,7 +3,7 @@ import { moreInput } from '../../input';
 import { readOptions, refuse, usage } from '../../options';
 import type { Program } from '../../process';
 import { textInput } from '../../process';
-import { given } from '../given';
+import { readFileOrStdin } from '../given';
 
 /**
  * `uniq [-cdDuiz] [-f FIELDS] [-s CHARACTERS] [-w CHARACTERS] [INPUT [OUTPUT]]` merges or reports adjacent equal lines.
@@ -26,7 +26,7 @@ export const uniq: Program = function* (process) {
   if ((options.value('D') ?? 'none') !== 'none') return refuse(process, `--all-repeated=${options.value('D')}`);
   const [file, output] = options.operands;
   const into = output === '-' ? undefined : output;
-  const content = file === undefined || file === '-' ? undefined : yield* given(process, file);
+  const content = file === undefined || file === '-' ? undefined : yield* readFileOrStdin(process, file);
   if (file !== undefined && file !== '-' && content === undefined) return 1;
   const input = content === undefined ? process.stdin : textInput(content);
   const end = options.has('z') ? '\0' : '\n';

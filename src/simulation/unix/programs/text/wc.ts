@@ -7,7 +7,7 @@ import { isGnu } from '../../gnu';
 import { moreInput } from '../../input';
 import { readOptions, usage } from '../../options';
 import type { Process, Program, Wait } from '../../process';
-import { textAt } from '../given';
+import { readFileText } from '../given';
 
 /** Counts the lines, words, characters and bytes of a text that arrives in chunks. */
 class Counter {
@@ -99,7 +99,7 @@ export const wc: Program = function* (process) {
     // `-m` needs the whole file, because a character may span two chunks. The other counts work chunk by chunk.
     const far = file === '-' || options.has('m') ? undefined : process.fs.farBytes?.(path);
     const isFar = far instanceof LazyBytes;
-    const content = file === '-' ? undefined : isFar ? '' : textAt(process.fs, path);
+    const content = file === '-' ? undefined : isFar ? '' : readFileText(process.fs, path);
     if (content === undefined && file !== '-') {
       const why = whyUnread(process.fs, path);
       process.stderr(`wc: ${file}: ${why}\n`);

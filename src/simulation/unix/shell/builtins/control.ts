@@ -4,13 +4,13 @@ import { hasWindow } from '../../input';
 import { substitutionAt } from '../../piped-files';
 import { changedMode, validMode } from '../../programs/files/chmod';
 import { evaluateTest } from '../../programs/files/test-program';
-import { textAt } from '../../programs/given';
-import { echoed, echoedByDash } from '../../programs/text/printf';
+import { readFileText } from '../../programs/given';
+import { dashEchoOutput, echoOutput } from '../../programs/text/printf';
 import type { Run } from '../../run-command';
 import { derive } from '../../run-command';
 import { onPath } from '../../search-path';
 import { toolName } from '../../table';
-import { framed, functionText, isDash } from '../bash';
+import { functionText, inCallFrame, isDash } from '../bash';
 import { filesWith, isOpenAs, isSet } from '../conditional';
 import { Exit, FunctionReturn, LoopControl } from '../control';
 import { startCoprocess } from '../coprocess';
@@ -106,7 +106,7 @@ function* source(words: readonly string[], shell: Shell): Run {
   const content =
     open || file === '/dev/stdin'
       ? yield* readWhole(open?.source, shell)
-      : textAt(shell.process.fs, normalizePath(file, shell.cwd));
+      : readFileText(shell.process.fs, normalizePath(file, shell.cwd));
   if (content === undefined) {
     if (shell.process.anyFile) return 0;
     const why = `.: line 0: can't open '${file}': ${whyUnread(shell.process.fs, normalizePath(file, shell.cwd))}`;
@@ -117,7 +117,7 @@ function* source(words: readonly string[], shell: Shell): Run {
   const before = shell.parameters;
   if (parameters.length > 0) shell.parameters = parameters;
   try {
-    return yield* framed('source', file, shell, () => inner(content, shell));
+    return yield* inCallFrame('source', file, shell, () => inner(content, shell));
   } catch (error) {
     if (error instanceof FunctionReturn) return error.code;
     throw error;
@@ -437,7 +437,7 @@ export const controlBuiltins: Readonly<Record<string, (words: readonly string[],
   },
   echo(words, shell) {
     const asDash = isDash(shell) || (shell.shopts.has('xpg_echo') && !/^-n?[eE]/.test(words[0] ?? ''));
-    shell.out(asDash ? echoedByDash(words) : echoed(words));
+    shell.out(asDash ? dashEchoOutput(words) : echoOutput(words));
     return 0;
   },
   test(words, shell) {

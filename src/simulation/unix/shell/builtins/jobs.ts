@@ -1,11 +1,11 @@
-import { signalled } from '../../programs/processes/kill';
+import { signalIfPermitted } from '../../programs/processes/kill';
 import type { Run } from '../../run-command';
 import { call, derive } from '../../run-command';
 import { Exit } from '../control';
 import type { Job } from '../jobs';
 import { inFront, jobLine, reportJobs, retire } from '../jobs';
 import type { Shell } from '../shell';
-import { dies, hear, isHarmless, pendingTraps, signalName, signalOf, signalTable } from '../traps';
+import { isHarmless, offerSignal, pendingTraps, queueFatalSignal, signalName, signalOf, signalTable } from '../traps';
 
 /** Finds the job for a PID, `%NUMBER`, `%%`, `%-`, or `%` followed by the start of a command. */
 function jobOf({ jobs, awaited }: Shell, word: string): Job | undefined {
@@ -142,11 +142,11 @@ function* kill(words: readonly string[], shell: Shell): Run {
     }
     const pid = job?.pid ?? Number(word);
     const { main } = shell;
-    if (pid === main.process.pid && (signal === 0 || hear(main, signal))) continue;
+    if (pid === main.process.pid && (signal === 0 || offerSignal(main, signal))) continue;
     if (pid === main.process.pid && pid !== 1) {
       if (isHarmless(signal)) continue;
       main.process.signals.ctrlC = undefined;
-      if (shell !== main) dies(main, signal);
+      if (shell !== main) queueFatalSignal(main, signal);
       throw new Exit(128 + signal);
     }
     // At a prompt, `%1` means all of the job's processes.
@@ -162,7 +162,7 @@ function* kill(words: readonly string[], shell: Shell): Run {
       const stderr = (text: string) => shell.complain(text.replace(/^kill: (?=can't)|\n$/g, ''));
       status =
         (yield* call(derive(shell.process, { argv: ['kill', `-${signal}`, word], stderr, signals: {} }))) || status;
-    } else if (!entry || !signalled(shell.process, entry, signal)) {
+    } else if (!entry || !signalIfPermitted(shell.process, entry, signal)) {
       shell.complain(`can't kill pid ${word}: ${entry ? 'Operation not permitted' : 'No such process'}`);
       status = 1;
     }

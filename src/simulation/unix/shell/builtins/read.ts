@@ -3,7 +3,7 @@ import { isGnu } from '../../gnu';
 import type { Source } from '../../pipe';
 import { formattedTime } from '../../programs/system/date';
 import { zoneOf } from '../../programs/system/time-zone';
-import { formatted } from '../../programs/text/printf';
+import { formatPrintf } from '../../programs/text/printf';
 import type { Run } from '../../run-command';
 import { fillList } from '../lists';
 import type { Shell } from '../shell';
@@ -258,7 +258,13 @@ function* printf(words: readonly string[], shell: Shell): Run {
       seconds === -1 ? sim.now : seconds === -2 ? (processes.get(pid)?.started ?? sim.now) : seconds * second;
     return formattedTime(time, wanted || '%T', zoneOf(shell.process, time, shell.variables.environment().get('TZ')));
   };
-  const { text, bad, wrong } = formatted(format, values, shell.isBash, shell.isBash || isGnu(shell.process), timeText);
+  const { text, bad, wrong } = formatPrintf(
+    format,
+    values,
+    shell.isBash,
+    shell.isBash || isGnu(shell.process),
+    timeText,
+  );
   for (const word of bad) shell.complain(`invalid number '${word}'`);
   if (shell.isBash && wrong !== undefined)
     shell.complain(`printf: \`${wrong < ' ' ? '\\' : wrong}': invalid format character`);

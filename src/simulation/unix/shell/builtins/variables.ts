@@ -3,7 +3,7 @@ import type { Run } from '../../run-command';
 import { exportedFunction, functionText } from '../bash';
 import { ShellFailure } from '../control';
 import type { Shell } from '../shell';
-import { ansiQuoted, shown, trace } from '../trace';
+import { ansiQuoted, trace, traceQuoted } from '../trace';
 import { entriesOf, ReadOnlyError } from '../variables';
 
 /** The long names of the options of `set`, by letter. */
@@ -162,7 +162,7 @@ function* exported(words: readonly string[], shell: Shell): Run {
 /** Traces an assignment made by `export` or `readonly`, which `set -x` prints after the command. */
 function* assignedTrace(word: string, shell: Shell): Run<void> {
   const name = word.slice(0, word.indexOf('=')).replace(/\+$/, '');
-  yield* trace(() => `${name}=${shown(shell.variables.text(name) ?? '')}`, shell);
+  yield* trace(() => `${name}=${traceQuoted(shell.variables.text(name) ?? '')}`, shell);
 }
 
 function exportFunctions(names: readonly string[], shell: Shell): number {

@@ -1,5 +1,5 @@
 import type { Run } from '../../run-command';
-import { besideAsFile } from '../beside';
+import { substitutionPath } from '../beside';
 import { Discarded } from '../control';
 import type { Shell } from '../shell';
 import type { WordNode, WordPart } from '../syntax';
@@ -166,7 +166,7 @@ export class Expander {
           this.#value(String(yield* this.shell.calculator.value(part.expression)), fields, quoted);
           break;
         case 'ProcessSubstitution':
-          fields.add(besideAsFile(part, this.shell), true);
+          fields.add(substitutionPath(part, this.shell), true);
           break;
         case 'TildeExpansion':
           if (quoted || isBehindOption(parts[at - 1])) fields.add(`~${part.user ?? ''}`, true);

@@ -1,4 +1,4 @@
-import { echoed } from '../../programs/text/printf';
+import { echoOutput } from '../../programs/text/printf';
 import type { Run } from '../../run-command';
 import { declaration } from '../builtins/variables';
 import { Discarded } from '../control';
@@ -232,7 +232,7 @@ function* applied(
 }
 
 function transformed(operator: string, value: string): string {
-  if (operator === 'E') return echoed(['-ne', `${value} `]).slice(0, -1);
+  if (operator === 'E') return echoOutput(['-ne', `${value} `]).slice(0, -1);
   if (operator === 'Q' && /\p{Cc}/u.test(value)) return ansiQuoted(value);
   if (operator === 'Q') return `'${value.replaceAll("'", "'\\''")}'`;
   if (operator === 'U') return value.toUpperCase();

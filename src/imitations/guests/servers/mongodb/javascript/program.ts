@@ -1,9 +1,9 @@
 import type { Run } from '../../../../../simulation/unix/run-command';
 import type { Work } from './scope';
-import { Left, now, operated, Scope, strengths, Thrown } from './scope';
-import { Callable, Host, member, textOf } from './values';
+import { applyBinaryOperator, Left, operatorPrecedence, Scope, syncWork, Thrown } from './scope';
+import { Callable, Host, readProperty, toScriptString } from './values';
 import type { Word } from './words';
-import { JavaScriptError, plain, wordsOf } from './words';
+import { JavaScriptError, tokenizeJavaScript, unescapeLiteral } from './words';
 
 export { Scope, Thrown } from './scope';
 
@@ -13,7 +13,7 @@ class Reader {
   #next = 0;
 
   constructor(readonly source: string) {
-    this.#words = wordsOf(source);
+    this.#words = tokenizeJavaScript(source);
   }
 
   get #word(): Word {
@@ -66,7 +66,7 @@ class Reader {
   }
 
   #statement(): Work {
-    if (this.#take(';')) return now(() => undefined);
+    if (this.#take(';')) return syncWork(() => undefined);
     if (this.#sees('{')) {
       this.#next++;
       const work = this.block('}');
@@ -231,7 +231,7 @@ class Reader {
   }
 
   #callable(names: readonly string[], work: Work, gives: boolean): Work {
-    return now(
+    return syncWork(
       (scope) =>
         new Callable(function* (...values) {
           if (scope.steps.left-- <= 0) throw new JavaScriptError('RangeError: Maximum call stack size exceeded');
@@ -303,13 +303,13 @@ class Reader {
     this.#next = after;
     return function* (scope) {
       const holder = place && (yield* place(scope));
-      const name = typeof key === 'string' ? key : textOf(yield* key(scope));
-      const before = sign === '=' ? undefined : place ? member(holder, name) : scope.get(name);
+      const name = typeof key === 'string' ? key : toScriptString(yield* key(scope));
+      const before = sign === '=' ? undefined : place ? readProperty(holder, name) : scope.get(name);
       const given = yield* value(scope);
-      const result = sign === '=' ? given : operated(sign[0]!, before, given);
+      const result = sign === '=' ? given : applyBinaryOperator(sign[0]!, before, given);
       if (!place) scope.set(name, result);
       else if (holder instanceof Host || typeof holder !== 'object' || holder === null)
-        throw new JavaScriptError(`TypeError: Cannot set properties of ${textOf(holder)} (setting '${name}')`);
+        throw new JavaScriptError(`TypeError: Cannot set properties of ${toScriptString(holder)} (setting '${name}')`);
       else if (name !== '__proto__') (holder as Record<string, unknown>)[name] = result;
       return result;
     };
@@ -337,7 +337,7 @@ class Reader {
   }
 
   #binary(level: number): Work {
-    const signs = strengths[level];
+    const signs = operatorPrecedence[level];
     if (!signs) return this.#unary();
     let left = this.#binary(level + 1);
     for (;;) {
@@ -350,7 +350,7 @@ class Reader {
         if (sign === '||') return value || (yield* second(scope));
         if (sign === '&&') return value && (yield* second(scope));
         if (sign === '??') return value ?? (yield* second(scope));
-        return operated(sign, value, yield* second(scope));
+        return applyBinaryOperator(sign, value, yield* second(scope));
       };
     }
   }
@@ -376,7 +376,7 @@ class Reader {
       begin,
       this.#next,
       '+=',
-      now(() => step),
+      syncWork(() => step),
     );
     return function* (scope) {
       const before = yield* value(scope);
@@ -410,7 +410,7 @@ class Reader {
       const name = this.#name();
       return function* (scope) {
         const holder = yield* value(scope);
-        return isSafe && holder == null ? undefined : member(holder, name);
+        return isSafe && holder == null ? undefined : readProperty(holder, name);
       };
     }
     if (this.#take('[')) {
@@ -418,7 +418,7 @@ class Reader {
       this.#need(']');
       return function* (scope) {
         const holder = yield* value(scope);
-        return member(holder, textOf(yield* key(scope)));
+        return readProperty(holder, toScriptString(yield* key(scope)));
       };
     }
     if (this.#sees('(') && !this.#word.first) {
@@ -454,22 +454,22 @@ class Reader {
       kind === 'number'
         ? Number(text)
         : kind === 'text'
-          ? plain(text.slice(1, -1))
+          ? unescapeLiteral(text.slice(1, -1))
           : kind === 'pattern'
             ? { $regex: text.replace(/^\/|\/[a-z]*$/g, ''), $options: text.replace(/^.*\//s, '') }
             : constants[text];
     if (kind === 'template') return this.#template(text.slice(1, -1));
-    if (kind === 'name' && !Object.hasOwn(constants, text)) return now((scope) => scope.get(text));
-    return now(() => value);
+    if (kind === 'name' && !Object.hasOwn(constants, text)) return syncWork((scope) => scope.get(text));
+    return syncWork(() => value);
   }
 
   #template(text: string): Work {
     const parts = text
       .split(/\$\{((?:[^{}]|\{[^}]*\})*)\}/)
-      .map((part, at) => (at % 2 === 0 ? plain(part) : new Reader(part).block()));
+      .map((part, at) => (at % 2 === 0 ? unescapeLiteral(part) : new Reader(part).block()));
     return function* (scope) {
       let result = '';
-      for (const part of parts) result += typeof part === 'string' ? part : textOf(yield* part(scope));
+      for (const part of parts) result += typeof part === 'string' ? part : toScriptString(yield* part(scope));
       return result;
     };
   }
@@ -504,13 +504,13 @@ class Reader {
         this.#need(':');
         items.push({ key, value: this.#expression() });
       } else {
-        const key = kind === 'text' ? plain(text.slice(1, -1)) : text;
+        const key = kind === 'text' ? unescapeLiteral(text.slice(1, -1)) : text;
         if (kind === 'sign') throw this.#unexpected();
         const isShort = this.#sees(',') || this.#sees('}');
         if (isShort)
           items.push({
             key,
-            value: now((scope) => scope.get(key)),
+            value: syncWork((scope) => scope.get(key)),
           });
         else {
           this.#need(':');
@@ -522,7 +522,7 @@ class Reader {
     return function* (scope) {
       const pairs: [string, unknown][] = [];
       for (const { key, value } of items) {
-        const name = typeof key === 'string' ? key : textOf(yield* key(scope));
+        const name = typeof key === 'string' ? key : toScriptString(yield* key(scope));
         const item = yield* value(scope);
         if (key === '...') pairs.push(...Object.entries((item ?? {}) as object));
         else if (name !== '__proto__') pairs.push([name, item]);

@@ -1,5 +1,5 @@
 import type { Run } from '../../../../../simulation/unix/run-command';
-import { isPlain, textOf } from './values';
+import { isPlainDocument, toScriptString } from './values';
 import { JavaScriptError } from './words';
 
 export type Work = (scope: Scope) => Run<unknown>;
@@ -34,9 +34,9 @@ export class Scope {
 export class Thrown extends Error {
   constructor(readonly value: unknown) {
     super(
-      isPlain(value) && value.message !== undefined
-        ? `${textOf(value.name ?? 'Error')}: ${textOf(value.message)}`
-        : textOf(value),
+      isPlainDocument(value) && value.message !== undefined
+        ? `${toScriptString(value.name ?? 'Error')}: ${toScriptString(value.message)}`
+        : toScriptString(value),
     );
   }
 }
@@ -47,7 +47,7 @@ export class Left {
   ) {}
 }
 
-export const strengths: readonly (readonly string[])[] = [
+export const operatorPrecedence: readonly (readonly string[])[] = [
   ['??', '||'],
   ['&&'],
   ['===', '!==', '==', '!='],
@@ -56,13 +56,15 @@ export const strengths: readonly (readonly string[])[] = [
   ['*', '/', '%'],
 ];
 
-const timeOf = (value: unknown) => (isPlain(value) ? Date.parse(String(value.$date)) : (value as number));
+const timeOf = (value: unknown) => (isPlainDocument(value) ? Date.parse(String(value.$date)) : (value as number));
 
-export function operated(sign: string, left: unknown, right: unknown): unknown {
+export function applyBinaryOperator(sign: string, left: unknown, right: unknown): unknown {
   const [a, b] = [left as number, right as number];
   switch (sign) {
     case '+':
-      return typeof left === 'number' && typeof right === 'number' ? a + b : textOf(left) + textOf(right);
+      return typeof left === 'number' && typeof right === 'number'
+        ? a + b
+        : toScriptString(left) + toScriptString(right);
     case '-':
       return timeOf(a) - timeOf(b);
     case '*':
@@ -87,19 +89,19 @@ export function operated(sign: string, left: unknown, right: unknown): unknown {
       return (
         left === right ||
         (left == null && right == null) ||
-        (left != null && right != null && textOf(left) === textOf(right))
+        (left != null && right != null && toScriptString(left) === toScriptString(right))
       );
     case '!=':
-      return !operated('==', left, right);
+      return !applyBinaryOperator('==', left, right);
     case 'in':
-      return isPlain(right) && Object.hasOwn(right, textOf(left));
+      return isPlainDocument(right) && Object.hasOwn(right, toScriptString(left));
     default:
       return false;
   }
 }
 
 /** Wraps a synchronous function as `Work` that takes no simulated time. */
-export const now = (read: (scope: Scope) => unknown): Work =>
+export const syncWork = (read: (scope: Scope) => unknown): Work =>
   // biome-ignore lint/correctness/useYield: `Work` must be a generator even if it never waits.
   function* (scope) {
     return read(scope);

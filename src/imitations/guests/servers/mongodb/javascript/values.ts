@@ -7,7 +7,7 @@ export class Callable {
 }
 
 /** Wraps a synchronous function as a `Callable` that takes no simulated time. */
-export const given = (call: (...values: readonly unknown[]) => unknown): Callable =>
+export const syncCallable = (call: (...values: readonly unknown[]) => unknown): Callable =>
   // biome-ignore lint/correctness/useYield: a `Callable` must be a generator even if it never waits.
   new Callable(function* (...values) {
     return call(...values);
@@ -20,7 +20,7 @@ export abstract class Host {
 
 type Plain = Record<string, unknown>;
 
-export const isPlain = (value: unknown): value is Plain =>
+export const isPlainDocument = (value: unknown): value is Plain =>
   typeof value === 'object' &&
   value !== null &&
   !Array.isArray(value) &&
@@ -28,9 +28,9 @@ export const isPlain = (value: unknown): value is Plain =>
   !(value instanceof Callable);
 
 /** Converts a value of the interpreted program to a string. */
-export function textOf(value: unknown): string {
-  if (Array.isArray(value)) return value.map((one) => (one == null ? '' : textOf(one))).join(',');
-  if (isPlain(value)) return String(value.$oid ?? value.$date ?? value.message ?? '[object Object]');
+export function toScriptString(value: unknown): string {
+  if (Array.isArray(value)) return value.map((one) => (one == null ? '' : toScriptString(one))).join(',');
+  if (isPlainDocument(value)) return String(value.$oid ?? value.$date ?? value.message ?? '[object Object]');
   return value instanceof Callable ? '[Function]' : String(value);
 }
 
@@ -49,7 +49,7 @@ function eachOf(list: unknown[], name: string): Callable | undefined {
   const end = Object.hasOwn(walks, name) ? walks[name] : undefined;
   if (!end) return undefined;
   return new Callable(function* (work) {
-    if (!(work instanceof Callable)) throw new JavaScriptError(`TypeError: ${textOf(work)} is not a function`);
+    if (!(work instanceof Callable)) throw new JavaScriptError(`TypeError: ${toScriptString(work)} is not a function`);
     const results: unknown[] = [];
     for (const [at, item] of [...list].entries()) results.push(yield* work.call(item, at, list));
     return end(results);
@@ -69,29 +69,33 @@ const ofTexts = new Set(
 const longest = 1_000_000;
 
 /** Evaluates the property access `value.name`. */
-export function member(value: unknown, name: string): unknown {
+export function readProperty(value: unknown, name: string): unknown {
   if (value === undefined || value === null)
     throw new JavaScriptError(`TypeError: Cannot read properties of ${value} (reading '${name}')`);
   if (value instanceof Host) return value.get(name);
   const methods = value as Readonly<Record<string, (...values: readonly unknown[]) => unknown>>;
   if (Array.isArray(value)) {
     if (name === 'length' || /^\d+$/.test(name)) return methods[name];
-    return eachOf(value, name) ?? (ofLists.has(name) ? given((...values) => methods[name]!(...values)) : undefined);
+    return (
+      eachOf(value, name) ?? (ofLists.has(name) ? syncCallable((...values) => methods[name]!(...values)) : undefined)
+    );
   }
   if (typeof value === 'string') {
     if (name === 'length' || /^\d+$/.test(name)) return methods[name];
     if (ofTexts.has(name))
-      return given((...values) => {
+      return syncCallable((...values) => {
         if (/^(?:repeat|pad)/.test(name) && !(Number(values[0]) <= longest))
           throw new JavaScriptError('RangeError: Invalid string length');
         return methods[name]!(...values);
       });
-    return name === 'toString' ? given(() => value) : undefined;
+    return name === 'toString' ? syncCallable(() => value) : undefined;
   }
-  if (typeof value === 'number' && name === 'toFixed') return given((digits) => value.toFixed(Number(digits ?? 0)));
-  if (isPlain(value) && Object.hasOwn(value, name)) return value[name];
-  if (isPlain(value) && name === 'hasOwnProperty') return given((key) => Object.hasOwn(value, String(key)));
-  if (isPlain(value) && ['getTime', 'toISOString', 'valueOf'].includes(name) && value.$date !== undefined)
-    return given(() => (name === 'toISOString' ? value.$date : Date.parse(String(value.$date))));
-  return name === 'toString' || name === 'str' ? given(() => textOf(value)) : undefined;
+  if (typeof value === 'number' && name === 'toFixed')
+    return syncCallable((digits) => value.toFixed(Number(digits ?? 0)));
+  if (isPlainDocument(value) && Object.hasOwn(value, name)) return value[name];
+  if (isPlainDocument(value) && name === 'hasOwnProperty')
+    return syncCallable((key) => Object.hasOwn(value, String(key)));
+  if (isPlainDocument(value) && ['getTime', 'toISOString', 'valueOf'].includes(name) && value.$date !== undefined)
+    return syncCallable(() => (name === 'toISOString' ? value.$date : Date.parse(String(value.$date))));
+  return name === 'toString' || name === 'str' ? syncCallable(() => toScriptString(value)) : undefined;
 }

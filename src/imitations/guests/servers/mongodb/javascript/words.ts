@@ -14,14 +14,14 @@ const pattern = /\/((?:[^/\\\n[]|\\.|\[(?:[^\]\\\n]|\\.)*\])+)\/[a-z]*/y;
 const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', 0: '\0', '\n': '' };
 
 /** Resolves the escape sequences in the contents of a string literal. */
-export const plain = (text: string): string =>
+export const unescapeLiteral = (text: string): string =>
   text.replace(/\\(?:u([\da-f]{4})|([\s\S]))/gi, (_, code: string | undefined, one: string) =>
     code === undefined ? (escapes[one] ?? one) : String.fromCharCode(Number.parseInt(code, 16)),
   );
 
 export class JavaScriptError extends Error {}
 
-export function wordsOf(source: string): readonly Word[] {
+export function tokenizeJavaScript(source: string): readonly Word[] {
   const words: Word[] = [];
   let first = true;
   let at = 0;

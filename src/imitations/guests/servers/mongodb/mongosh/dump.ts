@@ -12,7 +12,7 @@ import { writeFile } from '../../../../../simulation/unix/programs/text/tee';
 import type { Run } from '../../../../../simulation/unix/run-command';
 import { fitsPattern } from '../../../../../simulation/unix/shell/expansion/pattern';
 import { Thrown } from '../javascript/program';
-import { asking, reached, wantedOf } from './server';
+import { mongoCommandSender, parseMongoArgs, selectMongoServer } from './server';
 import type { Ask, Command } from './shell';
 
 interface Dumped {
@@ -61,15 +61,15 @@ const tool = (work: (job: Job) => Run<void>): Program =>
     const login = Object.entries({ h: '--host', P: '--port', u: '-u', p: '-p', a: '--authenticationDatabase' }).flatMap(
       ([letter, name]) => (options.values.has(letter) ? [name, options.value(letter)!] : []),
     );
-    const wanted = wantedOf([...login, ...(uri ? [uri] : [])], uri ? undefined : options.value('d'), '');
+    const wanted = parseMongoArgs([...login, ...(uri ? [uri] : [])], uri ? undefined : options.value('d'), '');
     try {
       if (options.wrong !== undefined) throw new Error(`the simulation doesn't take this: ${options.wrong}`);
-      const { host, why } = yield* reached(process, wanted);
+      const { host, why } = yield* selectMongoServer(process, wanted);
       if (why !== undefined) throw new Error(`can't create session: failed to connect to mongodb://${host}/: ${why}`);
       yield* work({
         process,
         options,
-        ask: yield* asking(process, host, wanted, true),
+        ask: yield* mongoCommandSender(process, host, wanted, true),
         database: options.value('d') ?? wanted.database,
         archive: named && (named.slice('--archive='.length) || '-'),
         log: options.has('q') ? () => {} : say,

@@ -6,10 +6,10 @@ import type { Program } from '../../../../../simulation/unix/process';
 import type { Run } from '../../../../../simulation/unix/run-command';
 import type { Scope } from '../javascript/program';
 import { runProgram, Thrown } from '../javascript/program';
-import { isPlain } from '../javascript/values';
+import { isPlainDocument } from '../javascript/values';
 import { JavaScriptError } from '../javascript/words';
 import { valueText } from './print';
-import { asking, reached, wantedOf } from './server';
+import { mongoCommandSender, parseMongoArgs, selectMongoServer } from './server';
 import type { Shell } from './shell';
 import { cursorOf, Quit, shellScope } from './shell';
 
@@ -41,10 +41,10 @@ export const mongosh: Program = function* (process) {
     process.stdout(isModern ? '2.5.0\n' : `MongoDB shell version v${version}\n`);
     return 0;
   }
-  const wanted = wantedOf(process.argv.slice(1), isModern ? 'admin' : undefined);
+  const wanted = parseMongoArgs(process.argv.slice(1), isModern ? 'admin' : undefined);
   if (wanted.user !== '' && wanted.password === '' && hasKeyboard(process))
     wanted.password = yield* readPassword(process, 'Enter password: ');
-  const { host, why } = yield* reached(process, wanted);
+  const { host, why } = yield* selectMongoServer(process, wanted);
   if (why !== undefined) {
     const kind = wanted.seeksPrimary ? 'ServerSelection' : 'Network';
     process.stderr(isModern ? `Mongo${kind}Error: ${why}\n` : oldRefusal(host));
@@ -60,7 +60,7 @@ export const mongosh: Program = function* (process) {
       Object.assign(wanted, { user, password, source, isIn: false });
       return () => Object.assign(wanted, before);
     },
-    ask: yield* asking(process, host, wanted, isModern),
+    ask: yield* mongoCommandSender(process, host, wanted, isModern),
   };
   const scope = shellScope(shell);
   // The legacy shell has a different exit code for a failure at each stage: login, `--eval` and script files.
@@ -162,7 +162,7 @@ function* typed(shell: Shell, scope: Scope, isQuiet: boolean): Run {
     } catch (error) {
       if (error instanceof Quit) throw error;
       if (isOpen(error)) continue;
-      const code = isModern && error instanceof Thrown && isPlain(error.value) && error.value.codeName;
+      const code = isModern && error instanceof Thrown && isPlainDocument(error.value) && error.value.codeName;
       process.stdout(`${(error as Error).message.replace(':', code ? `[${code}]:` : ':')}\n`);
     }
     text = '';

@@ -1,4 +1,4 @@
-import { Callable, Host, isPlain, textOf } from '../javascript/values';
+import { Callable, Host, isPlainDocument, toScriptString } from '../javascript/values';
 
 /** The maximum length of an array or object that is printed on one line. */
 const width = 80;
@@ -11,11 +11,11 @@ const special = (value: Readonly<Record<string, unknown>>, quote: string): strin
 
 /** Formats a value as `mongosh` does, and returns the text and its nesting depth. */
 function shown(value: unknown, indent: number): { readonly text: string; readonly depth: number } {
-  if (value instanceof Host || value instanceof Callable) return { text: textOf(value), depth: 0 };
+  if (value instanceof Host || value instanceof Callable) return { text: toScriptString(value), depth: 0 };
   if (typeof value === 'string')
     return { text: `'${value.replaceAll('\\', '\\\\').replaceAll("'", "\\'").replaceAll('\n', '\\n')}'`, depth: 0 };
   const isList = Array.isArray(value);
-  if (!isList && !isPlain(value)) return { text: String(value), depth: 0 };
+  if (!isList && !isPlainDocument(value)) return { text: String(value), depth: 0 };
   const own = isList ? undefined : special(value, "'");
   if (own !== undefined) return { text: own, depth: 0 };
   const inner = Object.entries(value).map(([key, one]) => {
@@ -40,8 +40,8 @@ function shown(value: unknown, indent: number): { readonly text: string; readonl
 function written(value: unknown, indent: string): string {
   if (typeof value === 'string') return JSON.stringify(value);
   const isList = Array.isArray(value);
-  if (!isList && !isPlain(value))
-    return value instanceof Host || value instanceof Callable ? textOf(value) : String(value);
+  if (!isList && !isPlainDocument(value))
+    return value instanceof Host || value instanceof Callable ? toScriptString(value) : String(value);
   const own = isList ? undefined : special(value, '"');
   if (own !== undefined) return own;
   const inner = Object.entries(value).map(

@@ -4,7 +4,7 @@ import { second } from '../../../../../simulation/runtime';
 import { askHttp } from '../../../../../simulation/unix/outside';
 import type { Process } from '../../../../../simulation/unix/process';
 import { sleep } from '../../../../../simulation/unix/process';
-import { addressesOf } from '../../../../../simulation/unix/programs/dns/dns-client';
+import { resolveHostAddresses } from '../../../../../simulation/unix/programs/dns/dns-client';
 import { databaseQuery } from '../../../../../simulation/unix/programs/http/http';
 import { connect } from '../../../../../simulation/unix/programs/network/connection';
 import type { Run } from '../../../../../simulation/unix/run-command';
@@ -36,7 +36,7 @@ interface Wanted {
  * Parses a client's arguments into hosts, account and scripts. `source` is the authentication database if the arguments
  * name none.
  */
-export function wantedOf(given: readonly string[], source?: string, database = 'test'): Wanted {
+export function parseMongoArgs(given: readonly string[], source?: string, database = 'test'): Wanted {
   const words = given.flatMap((word) => {
     const [, name, value] = /^(--[\w-]+)=([\s\S]*)$/.exec(word) ?? [];
     return name === undefined ? [word] : [name, value!];
@@ -111,10 +111,10 @@ function* firstOpen(process: Process, hosts: readonly string[]): Run<{ readonly 
  * Selects the client's server. For a replica set it waits for a primary, and falls back to the first host if the
  * primary is unreachable.
  */
-export function* reached(process: Process, wanted: Wanted): ReturnType<typeof firstOpen> {
+export function* selectMongoServer(process: Process, wanted: Wanted): ReturnType<typeof firstOpen> {
   const first = yield* firstOpen(process, wanted.hosts);
   if (first.why !== undefined || !wanted.seeksPrimary) return first;
-  const ask = yield* asking(process, first.host, { ...wanted, user: '' }, true);
+  const ask = yield* mongoCommandSender(process, first.host, { ...wanted, user: '' }, true);
   const { replicaSet, takesSecondary, patience = 0 } = wanted;
   for (let waited = 0; waited <= patience; waited += 1_000) {
     const { setName, primary, isWritablePrimary, isOtherSet } = yield* ask('admin', { hello: 1, replicaSet });
@@ -129,9 +129,9 @@ export function* reached(process: Process, wanted: Wanted): ReturnType<typeof fi
  * Returns a function that sends commands to `host:port`, using the account that `wanted` holds at the time of each
  * call.
  */
-export function* asking(process: Process, host: string, wanted: Wanted, isModern: boolean): Run<Ask> {
+export function* mongoCommandSender(process: Process, host: string, wanted: Wanted, isModern: boolean): Run<Ask> {
   const [name = '', port = ''] = host.split(':');
-  const [address = name] = yield* addressesOf(process, name);
+  const [address = name] = yield* resolveHostAddresses(process, name);
   return function* (database, command) {
     const { user, password, source, isIn } = wanted;
     const body = JSON.stringify({ database, command, user, password, source, isIn });

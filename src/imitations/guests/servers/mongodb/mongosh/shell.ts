@@ -3,7 +3,7 @@ import type { Process } from '../../../../../simulation/unix/process';
 import { sleep } from '../../../../../simulation/unix/process';
 import type { Run } from '../../../../../simulation/unix/run-command';
 import { Scope, Thrown } from '../javascript/program';
-import { Callable, given, Host, isPlain, textOf } from '../javascript/values';
+import { Callable, Host, isPlainDocument, syncCallable, toScriptString } from '../javascript/values';
 import { valueText } from './print';
 
 export type Command = Readonly<Record<string, unknown>>;
@@ -41,7 +41,7 @@ function unsimulated(name: string): Callable | undefined {
 }
 
 const takeSecondary = (shell: Shell): Callable =>
-  given(() => {
+  syncCallable(() => {
     shell.takesSecondary = true;
   });
 
@@ -76,12 +76,12 @@ class Cursor extends Host {
   get(name: string): unknown {
     const { documents } = this;
     if (['sort', 'limit', 'skip', 'projection'].includes(name))
-      return given((value) => {
+      return syncCallable((value) => {
         this.#change[name] = value;
         return this;
       });
     if (name === 'readPref') this.#change.readPref = true;
-    if (name === 'pretty' || name === 'readPref') return given(() => this);
+    if (name === 'pretty' || name === 'readPref') return syncCallable(() => this);
     const all = documents.bind(this);
     return method(function* (...values) {
       const list = yield* all();
@@ -138,7 +138,7 @@ class Collection extends Host {
           },
         );
       case 'find':
-        return given((filter, projection) => {
+        return syncCallable((filter, projection) => {
           return new Cursor(function* (change) {
             const { cursor } = yield* ask({ find: collection, filter, projection, ...change });
             return (cursor as { readonly firstBatch: unknown[] }).firstBatch;
@@ -206,7 +206,7 @@ class Collection extends Host {
           ({ cursor }) => (cursor as { readonly firstBatch: unknown }).firstBatch,
         );
       case 'getName':
-        return given(() => collection);
+        return syncCallable(() => collection);
       case 'stats':
         return writes(
           () => ({ count: collection }),
@@ -247,13 +247,13 @@ export class Database extends Host {
         return method((value) => replied(shell, name === 'runCommand' ? database : 'admin', asCommand(value)));
       case 'getSiblingDB':
       case 'getSisterDB':
-        return given((other) => new Database(shell, textOf(other)));
+        return syncCallable((other) => new Database(shell, toScriptString(other)));
       case 'getCollection':
-        return given((other) => new Collection(shell, database, textOf(other)));
+        return syncCallable((other) => new Collection(shell, database, toScriptString(other)));
       case 'getName':
-        return given(() => database);
+        return syncCallable(() => database);
       case 'getMongo':
-        return given(() => ({
+        return syncCallable(() => ({
           setReadPref: takeSecondary(shell),
           setSecondaryOk: takeSecondary(shell),
           setSlaveOk: takeSecondary(shell),
@@ -295,8 +295,8 @@ export class Database extends Host {
         );
       case 'auth':
         return method(function* (user, password) {
-          const { user: one = user, pwd = password } = (isPlain(user) ? user : {}) as Command;
-          const takeBack = shell.login(textOf(one), textOf(pwd), database);
+          const { user: one = user, pwd = password } = (isPlainDocument(user) ? user : {}) as Command;
+          const takeBack = shell.login(toScriptString(one), toScriptString(pwd), database);
           try {
             yield* shell.ask(database, { connectionStatus: 1 });
           } catch (error) {
@@ -321,7 +321,7 @@ export class Database extends Host {
       case 'hostInfo':
         return method(() => replied(shell, database, { [name === 'stats' ? 'dbStats' : name]: 1 }));
       case 'shutdownServer':
-        return given(() => undefined);
+        return syncCallable(() => undefined);
       default:
         return unsimulated(name) ?? new Collection(shell, database, name);
     }
@@ -366,15 +366,15 @@ class ReplicaSet extends Host {
       case 'reconfig':
         return asks((value, options) => ({
           replSetReconfig: value,
-          force: isPlain(options) && Boolean(options.force),
+          force: isPlainDocument(options) && Boolean(options.force),
         }));
       case 'add':
       case 'addArb':
         return changed((members, value, isArbiter) => {
           const _id = Math.max(-1, ...members.map((one) => one._id)) + 1;
-          const member = isPlain(value)
+          const member = isPlainDocument(value)
             ? value
-            : { host: textOf(value), ...((name === 'addArb' || isArbiter === true) && { arbiterOnly: true }) };
+            : { host: toScriptString(value), ...((name === 'addArb' || isArbiter === true) && { arbiterOnly: true }) };
           return [...members, { _id, ...member } as SetMember];
         });
       case 'remove':
@@ -383,10 +383,10 @@ class ReplicaSet extends Host {
           const members = old.members.filter((one) => one.host !== host);
           if (members.length === old.members.length && shell.isModern)
             throw new Thrown(
-              `MongoshInvalidInputError: [COMMON-10001] Couldn't find ${textOf(host)} in ${JSON.stringify(members)}`,
+              `MongoshInvalidInputError: [COMMON-10001] Couldn't find ${toScriptString(host)} in ${JSON.stringify(members)}`,
             );
           if (members.length === old.members.length)
-            return `error: couldn't find ${textOf(host)} in ${JSON.stringify(members)}`;
+            return `error: couldn't find ${toScriptString(host)} in ${JSON.stringify(members)}`;
           return yield* ask({ replSetReconfig: { ...old, members } });
         });
       case 'stepDown':
@@ -416,15 +416,15 @@ class Sharding extends Host {
 export function shellScope(shell: Shell): Scope {
   const scope = new Scope();
   const { process, isModern } = shell;
-  const says = given((...values) =>
+  const says = syncCallable((...values) =>
     process.stdout(
-      `${values.map((one) => (typeof one === 'string' ? one : isModern ? valueText(one, true) : textOf(one))).join(' ')}\n`,
+      `${values.map((one) => (typeof one === 'string' ? one : isModern ? valueText(one, true) : toScriptString(one))).join(' ')}\n`,
     ),
   );
-  const quit = given((status) => {
+  const quit = syncCallable((status) => {
     throw new Quit(Number(status ?? 0));
   });
-  const date = given((value) => ({
+  const date = syncCallable((value) => ({
     $date: new Date(value === undefined ? process.sim.now / 1_000 : (value as string)).toISOString(),
   }));
   const own: Readonly<Record<string, unknown>> = {
@@ -433,47 +433,47 @@ export function shellScope(shell: Shell): Scope {
     sh: new Sharding(),
     print: says,
     console: { log: says, error: says },
-    printjson: given((value) => process.stdout(`${valueText(value, isModern)}\n`)),
-    tojson: given((value) => valueText(value, isModern)),
+    printjson: syncCallable((value) => process.stdout(`${valueText(value, isModern)}\n`)),
+    tojson: syncCallable((value) => valueText(value, isModern)),
     quit,
     exit: quit,
     process: { exit: quit, env: Object.fromEntries(process.env) },
     sleep: method(function* (time) {
       yield sleep(process.sim, Number(time) * (second / 1_000));
     }),
-    use: given((name) => {
-      const isSame = shell.isModern && shell.database === textOf(name);
-      shell.database = textOf(name);
+    use: syncCallable((name) => {
+      const isSame = shell.isModern && shell.database === toScriptString(name);
+      shell.database = toScriptString(name);
       scope.declare('db', new Database(shell, shell.database));
       return `${isSame ? 'already on' : 'switched to'} db ${shell.database}`;
     }),
-    ObjectId: given((id) => ({ $oid: id })),
+    ObjectId: syncCallable((id) => ({ $oid: id })),
     ISODate: date,
     Date: date,
-    NumberInt: given(Number),
-    NumberLong: given(Number),
-    Number: given(Number),
-    String: given(textOf),
-    parseInt: given((value) => Number.parseInt(textOf(value), 10)),
+    NumberInt: syncCallable(Number),
+    NumberLong: syncCallable(Number),
+    Number: syncCallable(Number),
+    String: syncCallable(toScriptString),
+    parseInt: syncCallable((value) => Number.parseInt(toScriptString(value), 10)),
     JSON: {
-      stringify: given((value, _, gap) => JSON.stringify(value, undefined, gap as number)),
-      parse: given((text) => JSON.parse(textOf(text))),
+      stringify: syncCallable((value, _, gap) => JSON.stringify(value, undefined, gap as number)),
+      parse: syncCallable((text) => JSON.parse(toScriptString(text))),
     },
     Object: {
-      keys: given((value) => Object.keys(value as object)),
-      values: given((value) => Object.values(value as object)),
-      entries: given((value) => Object.entries(value as object)),
+      keys: syncCallable((value) => Object.keys(value as object)),
+      values: syncCallable((value) => Object.values(value as object)),
+      entries: syncCallable((value) => Object.entries(value as object)),
     },
-    Array: { isArray: given(Array.isArray) },
+    Array: { isArray: syncCallable(Array.isArray) },
     Math: {
-      max: given((...values) => Math.max(...(values as number[]))),
-      min: given((...values) => Math.min(...(values as number[]))),
-      floor: given((value) => Math.floor(value as number)),
+      max: syncCallable((...values) => Math.max(...(values as number[]))),
+      min: syncCallable((...values) => Math.min(...(values as number[]))),
+      floor: syncCallable((value) => Math.floor(value as number)),
     },
-    assert: given((value, message) => {
+    assert: syncCallable((value, message) => {
       if (!value) throw new Thrown({ name: 'AssertionError', message: message ?? 'assert failed' });
     }),
-    Error: given((message) => ({ name: 'Error', message })),
+    Error: syncCallable((message) => ({ name: 'Error', message })),
   };
   for (const [name, value] of Object.entries(own)) scope.declare(name, value);
   if (isModern) scope.declare('EJSON', own.JSON);

@@ -6,7 +6,7 @@ import { Duplex } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
 import { modes, packets } from '../client-session';
 import type { Method } from '../grpc';
-import { answer, call, frame } from '../grpc';
+import { callGrpcMethod, frame, serveGrpcCall } from '../grpc';
 import type { Fields, Message } from '../protobuf';
 import { pairs } from '../protobuf';
 
@@ -60,7 +60,7 @@ export class Buildx {
   /** Calls a method with one message, and passes each response to `each`. */
   async ask(method: string, request: Fields | Buffer, ref = '', each = (_: Message) => {}): Promise<void> {
     const headers = { 'buildkit-controlapi-buildid': ref };
-    const { stream, answers } = call(this.connection, `/moby.buildkit.v1.${method}`, headers, never);
+    const { stream, answers } = callGrpcMethod(this.connection, `/moby.buildkit.v1.${method}`, headers, never);
     stream.end(Buffer.isBuffer(request) ? request : frame(request));
     for await (const response of answers) each(response);
   }
@@ -68,12 +68,12 @@ export class Buildx {
   /** Opens a session, on its own connection or tunnelled through `Control.Session`. */
   async offer(id: string, method: Method, isTunnel = false): Promise<void> {
     const headers = { 'x-docker-expose-session-uuid': id };
-    const server = http2.createServer().on('stream', (stream, asked) => void answer(stream, asked, method));
+    const server = http2.createServer().on('stream', (stream, asked) => void serveGrpcCall(stream, asked, method));
     server.emit('connection', isTunnel ? this.#tunnel(headers) : await this.upgrade('/session', headers));
   }
 
   #tunnel(headers: http.OutgoingHttpHeaders): Duplex {
-    const { stream, answers } = call(this.connection, '/moby.buildkit.v1.Control/Session', headers, never);
+    const { stream, answers } = callGrpcMethod(this.connection, '/moby.buildkit.v1.Control/Session', headers, never);
     const line = new Duplex({
       read: () => {},
       write: (chunk, _, done) => void stream.write(frame({ 1: chunk }), done),

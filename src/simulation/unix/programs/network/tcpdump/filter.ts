@@ -1,4 +1,4 @@
-import { overlaps } from '../../../../network/ipam';
+import { cidrsOverlap } from '../../../../network/ipam';
 import { isAddress } from '../../dns/dns-client';
 import { portNames } from '../port-names';
 import type { End, Packet } from './packets';
@@ -26,7 +26,7 @@ function endTest(kind: string, value: string, addressesOf: (name: string) => rea
     const [start = '', bits = 8 * start.split('.').length] = value.split('/');
     const first = `${start}.0.0.0`.split('.', 4).join('.');
     if (!isAddress(first) || !(Number(bits) <= 32)) throw new FilterError(`unknown network '${value}'`);
-    return ({ address }) => overlaps(`${first}/${bits}`, `${address}/32`);
+    return ({ address }) => cidrsOverlap(`${first}/${bits}`, `${address}/32`);
   }
   const addresses = addressesOf(value);
   if (addresses.length === 0) throw new FilterError(`unknown host '${value}'`);

@@ -8,7 +8,7 @@ import { interfacesOf } from '../interfaces';
 import { portNames } from '../port-names';
 import type { Filter } from './filter';
 import { FilterError, readFilter } from './filter';
-import { elsewhere, hasPackets, listen, overlayDevices } from './listen';
+import { capturePackets, hasPackets, noPacketsHint, overlayDevices } from './listen';
 import type { End, Packet } from './packets';
 
 /** Returns the host name of an address. The lookup has no side effects on the simulation. */
@@ -45,7 +45,7 @@ export const tcpdump: Program = function* (process) {
     stderr(`tcpdump: ${text}\n`);
     return 1;
   };
-  if (!nodeTap && !hasPackets(process, 'any')) return fail(elsewhere);
+  if (!nodeTap && !hasPackets(process, 'any')) return fail(noPacketsHint);
   const long = { interface: 'i', 'list-interfaces': 'D', 'snapshot-length': 's' };
   const options = readOptions(process.argv.slice(1), { long, flags: 'ADlnNpqtUv', values: 'cisZ' });
   if (options.wrong !== undefined)
@@ -68,7 +68,7 @@ export const tcpdump: Program = function* (process) {
     return fail(
       `${device}: You don't have permission to perform this capture on that device\n(socket: Operation not permitted)`,
     );
-  if (!hasPackets(process, device)) return fail(elsewhere);
+  if (!hasPackets(process, device)) return fail(noPacketsHint);
   if (!nodeTap && !devices.includes(device)) return fail(`${device}: No such device exists\n(No such device exists)`);
   let filter: Filter;
   try {
@@ -83,7 +83,7 @@ export const tcpdump: Program = function* (process) {
   const link = device === 'any' ? 'LINUX_SLL2 (Linux cooked v2)' : 'EN10MB (Ethernet)';
   stderr(`listening on ${device}, link-type ${link}, snapshot length ${Number(options.value('s')) || 262_144} bytes\n`);
   const most = Number(count ?? Number.POSITIVE_INFINITY);
-  const shown = yield* listen(process, device, most, (packet, time) => {
+  const shown = yield* capturePackets(process, device, most, (packet, time) => {
     const isWanted = filter(packet);
     if (isWanted) process.stdout(lineOf(process, packet, time, options));
     return isWanted;

@@ -10,7 +10,7 @@ import { packetsOf } from './packets';
 /** The time between two packets of one exchange. */
 const gap: Micros = 21;
 
-export const elsewhere =
+export const noPacketsHint =
   "the simulation has packets only on a node's own card, on an overlay's br0 and vxlan0, and in containers: docker run --rm --net container:NAME nicolaka/netshoot tcpdump -n";
 
 /** The devices in an overlay's namespace that all packets between nodes pass through. */
@@ -29,7 +29,7 @@ const tapContainer =
  * Passes a device's packets to `show` until it has accepted `most` of them or a signal arrives. Returns the number
  * accepted.
  */
-export function* listen(
+export function* capturePackets(
   process: Process,
   device: string,
   most: number,

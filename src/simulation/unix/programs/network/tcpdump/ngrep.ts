@@ -3,10 +3,10 @@ import { readOptions } from '../../../options';
 import type { Program } from '../../../process';
 import { hostAddresses } from '../../dns/dns-client';
 import { formattedTime } from '../../system/date';
-import { lacks } from '../../without';
+import { reportUnsimulated } from '../../without';
 import type { Filter } from './filter';
 import { FilterError, readFilter } from './filter';
-import { elsewhere, hasPackets, listen } from './listen';
+import { capturePackets, hasPackets, noPacketsHint } from './listen';
 import type { Packet } from './packets';
 
 /** Returns a packet's readable payload. Dots replace the headers inside a VXLAN packet. */
@@ -22,14 +22,14 @@ export const ngrep: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), { flags: 'ilpqt', values: 'dnW' });
   const form = options.value('W') ?? 'normal';
   if (options.wrong !== undefined || !/^(?:byline|normal)$/.test(form))
-    return lacks(process, options.wrong ?? `-W ${form}`);
+    return reportUnsimulated(process, options.wrong ?? `-W ${form}`);
   const device = options.value('d') ?? (process.isInOverlay ? 'br0' : 'eth0');
   const isFilter = /^(?:dst|host|net|port|src|tcp|udp)\b/.test(options.operands[0] ?? '');
   const [pattern = '', ...words] = isFilter ? ['', ...options.operands] : options.operands;
   let filter: Filter;
   let expression: Expression;
   try {
-    if (!hasPackets(process, device)) throw new FilterError(elsewhere);
+    if (!hasPackets(process, device)) throw new FilterError(noPacketsHint);
     filter = readFilter(words.join(' '), (name) => hostAddresses(process, name));
     expression = Expression.of(pattern, { ignoreCase: options.has('i'), escapesInLists: true, first: true });
   } catch (error) {
@@ -42,7 +42,7 @@ export const ngrep: Program = function* (process) {
     `interface: ${device}\nfilter: ${own}((ip || ip6) || (vlan && (ip || ip6)))\n${pattern && `match: ${pattern}\n`}`,
   );
   let seen = 0;
-  const matched = yield* listen(
+  const matched = yield* capturePackets(
     process,
     device,
     Number(options.value('n')) || Number.POSITIVE_INFINITY,

@@ -1,13 +1,13 @@
 import type { LabPacket } from '../../../../../api';
-import { hostOf } from '../../../../network/address';
-import { overlaps } from '../../../../network/ipam';
+import { stripPrefixLength } from '../../../../network/address';
+import { cidrsOverlap } from '../../../../network/ipam';
 import { questionSize } from '../../../../network/resolver/wire-size';
 import type { Micros } from '../../../../runtime';
 import { hashText } from '../../../../runtime/hash';
 import type { Connection, Exchange } from '../../../capture';
 import { clientPort } from '../../../capture';
 import type { Process } from '../../../process';
-import { answerText, byteLength, httpText } from '../../http/http-client';
+import { byteLength, httpRequestText, httpResponseText } from '../../http/http-client';
 import { interfacesOf } from '../interfaces';
 import { resolverPort } from '../listeners';
 
@@ -28,11 +28,11 @@ interface Way {
 function wayTo(process: Process, peer: string): Way | undefined {
   const all = interfacesOf(process).filter(({ address }) => address !== '');
   if (peer.startsWith('127.')) return { device: 'lo', own: '127.0.0.1', mtu: 65_535 };
-  if (all.some(({ address }) => hostOf(address) === peer)) return { device: 'lo', own: peer, mtu: 65_535 };
+  if (all.some(({ address }) => stripPrefixLength(address) === peer)) return { device: 'lo', own: peer, mtu: 65_535 };
   const way =
-    all.find(({ address }) => overlaps(address, `${peer}/32`)) ??
+    all.find(({ address }) => cidrsOverlap(address, `${peer}/32`)) ??
     all.find(({ name }) => name === process.sandbox?.defaultRoute?.interfaceName);
-  return way && { device: way.name, own: hostOf(way.address), mtu: way.mtu };
+  return way && { device: way.name, own: stripPrefixLength(way.address), mtu: way.mtu };
 }
 
 const failures = {
@@ -96,9 +96,9 @@ function ofConnection(
   ];
   const isPlain = request.headers.host !== undefined && !request.isProbe && !String(port).endsWith('443');
   if (!isPlain) return isAnswer ? [] : begun;
-  begun.push(segment(false, 'P.', httpText(request)), segment(true, '.'));
+  begun.push(segment(false, 'P.', httpRequestText(request)), segment(true, '.'));
   if (!isAnswer) return begun;
-  const answer = outcome.raw ?? answerText(process, outcome, request.method);
+  const answer = outcome.raw ?? httpResponseText(process, outcome, request.method);
   return [
     segment(true, 'P.', answer),
     segment(false, '.'),
