@@ -18,6 +18,8 @@ let model: ClusterModel;
 const settle = async (count: number) => {
   await trial.pass(60_000);
   await model.refresh();
+  // The model judges at least one service in each turn of the event loop. The count can be right before the last turn.
+  for (const _ of model.objects.services.values()) await new Promise((resolve) => setTimeout(resolve));
   await vi.waitFor(() => expect(model.health.sick).toBe(count), 20_000);
 };
 beforeAll(async () => {
