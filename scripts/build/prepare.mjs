@@ -6,8 +6,8 @@ import path from 'node:path';
 import { files, node, npm, root } from '../lib.mjs';
 
 const build = ['build.mjs', '--production', '--program', '--quiet'];
-/** The free disk space that a build needs. Its packages, sources and output take 70 MB. */
-const neededMegabytes = 100;
+/** The free disk space that a build needs. Its packages, sources and output take 165 MB. */
+const neededMegabytes = 200;
 
 /** Returns true for a source file that can be part of the program, unlike the extension, the site and the tests. */
 const isOwn = (file) => !/^src\/(extension|site)\/|\/testing\/|\.test\.ts$/.test(file);
