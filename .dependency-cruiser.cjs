@@ -122,7 +122,7 @@ module.exports = {
       from: { path: '^src/', pathNot: TEST },
       to: {
         dependencyTypes: ['npm-optional', 'npm-no-pkg', 'npm-unknown', 'npm-peer'],
-        // Of koffi only types are imported: it is taken at run time, where it is.
+        // The source imports only koffi's types. It loads the package at run time, if that is installed.
         pathNot: '^vscode$|node_modules/(@types|koffi)/',
       },
     },
@@ -136,9 +136,10 @@ module.exports = {
   ],
   options: {
     parser: 'swc',
+    skipAnalysisNotInRules: true,
     tsPreCompilationDeps: true,
     doNotFollow: { path: 'node_modules' },
-    // Programs of the simulation import modules of the simulation.
+    // The languages' modules run inside the simulation, and import each other by names that Node can't resolve.
     exclude: { path: '^(dist|out|src/imitations/guests/languages/[a-z]+/modules)/' },
     enhancedResolveOptions: {
       extensions: ['.ts', '.js', '.json'],

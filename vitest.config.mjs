@@ -27,7 +27,10 @@ const withoutGuests = [
 /** Most code of a test runs too briefly to repay the optimizing compiler, whose threads take the other worker's processor. */
 const laterCompiler = process.versions.node.startsWith('20.') ? ['--interrupt-budget=2000000'] : [];
 
-/** A test's cluster then dies young, and functions aren't compiled again after each collection. */
+/**
+ * V8's options for less garbage collection: a test's cluster dies in the young generation, and functions keep their
+ * bytecode.
+ */
 const lessCollecting = ['--min-semi-space-size=64', '--max-semi-space-size=64', '--no-flush-bytecode'];
 
 export default defineConfig({
@@ -39,7 +42,7 @@ export default defineConfig({
     globalSetup: ['scripts/build/just-bash.mjs'],
     setupFiles: ['test/seed.mjs', 'test/shell-library.mjs'],
     testTimeout: 60_000,
-    // The usual second is less than one collection of garbage takes in a worker that has run many files.
+    // Vitest's default of one second is shorter than one garbage collection in a worker that has run many files.
     expect: { poll: { timeout: 30_000 } },
     hookTimeout: 60_000,
     // Two workers: the project is developed on small machines, and a property test is CPU-bound.
@@ -48,8 +51,8 @@ export default defineConfig({
     experimental: { fsModuleCache: true },
     projects: [
       {
-        // The files of a worker share their modules: to load them again for each file takes as long as the tests. So a helper
-        // of tests gives its hooks as functions: what it did while it is loaded would happen for one file alone.
+        // The files of a worker share their modules, because reloading them takes as long as the tests. So a test
+        // helper exports its hooks as functions: a hook that it registered while loading would apply to one file only.
         extends: true,
         test: {
           name: 'core',
@@ -64,7 +67,7 @@ export default defineConfig({
         extends: true,
         test: { name: 'no-guests', include: withoutGuests, isolate: false, setupFiles: ['test/plain-exports.mjs'] },
       },
-      // Each of these gets a process of its own: most replace `vscode` in their own way.
+      // Each of these files gets its own process, because most of them mock `vscode` differently.
       {
         extends: true,
         test: { name: 'editor', include: [...editor, finalizers, outOfMemory], setupFiles: ['test/guests.mjs'] },

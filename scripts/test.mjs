@@ -20,7 +20,7 @@ process.env.TEST_SUITE = asked === 'quick' || asked === 'long' ? asked : '';
 // The bundler and the compiler are written in Go, and are faster when they collect garbage less often.
 process.env.GOGC ??= '400';
 
-/** One result for a step that has no tests of its own, such as a build. */
+/** Converts the exit code of a step without tests, such as a build, to one passed or failed test. */
 const asTest = ({ code }) => (code === 0 ? { passed: 1, failed: 0 } : { passed: 0, failed: 1 });
 
 /** The result of a part that this machine can't run. `skipped` has a reason for each skipped test. */
@@ -29,17 +29,17 @@ function lacking(reason) {
   return process.env.CI ? { passed: 0, failed: 1 } : { passed: 0, failed: 0, skipped: [reason] };
 }
 
-/** The counts that a program printed at its end, which must agree with its exit code. */
+/** Returns the counts that a program printed at its end. A nonzero exit code counts as at least one failure. */
 function asCounted({ code, output }) {
   const found = counts(output) ?? { passed: 0, failed: 0 };
-  if (code !== 0 && found.failed === 0) found.failed = 1; // broke off
+  if (code !== 0 && found.failed === 0) found.failed = 1; // The program broke off.
   const failures = [...output.matchAll(/^ *FAILED (.*)/gm)].map(([, title]) => title);
   return { ...found, failures, flaky: output.match(/^flaky: .*/gm) ?? [] };
 }
 
 const counted = async (args) => asCounted(await node(args, { capture: true }));
 
-/** The same for a program that may run beside others: then it prints at its end. */
+/** Runs a program that may run beside others, and prints its output only when it ends. */
 async function countedBeside(args) {
   if (only) return counted(args);
   const ended = await node(args, { quiet: true });
@@ -55,7 +55,7 @@ async function unit(program = process.execPath, chosen = filters, env = {}) {
   const { code } = await run(program, ['node_modules/vitest/vitest.mjs', 'run', ...reporters, ...chosen], { env });
   if (!fs.existsSync(report)) return { passed: 0, failed: 1 };
   const { numPassedTests, numFailedTests, testResults } = JSON.parse(fs.readFileSync(report, 'utf8'));
-  // A file that could not even be loaded has failed without a test in it that did.
+  // A file that fails to load has no failed test, so it counts as one failure.
   const broken = testResults.filter(
     ({ status, assertionResults }) => status === 'failed' && !assertionResults.some((test) => test.status === 'failed'),
   );
@@ -112,27 +112,29 @@ async function conformance() {
   return total;
 }
 
-/** Programs in test/conformance that end in `N passed, N failed`; `lib*.mjs` is what they share. */
+/** Lists the programs in test/conformance that end in `N passed, N failed`. They share the files `lib*.mjs`. */
 const conformanceFiles = () => files('test/conformance', (file) => /^test\/conformance\/(?!lib)[^/]+\.mjs$/.test(file));
 
-// In the order in which they run. `needs`: parts to run first when this one is asked for alone. `machine`: needs
-// Chromium and the extension host. `beside`: it leaves a processor free, so the parts after it run beside it.
-// `suite`: the only suite that has the part.
+// The parts, in the order in which they run. `needs` names the parts to run first when this one runs alone. `machine`
+// means that it needs Chromium and the extension host. With `beside`, the next parts start without waiting for it.
+// `suite` is the only suite that has the part.
 const parts = {
-  lint: { run: () => counted(['scripts/test/lint.mjs']), suite: 'quick' },
+  // Lint takes the processor time in which other parts wait.
+  lint: { run: () => countedBeside(['scripts/test/lint.mjs', '--in-background']), beside: true, suite: 'quick' },
   build: { run: build, suite: 'long' },
   conformance: { run: conformance, needs: ['build'], suite: 'long' },
-  // It replaces that build, so the hosts of a whole run load what users get.
+  // Packaging replaces the development build, so the host tests of a whole run load the code that users get.
   package: { run: async () => asTest(await node(['scripts/release/package.mjs'])) },
-  // The program as users install it, by a package and by a git address. It takes the time in which unit tests wait.
+  // Installs the program as users do, from a package and from a git address.
   install: { run: install, beside: true, suite: 'long' },
   unit: { run: unit },
-  // Recordings of real engines, where a folder of them is named: those whose outcome hangs least on the machine's speed.
+  // Replays recordings of real engines, if SWARMSCOPE_ORACLE names their folder. The default ones depend least on the
+  // machine's speed.
   replay: {
     async run() {
       const args = ['scripts/replay.mjs', ...(filters.length > 0 ? filters : ['01', '30', '42'])];
       const result = await countedBeside(args);
-      // The recorded client waits by the wall: once may be the machine's fault, twice is ours.
+      // The recorded client waits in real time, so a slow machine may cause one failure. A second one counts.
       if (result.failed === 0) return result;
       const second = await countedBeside(args);
       return second.failed > 0 ? second : { ...second, flaky: ['flaky: the replay passed on its second try'] };

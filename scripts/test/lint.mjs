@@ -1,7 +1,10 @@
 // Checks format and lint rules (Biome), types (tsc, for Node and for the webviews), package.json against
 // src/extension/manifest, and the rules for imports (dependency-cruiser). All checks run side by side, even if one fails.
-//   node scripts/test/lint.mjs
+//   node scripts/test/lint.mjs [--in-background]      the option gives the checks the lowest priority
+import os from 'node:os';
 import { bin, files, node } from '../lib.mjs';
+
+if (process.argv.includes('--in-background')) os.setPriority(os.constants.priority.PRIORITY_LOW);
 
 const checks = {
   biome: [bin('@biomejs/biome', 'biome'), 'check', '--error-on-warnings'],

@@ -1,7 +1,7 @@
 // Says which tests belong to `npm test` (the suite "quick") and which to `npm run test:long`. Each test belongs to one of them.
 import { files } from '../lib.mjs';
 
-/** The imitations that no longer grow, as the beginnings of their tests' paths. */
+/** The path prefixes of the tests of frozen imitations. */
 const frozen = [
   ...[
     'src/imitations/guests/servers/',
@@ -32,7 +32,7 @@ const frozenSample = [
   'src/imitations/tutorials/node-names',
 ];
 
-/** These go beyond a unit's cases. The code behind each has its unit tests in the quick suite. */
+/** The path prefixes of slow tests that go beyond unit cases. Their code also has unit tests in the quick suite. */
 const exhaustive = [
   // Comparisons with other programs
   ...['test/conformance/', 'src/simulation/unix/shell/bash-recordings'],
@@ -51,7 +51,7 @@ const exhaustive = [
 
 const mainWalks = ['doctor', 'journeys', 'stacks', 'real-swarm'];
 
-/** The suite that runs. Undefined stands for both, and is what a single part or a chosen file gets. */
+/** Returns the running suite. Undefined means both, as for a single part or a chosen file. */
 export const currentSuite = () => process.env.TEST_SUITE || undefined;
 
 export const runsInSuite = (suite) => (currentSuite() ?? suite) === suite;
