@@ -12,14 +12,15 @@ const frozen = [
   // A machine's tools
   ...['src/terminal/machine/', 'src/terminal/tools/', 'src/imitations/guests/proxies/certificates'],
   // The programs of well-known images
-  ...['catalogue', 'changed-images', 'demo-images', 'image-', 'server-output'].map(
+  ...['base-images', 'catalogue', 'changed-images', 'demo-images', 'image-', 'server-output'].map(
     (name) => `src/simulation/daemon/images/${name}`,
   ),
-  ...['src/simulation/daemon/build/application-dockerfiles', 'src/simulation/daemon/build/static-sites'],
-  ...[
-    'src/simulation/daemon/containers/processes/service-commands',
-    'src/simulation/daemon/containers/processes/several-servers',
-  ],
+  ...['application-dockerfiles', 'static-sites'].map((name) => `src/simulation/daemon/build/${name}`),
+  ...['files-and-processes', 'processes/entry-scripts', 'processes/service-commands', 'processes/several-servers'].map(
+    (name) => `src/simulation/daemon/containers/${name}`,
+  ),
+  // Whole scripts that run with the guesses about tutorials
+  ...['src/terminal/shell/scripts', 'src/terminal/docker/swarm-commands'],
 ];
 
 /** These tests of frozen parts run in the quick suite, so that a change of the core that breaks them all shows early. */
@@ -49,7 +50,8 @@ const exhaustive = [
   ...['test/invariants', 'test/quick-fixes', 'test/examples', 'src/program/try-lesson'],
 ];
 
-const mainWalks = ['doctor', 'journeys', 'stacks', 'real-swarm'];
+/** The walks of the quick suite. They share one window, because a workbench takes long to start. */
+const mainWalks = ['doctor', 'journeys'];
 
 /** Returns the running suite. Undefined means both, as for a single part or a chosen file. */
 export const currentSuite = () => process.env.TEST_SUITE || undefined;
