@@ -182,10 +182,14 @@ async function checkAccessibility(workbench, step) {
       [],
     );
     for (const view of ['Nodes', 'Services', 'Networks']) {
-      for (const [at, text] of (await workbench.rowTexts(view)).entries()) {
-        const name = await workbench.rows(view).nth(at).getAttribute('aria-label');
-        assert.ok(name.replace(/\s+/g, ' ').startsWith(text), `${name} says what is seen: ${text}`);
-      }
+      // A row may change between the two reads, so a mismatch has to last.
+      await workbench.until(async () => {
+        const texts = await workbench.rowTexts(view);
+        const names = await workbench.rows(view).evaluateAll((rows) => rows.map((row) => row.ariaLabel));
+        for (const [at, text] of texts.entries())
+          assert.ok(names[at].replace(/\s+/g, ' ').startsWith(text), `${names[at]} says what is seen: ${text}`);
+        return texts.length > 0;
+      }, `the accessible names in ${view}`);
     }
   });
 }
