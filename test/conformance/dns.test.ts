@@ -110,8 +110,10 @@ describe('raw DNS messages', () => {
   });
 
   it('DISC-11: the resolver answers queries on one TCP connection in order, also after a message that it ignores', async () => {
-    const good = recorded.filter(([what]) => what === 'plain' || what === 'AAAA' || what === 'qd2');
-    const silent = recorded.find(([what]) => what === 'qr')!;
+    const good = recorded.filter(([what]) =>
+      ['a plain query', 'an AAAA query for a container', 'two questions'].includes(what),
+    );
+    const silent = recorded.find(([what]) => what === 'a response')!;
     const messages = [good[0]!, silent, good[1]!, good[2]!].map(([, message]) => bytes(message));
     expect(await tcp(messages, 3)).toEqual(good.map(([, , reply]) => reply));
   });

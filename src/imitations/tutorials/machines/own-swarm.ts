@@ -97,7 +97,7 @@ export function makesSwarm(text: string, words: readonly string[] = []): boolean
   // The script doesn't create its own swarm if it already uses one, and only makes another machine leave and start a
   // second.
   if (/\bssh .*\bswarm leave\b/.test(first[0]) && usesSwarm.test(before.replace(longLogin, ''))) return false;
-  // A script with several subcommands may have been called with one that creates no swarm.
+  // A script may have several subcommands. It creates a swarm only if its caller picks the one that does.
   const given = [...words, ...(script.match(/(?<=\.sh"? +)\S+/g) ?? [])];
   const isCalled =
     !task.test(script) || given.some((word) => /^-*(?:init|create|setup)/.test(word)) || picksInit(script, given);

@@ -53,7 +53,7 @@ export class MemoryBudget {
     return Math.max(1, Math.min(most, this.clusters(remembered) - others));
   }
 
-  /** True if the cluster has so many objects that recording it again would be slow. */
+  /** True if the cluster is so large that it would be slow to rebuild its recorded history by a replay. */
   get isLarge(): boolean {
     return this.#options.size() >= large;
   }

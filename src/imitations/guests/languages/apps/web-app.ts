@@ -331,7 +331,7 @@ export class WebApp implements Server {
 
   /** Returns true if a port is bound to IPv4 only. Go and Java treat 0.0.0.0 as all IPv4 and IPv6 addresses. */
   lacksIPv6(port: number): boolean {
-    // The command line may bind an IPv6 address as well.
+    // A program isn't limited to IPv4 if its command line also names an IPv6 address.
     if (this.#host.process.argv.some((word) => word.includes('[::'))) return false;
     return !this.#application.go && !this.#application.java && /^\d+\./.test(this.#ports.get(port) ?? '');
   }
