@@ -85,7 +85,14 @@ export default async function test(swarm, step, workbench) {
       await workbench.themeOfShots('light');
       await workbench.shot('outdated-light');
       await outdated.locator('a', { hasText: 'Plan Again' }).click();
-      const broken = await page(/^(?![\s\S]*outdated)[\s\S]*a connection would fail/);
+      // The last step's deployment may still be changing the swarm, which makes the new plan outdated at once.
+      const broken = await workbench.until(async () => {
+        const frame = await page(/a connection would fail/);
+        await new Promise((resolve) => setTimeout(resolve, 3_000));
+        if (!/outdated/.test(await frame.locator('main').textContent())) return frame;
+        await frame.locator('a', { hasText: 'Plan Again' }).click();
+        return undefined;
+      }, 'a plan that stays current');
       await workbench.shot('connections-light');
       await broken.locator('a', { hasText: 'Ask DNS' }).first().click();
       await workbench.until(
