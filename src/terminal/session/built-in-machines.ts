@@ -103,7 +103,7 @@ export class BuiltInMachines {
 
   /** Prints a hint when creating a machine failed because a built-in machine has that name. */
   #onName(tool: Tool, process: HostProcess, all: readonly LabNode[]): void {
-    // docker-machine adopts a machine that isn't in a swarm, so its name is no conflict.
+    // docker-machine adopts a machine that isn't in a swarm, so its name doesn't conflict.
     const names = all.flatMap((node) =>
       !isToolCreated(node) && (tool === 'multipass' || node.ID) ? node.Hostname : [],
     );
