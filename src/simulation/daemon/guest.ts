@@ -1,6 +1,6 @@
 // The interface between the daemon and its guests: the imitations of other software, such as nginx or Redis, in
 // src/imitations/guests.
-import type { TlsAnswer, Trouble } from '../../api';
+import type { TlsAnswer } from '../../api';
 import type { Micros, Simulation } from '../runtime';
 import type { GuestPrograms, HttpOutcome, HttpRequest, Process, Program, Wait } from '../unix';
 import type { Files } from '../unix/files';
@@ -9,6 +9,7 @@ import type { Run } from '../unix/run-command';
 import type { Container, StartedServer } from './containers/container';
 import type { Neighbours } from './containers/network/neighbours';
 import type { Behaviour, ImageDefinition } from './images/definition';
+import type { Backend, ProxyRoute } from './proxy-routes';
 
 /** One imitated product. The daemon consults all guests, so each must answer only for its own commands and texts. */
 export interface Guest extends GuestPrograms {
@@ -136,6 +137,11 @@ export interface Server {
   /** Returns true if the server certainly listens only for IPv4 on a port. */
   lacksIPv6?(port: number): boolean;
   answer(port: number, request: HttpRequest): HttpReply;
+  /**
+   * Lists a proxy's routes from all its sources, as it will have them after its next poll. Trial requests at the same
+   * simulated time use this listing.
+   */
+  routes?(): readonly ProxyRoute[];
   /** Lists the servers that a proxy's configuration passes requests to. */
   backends?(): readonly Backend[];
   /**
@@ -161,22 +167,7 @@ export interface Server {
   work?(): Generator<Wait, number | undefined, void>;
 }
 
-/** A server behind a proxy. */
-export interface Backend {
-  readonly host: string;
-  readonly port?: number | undefined;
-  /** The file that names the server, with the line if it is known. */
-  readonly declaredAt?: string;
-  /**
-   * The addresses that the proxy has cached for the host, and the proxy setting that would make it resolve the host
-   * again.
-   */
-  readonly kept?: { readonly addresses: readonly string[]; readonly setting: string } | undefined;
-  /** The reason why requests fail, if the cause is the address that the proxy itself chose. */
-  readonly trouble?: Trouble | undefined;
-  /** The error with which the proxy refuses to forward requests. */
-  readonly error?: string | undefined;
-}
+export type { Backend };
 
 /** The route that a proxy derives from a service's label. It has no backends if the proxy answers by itself. */
 export type LabelRoute =
