@@ -29,7 +29,7 @@ const withoutDigest = (image: string) => image.replace(/@.*/, '');
 
 /** True if Docker would query the registry for a service's image. */
 export const queriesRegistry = (
-  { resolveImage = 'always' }: PlanOptions,
+  { resolveImage = 'always' }: Pick<PlanOptions, 'resolveImage'>,
   image: string,
   stored?: ServiceSpec,
 ): boolean => resolveImage === 'always' || (resolveImage === 'changed' && image !== stored?.Labels?.[imageLabel]);

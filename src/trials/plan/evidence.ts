@@ -1,7 +1,7 @@
 // Collects what the real swarm's tasks prove about each service in the stack files.
 import type { Node, Service, ServiceSpec, Task, TaskSpec } from '../../api';
 import { isRunning, takesTasks } from '../../diagnosis/observation';
-import { nodeMeetsConstraints } from '../../diagnosis/slots';
+import { isLive, nodeMeetsConstraints } from '../../diagnosis/slots';
 import { groupBy } from '../../formats/collections';
 import type { StoredService } from '../../simulation/swarm/objects';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
@@ -11,6 +11,15 @@ import type { TrialCluster } from '../copy/trial-cluster';
 import { riskyChangesBetween, uncertainSettings } from './fields';
 import type { PlannedRollout, PlanOptions } from './plan';
 import type { RiskyChange } from './risky-changes';
+import { replacesTasks } from './services';
+
+/**
+ * The facts against which a change is judged. Only a deployment has `stack`, `loaded` and `read`. Once the change is
+ * made, `cluster` has the original services and tasks, and the nodes as the change leaves them.
+ */
+export interface ChangeContext extends Partial<PlanOptions> {
+  readonly skipsConnections?: boolean;
+}
 
 export interface ChangedService {
   readonly name: string;
@@ -28,6 +37,15 @@ export interface TrialService extends ChangedService {
   readonly rollout: PlannedRollout | undefined;
   /** True if the deployment starts tasks of this service. */
   readonly starts: boolean;
+  /** True if new tasks take the place of old ones. Restarts and added replicas don't count. */
+  readonly isReplaced: boolean;
+  /** True if the service has a failing spec, and returns to an earlier one that isn't known to fail. */
+  readonly isRevert: boolean;
+  /** The tasks of `running` that the change ends. `kept` has the others. */
+  readonly stopped: readonly Task[];
+  readonly kept: readonly Task[];
+  /** The copy's new tasks that got a node. */
+  readonly started: readonly Task[];
 }
 
 export function trialServices(
@@ -46,7 +64,27 @@ export function trialServices(
     if (!after) return [];
     const starts = rollout?.tasks.some(({ id }) => !oldTasks.has(id)) ?? false;
     const running = (before && tasks.get(before.ID)) ?? [];
-    return { name, image, before, running, wanted: sent.get(name) ?? after.Spec, after, rollout, starts };
+    const live = [...trial.swarm.store.tasksOfService(after.ID).values()].filter((task) => isLive(task) && task.NodeID);
+    const kept = running.filter(({ ID }) => live.some((task) => task.ID === ID));
+    const stopped = running.filter((task) => !kept.includes(task));
+    const started = live.filter(({ ID }) => !oldTasks.has(ID));
+    const isReplaced = !!before && !!rollout && replacesTasks(rollout, oldTasks);
+    const wanted = sent.get(name) ?? after.Spec;
+    return {
+      name,
+      image,
+      before,
+      running,
+      wanted,
+      after,
+      rollout,
+      starts,
+      isReplaced,
+      isRevert: false,
+      kept,
+      stopped,
+      started,
+    };
   });
 }
 

@@ -32,6 +32,7 @@ import { hasMissingInputs, missingText } from '../fitting/complete-stack';
 import { defaultMachineSize, fittingCluster, foldersOf } from '../fitting/fitting-cluster';
 import type { Neighbour } from '../fitting/neighbours';
 import { missedNeighbours, neighbourCommand, neighbourService } from '../fitting/neighbours';
+import type { Quorum } from '../forecast/quorum';
 import type { ObjectChange } from './changes';
 import { changesBetween, objectsOf } from './changes';
 import type { PlannedConnections } from './connections';
@@ -75,6 +76,10 @@ export interface Plan extends PlannedConnections {
   readonly failures?: readonly PlanFailure[];
   /** Effects that don't fail the deployment, such as edits that Docker ignores. */
   readonly warnings?: readonly { readonly code: string; readonly message: string }[];
+  /** The managers' quorum before and after the change, if the change affects it. */
+  readonly quorum?: { readonly before: Quorum; readonly after: Quorum };
+  /** True if the node that the client is connected to stops being a manager, and so can no longer show the swarm. */
+  readonly losesManager?: boolean;
   readonly objects: readonly ObjectChange[];
   /** The plan for each service; absent if the deployment is rejected before the trial. */
   readonly services?: readonly ServicePlan[];

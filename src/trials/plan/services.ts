@@ -42,7 +42,7 @@ export function servicePlans(
 }
 
 /** True if a rollout replaces old tasks. Restarts and added replicas don't count. */
-function replacesTasks({ tasks, updates, isJob }: PlannedRollout, oldTasks: ReadonlySet<string>): boolean {
+export function replacesTasks({ tasks, updates, isJob }: PlannedRollout, oldTasks: ReadonlySet<string>): boolean {
   if (tasks.every(({ id }) => oldTasks.has(id))) return false;
   const stopsOld = tasks.some(({ id, states }) => oldTasks.has(id) && states.at(-1)!.state === 'shutdown');
   return isJob || updates.length > 0 || stopsOld;
