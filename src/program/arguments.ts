@@ -1,9 +1,13 @@
+import { statSync } from 'node:fs';
 import type { ParseArgsConfig } from 'node:util';
 import { parseArgs } from 'node:util';
 import type { ProfileName } from '../api';
-import { profileNames } from '../api';
+import { profileFor, profileNames } from '../api';
 import { parseDuration } from '../formats/duration';
+import { formatChoices } from './options/words';
 import { UsageError } from './usage';
+
+export { formatChoices };
 
 /** Parses a command's options and positional arguments. Throws UsageError. */
 export function readArguments<const Options extends NonNullable<ParseArgsConfig['options']>>(
@@ -25,14 +29,45 @@ export function oneOf<const Word extends string>(text: string, option: string, w
   throw new UsageError(`${option} must be ${formatChoices(words)}, not '${text}'`);
 }
 
-/** Formats words as a choice: `a, b or c`. */
-export function formatChoices(words: readonly string[]): string {
-  return `${words.slice(0, -1).join(', ')} or ${words.at(-1)}`;
-}
-
 /** Parses `--profile`, the simulated engine's version. Throws UsageError. */
 export function readProfile(text: string): ProfileName {
   return oneOf(text, '--profile', profileNames);
+}
+
+const dockerVersion = /^v?(\d+(?:\.\d+)*)$/;
+
+/** Returns the engine that `--engine` or its former name selects. Throws UsageError. */
+export function engineOf({
+  engine,
+  profile,
+}: {
+  readonly engine?: string;
+  readonly profile?: ProfileName;
+}): ProfileName | undefined {
+  if (engine === undefined) return profile;
+  if (profile !== undefined) throw new UsageError('give either --engine or its former name, --profile');
+
+  const version = dockerVersion.exec(engine)?.[1];
+  if (!version) throw new UsageError(`--engine must be a version of Docker such as 29, not '${engine}'`);
+  return profileFor(version);
+}
+
+const stackName = /^\w[\w-]*$/;
+
+/**
+ * Returns a command's stack files, those of `-c` first, and the stack's name. As for docker, `-c stack.yml shop` names
+ * the stack, unless `shop` is a file.
+ */
+export function stackArguments(
+  { 'compose-file': parts = [], stack }: { readonly 'compose-file'?: readonly string[]; readonly stack?: string },
+  positionals: readonly string[],
+): { files: string[]; stack?: string } {
+  const [word = '', ...more] = positionals;
+  const mayBeName = parts.length > 0 && stack === undefined && more.length === 0 && stackName.test(word);
+  if (mayBeName && (statSync(word, { throwIfNoEntry: false })?.isDirectory() ?? true))
+    return { files: [...parts], stack: word };
+
+  return { files: [...parts, ...positionals], stack };
 }
 
 /** Parses an integer from `low` to `high`. Throws UsageError. */

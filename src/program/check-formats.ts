@@ -7,11 +7,7 @@ import type { SourceDocument } from '../stack/yaml/source';
 type Documents = ReadonlyMap<string, SourceDocument>;
 type Format = (found: readonly Diagnostic[], files: Documents, hidesNotes?: boolean) => string;
 
-export const checkFormats: ReadonlyMap<string, Format> = new Map([
-  ['text', text],
-  ['json', json],
-  ['sarif', sarif],
-]);
+export const checkFormats: Readonly<Record<'text' | 'json' | 'sarif', Format>> = { text, json, sarif };
 
 /** Converts a range to 1-based lines and columns. The end is exclusive. */
 function region(files: Documents, file: string, range: { readonly start: number; readonly end: number }) {

@@ -1,6 +1,5 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { profileFor } from '../api';
 import { causeCodesFor } from '../diagnosis/causes';
 import { decodeTextFile } from '../formats/text';
 import { loadStack, readDotEnv } from '../stack';
@@ -8,59 +7,20 @@ import type { ClusterView, StackToCheck } from '../stack/checks';
 import { baseFileOf, checkStacks, pages, readContents } from '../stack/checks';
 import type { StackFile } from '../stack/compose/load';
 import { lookupIn } from '../stack/compose/template';
-import { readArguments } from './arguments';
+import { engineOf } from './arguments';
 import { checkFormats } from './check-formats';
-import { clusterOf, clusterOptions } from './real-swarm';
-import { readInput, stackFiles, variablesOf, variablesOptions } from './stack-files';
+import { printHelp } from './options/help';
+import { readCommandLine } from './options/read';
+import { clusterOf } from './real-swarm';
+import { readInput, stackFiles, variablesOf } from './stack-files';
 import { fileErrorText, isUsageError, printError, UsageError } from './usage';
 
-const usage = `Usage: swarmscope check [OPTIONS] STACK.yml...
-
-Find mistakes in stack files before you deploy them to a swarm
-
-Options:
-  -c, --compose-file FILE
-                        File of one stack. Later ones override earlier ones, as for docker stack deploy
-      --cluster FILE    Description of the cluster: its nodes and running services
-      --context NAME    Docker context of the swarm that the stack is for; it is only read
-      --host ADDRESS    Address of that swarm, instead of a context
-      --engine VERSION  Docker's version there, such as 29 (default: that of the cluster, else 28). Use it before an upgrade
-      --format FORMAT   text, json or sarif (default text)
-      --ignore CODE     Leave out the messages with this code, as the comment '# swarmscope-ignore CODE' does for its file
-      --notes           Show the notes on a terminal too, and not only their codes
-      --stack NAME      Name of the stack
-      --variables FILE  Variables for the stack files
-
-Each STACK.yml is a separate stack, and - is the standard input. An override file is checked with the base file beside it.
-'swarmscope snapshot' writes the description of a cluster; or write it by hand, with the sections nodes, services,
-networks, secrets and configs.
-
-The exit status is 1 if a file has an error, and 2 if a file can't be read.
-`;
-
-const options = {
-  'compose-file': { type: 'string', short: 'c', multiple: true },
-  ...clusterOptions,
-  variables: variablesOptions.variables,
-  engine: { type: 'string' },
-  format: { type: 'string' },
-  ignore: { type: 'string', multiple: true },
-  notes: { type: 'boolean' },
-  stack: { type: 'string' },
-  help: { type: 'boolean', short: 'h' },
-} as const;
-
 export async function check(args: readonly string[]): Promise<number> {
-  const { values, positionals } = readArguments(args, options);
-  if (values.help) {
-    process.stdout.write(usage);
-    return 0;
-  }
-  const format = checkFormats.get(values.format ?? 'text');
-  if (!format) throw new UsageError(`--format must be text, json or sarif, not '${values.format}'`);
-  if (values.engine !== undefined && !/^v?\d+(\.\d+)*$/.test(values.engine))
-    throw new UsageError(`--engine must be a version of Docker such as 29, not '${values.engine}'`);
-  const engine = values.engine === undefined ? {} : { engine: profileFor(values.engine.replace(/^v/, '')) };
+  const { values, positionals } = readCommandLine('check', args);
+  if (values.help) return printHelp('check');
+
+  const format = checkFormats[values.format];
+  const engine = engineOf(values);
   const ignore = values.ignore?.flatMap((codes) => codes.split(',')).flatMap((code) => causeCodesFor('check', code));
   const unknown = ignore?.find((code) => !Object.hasOwn(pages, code));
   if (unknown !== undefined)
@@ -89,13 +49,13 @@ export async function check(args: readonly string[]): Promise<number> {
       ...entries,
     ]),
   );
-  const found = checkStacks(stacks, { cluster, contents, ignore, ...engine });
+  const found = checkStacks(stacks, { cluster, contents, ignore, engine });
   const documents = new Map(
     stacks.flatMap(({ stack }) => stack.sources.map((source) => [source.name, source.document] as const)),
   );
   process.stdout.write(format(found, documents, process.stdout.isTTY && !values.notes));
   if (read.includes(null)) return 2;
-  return found.some(({ severity }) => severity === 'error') ? 1 : 0;
+  return found.some(({ severity }) => severity === 'error' || severity === values['fail-on']) ? 1 : 0;
 }
 
 /** Reads a text file, or the standard input for `-`. On failure it prints the error and returns null. */

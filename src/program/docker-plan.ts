@@ -2,41 +2,29 @@ import { version } from '../../package.json';
 import type { EngineClient } from '../client/engine-client';
 import { listDockerContexts } from '../client/node/docker-contexts';
 import { stackLabel } from '../stack';
+import { optionRow, twoColumns } from './options/help';
+import { suggestOption } from './options/read';
+import { commands } from './options/table';
+import type { Option } from './options/types';
 import { plan } from './plan';
 import type { SwarmLocation } from './real-swarm';
 import { withSwarm } from './real-swarm';
 
 const description = "Show the effects of 'docker stack deploy' without changing the swarm";
 
-interface Flag {
-  readonly name: string;
-  readonly short?: string;
-  /** The type of the flag's value. Absent for a boolean flag. */
-  readonly value?: string;
-  readonly text: string;
-  /** True if the flag only affects how `docker stack deploy` waits and prints. */
-  readonly isIgnored?: boolean;
-}
+// The docker command names the swarm, and the argument names the stack.
+const { cluster, context, host, stack: _, profile, ...planFlags } = commands.plan.options;
+
+/** These flags only affect how `docker stack deploy` waits and prints. */
+const ignoredFlags = {
+  detach: { short: 'd', text: 'Accepted as by docker stack deploy; no effect' },
+  quiet: { short: 'q', text: 'Accepted as by docker stack deploy; no effect' },
+};
 
 /** The flags, sorted by name as in Docker's help. */
-const flags: readonly Flag[] = [
-  { name: 'compose-file', short: 'c', value: 'strings', text: 'Stack file; "-" is the input' },
-  { name: 'detach', short: 'd', text: 'Accepted as by docker stack deploy; no effect', isIgnored: true },
-  { name: 'detailed-exitcode', text: 'Exit with 2 if the deployment would change something' },
-  { name: 'env-file', value: 'string', text: 'Former name of --variables' },
-  { name: 'format', value: 'string', text: 'Format of the output ("text"|"json"|"markdown") (default "text")' },
-  { name: 'prune', text: "Plan to delete the stack's services that the files lack" },
-  { name: 'quiet', short: 'q', text: 'Accepted as by docker stack deploy; no effect', isIgnored: true },
-  {
-    name: 'resolve-image',
-    value: 'string',
-    text: 'When to resolve image digests ("always"|"changed"|"never") (default "always")',
-  },
-  { name: 'show-values', text: 'Show values that may be credentials' },
-  { name: 'variables', value: 'string', text: 'File with variables for the Compose files' },
-  { name: 'strict', text: 'Exit with 1 for a specific doubt, a connection that breaks, or data left behind' },
-  { name: 'with-registry-auth', text: 'Plan a deployment that sends your registry login to the nodes' },
-];
+const flags = Object.entries<Option>({ ...planFlags, ...ignoredFlags })
+  .map(([name, option]) => ({ name, ...option }))
+  .sort((a, b) => (a.name < b.name ? -1 : 1));
 
 /** The docker command's global flags that take a value. */
 const globals = new Set([
@@ -53,12 +41,8 @@ const globals = new Set([
 ]);
 
 function usage(): string {
-  const heads = flags.map(({ name, short, value = '' }) =>
-    `${short ? `-${short}, ` : '    '}--${name} ${value}`.trimEnd(),
-  );
-  const width = Math.max(...heads.map((head) => head.length)) + 3;
-  const lines = flags.map(({ text }, index) => `  ${heads[index]!.padEnd(width)}${text}`);
-  return `Usage:  docker plan [OPTIONS] STACK\n\n${description}\n\nOptions:\n${lines.join('\n')}\n`;
+  const rows = flags.map((flag) => optionRow([flag.name, flag]));
+  return `Usage:  docker plan [OPTIONS] STACK\n\n${description}\n\nOptions:\n${twoColumns(rows)}\n`;
 }
 
 export async function dockerPlan(args: readonly string[]): Promise<number> {
@@ -114,14 +98,18 @@ async function run(given: readonly string[], place: SwarmLocation): Promise<numb
     const short = name === '' ? word[1] : undefined;
     const flag = flags.find((candidate) => (short === undefined ? candidate.name === name : candidate.short === short));
     if (!flag)
-      return fail(short === undefined ? `unknown flag: --${name}` : `unknown shorthand flag: '${short}' in ${word}`);
+      return fail(
+        short === undefined
+          ? `unknown flag: --${name}${suggestOption(name, planFlags)}`
+          : `unknown shorthand flag: '${short}' in ${word}`,
+      );
     if (!flag.value) {
       const rest = short === undefined ? '' : word.slice(2);
       // Short flags may be combined: -qc FILE.
       if (/^[^=]/.test(rest)) args.splice(at + 1, 0, `-${rest}`);
       const state = inline ?? (rest.startsWith('=') ? rest.slice(1) : 'true');
       if (!/^([01tf]|true|false)$/i.test(state)) return fail(`invalid argument "${state}" for "--${flag.name}" flag`);
-      if (/^[1t]/i.test(state) && !flag.isIgnored) switches.add(`--${flag.name}`);
+      if (/^[1t]/i.test(state) && !(flag.name in ignoredFlags)) switches.add(`--${flag.name}`);
       else switches.delete(`--${flag.name}`);
       continue;
     }
@@ -156,9 +144,8 @@ async function complete(words: readonly string[], place: SwarmLocation): Promise
     return 0;
   };
   const [noFiles, files] = [4, 0];
-  if (/^(-c|--compose-file|--env-file|--variables)$/.test(before)) return answer([], files);
-  if (before === '--format') return answer(['json', 'markdown', 'text'], noFiles);
-  if (before === '--resolve-image') return answer(['always', 'changed', 'never'], noFiles);
+  const flag = flags.find(({ name, short }) => before === `--${name}` || (short && before === `-${short}`));
+  if (flag?.value) return answer(flag.choices?.toSorted() ?? [], flag.value === 'FILE' ? files : noFiles);
   if (last.startsWith('-'))
     return answer(
       flags.map(({ name, text }) => `--${name}\t${text}`),

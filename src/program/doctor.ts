@@ -2,9 +2,8 @@ import { createInterface } from 'node:readline';
 import '../imitations/guests/install';
 import { profileFor } from '../api';
 import type { Observation } from '../diagnosis';
-import { oneShotLabel } from '../diagnosis/ends';
 import { announcementOf, planProbe, probe } from '../diagnosis/probe/probe';
-import { LeftBehind, probeImage } from '../diagnosis/probe/temporary';
+import { LeftBehind } from '../diagnosis/probe/temporary';
 import type { Message } from '../formats/message';
 import { english } from '../formats/message';
 import { oneLine } from '../formats/one-line';
@@ -18,53 +17,15 @@ import { reportData, reportMarkdown, reportText } from '../trials/doctor/formats
 import type { Report } from '../trials/doctor/report';
 import { reportOfSnapshot, withFailure, withProbe, withWhatIf } from '../trials/doctor/report';
 import { whatIf } from '../trials/doctor/what-if';
-import { oneOf, parseDurationOption, readArguments } from './arguments';
+import { parseDurationOption } from './arguments';
 import { waitWithProgress } from './doctor-wait';
-import { clusterOf, clusterOptions, withSwarm, withWritableSwarm } from './real-swarm';
+import { printHelp } from './options/help';
+import type { OptionValues } from './options/read';
+import { readCommandLine } from './options/read';
+import { clusterOf, withSwarm, withWritableSwarm } from './real-swarm';
 import { isUsageError, printError, UsageError } from './usage';
 
-const usage = `Usage: swarmscope doctor [OPTIONS] [STACK]
-
-Find out what is wrong with a running swarm, or with one of its stacks
-
-Options:
-      --context NAME       Docker context of a manager (default: the one that docker uses)
-      --host ADDRESS       Address of a manager: unix://, tcp://, https:// or ssh://
-      --cluster SNAPSHOT   Examine a file that 'swarmscope snapshot' has saved
-      --format FORMAT      text, json or markdown (default text)
-      --wait               Follow STACK after a deployment, until it is well or has failed
-      --timeout DURATION   End the wait after this time (default 10m)
-      --min-uptime TIME    Time for which a task without a health check has to run (default 30s)
-      --grace-period TIME  Time for which a service may crash while it waits for another (default 2m)
-      --what-if            Power off each node in a simulated copy, and show the effects
-      --probe              Test names, traffic and virtual IPs with a temporary service
-      --network NAME       Probe this overlay network instead of a temporary one
-      --probe-port PORT    Publish this free port during the probe, and test the routing mesh
-      --probe-image IMAGE  Image with BusyBox for the probe (default ${probeImage})
-  -y, --yes                Start the probe without asking
-
-Only --probe writes to the swarm. The exit status is 0 without errors, 1 with errors, and 2 if the swarm can't be read or
-the snapshot or stack can't be found. With --wait, a paused or rolled back update and the timeout are errors. The label
-${oneShotLabel}=true or =false says whether the wait lasts until a service has completed.
-`;
-
-const options = {
-  ...clusterOptions,
-  format: { type: 'string', default: 'text' },
-  wait: { type: 'boolean' },
-  timeout: { type: 'string' },
-  'min-uptime': { type: 'string' },
-  'grace-period': { type: 'string' },
-  'what-if': { type: 'boolean' },
-  probe: { type: 'boolean' },
-  network: { type: 'string' },
-  'probe-image': { type: 'string' },
-  'probe-port': { type: 'string' },
-  yes: { type: 'boolean', short: 'y' },
-  help: { type: 'boolean', short: 'h' },
-} as const;
-
-type Values = ReturnType<typeof readArguments<typeof options>>['values'];
+type Values = OptionValues<'doctor'>;
 
 const printers = {
   text: reportText,
@@ -73,12 +34,10 @@ const printers = {
 };
 
 export async function doctor(args: readonly string[]): Promise<number> {
-  const { values, positionals } = readArguments(args, options);
-  if (values.help) {
-    process.stdout.write(usage);
-    return 0;
-  }
-  const print = printers[oneOf(values.format, '--format', ['text', 'json', 'markdown'])];
+  const { values, positionals } = readCommandLine('doctor', args);
+  if (values.help) return printHelp('doctor');
+
+  const print = printers[values.format];
   const image = values['probe-image'];
   if (positionals.length > 1) throw new UsageError('give one stack at most');
   if (!values.probe && (values.network ?? image) !== undefined)

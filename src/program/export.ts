@@ -3,38 +3,16 @@ import { stackLabel } from '../stack';
 import type { ClusterView } from '../stack/checks';
 import { exportStack, stackText } from '../stack/export/export-stack';
 import { readCluster } from '../stack/snapshot/read-swarm';
-import { readArguments } from './arguments';
-import { clusterOf, clusterOptions, withSwarm } from './real-swarm';
+import { printHelp } from './options/help';
+import { readCommandLine } from './options/read';
+import { clusterOf, withSwarm } from './real-swarm';
 import { isUsageError, printError } from './usage';
 import { writeAtomically } from './write-atomically';
 
-const usage = `Usage: swarmscope export [OPTIONS] [STACK]
-
-Write a stack file from the running services of a swarm
-
-Options:
-      --context NAME   Docker context of a manager (default: the one that docker uses)
-      --host ADDRESS   Address of a manager: unix://, tcp://, https:// or ssh://
-      --cluster FILE   Snapshot or description of the swarm, instead of the running one
-  -o, --output FILE    File to write (default: the standard output)
-
-Without STACK, the command exports the swarm's only stack, or all services if the swarm has no stacks.
-Deploying the file changes nothing. Settings that a stack file can't express are listed. The swarm is only read.
-The file contains the services' credentials, so only its owner can read it.
-`;
-
-const options = {
-  ...clusterOptions,
-  output: { type: 'string', short: 'o' },
-  help: { type: 'boolean', short: 'h' },
-} as const;
-
 export async function exportCommand(args: readonly string[]): Promise<number> {
-  const { values, positionals } = readArguments(args, options);
-  if (values.help) {
-    process.stdout.write(usage);
-    return 0;
-  }
+  const { values, positionals } = readCommandLine('export', args);
+  if (values.help) return printHelp('export');
+
   const { output } = values;
   try {
     const cluster = (await clusterOf(values)) ?? (await withSwarm({}, readCluster));

@@ -6,35 +6,11 @@ import { EngineApiError } from '../client/transport';
 import { outcomeText } from '../views/model/http-outcome';
 import { t } from '../views/model/l10n';
 import { isByDesign, troubleText } from '../views/model/trouble-text';
+import { printHelp } from './options/help';
+import { readCommandLine } from './options/read';
+import { commands, subcommandsOf } from './options/table';
+import { didYouMean } from './options/words';
 import { UsageError } from './usage';
-
-const usage = `Usage: swarmscope lab --host ADDRESS COMMAND
-
-Control a running simulation
-
-Commands:
-  reset none|swarm1|swarm3|managers3   Start over with new engines
-  poweroff NODE | start NODE           Power a node off or on
-  kill NODE                            Kill the engine of a node and its containers
-  cut NODE                             Disconnect a node from the network
-  block NODE 4789|7946|2377|esp        Close a port of the swarm on a node, as a firewall does
-  mtu NODE [BYTES]                     Drop overlay packets above BYTES (1400) on the path to a node
-  offload NODE                         Make a node's network card write wrong checksums
-  no-ipvs NODE                         Remove IPVS from a node's kernel, as in an LXC container
-  stale TASK [NODE]                    End a task, but leave its address on one node or on all
-  partition A,B C                      Separate groups of nodes from each other
-  heal                                 Remove all faults
-  clock                                Show the current time and the time of the next event
-  clock pause|resume                   Pause or resume the clock
-  clock step [MILLISECONDS]            Step by this time, or to the next event within an hour
-  clock speed N|max                    Set the speed in cluster seconds per second
-  dns FROM NAME [TYPE]                 Query a container's resolver, and show causes and fixes
-  trace FROM URL [IDLE_SECONDS]        Follow a request, with causes and fixes. FROM is a service, a
-                                       container, a node or "outside"; tcp://HOST:PORT only connects
-  dns-upstream on|off                  Turn the upstream DNS servers on or off
-  explain TASK                         Explain a task's placement; TASK is an ID or a name such as web.1
-  journal                              Print the journal
-`;
 
 const planes = new Map<string, LabPlane>([
   ['4789', 'data'],
@@ -44,17 +20,14 @@ const planes = new Map<string, LabPlane>([
 ]);
 
 export async function lab(args: readonly string[]): Promise<number> {
-  const words = [...args];
-  if (words.includes('--help') || words.includes('-h')) {
-    process.stdout.write(usage);
-    return 0;
-  }
-  const at = words.findIndex((word) => word === '--host' || word.startsWith('--host='));
-  const host = at < 0 ? process.env.DOCKER_HOST : takeHost(words, at);
+  const { values, positionals } = readCommandLine('lab', args);
+  if (values.help) return printHelp('lab');
+
+  const host = values.host ?? process.env.DOCKER_HOST;
   if (!host) throw new UsageError('give the address of an engine with --host');
   const transport = new HttpTransport(host);
   try {
-    await runLabCommand(new EngineClient(transport).lab, words);
+    await runLabCommand(new EngineClient(transport).lab, positionals);
     return 0;
   } catch (error) {
     throw explainError(host, error as NodeJS.ErrnoException);
@@ -72,16 +45,6 @@ function explainError(host: string, error: NodeJS.ErrnoException): Error {
     return new Error(`the engine at ${host} is a real one: lab is for simulations`);
   }
   return error;
-}
-
-function takeHost(words: string[], at: number): string | undefined {
-  const [option = '', value] = words.slice(at, at + 2);
-  if (option.includes('=')) {
-    words.splice(at, 1);
-    return option.slice(option.indexOf('=') + 1);
-  }
-  words.splice(at, 2);
-  return value;
 }
 
 export async function runLabCommand(client: LabClient, words: readonly string[]): Promise<void> {
@@ -161,7 +124,7 @@ export async function runLabCommand(client: LabClient, words: readonly string[])
       throw new UsageError(
         verb === undefined
           ? "lab: give a command; 'swarmscope lab --help' lists them"
-          : `lab: unknown command: ${verb}; 'swarmscope lab --help' lists them`,
+          : `lab: unknown command: ${verb}; 'swarmscope lab --help' lists them${didYouMean(verb, subcommandsOf(commands.lab))}`,
       );
   }
 }

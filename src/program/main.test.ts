@@ -41,6 +41,6 @@ it('an unknown command exits with 125 and points to --help', async () => {
   expect(await swarmscope('serv')).toBe(125);
   expect([out, err]).toEqual([
     '',
-    "swarmscope: unknown command: serv\nRun 'swarmscope --help' for a list of commands\n",
+    "swarmscope: unknown command: serv. Did you mean 'serve'?\nRun 'swarmscope --help' for a list of commands\n",
   ]);
 });

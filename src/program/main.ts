@@ -1,28 +1,7 @@
 import './node-version';
 import { version } from '../../package.json';
+import { didYouMean } from './options/words';
 import { isUsageError, printError, UsageError } from './usage';
-
-const usage = `Usage: swarmscope COMMAND [OPTIONS]
-
-  serve   Run a simulated swarm behind Docker's own API
-  sh      Run a shell whose docker command uses a simulated swarm
-  restore Undo the changes that the shell made to your files
-  lab     Control a running simulation: its time, faults and explanations
-  check   Check stack files for a swarm
-  test    Run scenarios on simulated swarms
-  chaos   Test a stack with random failures
-  plugin  Add 'docker plan' to your docker command
-
-These commands only read a running swarm:
-
-  plan      Show the effects of a deployment before you make it
-  doctor    Find out what is wrong with a swarm (only its --probe writes)
-  diff      Show where a running stack differs from its files
-  export    Write a stack file from running services
-  snapshot  Save a description of a swarm, to test against
-
-Run 'swarmscope COMMAND --help' for more information on a command.
-`;
 
 /** Takes the arguments after the command's name, and returns the exit status. */
 type Command = (args: readonly string[]) => Promise<number>;
@@ -46,12 +25,15 @@ const commands: ReadonlyMap<string, () => Promise<Command>> = new Map([
 ]);
 
 async function main([name, ...rest]: readonly string[]): Promise<number> {
+  if (name === 'help' && rest[0] && rest[0] !== 'docker-plan' && commands.has(rest[0]))
+    return main([rest[0], '--help']);
+
   switch (name) {
     case undefined:
     case 'help':
     case '--help':
     case '-h':
-      process.stdout.write(usage);
+      process.stdout.write((await import('./options/help')).listOfCommands());
       return name === undefined ? 1 : 0;
     case 'version':
     case '--version':
@@ -59,8 +41,12 @@ async function main([name, ...rest]: readonly string[]): Promise<number> {
       process.stdout.write(`swarmscope ${version}\n`);
       return 0;
   }
+
   const load = commands.get(name);
-  if (!load) throw new UsageError(`unknown command: ${name}\nRun 'swarmscope --help' for a list of commands`);
+  if (!load) {
+    const suggestion = didYouMean(name, [...commands.keys(), 'help', '--help', 'version', '--version']);
+    throw new UsageError(`unknown command: ${name}${suggestion}\nRun 'swarmscope --help' for a list of commands`);
+  }
   const command = await load();
   return command(rest);
 }

@@ -3,27 +3,17 @@ import os from 'node:os';
 import path from 'node:path';
 import { singleQuoted } from '../formats/words';
 import { makeFolder } from '../simulation/engine/listeners/make-folder';
-import { readArguments } from './arguments';
+import { printHelp } from './options/help';
+import { readCommandLine } from './options/read';
 import { fileErrorText, printError, UsageError } from './usage';
-
-const usage = `Usage: swarmscope plugin install|remove
-
-Add 'docker plan' to your docker command, or remove it
-
-The command shows the effects of 'docker stack deploy' on the swarm of the current context:
-
-  docker plan -c stack.yml mystack
-`;
 
 /** Marks the plugin file as ours, so that another program's file is never removed. */
 const mark = '# Written by "swarmscope plugin install"';
 
 export async function plugin(args: readonly string[]): Promise<number> {
-  const { values, positionals } = readArguments(args, { help: { type: 'boolean', short: 'h' } });
-  if (values.help) {
-    process.stdout.write(usage);
-    return 0;
-  }
+  const { values, positionals } = readCommandLine('plugin', args);
+  if (values.help) return printHelp('plugin');
+
   const [action, ...more] = positionals;
   if (more.length > 0 || (action !== 'install' && action !== 'remove')) {
     throw new UsageError("say what to do: 'swarmscope plugin install' or 'swarmscope plugin remove'");

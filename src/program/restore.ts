@@ -1,37 +1,31 @@
 import type { Run } from '../client/user-files/node/backup/journal';
-import {
-  listRuns,
-  maxBackupBytes,
-  retentionDays,
-  summarizeFileChanges,
-} from '../client/user-files/node/backup/journal';
+import { listRuns, summarizeFileChanges } from '../client/user-files/node/backup/journal';
 import type { RestoreResult } from '../client/user-files/node/backup/restore';
 import { restoreRun } from '../client/user-files/node/backup/restore';
 import { disk, shownPath } from '../client/user-files/node/disk';
 import { oneLine } from '../formats/one-line';
 import { relativeIfInside } from '../formats/paths';
 import { withoutLinks } from '../simulation/unix/files/paths';
-import { readArguments } from './arguments';
+import { printHelp } from './options/help';
+import { readCommandLine } from './options/read';
 import { UsageError } from './usage';
 
-const usage = `Usage: swarmscope restore [--list] [RUN]
-
-Undo the changes that 'swarmscope sh' or a Swarm terminal made to your files
-
-Without RUN, it undoes the last run that began in the current folder: it brings the originals
-back, and removes the files that the run created. A file that has changed since stays as it is.
-Runs are kept for ${retentionDays} days, and up to ${maxBackupBytes / 1024 ** 3} GB in all.
-
-Options:
-      --list   Show the runs of the current folder, the newest first
-`;
+function summaryOf({ id, started, name, changes, isRestored }: Run) {
+  const { changed, created } = summarizeFileChanges(changes);
+  const time = new Date(started).toISOString().replace(/\.\d+/, '');
+  return { run: id, started: time, changed: changed.length, created: created.length, script: name, isRestored };
+}
 
 function tableOf(runs: readonly Run[]): string[] {
-  const rows = runs.map(({ id, started, name, changes, isRestored }) => {
-    const { changed, created } = summarizeFileChanges(changes);
-    const time = new Date(started).toISOString().replace(/\.\d+/, '');
-    return [id, time, `${changed.length}`, `${created.length}`, isRestored ? `${name} (restored)` : name];
-  });
+  const rows = runs
+    .map(summaryOf)
+    .map(({ run, started, changed, created, script, isRestored }) => [
+      run,
+      started,
+      `${changed}`,
+      `${created}`,
+      isRestored ? `${script} (restored)` : script,
+    ]);
   return [['RUN', 'STARTED', 'CHANGED', 'CREATED', 'SCRIPT'], ...rows].map((row) =>
     row.map((cell, at) => cell.padEnd([17, 23, 10, 10][at] ?? 0)).join(''),
   );
@@ -58,18 +52,17 @@ async function restoreUntilSignal(run: Run): Promise<RestoreResult | undefined> 
 }
 
 export async function restore(args: readonly string[]): Promise<number> {
-  const options = { list: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } } as const;
-  const { values, positionals } = readArguments(args, options, true);
-  if (values.help) {
-    process.stdout.write(usage);
-    return 0;
-  }
+  const { values, positionals } = readCommandLine('restore', args);
+  if (values.help) return printHelp('restore');
+
   if (positionals.length > (values.list ? 0 : 1)) throw new UsageError('give one run, or --list');
+  if (values.format === 'json' && !values.list) throw new UsageError('--format needs --list');
   const [wanted] = positionals;
   const here = withoutLinks(disk, shownPath(process.cwd()));
   const runs = listRuns((folder) => wanted !== undefined || folder === here);
   if (values.list) {
-    print(tableOf(runs));
+    if (values.format === 'json') process.stdout.write(`${JSON.stringify(runs.map(summaryOf), null, 2)}\n`);
+    else print(tableOf(runs));
     return 0;
   }
   const run = runs.find(({ id, isRestored }) => (wanted === undefined ? !isRestored : id === wanted));

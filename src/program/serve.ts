@@ -27,8 +27,9 @@ import { linkTarget } from '../simulation/engine/listeners/replace-file';
 import { findStuckEntry, markerFileOf, ReplayMarker } from '../simulation/engine/listeners/replay-marker';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
 import { engineErrorResponse } from '../simulation/engine/request/refusal';
+import { printHelp } from './options/help';
 import type { ServeOptions } from './serve-options';
-import { readServeOptions, serveUsage } from './serve-options';
+import { readServeOptions } from './serve-options';
 import { fileErrorText } from './usage';
 import { writeBackTo } from './write-files';
 
@@ -38,10 +39,8 @@ const checkpointEvery = 10_000;
 /** Runs `swarmscope serve` until SIGINT or SIGTERM. Prints one line of JSON when it is ready. */
 export async function serve(args: readonly string[]): Promise<number> {
   const options = readServeOptions(args);
-  if (!options) {
-    process.stdout.write(serveUsage);
-    return 0;
-  }
+  if (!options) return printHelp('serve');
+
   useShellLibrary();
   if (options.journal === undefined) return run(options, undefined);
   // Follow symlinks, because the lock and the large contents are stored beside the real file.

@@ -12,57 +12,25 @@ import type { ScenarioResult } from '../trials/scenario/report';
 import { junitReport, textReport } from '../trials/scenario/report';
 import type { RunOptions } from '../trials/scenario/run-scenario';
 import { runTest } from '../trials/scenario/run-scenario';
-import { readArguments } from './arguments';
-import { clusterOf, clusterOptions } from './real-swarm';
-import { readImagesFile, variablesOf, variablesOptions } from './stack-files';
+import { printHelp } from './options/help';
+import { readCommandLine } from './options/read';
+import { clusterOf } from './real-swarm';
+import { readImagesFile, variablesOf } from './stack-files';
 import { tryLesson } from './try-lesson';
 import { fileErrorText, isUsageError, printError, UsageError } from './usage';
 
-const usage = `Usage: swarmscope test [OPTIONS] FILE...
-
-Run scenarios (*.swarmtest.yml) that deploy, scale, update and break your stacks on simulated swarms,
-and test lessons (*.md) by running their commands
-
-Options:
-      --reporter NAME   text, junit or json (default text)
-      --output FILE     File for the report; the terminal shows the text
-      --only TEXT       Run only tests with this text in their name; lessons run whole
-      --cluster FILE    Run the tests on copies of the cluster that this file describes, as for
-                        'swarmscope check', instead of the cluster of the scenario;
-                        lessons use their own
-      --context NAME    Run them on copies of the swarm of a Docker context; it is only read
-      --host ADDRESS    Address of that swarm, instead of a context
-      --variables FILE  Variables for the stack files
-      --images FILE     Descriptions of images, as for 'swarmscope serve'
-
-The exit status is 1 if a test fails, and 2 if a file can't be read.
-`;
-
-const options = {
-  ...clusterOptions,
-  variables: variablesOptions.variables,
-  reporter: { type: 'string' },
-  output: { type: 'string' },
-  only: { type: 'string' },
-  images: { type: 'string' },
-  help: { type: 'boolean', short: 'h' },
-} as const;
-
-const reporters: Readonly<Record<string, (results: readonly ScenarioResult[]) => string>> = {
+const reporters = {
   text: textReport,
   junit: junitReport,
-  json: (results) => `${JSON.stringify(results, null, 2)}\n`,
+  json: (results: readonly ScenarioResult[]) => `${JSON.stringify(results, null, 2)}\n`,
 };
 
 export async function test(args: readonly string[]): Promise<number> {
-  const { values, positionals } = readArguments(args, options);
-  if (values.help) {
-    process.stdout.write(usage);
-    return 0;
-  }
-  const { reporter: name = 'text', output, only = '' } = values;
-  const reporter = Object.hasOwn(reporters, name) ? reporters[name] : undefined;
-  if (!reporter) throw new UsageError(`--reporter must be text, junit or json, not '${name}'`);
+  const { values, positionals } = readCommandLine('test', args);
+  if (values.help) return printHelp('test');
+
+  const { output, only = '' } = values;
+  const reporter = reporters[values.reporter ?? values.format];
   if (positionals.length === 0)
     throw new UsageError("give at least one scenario: 'swarmscope test shop.swarmtest.yml'");
   useShellLibrary();

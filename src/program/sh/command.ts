@@ -17,10 +17,11 @@ import { engineAt } from '../../terminal/shell/engines';
 import type { ShellMachine } from '../../terminal/shell/machine';
 import { hostPrograms } from '../../terminal/shell/programs';
 import { startShell } from '../../terminal/shell/shell';
+import { printHelp } from '../options/help';
 import { checkWritable } from '../write-files';
 import { openConnectedBackend, openSimulatedBackend, openThreadedBackend } from './backend';
 import { interactive } from './interactive';
-import { readShellOptions, shellUsage } from './options';
+import { readShellOptions } from './options';
 import { Rehearsal } from './rehearsal';
 import { pipedScript, withShebangOptions } from './script-file';
 import { StandardInput } from './standard-input';
@@ -78,10 +79,8 @@ async function settled({ process: { pid, processes } }: Running, { clock }: Shel
 /** Runs `swarmscope sh` and returns the shell's exit status. */
 export async function sh(args: readonly string[], place: ShellIo = here): Promise<number> {
   const given = readShellOptions(args);
-  if (!given) {
-    process.stdout.write(shellUsage);
-    return 0;
-  }
+  if (!given) return printHelp('sh');
+
   useShellLibrary();
   const piped = pipedScript(given.argv, place.cwd);
   if (given.writesFiles) checkWritable(place.cwd);

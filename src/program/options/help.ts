@@ -1,0 +1,58 @@
+import type { CommandName } from './table';
+import { commands, optionsOf } from './table';
+import type { Command, Option } from './types';
+import { formatChoices, wrapWords } from './words';
+
+type Row = readonly [head: string, text: string];
+
+const lineWidth = (): number => Math.max(70, Math.min(process.stdout.columns || 120, 120));
+
+export const paragraph = (text: string): string => wrapWords(text, lineWidth()).join('\n');
+
+/** Formats rows as two columns, and wraps the second one. */
+export function twoColumns(rows: readonly Row[]): string {
+  const indent = Math.max(...rows.map(([head]) => head.length)) + 4;
+  const wrapped = (text: string) => wrapWords(text, lineWidth() - indent).join(`\n${' '.repeat(indent)}`);
+  return rows.map(([head, text]) => `  ${head}`.padEnd(indent) + wrapped(text)).join('\n');
+}
+
+/** Returns an option's line in the help: how it is written, and what it does. */
+export function optionRow([name, option]: readonly [string, Option]): Row {
+  let text = option.text;
+  if (option.choices) text += `: ${formatChoices(option.choices)}`;
+  if (option.default) text += ` (default ${option.default})`;
+  if (option.isRepeatable) text += ' (repeatable)';
+
+  const short = option.short ? `-${option.short}, ` : '    ';
+  return [`${short}--${name} ${option.value ?? ''}`.trimEnd(), text];
+}
+
+/** Prints a command's help, and returns the exit status. */
+export function printHelp(name: CommandName): number {
+  const command: Command = commands[name];
+  const parts = [`Usage: swarmscope ${name} ${command.synopsis}`, command.summary];
+
+  if (command.subcommands) parts.push(`Commands:\n${twoColumns(Object.entries(command.subcommands))}`);
+  parts.push(`Options:\n${twoColumns(Object.entries(optionsOf(command)).map(optionRow))}`);
+  parts.push(...(command.notes ?? []).map(paragraph));
+
+  process.stdout.write(`${parts.join('\n\n')}\n`);
+  return 0;
+}
+
+export function listOfCommands(): string {
+  const all = Object.entries<Command>(commands);
+  const width = Math.max(...all.map(([name]) => name.length));
+  const list = (some: typeof all) => twoColumns(some.map(([name, { summary }]) => [name.padEnd(width), summary]));
+
+  return `Usage: swarmscope COMMAND [OPTIONS]
+
+${list(all.filter(([, { readsSwarm }]) => !readsSwarm))}
+
+These commands only read a running swarm:
+
+${list(all.filter(([, { readsSwarm }]) => readsSwarm))}
+
+Run 'swarmscope COMMAND --help' for more information on a command.
+`;
+}

@@ -1,0 +1,76 @@
+// The options that several commands have. This folder imports little, because every command loads it.
+import { defaultProfile, profileNames } from '../../api/profile';
+
+export const runningSwarm = {
+  context: { value: 'NAME', text: 'Docker context of a manager (default: the one that docker uses)' },
+  host: { value: 'ADDRESS', text: 'Address of a manager: unix://, tcp://, https:// or ssh://' },
+} as const;
+
+export const runningOrSavedSwarm = {
+  ...runningSwarm,
+  cluster: { value: 'FILE', text: 'Snapshot or description of the swarm, instead of the running one' },
+} as const;
+
+export const targetSwarm = {
+  cluster: { value: 'FILE', text: 'Snapshot or description of the swarm that the stack is for' },
+  context: { value: 'NAME', text: 'Docker context of that swarm; it is only read' },
+  host: { value: 'ADDRESS', text: 'Address of that swarm, instead of a context' },
+} as const;
+
+export const variables = { value: 'FILE', text: 'Variables for the stack files' } as const;
+export const envFile = { value: 'FILE', text: 'Former name of --variables', isFormer: true } as const;
+export const images = { value: 'FILE', text: 'Additions to the image catalogue (YAML)' } as const;
+export const showValues = { text: 'Show values that may be credentials' } as const;
+export const output = { short: 'o', value: 'FILE', text: 'File to write (default: the standard output)' } as const;
+
+export const ignore = {
+  value: 'CODE',
+  isRepeatable: true,
+  text: 'Leave out the findings with this code, or with another code of the same cause',
+} as const;
+
+export const oneStack = {
+  'compose-file': {
+    short: 'c',
+    value: 'FILE',
+    isRepeatable: true,
+    text: 'File of one stack. Later ones override earlier ones, as for docker stack deploy',
+  },
+  stack: { value: 'NAME', text: 'Name of the stack, which may also follow the files of -c' },
+  variables,
+} as const;
+
+export const engine = {
+  value: 'VERSION',
+  text: `Docker's version, such as 29 (default: that of the cluster, else ${defaultProfile})`,
+} as const;
+
+const profile = { value: 'NAME', choices: profileNames, text: 'Former name of --engine', isFormer: true } as const;
+
+export const trial = {
+  ...oneStack,
+  'env-file': envFile,
+  ...targetSwarm,
+  engine,
+  profile,
+  images,
+  assume: { text: 'Use example values for missing required variables and files' },
+} as const;
+
+export const newSwarm = {
+  nodes: { value: 'N', text: 'Number of nodes (default 3)' },
+  managers: { value: 'N', text: 'Number of managers among them (default 1)' },
+  'no-init': { text: 'Start the nodes without a swarm' },
+  seed: { value: 'N', text: 'Seed for random numbers (default 1)' },
+  engine: {
+    value: 'VERSION',
+    text: `Docker's version; the nearest of ${profileNames.join(', ')} is simulated (default ${defaultProfile})`,
+  },
+  profile,
+  images,
+} as const;
+
+/** Returns the `--format` option of a command that prints text, and these other formats. */
+export function format<const Others extends readonly string[]>(...others: Others) {
+  return { value: 'FORMAT', choices: ['text', ...others], default: 'text', text: 'Format of the output' } as const;
+}

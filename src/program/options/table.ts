@@ -1,0 +1,360 @@
+import * as shared from './shared';
+import type { Command } from './types';
+
+/** Every command with its options. Parsing, help, suggestions and completion all read this table. */
+export const commands = {
+  serve: {
+    summary: "Run a simulated swarm behind Docker's own API",
+    synopsis: '[OPTIONS]',
+    options: {
+      host: {
+        value: 'ADDRESS',
+        isRepeatable: true,
+        text: 'unix:///path/docker.sock or tcp://127.0.0.1:PORT; the first is for swarm-1, the next for swarm-2',
+      },
+      ...shared.newSwarm,
+      speed: {
+        value: 'N|max',
+        text: 'Cluster seconds per second (default 1). docker calculates ages with the clock of this machine, so they are wrong at other speeds',
+      },
+      era: {
+        value: 'ERA',
+        choices: ['1.9', '1.10', '1.12'],
+        text: 'Whether containers find each other by hosts files, by embedded DNS with an external key-value store, or in swarm mode (the default)',
+      },
+      registry: {
+        value: 'MODE',
+        choices: ['any', 'strict', 'offline'],
+        default: 'any',
+        text: 'Mode of the simulated registry',
+      },
+      'dns-port': {
+        value: 'ADDRESS',
+        text: "127.0.0.1:PORT, where programs on this machine can query a container's resolver by UDP and TCP",
+      },
+      'dns-from': {
+        value: 'CONTAINER',
+        text: 'The container, task or service (its first task) for --dns-port; it may start later',
+      },
+      files: { value: 'DIR', text: 'Folder to share with swarm-1, for bind mounts (default: the current folder)' },
+      'write-files': {
+        text: 'Let containers create, change and delete your real files below bind mounts of that folder. Without it, their changes stay in the simulation',
+      },
+      journal: { value: 'FILE', text: 'Save the cluster in this file, and restore it from there' },
+      undo: {
+        text: 'Open the saved cluster as it was before its last change, or without the request at which it last failed to open',
+      },
+      sync: { text: 'Write each journal line to disk before answering its request' },
+      'log-level': {
+        value: 'LEVEL',
+        choices: ['error', 'info', 'debug'],
+        default: 'info',
+        text: 'How much to log, from failures alone to each request',
+      },
+    },
+  },
+
+  sh: {
+    summary: 'Run a shell whose docker command uses a simulated swarm',
+    synopsis: '[OPTIONS] [-c COMMANDS | SCRIPT [ARGUMENTS...]]',
+    takes: 'files',
+    options: {
+      strict: { text: "Rehearse a script: make no guesses, keep writes in memory, and list what wasn't checked" },
+      cluster: {
+        value: 'FILE',
+        text: 'With --strict: run on a manager of a simulated copy of this description or snapshot',
+      },
+      host: { value: 'ADDRESS', text: 'Use the engine at this address, simulated or real' },
+      ...shared.newSwarm,
+      nodes: {
+        value: 'N',
+        text: 'Number of nodes (default 3), or their names: node1,node2. The shell is on the first one',
+      },
+      'no-init': {
+        text: 'Start the nodes without a swarm, for docker swarm init and join. This is the default for a script file that runs docker swarm init, unless --strict is given',
+      },
+      limit: { value: 'TIME', default: '12h', text: "End a script that has run for this long in the swarm's time" },
+      'write-files': {
+        text: 'Let containers create, change and delete your real files below bind mounts of the current folder. Without it, their changes stay in the simulation',
+      },
+      tty: { text: 'Give commands a terminal as their input; docker exec -it needs one' },
+      speed: {
+        value: 'N',
+        text: 'Cluster seconds per second. Without it, time passes only while a command waits, so scripts end as early as possible',
+      },
+    },
+    notes: ['With -c, the shell runs COMMANDS instead of a file. The options go before -c or the script.'],
+  },
+
+  restore: {
+    summary: 'Undo the changes that the shell made to your files',
+    synopsis: '[OPTIONS] [RUN]',
+    takes: 'name',
+    options: {
+      list: { text: 'Show the runs of the current folder, the newest first' },
+      format: { ...shared.format('json'), text: 'Format of that list' },
+    },
+    notes: [
+      "Without RUN, it undoes the last run of 'swarmscope sh' or a Swarm terminal that began in the current folder: it brings the originals back, and removes the files that the run created. A file that has changed since stays as it is. Runs are kept for 14 days, and up to 2 GB in all.",
+    ],
+  },
+
+  lab: {
+    summary: 'Control a running simulation: its time, faults and explanations',
+    synopsis: '--host ADDRESS COMMAND',
+    subcommands: {
+      'reset none|swarm1|swarm3|managers3': 'Start over with new engines',
+      'poweroff NODE': 'Power a node off',
+      'start NODE': 'Power a node on',
+      'kill NODE': 'Kill the engine of a node and its containers',
+      'stop NODE': 'Stop the engine of a node',
+      'cut NODE': 'Disconnect a node from the network',
+      'block NODE 4789|7946|2377|esp': 'Close a port of the swarm on a node, as a firewall does',
+      'mtu NODE [BYTES]': 'Drop overlay packets above BYTES (1400) on the path to a node',
+      'offload NODE': "Make a node's network card write wrong checksums",
+      'no-ipvs NODE': "Remove IPVS from a node's kernel, as in an LXC container",
+      'stale TASK [NODE]': 'End a task, but leave its address on one node or on all',
+      'partition A,B C': 'Separate groups of nodes from each other',
+      heal: 'Remove all faults',
+      clock: 'Show the current time and the time of the next event',
+      'clock pause|resume': 'Pause or resume the clock',
+      'clock step [MILLISECONDS]': 'Step by this time, or to the next event within an hour',
+      'clock speed N|max': 'Set the speed in cluster seconds per second',
+      'dns FROM NAME [TYPE]': "Query a container's resolver, and show causes and fixes",
+      'trace FROM URL [IDLE_SECONDS]':
+        'Follow a request, with causes and fixes. FROM is a service, a container, a node or "outside"; tcp://HOST:PORT only connects',
+      'dns-upstream on|off': 'Turn the upstream DNS servers on or off',
+      'explain TASK': "Explain a task's placement; TASK is an ID or a name such as web.1",
+      journal: 'Print the journal',
+    },
+    options: { host: { value: 'ADDRESS', text: 'Address of the simulated engine (default: DOCKER_HOST)' } },
+  },
+
+  init: {
+    summary: 'Write a swarmscope.yml with the stacks of a repository',
+    synopsis: '[FOLDER]',
+    takes: 'folder',
+    options: {},
+    notes: ['It searches FOLDER, or the current folder, for stack files. It never overwrites a swarmscope.yml.'],
+  },
+
+  check: {
+    summary: 'Find mistakes in stack files before you deploy them',
+    synopsis: '[OPTIONS] [FOLDER | STACK.yml...]',
+    takes: 'files',
+    options: {
+      ...shared.oneStack,
+      ...shared.targetSwarm,
+      engine: shared.engine,
+      format: shared.format('json', 'sarif'),
+      'fail-on': {
+        value: 'LEVEL',
+        choices: ['error', 'warning'],
+        default: 'error',
+        text: 'Mildest finding that gives the exit status 1',
+      },
+      ignore: shared.ignore,
+      notes: { text: 'Show the notes on a terminal too, and not only their codes' },
+    },
+    notes: [
+      'Without an argument, it checks the stacks in the current folder. Each STACK.yml is a separate stack, and - is the standard input. An override file is checked with the base file beside it. Options override the nearest swarmscope.yml.',
+      "The comment '# swarmscope-ignore-line CODE' silences one place, and '# swarmscope-ignore CODE' its whole file. 'swarmscope explain CODE' says more about a finding.",
+      "'swarmscope snapshot' writes the description of a cluster; or write it by hand, with the sections nodes, services, networks, secrets and configs.",
+      "The exit status is 1 if a file has an error, and 2 if a file can't be read or a folder has no stack.",
+    ],
+  },
+
+  explain: {
+    summary: 'Explain a code of check, plan or doctor',
+    synopsis: '[OPTIONS] [CODE]',
+    takes: 'code',
+    options: { format: shared.format('json', 'markdown') },
+    notes: ['Without CODE, it lists all codes.'],
+  },
+
+  test: {
+    summary: 'Run scenarios on simulated swarms',
+    synopsis: '[OPTIONS] FILE...',
+    takes: 'files',
+    options: {
+      format: shared.format('junit', 'json'),
+      reporter: { value: 'NAME', choices: ['text', 'junit', 'json'], text: 'Former name of --format', isFormer: true },
+      output: { ...shared.output, text: 'File for the report; the terminal shows the text' },
+      only: { value: 'TEXT', text: 'Run only tests with this text in their name; lessons run whole' },
+      ...shared.targetSwarm,
+      engine: shared.engine,
+      variables: shared.variables,
+      images: shared.images,
+    },
+    notes: [
+      "Scenarios (*.swarmtest.yml) deploy, scale, update and break your stacks. With --cluster, --context or --host, they run on copies of that swarm instead of the scenario's cluster. Lessons (*.md) are tested by running their commands, on their own cluster and engine.",
+      "The exit status is 1 if a test fails, and 2 if a file can't be read.",
+    ],
+  },
+
+  chaos: {
+    summary: 'Test a stack with random failures',
+    synopsis: '[OPTIONS] STACK.yml...',
+    takes: 'files',
+    options: {
+      seed: { value: 'N', default: '1', text: 'Number that selects the failures; the same seed repeats them' },
+      for: { value: 'DURATION', text: 'Duration in cluster time (default 30m)' },
+      'allow-below': { value: 'TIME', text: 'Longest time that a service may have too few tasks (default 5m)' },
+      'allow-down': { value: 'TIME', text: 'Longest time that a service may have no task (default 0s)' },
+      'allow-failed': {
+        value: 'SHARE',
+        text: 'Share of DNS lookups and requests that may fail, from 0 to 1 (default 0.05)',
+      },
+      ...shared.trial,
+      format: shared.format('json'),
+    },
+    notes: [
+      'It deploys the stack on a simulated copy of the swarm, or else on a cluster on which the stack can work. Nodes lose power or their network, packets get lost, containers crash, the registry fails, and updates restart services.',
+      "The exit status is 1 if the effects exceed a limit or a service does not recover, and 2 if a file can't be read or the engine refuses the stack.",
+    ],
+  },
+
+  plugin: {
+    summary: "Add 'docker plan' to your docker command",
+    synopsis: 'install|remove',
+    subcommands: { install: "Add 'docker plan'", remove: 'Remove it' },
+    options: {},
+    notes: [
+      "'docker plan -c stack.yml mystack' shows the effects of 'docker stack deploy' on the swarm of the current context.",
+    ],
+  },
+
+  completion: {
+    summary: 'Print a script that completes commands, options and codes in your shell',
+    synopsis: 'bash|zsh|fish',
+    subcommands: {
+      bash: 'Add to ~/.bashrc: eval "$(swarmscope completion bash)"',
+      zsh: 'Add to ~/.zshrc, after compinit: eval "$(swarmscope completion zsh)"',
+      fish: 'Add to ~/.config/fish/config.fish: swarmscope completion fish | source',
+    },
+    options: {},
+  },
+
+  plan: {
+    summary: 'Show the effects of a deployment before you make it',
+    readsSwarm: true,
+    synopsis: '[OPTIONS] [FOLDER | STACK.yml...]',
+    takes: 'files',
+    options: {
+      ...shared.trial,
+      prune: { text: 'Plan to remove the services that the files no longer have, as docker does' },
+      'resolve-image': {
+        value: 'WHEN',
+        choices: ['always', 'changed', 'never'],
+        default: 'always',
+        text: 'When to resolve image digests, as for docker',
+      },
+      'with-registry-auth': { text: 'Plan a deployment that sends your registry login to the nodes' },
+      'show-values': shared.showValues,
+      format: shared.format('json', 'markdown'),
+      'fail-on': {
+        value: 'LEVEL',
+        choices: ['failure', 'harm', 'doubt'],
+        text: 'Mildest objection that gives the exit status 1',
+      },
+      accept: {
+        value: 'CODE[:SERVICE]',
+        isRepeatable: true,
+        text: 'Accept the objections with this code, for one service or for all',
+      },
+      strict: { text: 'The same as --fail-on doubt' },
+      'detailed-exitcode': {
+        text: "Exit with 2 if the deployment would work and change something, and with 1 if a file can't be read",
+      },
+    },
+    notes: [
+      'Several files make one stack, and later files override earlier ones. The stacks of a folder are planned together; without an argument, that is the current folder. Options override the nearest swarmscope.yml.',
+      "With --context or --host, the swarm's engine asks the registries about each image, with your login. Without a swarm, the plan uses a cluster on which the stack can work.",
+      "By default, the exit status is 1 for a failure: the engine would refuse the deployment, an update would get stuck, pause or roll back, or tasks wouldn't run. Harm is data that stays behind, a connection that breaks, a value lost to an unset variable, or a new error in the files. A doubt is something specific that the plan couldn't check. The status is 2 if a file can't be read.",
+    ],
+  },
+
+  doctor: {
+    summary: 'Find out what is wrong with a swarm (only its --probe writes)',
+    readsSwarm: true,
+    synopsis: '[OPTIONS] [STACK]',
+    takes: 'name',
+    options: {
+      ...shared.runningSwarm,
+      cluster: { value: 'FILE', text: "Examine a file that 'swarmscope snapshot' has saved" },
+      format: shared.format('json', 'markdown'),
+      ignore: shared.ignore,
+      wait: { text: 'Follow STACK after a deployment, until it is well or has failed' },
+      timeout: { value: 'DURATION', text: 'End the wait after this time (default 10m)' },
+      'min-uptime': { value: 'TIME', text: 'Time for which a task without a health check has to run (default 30s)' },
+      'grace-period': {
+        value: 'TIME',
+        text: 'Time for which a service may crash while it waits for another (default 2m)',
+      },
+      'what-if': { text: 'Power off each node in a simulated copy, and show the effects' },
+      probe: { text: 'Test names, traffic and virtual IPs with a temporary service' },
+      network: { value: 'NAME', text: 'Probe this overlay network instead of a temporary one' },
+      'probe-port': { value: 'PORT', text: 'Publish this free port during the probe, and test the routing mesh' },
+      'probe-image': { value: 'IMAGE', text: 'Image with BusyBox for the probe (default busybox:latest)' },
+      yes: { short: 'y', text: 'Start the probe without asking' },
+    },
+    notes: [
+      "The exit status is 0 without errors, 1 with errors, and 2 if the swarm can't be read or the snapshot or stack can't be found. With --wait, a paused or rolled back update and the timeout are errors. The label swarmscope.one-shot=true or =false says whether the wait lasts until a service has completed.",
+    ],
+  },
+
+  diff: {
+    summary: 'Show where a running stack differs from its files',
+    readsSwarm: true,
+    synopsis: '[OPTIONS] STACK.yml...',
+    takes: 'files',
+    options: {
+      ...shared.oneStack,
+      'env-file': shared.envFile,
+      ...shared.runningOrSavedSwarm,
+      'show-values': shared.showValues,
+      format: shared.format('json'),
+    },
+    notes: [
+      "Lines with - show the running stack, lines with + the files. By default, the stack has the name of its file. The swarm is only read. The exit status is 0 if nothing differs, 1 if something does, and 2 if the files or the swarm can't be read.",
+    ],
+  },
+
+  export: {
+    summary: 'Write a stack file from running services',
+    readsSwarm: true,
+    synopsis: '[OPTIONS] [STACK]',
+    takes: 'name',
+    options: { ...shared.runningOrSavedSwarm, output: shared.output },
+    notes: [
+      "Without STACK, the command exports the swarm's only stack, or all services if the swarm has no stacks. Deploying the file changes nothing. Settings that a stack file can't express are listed. The swarm is only read. The file contains the services' credentials, so only its owner can read it.",
+    ],
+  },
+
+  snapshot: {
+    summary: 'Save a description of a swarm, to test against',
+    readsSwarm: true,
+    synopsis: '[OPTIONS]',
+    options: {
+      ...shared.runningSwarm,
+      output: shared.output,
+      'show-values': { text: 'Keep values that may be credentials: in variables, commands, labels and options' },
+      'with-env': { text: 'Former name of --show-values', isFormer: true },
+    },
+    notes: [
+      "The file is for the --cluster option of other commands. It has nodes, services, networks, tasks, volumes, and the names and labels of secrets and configs. The swarm is only read. The exit status is 2 if the swarm can't be read; then no file is written.",
+    ],
+  },
+} as const satisfies Record<string, Command>;
+
+export type CommandName = keyof typeof commands;
+
+/** Returns a command's options, with the `--help` that every command has. */
+export function optionsOf({ options }: Command): Command['options'] {
+  return { ...options, help: { short: 'h', text: 'Show this help' } };
+}
+
+/** Returns the words that may be a command's first argument. */
+export function subcommandsOf({ subcommands = {} }: Command): string[] {
+  return [...new Set(Object.keys(subcommands).flatMap((form) => form.split(' ', 1)))];
+}
