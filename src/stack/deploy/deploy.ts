@@ -36,6 +36,8 @@ export interface DeployOptions {
    * already creates them keeps doing so, so that its tasks aren't replaced.
    */
   readonly createsFolders?: boolean;
+  /** The stack's services, if the caller has read them. The deployment then rests on that reading. */
+  readonly running?: readonly Service[];
   /** The policy for querying the registry for an image's digest. */
   readonly resolveImage?: ResolveImage;
   /**
@@ -74,6 +76,9 @@ export function checkStackName(stack: string): void {
 }
 
 class Deployment {
+  /** The IDs of the new secrets and configs by name. The engine doesn't list them while a deployment is only prepared. */
+  readonly #created = { secrets: new Map<string, string>(), configs: new Map<string, string>() };
+
   constructor(
     private readonly client: EngineClient,
     private readonly config: ComposeConfig,
@@ -110,7 +115,8 @@ class Deployment {
     if (this.host.signal?.aborted) throw new StackError('context canceled');
   }
 
-  #services(): Promise<Service[]> {
+  async #services(): Promise<readonly Service[]> {
+    if (this.options.running) return this.options.running;
     return deployStep('', () => this.client.services.list({ filters: stackFilter(this.options.stack) }));
   }
 
@@ -171,7 +177,8 @@ class Deployment {
         await deployStep(`failed to update ${kind} ${spec.Name}`, () => api.update(ID, Version.Index, spec));
       } else {
         this.host.out(`Creating ${kind} ${spec.Name}\n`);
-        await deployStep(`failed to create ${kind} ${spec.Name}`, () => api.create(spec));
+        const { ID } = await deployStep(`failed to create ${kind} ${spec.Name}`, () => api.create(spec));
+        this.#created[`${kind}s`].set(spec.Name, ID);
       }
     }
   }
@@ -201,7 +208,7 @@ class Deployment {
     const resolve = async (kind: 'secrets' | 'configs', names: readonly string[]): Promise<IDsByName> => {
       if (names.length === 0) return new Map();
       const found = await this.client[kind].list({ name: [...new Set(names)] });
-      return new Map(found.map((object) => [object.Spec.Name, object.ID]));
+      return new Map([...found.map(({ ID, Spec }) => [Spec.Name, ID] as const), ...this.#created[kind]]);
     };
     return deployStep(`service ${name}`, async () => {
       const secrets = secretReferences(service, this.config, stack);

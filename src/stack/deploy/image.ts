@@ -61,11 +61,11 @@ export function withTag(spec: ServiceSpec): ServiceSpec {
   return withTask(spec, { ContainerSpec: { ...container, Image: taggedImage(container?.Image ?? '') } });
 }
 
-function withTask(spec: ServiceSpec, changes: Partial<TaskSpec>): ServiceSpec {
+export function withTask(spec: ServiceSpec, changes: Partial<TaskSpec>): ServiceSpec {
   return { ...spec, TaskTemplate: { ...spec.TaskTemplate, ...changes } };
 }
 
-function digestWarning(image: string): string {
+export function digestWarning(image: string): string {
   return [
     `image ${image} could not be accessed on a registry to record`,
     `its digest. Each node will access ${image} independently,`,

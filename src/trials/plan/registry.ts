@@ -1,4 +1,5 @@
 // A registry's answer about an image, obtained through the swarm's engine.
+import type { ServiceSpec, Task } from '../../api';
 import type { DistributionInspect, EngineClient } from '../../client/engine-client';
 import type { LoginLookup } from '../../client/registry-login';
 import { registryKeyOf } from '../../client/registry-login';
@@ -6,15 +7,18 @@ import { isRefusal, refusalOf } from '../../client/transport';
 import { isImageReference } from '../../formats/reference';
 import type { ClusterView } from '../../stack/checks';
 import type { ComposeConfig } from '../../stack/compose/types';
-import { taggedImage } from '../../stack/deploy/image';
+import { taggedImage, withDigest, withTag, withTask } from '../../stack/deploy/image';
 
 export type RegistryAnswer =
   /** `needsLogin` is true if the registry refuses the request without the user's login. */
   | { readonly kind: 'found'; readonly found: DistributionInspect; readonly needsLogin: boolean }
   /** `local`: the registry lacks the image, but a node has it. */
   | { readonly kind: 'missing' | 'local' }
-  /** `isDenied` is true if the registry denied access, so that Docker gets no digest either. */
-  | { readonly kind: 'unknown'; readonly why: string; readonly isDenied?: boolean };
+  /**
+   * `isDenied` is true if the registry denied access, so that Docker gets no digest either. `isFinal` is true if it was
+   * asked with the same login that the change sends.
+   */
+  | { readonly kind: 'unknown'; readonly why: string; readonly isDenied?: boolean; readonly isFinal?: boolean };
 
 /** Registry answers by tagged image name. */
 export type RegistryAnswers = ReadonlyMap<string, RegistryAnswer>;
@@ -27,46 +31,108 @@ export const imagesOf = ({ services }: ComposeConfig): string[] => [
   ...new Set(Object.values(services).flatMap(({ image = '' }) => (isImageReference(image) ? taggedImage(image) : []))),
 ];
 
-export async function queryRegistries(
+export function queryRegistries(
   client: EngineClient,
   config: ComposeConfig,
   { tasks = [] }: ClusterView,
   logins?: LoginLookup,
 ): Promise<RegistryAnswers> {
-  const ran = tasks.filter(({ Status }) => Status.State === 'running' || Status.State === 'complete');
-  const onNodes = new Set(ran.map(({ Spec }) => Spec.ContainerSpec?.Image));
+  return askRegistries(client, imagesOf(config), { tasks: async () => tasks, logins });
+}
+
+/** Asks for the digests that a change will send, with the logins that it will send. `signal` ends the waiting. */
+export function resolveImages(
+  client: EngineClient,
+  images: readonly string[],
+  loginOf: (image: string) => string | undefined,
+  signal?: AbortSignal,
+): Promise<RegistryAnswers> {
+  let listed: Promise<Task[]> | undefined;
+  const tasks = () => (listed ??= client.tasks.list().catch(() => []));
+  const logins: LoginLookup = async (image) => {
+    const auth = loginOf(image);
+    return auth === undefined ? undefined : { registry: registryKeyOf(image), auth };
+  };
+  const names = new Set(images.filter(isImageReference).map(taggedImage));
+  return askRegistries(client, [...names], { tasks, logins, stop: signal, isFinal: true });
+}
+
+/**
+ * Pins a spec's image to the digest that its registry named. If the registry gave no answer, a service keeps the digest
+ * that it has for the same tag, as the plan assumes. Docker would drop it, and so replace every task.
+ */
+export function withRegistryAnswer(given: ServiceSpec, answers: RegistryAnswers, stored?: ServiceSpec): ServiceSpec {
+  const spec = withTag(given);
+  const { ContainerSpec, Placement } = spec.TaskTemplate;
+  const answer = answers.get(ContainerSpec?.Image ?? '');
+  if (answer?.kind === 'found') return withDigest(spec, answer.found);
+
+  const Image = stored?.TaskTemplate.ContainerSpec?.Image ?? '';
+  const isSilent = answer?.kind === 'unknown' && !answer.isDenied;
+  if (!isSilent || !`${Image}@`.startsWith(`${ContainerSpec?.Image}@`)) return spec;
+
+  const Platforms = stored?.TaskTemplate.Placement?.Platforms;
+  return withTask(spec, {
+    ContainerSpec: { ...ContainerSpec, Image },
+    ...(Platforms && { Placement: { ...Placement, Platforms } }),
+  });
+}
+
+interface Inquiry {
+  readonly tasks: () => Promise<readonly Task[]>;
+  readonly logins: LoginLookup | undefined;
+  readonly stop?: AbortSignal;
+  readonly isFinal?: boolean;
+}
+
+async function askRegistries(
+  client: EngineClient,
+  images: readonly string[],
+  { tasks, logins, stop, isFinal }: Inquiry,
+): Promise<RegistryAnswers> {
+  const hasRun = async (image: string) =>
+    (await tasks()).some(
+      ({ Spec, Status }) => Spec.ContainerSpec?.Image === image && ['running', 'complete'].includes(Status.State),
+    );
   const succeeds = (question: Promise<unknown>) => question.then(Boolean, () => false);
   const silent = new Set<string>();
   const ask = async (image: string): Promise<RegistryAnswer> => {
     const noAnswer = { kind: 'unknown', why: `no answer within ${registryTimeout / 1_000}s` } as const;
-    if (silent.has(registryKeyOf(image))) return noAnswer;
+    if (stop?.aborted || silent.has(registryKeyOf(image))) return noAnswer;
     let loginTrouble: string | undefined;
     const login = await logins?.(image).catch((error: Error) => {
       loginTrouble = error.message;
     });
-    const signal = AbortSignal.timeout(registryTimeout);
+    const timeout = AbortSignal.timeout(registryTimeout);
+    const signal = stop ? AbortSignal.any([stop, timeout]) : timeout;
     try {
       const found = await distribution(client, image, signal, login?.auth);
       const needsLogin =
         !!login &&
+        !isFinal &&
         (await distribution(client, image, signal).then(
           () => false,
           (error) => isDenied(error) || isMissing(error),
         ));
       return { kind: 'found', found, needsLogin };
     } catch (error) {
-      if (signal.aborted) {
+      if (timeout.aborted || stop?.aborted) {
         silent.add(registryKeyOf(image));
         return noAnswer;
       }
       const { message } = error as Error;
       if (loginTrouble || !isMissing(error))
-        return { kind: 'unknown', why: loginTrouble ?? message.replace(/\s+/g, ' ').trim(), isDenied: isDenied(error) };
-      return { kind: onNodes.has(image) || (await succeeds(client.images.inspect(image))) ? 'local' : 'missing' };
+        return {
+          kind: 'unknown',
+          why: loginTrouble ?? message.replace(/\s+/g, ' ').trim(),
+          isDenied: isDenied(error),
+          isFinal,
+        };
+      return { kind: (await hasRun(image)) || (await succeeds(client.images.inspect(image))) ? 'local' : 'missing' };
     }
   };
   const answers = new Map<string, RegistryAnswer>();
-  const waiting = imagesOf(config).values();
+  const waiting = images.values();
   const work = async () => {
     for (const image of waiting) answers.set(image, await ask(image));
   };
