@@ -355,7 +355,7 @@ const observed = {
   'data-left-behind': entry(
     (service: string, volumes: string, home: string, node: string) =>
       say(
-        '{0} has moved from {2} to {3}, and its data in {1} stayed behind. On {3} the volume was empty, or had other data.',
+        '{0} has moved from {2} to {3}, and its data in {1} stayed behind. On {3} the volume or folder was empty, or had other data.',
         service,
         volumes,
         home,
@@ -367,6 +367,17 @@ const observed = {
         home,
         node,
       ),
+  ),
+  'split-data': entry(
+    (service: string, nodes: string) =>
+      say(
+        '{0} runs several database servers under one name, on {1}, and each has its own data. Clients get different answers, because nothing in its spec sets up replication.',
+        service,
+        nodes,
+      ),
+    say(
+      'Back up the data of each task, and merge it. Then run one replica, constrained to the node with the merged data.',
+    ),
   ),
   'broken-connection': entry(
     (connection: Message, cause: Message) => say('{0} fails. {1}', [connection], [cause]),
