@@ -47,6 +47,8 @@ export interface Diagnostic {
   }[];
   /** The service, network, volume, secret or config that the finding concerns. */
   readonly subject?: string;
+  /** The host name that the finding concerns, as the file spells it. */
+  readonly host?: string;
   /**
    * Findings with the same code and `key` share a cause, and are shown as one message. The default key is the message.
    * `sum` builds the combined message for several values of `name`.

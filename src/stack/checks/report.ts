@@ -18,6 +18,7 @@ export interface Details {
   readonly source?: StackSource;
   readonly fixes?: readonly Fix[];
   readonly related?: readonly { readonly view?: StackView; readonly path: Path; readonly message: Message }[];
+  readonly host?: string;
   readonly group?: Diagnostic['group'];
   readonly isGeneral?: boolean;
   readonly isAboutCluster?: boolean;
@@ -45,6 +46,7 @@ export class Report {
       code,
       message: { ...message, values: message.values.map(redacted) },
       ...(path.length > 1 && { subject: String(path[1]) }),
+      ...(details.host && { host: details.host }),
       ...(details.group && { group: details.group }),
       fixes: (details.fixes ?? [])
         .map((fix) => ({ ...fix, edits: adaptEdits(document, fix.edits) }))

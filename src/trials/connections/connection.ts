@@ -2,7 +2,7 @@
 import type { Message } from '../../formats/message';
 
 export interface Connection {
-  /** A published port, a route in Traefik's labels, an upstream of a proxy, or a name in a variable or command. */
+  /** A published port, a route in labels, a server in a proxy's files, or a name in a variable, command or file. */
   readonly kind: 'port' | 'route' | 'upstream' | 'reference';
   /** The full name of the service that declares the connection. */
   readonly service: string;
@@ -14,8 +14,17 @@ export interface Connection {
   readonly port?: number | undefined;
   /** The target port in the container. Set only for a published port. */
   readonly targetPort?: number | undefined;
-  /** The name of the Traefik router. Set only for a route. */
-  readonly router?: string;
+  /** The name of the proxy's route, such as a Traefik router or an nginx location. */
+  readonly router?: string | undefined;
+  /** Tells apart the routes in a proxy's files, whose names may be equal. Set only for an upstream. */
+  readonly routeID?: string | undefined;
+}
+
+/** One step of a connection: the address that was asked for, and the service that has it, if one does. */
+export interface Hop {
+  readonly host?: string | undefined;
+  readonly port?: number | undefined;
+  readonly service?: string | undefined;
 }
 
 export type Result = 'works' | 'fails' | 'not checked';
@@ -29,15 +38,23 @@ export interface ConnectionQuestion {
 
 export interface Outcome {
   readonly result: Result;
-  /** The cause's code: a code of `lab trace` or `check`, or `no-task`, `no-way-out`, `stale-alias` or `proxy-error`. */
+  /** The cause's code: a code of `lab trace` or `check`, or one of those in docs/network-troubles.md. */
   readonly code?: string | undefined;
   /** The cause of a failure, the reason for "not checked", or a note about a working connection. */
   readonly cause?: Message;
   readonly fix?: Message | undefined;
-  /** True if only the name and the network were tried, because the server's ports are unknown. */
+  /** True if nothing failed, but a part of the way is unknown. Without a `code`, that part is the server's port. */
   readonly isPartial?: boolean | undefined;
   /** The services that the connection reaches, or is meant to reach. */
   readonly leadsTo?: readonly string[] | undefined;
+  /** The proxy that has the route. */
+  readonly proxy?: string | undefined;
+  /** The URL of the request that was sent for a route. */
+  readonly url?: string | undefined;
+  /** The steps after the client, as far as the request got. */
+  readonly hops?: readonly Hop[] | undefined;
+  /** The names of the settings on the way that aren't simulated. */
+  readonly unknownSettings?: readonly string[] | undefined;
   /** The query for the DNS panel. Absent if a request from a container can't show the outcome. */
   readonly question?: ConnectionQuestion | undefined;
 }
@@ -51,5 +68,5 @@ export interface TriedConnection extends Connection, Outcome {
  * Returns a key that identifies a connection before and after a change. It omits the place of declaration, because line
  * numbers shift.
  */
-export const connectionKey = ({ kind, service, host, port, targetPort, router }: Connection): string =>
-  [kind, service, host.toLowerCase(), port, targetPort, router].join(' ');
+export const connectionKey = ({ kind, service, host, port, targetPort, router, routeID }: Connection): string =>
+  [kind, service, host.toLowerCase(), port, targetPort, routeID ?? router].join(' ');

@@ -3,12 +3,12 @@ import type { Service } from '../../api';
 import { stackOf } from '../../diagnosis/observation';
 import { say } from '../../formats/message';
 import { isStarting } from '../../simulation/daemon/containers/processes/unknown-work';
-import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { Declared } from './collect';
 import { connectionsOf } from './collect';
+import type { ComparedConnections } from './compare';
+import { compareConnections } from './compare';
 import type { Connection, Outcome, TriedConnection } from './connection';
-import { connectionKey } from './connection';
 import { CopyView } from './copy-view';
 import { notChecked, unknownSetup } from './outcomes';
 import { tryConnection } from './try';
@@ -80,40 +80,24 @@ export async function whenListening(trial: TrialCluster, earlier?: CopyView): Pr
 }
 
 /**
- * Tries a copy's connections before a change, without advancing its clock. The returned function tries the connections
- * that exist after the change, and adds each earlier result as `before`. That function may advance the clock, so call
- * it last. `isAssumed` selects connections whose earlier state is only assumed, such as those in a snapshot's hidden
- * variables.
+ * Tries a copy's connections before a change, without advancing its clock. The returned function tries them again and
+ * compares. It may advance the clock, so call it last. `isAssumed` selects connections whose earlier state is only
+ * assumed, such as those in a snapshot's hidden variables.
  */
-export async function tryBeforeChange(
+export async function compareAroundChange(
   trial: TrialCluster,
   scope: ServiceScope = () => true,
   isAssumed: (connection: Connection) => boolean = () => false,
-): Promise<() => Promise<TriedConnection[]>> {
+): Promise<() => Promise<ComparedConnections>> {
   const old = new CopyView(trial);
-  const results = new Map((await tryAll(old, scope)).map((tried) => [connectionKey(tried), tried]));
+  const before = { copy: old, tried: await tryAll(old, scope) };
   return async () => {
     const now = await whenListening(trial, old);
-    const isUnchanged = (name: string) => sameSpec(old.services.get(name)?.Spec, now.services.get(name)?.Spec);
-    const isUntouched = (name: string) =>
-      old.services.get(name)?.Spec === now.services.get(name)?.Spec &&
-      old.tasksOf(name)[0]?.container === now.tasksOf(name)[0]?.container;
-    // A connection that worked still works if the change affected neither its client nor any service with that name.
-    const known = (connection: Declared): Outcome | undefined => {
-      const { kind, service, host } = connection;
-      const earlier = kind === 'reference' ? results.get(connectionKey(connection)) : undefined;
-      if (earlier?.result !== 'works' || !earlier.leadsTo?.length) return undefined;
-      const owners = now.names.near(now.service(service), host).map(({ Spec }) => Spec.Name);
-      return [service, ...earlier.leadsTo, ...owners].every(isUntouched) ? earlier : undefined;
-    };
-    return (await tryAll(now, scope, known)).map((tried) => {
-      const { service, code, leadsTo = [] } = tried;
-      let before = isAssumed(tried) ? 'not checked' : results.get(connectionKey(tried))?.result;
-      // Before the change, a connection may be "not checked" only because its server was still starting. If neither end
-      // has changed, count it as already failing.
-      const wasSame = before === 'not checked' && code === 'port-not-served' && !isAssumed(tried);
-      if (wasSame && [service, ...leadsTo].every(isUnchanged)) before = 'fails';
-      return before ? { ...tried, before } : tried;
-    });
+    return compareConnections(before, { copy: now, tried: await tryAll(now, scope) }, () => true, isAssumed);
   };
+}
+
+export async function tryBeforeChange(...given: Parameters<typeof compareAroundChange>) {
+  const compare = await compareAroundChange(...given);
+  return async () => (await compare()).connections;
 }

@@ -1,8 +1,12 @@
 // Tries a stack's connections before and after its deployment, and formats the results for the plan.
+import { groupBy } from '../../formats/collections';
 import { hiddenValue } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
+import type { ClusterView } from '../../stack/checks';
+import type { ComparedConnections, ConnectionChange } from '../connections/compare';
 import type { Connection, TriedConnection } from '../connections/connection';
-import { inStack, tryBeforeChange } from '../connections/try-all';
+import type { ServiceScope } from '../connections/try-all';
+import { compareAroundChange, inStack } from '../connections/try-all';
 import {
   connectionCodes,
   connectionCounts,
@@ -13,11 +17,13 @@ import {
   sharedNameConnections,
 } from '../connections/words';
 import type { TrialCluster } from '../copy/trial-cluster';
-import type { PlanOptions } from './plan';
 
 export interface BrokenConnection extends Pick<TriedConnection, 'kind' | 'service' | 'host' | 'leadsTo' | 'question'> {
   /** True if the deployment breaks the connection, or adds it in a broken state. */
   readonly isNew: boolean;
+  /** The level and code of the matching entry of `connectionChanges`. Set only if `isNew` is true. */
+  readonly level?: ConnectionChange['level'];
+  readonly code?: ConnectionChange['code'] | undefined;
   /** The message that names the connection and the cause of its failure. */
   readonly message: string;
   readonly fix: string;
@@ -28,10 +34,12 @@ export interface BrokenConnection extends Pick<TriedConnection, 'kind' | 'servic
 }
 
 export interface PlannedConnections {
-  /** All connections that start or end in the stack, with their results after the deployment and `before` it. */
+  /** The connections of the stack, and those of other stacks that it changes, with their results after and `before`. */
   readonly connections?: readonly ReturnType<typeof connectionData>[];
   /** The failing connections, with each problem listed once. Newly broken connections come first. */
   readonly brokenConnections?: readonly BrokenConnection[];
+  /** What the change does to connections, worst first. `broken` and `taken` are in `brokenConnections` too. */
+  readonly connectionChanges?: readonly ConnectionChange<string>[];
   /**
    * Notes for the plan: the host names that resolve to several services, and the counts of working and unchecked
    * connections.
@@ -39,12 +47,27 @@ export interface PlannedConnections {
   readonly connectionNotes?: readonly string[];
 }
 
-/** Tries the connections now. The returned function tries them again and may advance the clock, so call it last. */
-export async function watchConnections(
+interface WatchOptions {
+  readonly stack?: string | undefined;
+  readonly cluster?: ClusterView | undefined;
+  /** The changed services. The default is the services of `stack`. */
+  readonly scope?: ServiceScope | undefined;
+}
+
+export async function watchConnections(...given: Parameters<typeof watchGroups>) {
+  const tryAgain = await watchGroups(...given);
+  return async () => (await tryAgain([new Set()]))[0]!;
+}
+
+/**
+ * Tries the connections now. The returned function tries them again, and gives one result for each group of service
+ * names. It may advance the clock, so call it last.
+ */
+export async function watchGroups(
   trial: TrialCluster,
-  { stack, cluster }: Pick<PlanOptions, 'stack' | 'cluster'>,
+  { stack, cluster, scope = inStack(stack) }: WatchOptions,
   words: (message: Message) => string,
-): Promise<() => Promise<PlannedConnections>> {
+): Promise<(groups: readonly ReadonlySet<string>[]) => Promise<PlannedConnections[]>> {
   const variables = new Map(cluster?.services?.map(({ Spec }) => [Spec.Name, Spec.TaskTemplate.ContainerSpec?.Env]));
   // If the snapshot hides a variable, the copy uses the stack files' value, so the host that the real service uses now
   // is unknown.
@@ -55,28 +78,61 @@ export async function watchConnections(
         (pair) =>
           pair.startsWith(`${declaredAt}=`) && pair.includes(hiddenValue) && !pair.includes(host, declaredAt.length),
       ) ?? false;
-  const tryAgain = await tryBeforeChange(trial, inStack(stack), isHidden);
-  return async () => {
-    const tried = await tryAgain();
+
+  const compare = await compareAroundChange(trial, scope, isHidden);
+  return async (groups) => {
+    const compared = await compare();
+    const connections = groupBy(compared.connections, (connection) => groupOf(connection, groups));
+    const changes = groupBy(compared.changes, ({ connection }) => groupOf(connection, groups));
+
+    return groups.map((group) =>
+      plannedConnections({ connections: connections.get(group) ?? [], changes: changes.get(group) ?? [] }, words),
+    );
+  };
+}
+
+/** Returns the group of the service that declares a connection, or else of its server or proxy, or else the first. */
+function groupOf({ service, leadsTo = [], proxy = service }: TriedConnection, groups: readonly ReadonlySet<string>[]) {
+  const [group] = [service, ...leadsTo, proxy].flatMap((name) => groups.filter((names) => names.has(name)));
+  return group ?? groups[0];
+}
+
+export function plannedConnections(
+  { connections, changes }: ComparedConnections,
+  words: (message: Message) => string,
+): PlannedConnections {
+  const changesByConnection = new Map(changes.map((change) => [change.connection, change]));
+  // The changed connections come first, so that both lists name the same connection for a problem.
+  const failing = distinctBrokenConnections([...changesByConnection.keys(), ...connections]);
+
+  const brokenConnections = failing.map((broken): BrokenConnection => {
+    const { kind, service, host, leadsTo, fix, question } = broken;
+    const change = changesByConnection.get(broken);
     return {
-      connections: tried.map((connection) => connectionData(connection, words)),
-      brokenConnections: distinctBrokenConnections(tried).map((broken) => {
-        const { kind, service, host, leadsTo, fix, question } = broken;
-        const texts = { message: words(connectionLine(broken)), fix: fix ? words(fix) : '' };
-        return {
-          kind,
-          service,
-          host,
-          leadsTo,
-          isNew: isNewlyBroken(broken),
-          ...texts,
-          codes: connectionCodes(broken),
-          question,
-        };
-      }),
-      connectionNotes: [...sharedNameConnections(tried).map(connectionLine), connectionCounts(tried) ?? []]
-        .flat()
-        .map(words),
+      kind,
+      service,
+      host,
+      leadsTo,
+      isNew: isNewlyBroken(broken),
+      level: change?.level,
+      code: change?.code,
+      message: words(connectionLine(broken)),
+      fix: fix ? words(fix) : '',
+      codes: connectionCodes(broken),
+      question,
     };
+  });
+
+  return {
+    connections: connections.map((connection) => connectionData(connection, words)),
+    brokenConnections,
+    connectionChanges: changes.map(({ connection: _, message, fix, ...change }) => ({
+      ...change,
+      message: words(message),
+      fix: fix && words(fix),
+    })),
+    connectionNotes: [...sharedNameConnections(connections).map(connectionLine), connectionCounts(connections) ?? []]
+      .flat()
+      .map(words),
   };
 }

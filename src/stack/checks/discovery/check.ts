@@ -99,7 +99,7 @@ class ServiceCheck {
   #add(reference: Reference, ...[severity, code, message, details]: ReportArguments): void {
     const { path, offset } = reference.in;
     const part = { offset: offset + reference.start, length: reference.host.length };
-    this.report.add(this.view, path, severity, code, message, { part, ...details });
+    this.report.add(this.view, path, severity, code, message, { part, host: reference.host, ...details });
   }
 
   #rename(reference: Reference, to: string): Fix[] {
@@ -256,7 +256,7 @@ class ServiceCheck {
         : served.by === 'image'
           ? say('"{0}" doesn’t answer on {1}. Its image answers on {2}.', host, port, served.inside)
           : say('"{0}" doesn’t answer on {1}. This file says that it answers on {2}.', host, port, served.inside);
-    this.report.add(this.view, text.path, 'warning', 'port-not-served', message, { part, fixes });
+    this.report.add(this.view, text.path, 'warning', 'port-not-served', message, { part, host, fixes });
   }
 }
 

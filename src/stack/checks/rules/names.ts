@@ -96,7 +96,7 @@ export function checkSharedNames(view: StackView, report: Report, neighbours: Ne
           shared,
           other.from,
         );
-        report.add(view, ['services', name], 'warning', 'shared-name', message, { key: true });
+        report.add(view, ['services', name], 'warning', 'shared-name', message, { key: true, host: shared });
         break;
       }
     }
@@ -115,5 +115,5 @@ function checkAlias(view: StackView, report: Report, name: string, network: stri
     network,
   );
   const related = [{ path: ['services', other[0]], message: say('"{0}" is here', other[0]) }];
-  report.add(view, path, 'warning', 'shared-name', message, { related });
+  report.add(view, path, 'warning', 'shared-name', message, { related, host: alias });
 }

@@ -87,7 +87,7 @@ export function checkUpstreams(view: StackView, report: Report, names: StackName
         'nginx looks up "{0}" once, and keeps the addresses of tasks that have gone. Use a virtual address, or "resolver 127.0.0.11" with the name in a variable.',
         host,
       );
-      report.add(view, ['services', name], 'warning', 'stale-upstream', message, { key: true });
+      report.add(view, ['services', name], 'warning', 'stale-upstream', message, { key: true, host });
     }
   }
 }

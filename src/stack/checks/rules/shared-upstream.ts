@@ -36,7 +36,7 @@ export function checkSharedUpstreams(view: StackView, report: Report, contents: 
         'nginx doesn’t look up "{0}" again for the variable, because another proxy_pass uses that name directly. Use the variable in each proxy_pass to "{0}".',
         host,
       );
-      report.add(view, ['services', name], 'warning', 'stale-upstream', message, { key: true });
+      report.add(view, ['services', name], 'warning', 'stale-upstream', message, { key: true, host });
     }
   }
 }

@@ -1,0 +1,220 @@
+// Compares the connections before and after a change, and says how serious each difference is.
+import { stackOf } from '../../diagnosis/observation';
+import { groupBy } from '../../formats/collections';
+import type { Message } from '../../formats/message';
+import { english, say } from '../../formats/message';
+import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
+import { bareName } from '../../stack/checks/discovery/names';
+import type { Connection, ConnectionQuestion, TriedConnection } from './connection';
+import { connectionKey } from './connection';
+import type { CopyView } from './copy-view';
+import { fails, noTaskOutcome } from './outcomes';
+import { connectionLine, connectionTitle } from './words';
+
+/** The kinds of change, from the worst to the mildest. A change without a level is only listed. */
+const kinds = {
+  taken: { code: 'wrong-service', level: 'failure' },
+  broken: { code: 'broken-connection', level: 'harm' },
+  lost: { code: 'lost-server', level: 'harm' },
+  unchecked: { code: 'unchecked-connection', level: 'doubt' },
+  redirected: { code: 'redirected-connection', level: undefined },
+  vanished: { code: 'vanished-connection', level: undefined },
+} as const;
+
+export interface ConnectionChange<Text = Message> {
+  readonly kind: keyof typeof kinds;
+  readonly level?: 'failure' | 'harm' | 'doubt' | undefined;
+  readonly code: (typeof kinds)[keyof typeof kinds]['code'];
+  /** The service that declares the connection. */
+  readonly service: string;
+  readonly message: Text;
+  readonly fix?: Text | undefined;
+  readonly question?: ConnectionQuestion | undefined;
+}
+
+export interface ComparedConnections {
+  /** The connections after the change. */
+  readonly connections: readonly TriedConnection[];
+  /** The differences, worst first. A problem that breaks several connections of a service is listed once. */
+  readonly changes: readonly (ConnectionChange & { readonly connection: TriedConnection })[];
+}
+
+type Change = ComparedConnections['changes'][number];
+
+/** A copy at one moment, with the results of its connections. */
+export interface TriedCopy {
+  readonly copy: CopyView;
+  readonly tried: readonly TriedConnection[];
+}
+
+/**
+ * Pairs each connection with its earlier self. One that isn't `isOwn` is kept only if it worked and has changed.
+ * `isAssumed` selects the connections whose earlier state is unknown.
+ */
+export function compareConnections(
+  old: TriedCopy,
+  now: TriedCopy,
+  isOwn: (connection: TriedConnection) => boolean,
+  isAssumed: (connection: Connection) => boolean,
+): ComparedConnections {
+  const { pairs, gone } = paired(old.tried, now.tried);
+  const connections: TriedConnection[] = [];
+  const changes: Change[] = [];
+
+  for (const tried of now.tried) {
+    const earlier = pairs.get(tried);
+    const worked = earlier?.result === 'works' && !isAssumed(tried) ? earlier : undefined;
+    const before = isAssumed(tried) ? 'not checked' : resultBefore(earlier, tried, old.copy, now.copy);
+    const connection = before ? { ...tried, before } : tried;
+    const change = worked ? changeOfWorking(worked, connection, old.copy, now.copy) : newlyBroken(connection);
+
+    // The tasks of other stacks may come and go by themselves.
+    const isTouched = worked && change && tried.code !== 'no-task';
+    if (!isTouched && !isOwn(tried)) continue;
+
+    connections.push(change?.connection ?? connection);
+    if (change) changes.push(change);
+  }
+
+  for (const earlier of gone) {
+    if (earlier.result === 'works' && isOwn(earlier)) changes.push(changeOfMissing(earlier, now.copy));
+  }
+
+  return { connections, changes: distinct(changes) };
+}
+
+const lineNumber = /:\d+$/;
+const placeOf = ({ kind, service, declaredAt }: Connection) => [kind, service, declaredAt.replace(lineNumber, '')];
+
+/** The ways to recognize a connection after a change, from the surest to the loosest. */
+const identities: readonly ((connection: TriedConnection) => unknown)[] = [
+  connectionKey,
+  // A route has another name, and takes the same request.
+  (connection) => [connectionKey({ ...connection, router: undefined, routeID: undefined }), connection.url],
+  // The same place names another port, or another host.
+  (connection) => [
+    placeOf(connection),
+    connection.routeID,
+    connection.kind === 'port' ? connection.port : connection.host,
+  ],
+  (connection) => [placeOf(connection), connection.routeID, connection.kind === 'port' && connection.port],
+];
+
+function paired(old: readonly TriedConnection[], now: readonly TriedConnection[]) {
+  const pairs = new Map<TriedConnection, TriedConnection>();
+  const gone = new Set(old);
+
+  for (const identity of identities) {
+    const candidates = groupBy(gone, (earlier) => String(identity(earlier)));
+    for (const connection of now.filter((other) => !pairs.has(other))) {
+      const earlier = candidates.get(String(identity(connection)))?.find((candidate) => gone.has(candidate));
+      if (!earlier) continue;
+
+      pairs.set(connection, earlier);
+      gone.delete(earlier);
+    }
+  }
+
+  return { pairs, gone };
+}
+
+function resultBefore(earlier: TriedConnection | undefined, tried: TriedConnection, old: CopyView, now: CopyView) {
+  const { service, host, port, targetPort, code, leadsTo = [] } = tried;
+
+  // A wrong address that replaces another wrong address is a new fault.
+  const isSameTarget = earlier?.host === host && earlier.port === port && earlier.targetPort === targetPort;
+  if (earlier?.result !== 'works' && !isSameTarget) return undefined;
+
+  // A server that was still starting left its port unchecked. If neither end has changed, the fault isn't new.
+  const isUnchanged = (name: string) => sameSpec(old.services.get(name)?.Spec, now.services.get(name)?.Spec);
+  const wasStarting = earlier.result === 'not checked' && (code === 'port-not-served' || code === 'loopback-only');
+  return wasStarting && [service, ...leadsTo].every(isUnchanged) ? 'fails' : earlier.result;
+}
+
+function changeOf(kind: Change['kind'], connection: TriedConnection, message = connectionLine(connection)): Change {
+  const { service, fix, question } = connection;
+  return { kind, ...kinds[kind], service, message, fix, question, connection };
+}
+
+const newlyBroken = (connection: TriedConnection): Change | undefined =>
+  connection.result === 'fails' && connection.before !== 'fails' ? changeOf('broken', connection) : undefined;
+
+function changeOfWorking(earlier: TriedConnection, tried: TriedConnection, old: CopyView, now: CopyView) {
+  const title = [connectionTitle(tried)];
+  const former = serversOf(earlier);
+
+  const stranger = strangerIn(earlier, tried, old, now);
+  if (stranger && tried.result === 'fails') return changeOf('taken', tried);
+  if (stranger) {
+    const cause = say('{0} of another stack answers in place of {1}.', stranger, former);
+    const fix = say('Keep {0} reachable under this name. If you mean {1}, use its full name.', former, stranger);
+    return changeOf('taken', { ...tried, ...fails('wrong-service', cause, fix), isPartial: undefined });
+  }
+
+  if (tried.result === 'fails') return changeOf('broken', tried);
+
+  if (hasLostServer(earlier, tried, now)) {
+    return changeOf('lost', tried, say('{0} no longer reaches {1}. {2}', title, former, causeOf(tried)));
+  }
+
+  if (tried.result === 'not checked') return uncheckedChange(tried);
+
+  if (serversOf(tried) !== former) {
+    return changeOf('redirected', tried, say('{0} reaches {1} instead of {2}.', title, serversOf(tried), former));
+  }
+
+  if (!tried.isPartial || earlier.isPartial) return undefined;
+
+  const message = say('{0} worked, and is now only partly checked. {1}', title, causeOf(tried));
+  return { ...changeOf('unchecked', tried, message), level: undefined };
+}
+
+const serversOf = ({ leadsTo, host }: TriedConnection): string => leadsTo?.join(', ') || host;
+const causeOf = ({ cause }: TriedConnection) => [cause ?? say('Only the name and the network were tried.')];
+
+/** Returns the service of another stack that answers under a name or route that led only to the stack's own. */
+function strangerIn(earlier: TriedConnection, tried: TriedConnection, old: CopyView, now: CopyView) {
+  const stack = stackOf(now.service(tried.service));
+  const isAnswered = tried.result === 'works' || tried.code === 'wrong-service' || tried.code === 'ambiguous-name';
+  const wasOwn = earlier.leadsTo?.length && earlier.leadsTo.every((name) => stackOf(old.service(name)) === stack);
+  // A route that works reaches the services that its labels name, so its author has chosen them.
+  const isChosen = earlier.host !== tried.host || (tried.kind === 'route' && tried.result === 'works');
+  if (stack === undefined || !isAnswered || !wasOwn || isChosen) return undefined;
+
+  // An alias that services share on purpose still reaches the stack's own.
+  if (tried.result === 'works' && tried.leadsTo?.some((name) => earlier.leadsTo?.includes(name))) return undefined;
+
+  return tried.leadsTo?.find((name) => stackOf(now.service(name)) !== stack);
+}
+
+function hasLostServer(earlier: TriedConnection, { code, host }: TriedConnection, now: CopyView): boolean {
+  if (code === 'no-proxy') return earlier.proxy !== undefined && !now.services.has(earlier.proxy);
+
+  return code === 'unknown-name' && Boolean(earlier.leadsTo?.length) && !bareName(host).includes('.');
+}
+
+function uncheckedChange(tried: TriedConnection): Change {
+  const message = say('{0} worked, and is no longer checked. {1}', [connectionTitle(tried)], causeOf(tried));
+  const change = changeOf('unchecked', tried, message);
+
+  // The trial itself judges a service without tasks, which may have been stopped on purpose.
+  return tried.code === 'no-task' ? { ...change, level: undefined } : change;
+}
+
+function changeOfMissing(earlier: TriedConnection, now: CopyView): Change {
+  // Only a running task shows the connections in its files.
+  const reader = earlier.proxy ?? earlier.service;
+  const isUnread = now.services.has(earlier.service) && now.services.has(reader) && now.tasksOf(reader).length === 0;
+  if (isUnread) return uncheckedChange({ ...earlier, ...noTaskOutcome(reader) });
+
+  return changeOf('vanished', earlier, say('{0} worked, and is no longer declared.', [connectionTitle(earlier)]));
+}
+
+function distinct(changes: readonly Change[]): Change[] {
+  const order = Object.keys(kinds);
+  const sorted = changes.toSorted((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
+  const problemOf = ({ service, message, connection: { result, cause = message } }: Change) =>
+    `${service} ${english(result === 'fails' ? cause : message)}`;
+
+  return [...groupBy(sorted, problemOf).values()].flatMap((same) => same.slice(0, 1));
+}
