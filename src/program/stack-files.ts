@@ -35,6 +35,16 @@ export function variablesOf(
   return file === undefined ? environment() : { ...readEnvFile(file), ...environment() };
 }
 
+/** Adds the variables of a project's files to those of `variablesOf`, which win. Throws if a file can't be read. */
+export function withProjectVariables(
+  given: Readonly<Record<string, string>>,
+  files: readonly string[] = [],
+): Record<string, string> {
+  const own: Record<string, string> = {};
+  for (const file of files) Object.assign(own, readEnvFile(file, { ...own, ...given }));
+  return { ...own, ...given };
+}
+
 const maxMegabytes = 256;
 
 /**
@@ -64,10 +74,10 @@ export const stackFiles = {
   read: (path: string): Promise<Uint8Array> => readLimited(createReadStream(path), 'the file'),
 };
 
-function readEnvFile(file: string): Readonly<Record<string, string>> {
+function readEnvFile(file: string, known = environment()): Readonly<Record<string, string>> {
   const text = readTextFile(file);
   try {
-    return parseDotEnv(text, lookupIn(environment()), (name, message) =>
+    return parseDotEnv(text, lookupIn(known), (name, message) =>
       printError(
         message ? `${file}: ${message}` : `${file} uses the variable ${name}, which isn't set and so is empty`,
       ),

@@ -7,11 +7,11 @@ import { baseFileOf } from '../../stack/checks';
 import { StackView } from '../../stack/checks/stack-view';
 import type { StackFile } from '../../stack/compose/load';
 import { StackSymbols } from '../../stack/language';
+import { isStackFile } from '../../stack/project/stack-file';
 import { setting } from '../cluster/settings';
 import { inSlices } from '../slices';
 import { pathOfUri } from '../stacks/files';
 import { folderOf } from './context';
-import { isStackFile } from './model/stack-file';
 import type { StackNames } from './stack-names';
 import type { StackVariables, Variables } from './variables';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { checkStacks, readCluster } from '../../../stack/checks';
 import { loadStack } from '../../../stack/compose/load';
+import { isStackFile } from '../../../stack/project/stack-file';
 import { severityOf } from './severity';
-import { isStackFile } from './stack-file';
 
 describe('recognizing a stack file', () => {
   it('a file whose services have deploy.replicas or deploy.mode is a stack file', () => {

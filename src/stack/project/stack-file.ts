@@ -19,6 +19,10 @@ const gpus = key('capabilities|gpus');
 
 const isKubernetes = (text: string): boolean => /^apiVersion[ \t]*:/m.test(text);
 
+/** Rules out Kubernetes files by their header, and CI files because their `services` is a list. */
+export const hasServices = (text: string): boolean =>
+  /^["']?services["']?[ \t]*:(?!\s*[-[])/m.test(text) && !isKubernetes(text);
+
 /**
  * Returns true if there is good evidence that a YAML file is for a swarm. `deploy:` alone isn't enough, as Compose
  * reads it too.
@@ -26,8 +30,7 @@ const isKubernetes = (text: string): boolean => /^apiVersion[ \t]*:/m.test(text)
 export function isStackFile(name: string, source: string): boolean {
   const text = source.replace(/(?:^|[ \t])#.*/gm, '');
   const has = (pattern: RegExp) => pattern.test(text);
-  // Rule out Kubernetes files by their header, and CI files because their `services` is a list.
-  if (!has(/^["']?services["']?[ \t]*:(?!\s*[-[])/m) || isKubernetes(text)) return false;
+  if (!hasServices(text)) return false;
   const deploys = has(key('deploy'));
   if (/^(?:docker-)?stack\b|swarm/i.test(name) || /\bdocker stack deploy\b/.test(source)) return true;
   if ((deploys && swarmOnly.some(has)) || has(key('driver', 'overlay'))) return true;

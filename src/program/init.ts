@@ -1,0 +1,32 @@
+import fs from 'node:fs';
+import path from 'node:path';
+import { searchProject } from '../stack/project/project';
+import { projectFileText } from '../stack/project/text';
+import { projectFileNames } from '../stack/project/types';
+import { foundText, isFolder, projectDisk, requireStacks } from './project';
+import { printError, UsageError } from './usage';
+
+/** Writes a project file with the stacks of a folder, and returns the exit status. */
+export async function initProject([folder = '.', ...more]: readonly string[]): Promise<number> {
+  if (more.length > 0 || !isFolder(folder))
+    throw new UsageError("give one folder, or none: 'swarmscope init [FOLDER]'");
+
+  const existing = projectFileNames
+    .map((name) => path.join(folder, name))
+    .find((file) => fs.lstatSync(file, { throwIfNoEntry: false }));
+  if (existing !== undefined) {
+    printError(`${existing} already exists, and stays as it is. To start again, remove it first`);
+    return 1;
+  }
+
+  try {
+    const project = requireStacks(await searchProject(path.resolve(folder), projectDisk), folder);
+    const file = path.join(folder, projectFileNames[0]);
+    fs.writeFileSync(file, projectFileText(project, path.resolve(folder)), { flag: 'wx' });
+    process.stdout.write(`${foundText(project)}Wrote ${file}. Check the names in it, then run 'swarmscope plan'.\n`);
+    return 0;
+  } catch (error) {
+    printError((error as Error).message);
+    return 2;
+  }
+}

@@ -1,0 +1,53 @@
+// The file system as a project needs it. All paths are absolute, in the form of the user's system.
+import { toAbsolutePath } from '../compose/paths';
+
+export interface FolderEntry {
+  readonly name: string;
+  readonly kind: 'file' | 'folder' | 'link' | 'other';
+}
+
+export interface ProjectDisk {
+  list(folder: string): Promise<readonly FolderEntry[]>;
+  /** Follows links, and returns undefined if nothing is there. */
+  stat(path: string): Promise<{ readonly kind: FolderEntry['kind']; readonly size: number } | undefined>;
+  read(path: string): Promise<Uint8Array>;
+  /** Resolves all links in the path of an existing file or folder. */
+  realPath(path: string): Promise<string>;
+}
+
+export const pathParts = (path: string): string[] => path.split(/[\\/]/).filter(Boolean);
+
+export const baseName = (path: string): string => pathParts(path).at(-1) ?? '';
+
+/** Returns the way from a folder to a path, with forward slashes. */
+export function relativePath(folder: string, path: string): string {
+  const from = pathParts(folder);
+  const to = pathParts(path);
+  let shared = 0;
+  while (shared < from.length && from[shared] === to[shared]) shared++;
+
+  return [...from.slice(shared).map(() => '..'), ...to.slice(shared)].join('/');
+}
+
+export const isInFolder = (folder: string, path: string): boolean => relativePath(folder, path).split('/')[0] !== '..';
+
+/** Returns a folder and all folders above it, the nearest first. */
+export function foldersUpFrom(folder: string): string[] {
+  const parent = toAbsolutePath(folder, '..');
+  return pathParts(parent).length < pathParts(folder).length ? [folder, ...foldersUpFrom(parent)] : [folder];
+}
+
+/** Returns the top folder of the Git repository that a folder belongs to. */
+export async function repositoryOf(folder: string, disk: ProjectDisk): Promise<string | undefined> {
+  for (const above of foldersUpFrom(folder)) if (await disk.stat(toAbsolutePath(above, '.git'))) return above;
+  return undefined;
+}
+
+/** True if a path stays in a repository, also through links. `.git` is outside, because CI keeps its token there. */
+export async function staysInRepository(root: string, path: string, disk: ProjectDisk): Promise<boolean> {
+  const leaves = (way: string) => way.split('/').some((part) => part === '..' || part.toLowerCase() === '.git');
+  if (leaves(relativePath(root, path))) return false;
+  if (!(await disk.stat(path))) return true;
+
+  return !leaves(relativePath(await disk.realPath(root), await disk.realPath(path)));
+}

@@ -1,0 +1,46 @@
+import type { Ignore } from 'ignore';
+import ignore from 'ignore';
+import { decodeTextFile } from '../../formats/text';
+import { toAbsolutePath } from '../compose/paths';
+import type { ProjectDisk } from './disk';
+import { foldersUpFrom, isInFolder, relativePath } from './disk';
+
+/** Patterns in the syntax of `.gitignore`, with the folder that they are relative to. */
+export interface IgnoreRules {
+  readonly folder: string;
+  readonly patterns: Ignore;
+}
+
+export const ignoreRules = (folder: string, patterns: string | readonly string[]): IgnoreRules => ({
+  folder,
+  patterns: ignore({ ignorecase: false, allowRelativePaths: true }).add(patterns),
+});
+
+/** Reads a folder's own `.gitignore`. The list is empty if there is none. */
+export async function gitRulesIn(folder: string, disk: ProjectDisk): Promise<IgnoreRules[]> {
+  const file = toAbsolutePath(folder, '.gitignore');
+  if ((await disk.stat(file))?.kind !== 'file') return [];
+
+  return [ignoreRules(folder, await disk.read(file).then(decodeTextFile, () => ''))];
+}
+
+/** Reads the `.gitignore` files above a path, up to `root`, the nearest first. */
+export async function gitRulesAbove(root: string, path: string, disk: ProjectDisk): Promise<IgnoreRules[]> {
+  const folders = foldersUpFrom(path)
+    .slice(1)
+    .filter((folder) => isInFolder(root, folder));
+  return (await Promise.all(folders.map((folder) => gitRulesIn(folder, disk)))).flat();
+}
+
+/** True if the first rules that mention a path ignore it. */
+export function isIgnoredBy(rules: readonly IgnoreRules[], path: string, isFolder = false): boolean {
+  for (const { folder, patterns } of rules) {
+    const { ignored, unignored } = patterns.test(relativePath(folder, path) + (isFolder ? '/' : ''));
+    if (ignored || unignored) return ignored;
+  }
+  return false;
+}
+
+/** True if a `.gitignore` in `root` or below covers a file, which needn't exist. */
+export const isIgnoredByGit = async (root: string, file: string, disk: ProjectDisk): Promise<boolean> =>
+  isIgnoredBy(await gitRulesAbove(root, file, disk), file);

@@ -1,0 +1,81 @@
+// Reads a stack's name, and what it is about, from its path.
+import { groupBy } from '../../formats/collections';
+import { guessStackName, statedStackName } from '../language/stack-name';
+import type { Candidate } from './candidates';
+import { baseName, pathParts } from './disk';
+import { yamlEnding } from './search';
+
+/** Words that say what kind of file or folder this is, and nothing about the stack. */
+const usualWord = /^(?:docker|compose|stacks?|swarm|deploy|deployments?|base|ops|envs?|environments?)$/;
+export const productionWord = /^(?:prod|production|live)$/;
+/** Words that tell the variants of one stack apart. */
+export const variantWord =
+  /^(?:prod|production|live|override|dev|develop|development|stage|staging|test|testing|qa|uat|local|debug|examples?|sample|template|old|new|bak|copy|archived?|v\d+)$/;
+
+export const wordsOf = (text: string): string[] =>
+  text
+    .replace(yamlEnding, '')
+    .toLowerCase()
+    .split(/[\s._()/\\-]+/)
+    .filter(Boolean);
+
+const ownWords = (name: string): string[] =>
+  wordsOf(name).filter((word) => !usualWord.test(word) && !variantWord.test(word));
+
+/** True for `stack.aws.yml` and `docker-compose.yml`. */
+export const startsAsUsual = (file: string): boolean => usualWord.test(wordsOf(baseName(file))[0] ?? '');
+
+/** Returns the parts of a path that say something about the stack, the nearest first. */
+const tellingParts = (file: string): string[] =>
+  pathParts(file)
+    .map((part) => ownWords(part).join('-'))
+    .filter(Boolean)
+    .reverse();
+
+/** Returns `shop` for `shop-dev.yml` and for `shop/deploy/prod/stack.yml`. */
+export const subjectOf = (file: string): string => tellingParts(file)[0] ?? '';
+
+const asStackName = (text: string, { loaded }: Candidate): string =>
+  guessStackName(`${text}/stack.yml`, Object.keys(loaded.config.services));
+
+function nameFromPath(candidate: Candidate): string {
+  const [file] = candidate.files;
+  const isUsual = startsAsUsual(file) && ownWords(baseName(file)).length === 0;
+  if (isUsual) return asStackName(pathParts(file).at(-2) ?? '', candidate);
+
+  return guessStackName(file, Object.keys(candidate.loaded.config.services));
+}
+
+/** Gives each stack a name of its own. */
+export function nameStacks(candidates: readonly Candidate[]): Map<Candidate, string> {
+  const names = new Map(candidates.map((candidate) => [candidate, nameFromPath(candidate)]));
+  const clashes = () =>
+    [...groupBy(names, ([, name]) => name.toLowerCase()).values()].filter(({ length }) => length > 1);
+
+  // Stacks with the same name take more of their paths, and a number as the last resort.
+  for (const depth of [1, 2]) {
+    for (const [candidate] of clashes().flat()) {
+      const parts = tellingParts(candidate.files[0]).slice(0, depth);
+      names.set(candidate, asStackName(parts.reverse().join('-'), candidate));
+    }
+  }
+  const taken = new Set(names.values());
+  const rename = (candidate: Candidate, name: string) => {
+    names.set(candidate, name);
+    taken.add(name);
+  };
+  for (const [candidate, name] of clashes().flatMap((same) => same.slice(1))) {
+    let number = 2;
+    while (taken.has(`${name}-${number}`)) number++;
+    rename(candidate, `${name}-${number}`);
+  }
+
+  // A file that calls its own service `shop_api` works only as `shop`.
+  for (const candidate of candidates) {
+    const { sources, config } = candidate.loaded;
+    const texts = sources.map(({ document }) => document.text);
+    const stated = statedStackName(texts, config);
+    if (stated !== undefined && !taken.has(stated)) rename(candidate, stated);
+  }
+  return names;
+}

@@ -1,0 +1,146 @@
+// Reads `swarmscope.yml`. It may come from a stranger, so it can't name an engine or a file outside its repository.
+import { causes } from '../../diagnosis/causes';
+import { closestSpelling } from '../../formats/spelling';
+import { pages } from '../checks/pages';
+import { strayProblem } from '../checks/stray-characters';
+import { folderOf, toAbsolutePath } from '../compose/paths';
+import type { Place, ReadProblem } from '../yaml/reader';
+import { readOrReport, Unreadable, ValueReader } from '../yaml/reader';
+import { SourceDocument } from '../yaml/source';
+import type { ProjectDisk } from './disk';
+import { staysInRepository } from './disk';
+import { isIgnoredByGit } from './git-ignore';
+
+export interface ListedStack {
+  readonly name: string;
+  readonly place: Place;
+  /** Empty if the search has to find the files. */
+  readonly files: readonly string[];
+  readonly variables: readonly string[];
+}
+
+export interface ProjectFile {
+  readonly path: string;
+  readonly document: SourceDocument;
+  readonly stacks: readonly ListedStack[];
+  readonly variables: readonly string[];
+  readonly cluster?: string;
+  readonly images?: string;
+  readonly exclude: readonly string[];
+  readonly ignore: readonly string[];
+  /** The named files that are missing, which is no mistake because `.gitignore` covers them. */
+  readonly absent: ReadonlySet<string>;
+  readonly problems: readonly ReadProblem[];
+}
+
+export const projectKeys = ['stacks', 'variables', 'cluster', 'images', 'exclude', 'ignore'];
+export const stackKeys = ['files', 'variables'];
+const engineKeys = ['host', 'context', 'engine'];
+
+const stackName = /^[a-z0-9][\w-]*$/i;
+const address = /^[a-z][\w+.-]+:\/\//i;
+const notRelative = /^(?:[\\/~]|[a-z]:)/i;
+
+/** Parses a project file in the repository `root`. Never throws: mistakes are returned with their places. */
+export async function readProjectFile(
+  path: string,
+  text: string,
+  root: string,
+  disk: ProjectDisk,
+): Promise<ProjectFile> {
+  const document = new SourceDocument(text);
+  const problems = syntaxProblems(document);
+  const top = new ValueReader(document, [], problems.length > 0 ? undefined : document.value);
+  const named: { readonly file: string; readonly value: ValueReader }[] = [];
+
+  const optional = <T>(value: ValueReader, read: (value: ValueReader) => T) =>
+    value.isPresent ? readOrReport(document, problems, () => read(value)) : undefined;
+  const list = (value: ValueReader, read: (item: ValueReader) => string) =>
+    value.items().flatMap((item) => optional(item, read) ?? []);
+  const checkKeys = (value: ValueReader, known: readonly string[]) => {
+    for (const [key, entry] of optional(value, () => value.entries()) ?? [])
+      if (!known.includes(key)) problems.push({ place: entry.place, message: unknownKeyText(key, known) });
+  };
+  const readPath = (value: ValueReader) => {
+    const file = toAbsolutePath(folderOf(path), relativePathIn(value));
+    named.push({ file, value });
+    return file;
+  };
+
+  checkKeys(top, projectKeys);
+  const stacks = (optional(top.at('stacks'), (value) => value.entries()) ?? []).map(([name, value]): ListedStack => {
+    const { place } = value;
+    if (!stackName.test(name))
+      problems.push({ place, message: `"${name}" can't be a stack's name: use letters, digits, "-" and "_"` });
+    if (value.isMap) checkKeys(value, stackKeys);
+
+    const files = list(value.isMap ? value.at('files') : value, readPath);
+    return { name, place, files, variables: list(value.at('variables'), readPath) };
+  });
+  const settings = {
+    variables: list(top.at('variables'), readPath),
+    cluster: optional(top.at('cluster'), readPath),
+    images: optional(top.at('images'), readPath),
+    exclude: list(top.at('exclude'), (value) => value.text().trim().replaceAll('\\', '/').replace(/^\.\//, '/')),
+    ignore: list(top.at('ignore'), readCode),
+  };
+
+  const absent = new Set<string>();
+  for (const { file, value } of named) {
+    const report = (what: string) => problems.push({ place: value.place, message: `"${value.text()}" ${what}` });
+    if (!(await staysInRepository(root, file, disk))) {
+      report('is outside the repository');
+      continue;
+    }
+
+    const kind = (await disk.stat(file))?.kind;
+    if (kind === undefined && (await isIgnoredByGit(root, file, disk))) absent.add(file);
+    else if (kind === undefined) report("doesn't exist. Paths are relative to this file");
+    else if (kind !== 'file') report("isn't a file");
+  }
+
+  problems.sort((a, b) => a.place.start - b.place.start);
+  return { path, document, stacks, ...settings, absent, problems };
+}
+
+function syntaxProblems(document: SourceDocument): ReadProblem[] {
+  const stray = strayProblem(document);
+  return (stray ? [stray] : document.problems).map(({ message, start, end }) => ({ message, place: { start, end } }));
+}
+
+const noEngine = "a project file can't name an engine, so give --context or --host to the command";
+
+function unknownKeyText(key: string, known: readonly string[]): string {
+  if (engineKeys.includes(key)) return `"${key}" is not allowed: ${noEngine}`;
+
+  const meant = closestSpelling(key, known);
+  return `"${key}" is not known here: ${meant ? `did you mean "${meant}"?` : `use ${known.join(', ')}`}`;
+}
+
+function relativePathIn(value: ValueReader): string {
+  const text = value.text().trim();
+  if (address.test(text)) value.fail(`must be a file: ${noEngine}`);
+  if (notRelative.test(text)) value.fail("must be a relative path, and can't be outside the repository");
+  return text;
+}
+
+function readCode(value: ValueReader): string {
+  const code = value.text().trim();
+  const known = [...Object.keys(pages), ...causes.flatMap(({ lab, doctor }) => [...lab, ...doctor])];
+  if (known.includes(code)) return code;
+
+  const meant = closestSpelling(code, known);
+  const advice = meant ? `Did you mean "${meant}"?` : 'Each message ends with its code in brackets';
+  throw new Unreadable(value.path, `"${code}" isn't a code. ${advice}`);
+}
+
+/** The mistakes of a project file. Each line of the message starts with `FILE:LINE:COLUMN`. */
+export class ProjectFileError extends Error {
+  constructor({ path, document, problems }: Pick<ProjectFile, 'path' | 'document' | 'problems'>) {
+    const lines = problems.map(({ place, message }) => {
+      const { line, column } = document.position(place.start);
+      return `${path}:${line}:${column}: ${message}`;
+    });
+    super(lines.join('\n'));
+  }
+}

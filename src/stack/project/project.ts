@@ -1,0 +1,165 @@
+// Opens a project: from the nearest project file, or by looking at the files.
+import { say } from '../../formats/message';
+import { decodeStrictText } from '../../formats/text';
+import { folderOf, toAbsolutePath } from '../compose/paths';
+import { readCandidates } from './candidates';
+import type { ProjectDisk } from './disk';
+import { foldersUpFrom, isInFolder, relativePath, repositoryOf, staysInRepository } from './disk';
+import { nameStacks } from './names';
+import type { ProjectFile } from './project-file';
+import { ProjectFileError, readProjectFile } from './project-file';
+import type { SearchScope } from './search';
+import { searchYamlFiles } from './search';
+import type { LeftOut, Project, ProjectStack } from './types';
+import { projectFileNames } from './types';
+import { findVariants } from './variants';
+
+type Found = Pick<Project, 'stacks' | 'leftOut'>;
+
+const maxFileMegabytes = 1;
+
+/** Returns a folder's stacks, which may be none. Throws for a mistake in the project file, and above a limit. */
+export async function projectOfFolder(folder: string, disk: ProjectDisk): Promise<Project> {
+  const nearest = await nearestProjectFile(folder, disk);
+  if (!nearest) {
+    const project = await searchProject(folder, disk);
+    const [inner, ...more] = project.leftOut.filter(({ kind }) => kind === 'project');
+    const isOnlyInner = inner && more.length === 0 && project.stacks.length === 0;
+    return isOnlyInner ? projectOfFolder(inner.path, disk) : project;
+  }
+
+  const { root, file } = nearest;
+  const home = folderOf(file.path);
+  const project = withSettings(root, file, await findStacks({ root, folder: home, exclude: file.exclude }, disk));
+  if (isInFolder(folder, home)) return project;
+
+  const isAsked = ({ files }: ProjectStack) => files.some((path) => isInFolder(folder, path));
+  return {
+    ...project,
+    stacks: project.stacks.filter(isAsked),
+    neighbours: project.stacks.filter((stack) => !isAsked(stack)),
+    leftOut: project.leftOut.filter(({ path }) => isInFolder(folder, path) || file.absent.has(path)),
+  };
+}
+
+/** Returns the whole project of the nearest project file above a stack file, if there is one. Throws likewise. */
+export async function projectOfFile(stackFile: string, disk: ProjectDisk): Promise<Project | undefined> {
+  const nearest = await nearestProjectFile(folderOf(stackFile), disk);
+  if (!nearest) return undefined;
+
+  const { root, file } = nearest;
+  const isComplete = file.stacks.length > 0 && file.stacks.every(({ files }) => files.length > 0);
+  const scope = { root, folder: folderOf(file.path), exclude: file.exclude };
+  return withSettings(root, file, isComplete ? { stacks: [], leftOut: [] } : await findStacks(scope, disk));
+}
+
+/** Finds a folder's stacks without regard to a project file in or above it. */
+export async function searchProject(folder: string, disk: ProjectDisk): Promise<Project> {
+  const root = (await repositoryOf(folder, disk)) ?? folder;
+  const found = await findStacks({ root, folder, exclude: [] }, disk);
+  return { root, ...found, neighbours: [], variables: [], ignore: [] };
+}
+
+/** Returns the stacks that have all the given files. If some have no other files, it returns only those. */
+export function stacksWithFiles({ stacks, leftOut }: Project, files: readonly string[]): ProjectStack[] {
+  const hasAll = (stack: ProjectStack) => files.every((file) => stack.files.includes(file));
+  const found = stacks.filter(hasAll);
+  if (found.length === 0) return leftOut.flatMap(({ stack }) => stack ?? []).filter(hasAll);
+
+  const exact = found.filter((stack) => stack.files.length === files.length);
+  return exact.length > 0 ? exact : found;
+}
+
+async function nearestProjectFile(start: string, disk: ProjectDisk) {
+  const repository = await repositoryOf(start, disk);
+  for (const folder of foldersUpFrom(start)) {
+    for (const name of projectFileNames) {
+      const path = toAbsolutePath(folder, name);
+      const stat = await disk.stat(path);
+      if (stat?.kind !== 'file') continue;
+
+      const root = repository ?? folder;
+      if (!(await staysInRepository(root, path, disk))) throw new Error(`${path}: it links outside the repository`);
+      if (stat.size > maxFileMegabytes * 2 ** 20)
+        throw new Error(`${path}: the file is larger than the limit of ${maxFileMegabytes} MB`);
+
+      const file = await readProjectFile(path, await readText(path, disk), root, disk);
+      if (file.problems.length > 0) throw new ProjectFileError(file);
+      return { root, file };
+    }
+    if (folder === repository) break;
+  }
+  return undefined;
+}
+
+async function readText(path: string, disk: ProjectDisk): Promise<string> {
+  try {
+    return decodeStrictText(await disk.read(path));
+  } catch (error) {
+    throw new Error(`${path}: ${(error as Error).message}`);
+  }
+}
+
+async function findStacks(scope: SearchScope, disk: ProjectDisk): Promise<Found> {
+  const searched = await searchYamlFiles(scope, disk);
+  const { candidates, leftOut } = await readCandidates(scope.folder, searched.files, disk);
+  const variants = findVariants(scope.folder, candidates);
+  const names = nameStacks(candidates.filter((candidate) => !variants.has(candidate)));
+
+  const unused = [...variants].map(
+    ([{ path, files }, used]): LeftOut => ({
+      path,
+      kind: 'variant',
+      reason: say(
+        'it looks like a variant of {0}; choose one in swarmscope.yml',
+        relativePath(scope.folder, used.path),
+      ),
+      stack: { name: names.get(used) ?? '', files, variables: [] },
+    }),
+  );
+  return {
+    stacks: [...names].map(([{ files }, name]) => ({ name, files, variables: [] })),
+    leftOut: [...unused, ...leftOut, ...searched.leftOut],
+  };
+}
+
+/** Applies a project file to the result of a search. */
+function withSettings(root: string, file: ProjectFile, searched: Found): Project {
+  const { path, cluster, images, ignore, absent } = file;
+  const present = (paths: readonly string[]) => paths.filter((named) => !absent.has(named));
+  const withVariables = (stack: ProjectStack) => ({
+    ...stack,
+    variables: present([...file.variables, ...stack.variables]),
+  });
+
+  const found = file.stacks.length > 0 ? listedStacks(file, searched) : searched;
+  const stacks = found.stacks.map(withVariables);
+  const used = new Set([cluster, images, ...stacks.flatMap(({ files }) => files)]);
+  const reason = say('swarmscope.yml names it, but it is missing and covered by .gitignore');
+  const leftOut = [...[...absent].map((path): LeftOut => ({ path, kind: 'unread', reason })), ...found.leftOut]
+    .filter((entry) => !used.has(entry.path))
+    .map((entry) => ({ ...entry, stack: entry.stack && withVariables(entry.stack) }));
+  const variables = present(file.variables);
+  return { root, file: path, stacks, neighbours: [], leftOut, variables, cluster, images, ignore };
+}
+
+/** A project file that lists stacks has only those. */
+function listedStacks(file: ProjectFile, searched: Found): Found {
+  const stacks = file.stacks.map(({ name, place, files: [first, ...overrides], variables }): ProjectStack => {
+    if (first !== undefined) return { name, files: [first, ...overrides], variables };
+
+    const found = searched.stacks.find((stack) => stack.name === name);
+    if (found) return { ...found, variables };
+
+    const message = `"${name}" needs "files", because the search found no stack of that name`;
+    throw new ProjectFileError({ ...file, problems: [{ place, message }] });
+  });
+
+  const reason = say('not listed in swarmscope.yml');
+  const unlisted = (path: string): LeftOut => ({ path, kind: 'unlisted', reason });
+  const leftOut = [
+    ...searched.stacks.flatMap(({ files }) => files.map(unlisted)),
+    ...searched.leftOut.map((entry) => (entry.kind === 'variant' ? unlisted(entry.path) : entry)),
+  ];
+  return { stacks, leftOut };
+}

@@ -1,0 +1,86 @@
+// Finds the files that describe the same stack in different ways, such as for production and for development.
+import { folderOf } from '../compose/paths';
+import type { ComposeService } from '../compose/types';
+import type { Candidate } from './candidates';
+import { relativePath } from './disk';
+import { productionWord, startsAsUsual, subjectOf, variantWord, wordsOf } from './names';
+
+interface Traits {
+  readonly candidate: Candidate;
+  readonly folder: string;
+  readonly subject: string;
+  readonly isUsual: boolean;
+  readonly hasVariantWord: boolean;
+  /** The images without their tags, by service. */
+  readonly images: ReadonlyMap<string, string>;
+  /** The published ports and the rules of routes, which two stacks of one swarm can't share. */
+  readonly entrances: readonly string[];
+  /** Among variants, the lowest rank is used. */
+  readonly rank: number;
+}
+
+const tagOrDigest = /[:@][^/]*$/;
+const routeLabel = /\.rule$|^caddy(?:_\d+)?$/;
+
+/** Maps each variant that is left out to the candidate that is used instead. */
+export function findVariants(folder: string, candidates: readonly Candidate[]): Map<Candidate, Candidate> {
+  const ranked = candidates
+    .map((candidate) => traitsOf(folder, candidate))
+    .sort((a, b) => a.rank - b.rank || a.candidate.path.length - b.candidate.path.length);
+
+  const used: Traits[] = [];
+  const variants = new Map<Candidate, Candidate>();
+  for (const traits of ranked) {
+    const better = used.find((other) => areVariants(other, traits));
+    if (better) variants.set(traits.candidate, better.candidate);
+    else used.push(traits);
+  }
+  return variants;
+}
+
+function traitsOf(folder: string, candidate: Candidate): Traits {
+  const [first] = candidate.files;
+  const { services } = candidate.loaded.config;
+  const words = wordsOf(relativePath(folder, candidate.path)).filter((word) => variantWord.test(word));
+  const isProduction = words.some((word) => productionWord.test(word));
+  // Each drawback outweighs all that follow it.
+  const drawbacks = [
+    !candidate.isForSwarm,
+    words.length > 0 && !isProduction,
+    Object.values(services).some(({ build }) => build),
+    candidate.files.length > 1 ? !isProduction : isProduction,
+  ];
+  return {
+    candidate,
+    folder: folderOf(first),
+    subject: subjectOf(first),
+    isUsual: startsAsUsual(first),
+    hasVariantWord: words.length > 0,
+    images: new Map(Object.entries(services).map(([name, { image = '' }]) => [name, image.replace(tagOrDigest, '')])),
+    entrances: Object.values(services).flatMap(entrancesOf),
+    rank: drawbacks.reduce((sum, holds) => 2 * sum + Number(holds), 0),
+  };
+}
+
+const entrancesOf = ({ ports = [], deploy }: ComposeService): string[] => [
+  ...ports.flatMap(({ published }) => published?.toString() ?? []),
+  ...Object.entries(deploy?.labels ?? {}).flatMap(([label, rule]) => (routeLabel.test(label) ? rule : [])),
+];
+
+/** Equal services alone prove nothing, as many stacks have a `web` with nginx. So the paths must be related too. */
+function areVariants(a: Traits, b: Traits): boolean {
+  if (a.candidate.files[0] === b.candidate.files[0]) return true;
+
+  const isBeside = a.folder === b.folder;
+  const isSameSubject = a.subject === b.subject;
+  const extendsName = a.subject.startsWith(`${b.subject}-`) || b.subject.startsWith(`${a.subject}-`);
+  if (!isSameSubject && !extendsName && !(isBeside && a.isUsual && b.isUsual)) return false;
+
+  const shared = [...a.images.keys()].filter((service) => b.images.has(service));
+  if (isSameSubject && (isBeside || a.hasVariantWord || b.hasVariantWord)) return shared.length > 0;
+
+  const equal = shared.filter((service) => a.images.get(service) === b.images.get(service));
+  if (2 * equal.length <= Math.min(a.images.size, b.images.size)) return false;
+  if (a.entrances.length + b.entrances.length === 0) return isBeside;
+  return a.entrances.some((entrance) => b.entrances.includes(entrance));
+}
