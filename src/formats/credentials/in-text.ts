@@ -8,7 +8,7 @@ import { isInName, knownValues } from './known';
 import { isCredentialOption } from './names';
 import type { Span } from './span';
 import { mergeSpans } from './span';
-import { urlPasswords, urlTokens } from './urls';
+import { hostTokens, urlPasswords, urlTokens } from './urls';
 
 /** Patterns whose first capture group is a credential. */
 const shapes = [
@@ -171,7 +171,7 @@ export function credentialsIn(text: string, known: CredentialContext, findsGener
   for (const cue of cues)
     for (const { 0: all, index } of text.matchAll(cue))
       found.push(valueAt(text, index + all.length, /\0(?:-p)?$/.test(all) ? wholeWord : bare));
-  const unnamed = [...knownValues(text, known), ...(findsGenerated ? generatedWords(text) : [])];
+  const unnamed = [...knownValues(text, known), ...hostTokens(text), ...(findsGenerated ? generatedWords(text) : [])];
   return mergeSpans([
     ...found.filter((span) => !isComputed(text.slice(...span))),
     ...unnamed.filter((span) => !isInName(text, span, known)),

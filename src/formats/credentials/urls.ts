@@ -42,3 +42,27 @@ export function* urlTokens(text: string): Generator<Span> {
     for (const { 0: token, index } of url[0].matchAll(/(?<=:\/\/)[\w-]{8,}(?=@)|(?<=[^/][/=:])(?<!sha256:)[\w-]{16,}/g))
       if (!isWordy(token)) yield [url.index + index, url.index + index + token.length];
 }
+
+/** Matches the schemes of common protocols, whose URLs start with a real host. */
+const serverScheme =
+  /^(?:https?|wss?|h2c|grpcs?|tcp|udp|tls|ssl|plaintext|s?ftp|ssh|ldaps?|smtps?|amqps?|mqtts?|nats|rediss?|mongodb|mysql2?|mariadb|postgres(?:ql)?|sqlserver)(?:\+|$)/i;
+
+export const isServerScheme = (scheme: string): boolean => serverScheme.test(scheme);
+
+/** Captures a URL's scheme, and the text from its host to its query. */
+const schemeAndAddress = /(?<![\w+])([\w+]{1,30}):\/\/(?:[^\s\0/@]{0,200}@)?([\w.:/-]+)/g;
+const hostWithPort = /^[\w.-]+:\d{1,5}(?:\/|$)/;
+const addressPart = /[\w-]{8,}/g;
+
+/** Yields the tokens that notification services put where other URLs have a host and a path: `slack://TOKEN/TOKEN`. */
+export function* hostTokens(text: string): Generator<Span> {
+  if (!text.includes('://')) return;
+
+  for (const { 1: scheme = '', 2: address = '', 0: url, index } of text.matchAll(schemeAndAddress)) {
+    if (isServerScheme(scheme) || address.startsWith('/') || hostWithPort.test(address)) continue;
+
+    const start = index + url.length - address.length;
+    for (const { 0: part, index: offset } of address.matchAll(addressPart))
+      if (!isWordy(part)) yield [start + offset, start + offset + part.length];
+  }
+}

@@ -7,7 +7,7 @@ export function catchOutput(out: (text: string) => void, err: (text: string) => 
     [process.stderr, err],
   ] as const) {
     vi.spyOn(stream, 'write').mockImplementation((text) => {
-      take(String(text));
+      take(Buffer.from(text).toString());
       return true;
     });
   }

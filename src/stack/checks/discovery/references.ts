@@ -1,3 +1,4 @@
+import { credentialHostsIn, withBlankPasswords } from '../../../formats/credentials/hosts';
 import { unsetText } from '../../compose/interpolate';
 import type { StackNames } from './names';
 import type { ServiceText } from './texts';
@@ -32,7 +33,7 @@ const hostlessSchemes = new Set(
 
 /** Names of variables, options and flags whose value is a host or a list of them. */
 const hostKey =
-  /(?:^|[_.-])(?:host|hosts|hostname|hostnames|addr|addrs|address|addresses|server|servers|url|urls|uri|uris|endpoint|endpoints|broker|brokers|seeds?|seed_hosts|nodes|dsn|upstream|backend|peers?|join|gateway|proxy|master|link|connect|bootstrap_?servers)$/i;
+  /(?:^|[_.-])(?:host|pghost|hosts|hostname|hostnames|addr|addrs|address|addresses|server|servers|url|urls|uri|uris|endpoint|endpoints|broker|brokers|seeds?|seed_hosts|nodes|dsn|upstream|backend|peers?|join|gateway|proxy|master|link|connect|bootstrap_?servers)$/i;
 
 /** Matches variables that list names without connecting to them, or whose addresses are for browsers. */
 const nonAddressKey =
@@ -42,7 +43,21 @@ const nonAddressKey =
 const nonHostKey =
   /name|user|login|passw|secret|_db$|database|schema|type|driver|engine|provider|mode|prefix|role|realm|bucket|topic|queue|image|version|tag|label|profile|store$|cache$|connection$|client|group|cluster$|env$|environment$|channel|index$|level|service$/i;
 
+/** An option such as `--password` is searched within this many characters before its value. */
+const optionReach = 300;
+
+/** Finds the hosts that a text names. Outputs may print each of them, because none is a part of a credential. */
 export function referencesIn(text: ServiceText, names: KnownNames): Reference[] {
+  const found = apparentHostsIn({ ...text, text: withBlankPasswords(text.text) }, names);
+  if (found.length === 0) return found;
+
+  const isCredential = credentialHostsIn(text.key, text.text, text.before.slice(-optionReach));
+  return found
+    .filter((reference) => names.isKnown(reference.host) || !isCredential(reference))
+    .map((reference) => ({ ...reference, in: text }));
+}
+
+function apparentHostsIn(text: ServiceText, names: KnownNames): Reference[] {
   if (text.place === 'label' && !text.text.includes('://')) return [];
   if (text.place === 'environment' && nonAddressKey.test(text.key)) return [];
   const found = new Map<number, Reference>();
@@ -143,7 +158,7 @@ function urlsIn(text: ServiceText): Reference[] {
 
 /** Matches variables that hold the address of a server that is usually part of the stack. */
 const serverKey =
-  /(^|_)(db|database|mysql|mariadb|postgres|postgresql|pg|mongo|mongodb|redis|cache|memcached?|rabbitmq|rabbit|amqp|kafka|zookeeper|zk|elasticsearch|es|opensearch|influxdb|consul|nats|minio|clickhouse|api|backend|worker|queue)_(\w+_)?(hosts?|hostname|addr|address|servers?|brokers?|endpoints?|url|uri)$/i;
+  /^pghost$|(^|_)(db|database|mysql|mariadb|postgres|postgresql|pg|mongo|mongodb|redis|cache|memcached?|rabbitmq|rabbit|amqp|kafka|zookeeper|zk|elasticsearch|es|opensearch|influxdb|consul|nats|minio|clickhouse|api|backend|worker|queue)_(\w+_)?(hosts?|hostname|addr|address|servers?|brokers?|endpoints?|url|uri)$/i;
 
 /** Matches variables that hold the name of a server that is usually outside the swarm. */
 const outsideServerKey = /(^|_)(smtp|imap|ldap)_+(host|server|addr|address)$/i;
