@@ -1,4 +1,5 @@
 import { messageOf } from '../api/errors';
+import { parseApiJson, stringifyApiJson } from '../api/exact-integers';
 import type { RawConnection, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
 import { BrokenAnswer, refusalOf, routeOf } from './transport';
 
@@ -167,7 +168,7 @@ async function* untilAborted(answer: DialResponse, signal: AbortSignal | undefin
 function bytesOf(body: unknown): Uint8Array | undefined {
   if (body === undefined) return undefined;
   if (body instanceof Uint8Array) return body;
-  return encoder.encode(typeof body === 'string' ? body : JSON.stringify(body));
+  return encoder.encode(typeof body === 'string' ? body : stringifyApiJson(body));
 }
 
 /** Reads the whole body, and returns it parsed if it is JSON, or else as text. */
@@ -178,7 +179,7 @@ async function bodyOf(answer: DialResponse): Promise<unknown> {
   text += decoder.decode();
   if (!answer.headers['content-type']?.startsWith('application/json')) return text;
   try {
-    return JSON.parse(text);
+    return parseApiJson(text);
   } catch {
     return text;
   }

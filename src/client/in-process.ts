@@ -1,3 +1,4 @@
+import { stringifyApiJson } from '../api/exact-integers';
 import { materializeBytes } from '../formats/lazy-bytes';
 import type { EngineRequest, EngineResponse } from '../simulation/engine/http';
 import type { RawConnection, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
@@ -152,7 +153,7 @@ function plainBody(response: EngineResponse): unknown {
 
 function wholeBytes(response: EngineResponse): Uint8Array {
   if (response.bytes) return materializeBytes(response.bytes);
-  if (response.json !== undefined) return new TextEncoder().encode(`${JSON.stringify(response.json)}\n`);
+  if (response.json !== undefined) return new TextEncoder().encode(`${stringifyApiJson(response.json)}\n`);
   return new TextEncoder().encode(response.text ?? '');
 }
 

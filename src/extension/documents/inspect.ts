@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { stringifyApiJson } from '../../api/exact-integers';
 import type { Change } from '../../views/model/cluster-state';
 import { isDataType } from '../../views/model/data-listing';
 import type { ObjectType, RowObject } from '../../views/model/rows/rows';
@@ -30,7 +31,7 @@ export class InspectDocuments implements vscode.TextDocumentContentProvider, vsc
     const { type, id } = parse(uri);
     await this.#app.start();
     try {
-      return `${JSON.stringify(await this.read(type, id), undefined, 2)}\n`;
+      return `${stringifyApiJson(await this.read(type, id), 2)}\n`;
     } catch (error) {
       // The object is gone or the engine refused: show the engine's error as the document.
       return `${JSON.stringify({ message: error instanceof Error ? error.message : String(error) }, undefined, 2)}\n`;

@@ -6,7 +6,7 @@ import { scopedName, shortName, stackLabel } from '../convert/namespace';
 import { wantedSpec } from '../convert/wanted-spec';
 import { fileNames } from '../export/file-names';
 import type { Path, YamlValue } from '../yaml/values';
-import { isList, isMap } from '../yaml/values';
+import { isList, isMap, withBigints } from '../yaml/values';
 import { comparable, withoutFalseDifferences } from './comparable';
 import { differingMembers } from './differing-members';
 import { fileService } from './file-service';
@@ -97,12 +97,14 @@ export function changedFields(
     });
     return { ...fileService(spec, names), image: Image, volume: Object.fromEntries(options) };
   });
-  const fields: FieldChange[] = JSON.parse(JSON.stringify(fieldChanges(old, now)).replace(/\uE000\d+\uE000/g, ''));
+  const fields: FieldChange[] = JSON.parse(
+    JSON.stringify(fieldChanges(old, now), withBigints).replace(/\uE000\d+\uE000/g, ''),
+  );
   // Some fields have no stack file notation, so fall back to their API names.
   return fields.length > 0 ? fields : members.map((member) => ({ path: [member] }));
 }
 
-const textOf = (value: YamlValue | undefined): string => JSON.stringify(value) ?? '';
+const textOf = (value: YamlValue | undefined): string => JSON.stringify(value, withBigints) ?? '';
 /** Lists that are compared as a whole, not item by item. */
 const atomicLists: ReadonlySet<string | number | undefined> = new Set(['command', 'entrypoint', 'test']);
 

@@ -1,3 +1,4 @@
+import { exactInteger, isLargeInteger } from '../../api/exact-integers';
 import { goText } from '../yaml/scalars';
 import type { Path, YamlValue } from '../yaml/values';
 import { isList, isMap, newMap } from '../yaml/values';
@@ -84,11 +85,11 @@ const integerShape = (type: 'int' | 'uint', keepsZero: boolean): Shape<number> =
   read: (value, place) => {
     if (value === null) return undefined;
     if (typeof value !== 'number' && typeof value !== 'bigint') return unconvertible(place, type, value);
-    const whole = Math.trunc(Number(value));
+    const whole = typeof value === 'bigint' ? exactInteger(value) : Math.trunc(value);
     if (type === 'uint' && whole < 0) return fail(place, `cannot parse '${place.name}', ${whole} overflows uint`);
     return whole === 0 && !keepsZero ? undefined : whole;
   },
-  print: (value) => value,
+  print: (value) => (isLargeInteger(value) ? BigInt(value) : value),
   isEmpty: (value) => value === 0 && !keepsZero,
 });
 

@@ -214,8 +214,8 @@ const limit = struct<ComposeUlimit>({
 const ulimits = dictionary<ComposeUlimit>(
   {
     read: (value: YamlValue, place: Place) =>
-      typeof value === 'number' ? (value === 0 ? {} : { single: value }) : limit.read(value, place),
-    print: (value) => value.single || limit.print(value),
+      limit.read(typeof value === 'number' || typeof value === 'bigint' ? { single: value } : value, place),
+    print: (value) => (value.single ? integer.print(value.single) : limit.print(value)),
     isEmpty: () => false,
   },
   {},

@@ -1,7 +1,7 @@
 import { tryParseDuration } from '../../formats/duration';
 import { isPorts } from '../../formats/ports';
 import type { Path, YamlMap, YamlValue } from '../yaml/values';
-import { isList, isMap } from '../yaml/values';
+import { isList, isMap, withBigints } from '../yaml/values';
 import type { Schema, TypeName } from './schema';
 
 export interface SchemaError {
@@ -136,8 +136,6 @@ function checkList(schema: Schema, value: readonly YamlValue[], path: PathStack,
   }
   outcome.score++;
 }
-
-const withBigints = (_: string, part: unknown) => (typeof part === 'bigint' ? String(part) : part);
 
 function checkMap(schema: Schema, value: YamlMap, path: PathStack, outcome: ValidationResult): void {
   for (const name of schema.required ?? []) {

@@ -33,3 +33,6 @@ export function newMap<T = YamlValue>(): Record<string, T> {
  */
 function Bare() {}
 Bare.prototype = Object.create(null);
+
+/** A replacer that lets `JSON.stringify` write a YAML value with large integers. */
+export const withBigints = (_: string, part: unknown) => (typeof part === 'bigint' ? String(part) : part);

@@ -1,4 +1,5 @@
 import type { LabContainer, LabFaultRequest, ServiceSpec } from '../../api';
+import { incremented } from '../../api/exact-integers';
 import { isUpdating } from '../../diagnosis/observation';
 import { english } from '../../formats/message';
 import { Random } from '../../simulation/runtime';
@@ -202,7 +203,7 @@ async function restart(trial: TrialCluster, random: Random): Promise<string | un
   const { TaskTemplate } = Spec;
   const next: ServiceSpec = {
     ...Spec,
-    TaskTemplate: { ...TaskTemplate, ForceUpdate: (TaskTemplate.ForceUpdate ?? 0) + 1 },
+    TaskTemplate: { ...TaskTemplate, ForceUpdate: incremented(TaskTemplate.ForceUpdate) },
   };
   await trial.client.services.update(ID, Version.Index, next);
   return Spec.Name;

@@ -1,5 +1,7 @@
 // The result of deploying a stack to a swarm's copy, with the specs that Docker would send to the original.
+
 import type { ContainerSpec, Mount, PortConfig, Service, ServiceSpec, TaskSpec } from '../../api';
+import { incremented } from '../../api/exact-integers';
 import { isJob } from '../../diagnosis/observation';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
@@ -76,7 +78,10 @@ export async function deploy(
       );
     } else if (part && sameSpec({ ...spec.TaskTemplate, Placement: {} }, { ...stored.TaskTemplate, Placement: {} })) {
       reasons.set(Name, say('the swarm has "{0}" in another form or order, which Docker takes for a change', part));
-      spec = { ...spec, TaskTemplate: { ...spec.TaskTemplate, ForceUpdate: (spec.TaskTemplate.ForceUpdate ?? 0) + 1 } };
+      spec = {
+        ...spec,
+        TaskTemplate: { ...spec.TaskTemplate, ForceUpdate: incremented(spec.TaskTemplate.ForceUpdate) },
+      };
     } else if (isJob(service)) reasons.set(Name, say('a job runs again with each deployment'));
     else if (staying.has(Name) && was === is) {
       if (isOver && !trial.swarm.store.get('service', service.ID)?.Precedents) return undefined;

@@ -1,4 +1,5 @@
 import type { ServiceSpec } from '../../api';
+import { incremented } from '../../api/exact-integers';
 import { deployStack } from '../../stack/deploy/deploy';
 import type { StackFiles } from '../../stack/deploy/read';
 import { beforeDeploy, readStack } from '../../stack/deploy/read';
@@ -124,7 +125,7 @@ function changed(spec: ServiceSpec, { image, env, force, order, parallelism, del
         ...(image === undefined ? {} : { Image: image }),
         ...(env === undefined ? {} : { Env: [...kept, ...added] }),
       },
-      ForceUpdate: (TaskTemplate.ForceUpdate ?? 0) + (force ? 1 : 0),
+      ForceUpdate: force ? incremented(TaskTemplate.ForceUpdate) : (TaskTemplate.ForceUpdate ?? 0),
     },
     ...(Object.keys(pace).length > 0 ? { UpdateConfig: { Parallelism: 1, ...UpdateConfig, ...pace } } : {}),
   };

@@ -1,3 +1,5 @@
+import { stringifyApiJson } from '../../../api/exact-integers';
+
 /** Caches each list element's JSON, with a leading comma. */
 const texts = new WeakMap<object, Buffer>();
 const end = Buffer.from(']\n');
@@ -8,7 +10,7 @@ export function cachedJsonList(members: readonly object[]): Buffer {
   const parts = members.map((member) => {
     let text = texts.get(member);
     if (!text) {
-      text = Buffer.from(`,${JSON.stringify(member)}`);
+      text = Buffer.from(`,${stringifyApiJson(member)}`);
       texts.set(member, text);
     }
     return text;

@@ -1,4 +1,5 @@
 import type { Profile } from '../../../api';
+import { parseApiJson } from '../../../api/exact-integers';
 import { scanJson } from '../../../formats/json-scanner';
 import { LazyBytes, longestArchive, materializeBytes } from '../../../formats/lazy-bytes';
 import { decompressed, isCompressed } from '../../daemon';
@@ -86,11 +87,11 @@ export function parseJson(text: string, strict = true, showsEscapes = false): un
     throw new EngineError(400, strict ? 'invalid JSON: exceeded max depth' : 'exceeded max depth');
   }
   try {
-    return JSON.parse(text);
+    return parseApiJson(text);
   } catch {
     const fault = scanJson(text, showsEscapes);
     if (fault.trailing) {
-      if (!strict) return JSON.parse(text.slice(0, fault.end));
+      if (!strict) return parseApiJson(text.slice(0, fault.end));
       throw new EngineError(400, 'unexpected content after JSON');
     }
     throw new EngineError(400, strict ? `invalid JSON: ${fault.message}` : fault.message);

@@ -1,4 +1,5 @@
 import { inKeyOrder } from '../../../api';
+import { isLargeInteger } from '../../../api/exact-integers';
 import type { GoType } from './go-types';
 
 /** The first type mismatch in a JSON value, with the message of Go's decoder. */
@@ -70,8 +71,8 @@ class Decoder {
   }
 
   #integer(value: unknown, type: Extract<GoType, { kind: 'integer' }>, place: FieldLocation | undefined): unknown {
-    if (typeof value !== 'number') return this.#mismatch(value, type, place);
-    if (Number.isInteger(value)) {
+    if (typeof value !== 'number' && !isLargeInteger(value)) return this.#mismatch(value, type, place);
+    if (Number.isInteger(Number(value))) {
       const whole = BigInt(value);
       // JavaScript rounds 2^63 - 1 to 2^63, so one above the upper bound is accepted.
       if (whole >= type.low && (whole <= type.high || whole === type.high + 1n)) return value;

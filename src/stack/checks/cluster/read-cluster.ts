@@ -1,6 +1,7 @@
 import { isValidCIDR } from 'ipaddr.js';
 import type { NetworkResource, Node, PortConfig, Secret, Service } from '../../../api';
 import { allArchitectures, architectureOf, kernelName } from '../../../api';
+import { parseApiJson } from '../../../api/exact-integers';
 import { parseStackPorts } from '../../../formats/ports';
 import { parseCpus, parseSize } from '../../../formats/size';
 import { Unreadable, ValueReader } from '../../yaml/reader';
@@ -52,7 +53,7 @@ export function readCluster(text: string): ClusterView {
 
 function jsonIn(text: string): YamlValue | undefined {
   try {
-    return JSON.parse(text) as YamlValue;
+    return parseApiJson(text) as YamlValue;
   } catch {
     return undefined;
   }

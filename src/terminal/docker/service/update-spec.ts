@@ -6,6 +6,7 @@ import type {
   ServiceSpec,
   TaskSpec,
 } from '../../../api';
+import { incremented } from '../../../api/exact-integers';
 import type { Api } from '../api';
 import { CliError } from '../errors';
 import type { FlagValues } from '../flags/flag-values';
@@ -83,7 +84,7 @@ async function updatedTask(api: Api, flags: FlagValues, before: ServiceSpec): Pr
     ...(flags.text('log-driver') !== '' && {
       LogDriver: { Name: flags.text('log-driver'), Options: pairsToMap(flags.all('log-opt')) },
     }),
-    ...(flags.is('force') && { ForceUpdate: (task.ForceUpdate ?? 0) + 1 }),
+    ...(flags.is('force') && { ForceUpdate: incremented(task.ForceUpdate) }),
   };
 }
 

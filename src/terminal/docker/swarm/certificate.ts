@@ -1,4 +1,5 @@
 import type { Node, Swarm } from '../../../api';
+import { incremented } from '../../../api/exact-integers';
 import { sha256 } from '../../../simulation/swarm/ca/sha256';
 import type { Api } from '../api';
 import type { Cli, Handler } from '../cli';
@@ -35,7 +36,7 @@ export const certificate: Handler = async ({ cli, flags }) => {
   }
   const [cert, key] = [flags.text('ca-cert'), flags.text('ca-key')];
   const { CAConfig = {} } = changedAuthority(flags, swarm.Spec, cert);
-  const turns = cert === '' && key === '' ? { ForceRotate: (swarm.Spec.CAConfig?.ForceRotate ?? 0) + 1 } : {};
+  const turns = cert === '' && key === '' ? { ForceRotate: incremented(swarm.Spec.CAConfig?.ForceRotate) } : {};
   const spec = { ...swarm.Spec, CAConfig: { ...CAConfig, SigningCACert: cert, SigningCAKey: key, ...turns } };
   await api.post('/swarm/update', { query: { version: swarm.Version.Index }, body: spec });
   cli.process.guesses?.endTokens(cli, swarm);

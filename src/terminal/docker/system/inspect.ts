@@ -1,3 +1,4 @@
+import { parseApiJson } from '../../../api/exact-integers';
 import type { Api } from '../api';
 import { DaemonError, encodePathSegment } from '../api';
 import type { Handler } from '../cli';
@@ -20,7 +21,7 @@ const at =
   (path: (name: string) => string, type: string, query = {}) =>
   async (api: Api, name: string): Promise<Found> => {
     const raw = await api.text(path(name), query);
-    return { raw, value: toGoValue(JSON.parse(raw), type) };
+    return { raw, value: toGoValue(parseApiJson(raw), type) };
   };
 const named = (kind: string, folder: string, type: string, query = {}) =>
   at((name) => `/${folder}/${encodePathSegment(requireNameOrId(kind, name))}`, type, query);

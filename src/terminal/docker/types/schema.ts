@@ -1,3 +1,4 @@
+import { isLargeInteger } from '../../../api/exact-integers';
 import { goFields } from '../../../api/go-types';
 import type { GoField } from '../../../formats/template';
 import { GoBytes, GoDuration, GoNil, GoPointer, GoStruct, typedList, valueOfMissing } from '../../../formats/template';
@@ -56,6 +57,7 @@ class GoSchema {
     }
     const plain = this.#plain(type);
     if (plain !== type) return this.decode(value, plain);
+    if (isLargeInteger(value)) return BigInt(value);
     return type in this.texts ? this.#struct(value, type, type) : (value ?? 0);
   }
 

@@ -1,4 +1,5 @@
 import type { NetworkCreateRequest, ServiceSpec } from '../../../api';
+import { incremented } from '../../../api/exact-integers';
 
 /** The input of the wizard for a new network, as typed. */
 export interface NetworkForm {
@@ -77,5 +78,5 @@ export function withNetwork(spec: ServiceSpec, network: string): ServiceSpec {
 
 /** Increments `ForceUpdate`, which makes every task outdated (ORCH-82). */
 export function withForceUpdate(spec: ServiceSpec): ServiceSpec {
-  return { ...spec, TaskTemplate: { ...spec.TaskTemplate, ForceUpdate: (spec.TaskTemplate.ForceUpdate ?? 0) + 1 } };
+  return { ...spec, TaskTemplate: { ...spec.TaskTemplate, ForceUpdate: incremented(spec.TaskTemplate.ForceUpdate) } };
 }
