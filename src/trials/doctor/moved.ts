@@ -1,8 +1,9 @@
-// Finds tasks that have moved to another node, away from the data in their local volumes.
-import type { Mount, Node, Service, Task } from '../../api';
+// Finds tasks that have moved to another node, away from the data in their volumes and folders.
+import type { Node, Service, Task } from '../../api';
 import type { Finding } from '../../diagnosis';
 import { causeOf } from '../../diagnosis/causes';
-import { minute, restartDelayOf, taskLifetime } from '../../diagnosis/ends';
+import { isPerSlot } from '../../diagnosis/data/mounts';
+import { minute } from '../../diagnosis/ends';
 import { aboutService, hostnameOf, shortList } from '../../diagnosis/finding';
 import type { Advice } from '../../diagnosis/fixes';
 import { changeFix, joinSentences } from '../../diagnosis/fixes';
@@ -20,7 +21,8 @@ import { isLive, nodeMeetsConstraints, serviceViewOf } from '../../diagnosis/slo
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
-import { dataMountsOf, isLocalVolume } from '../plan/left-data';
+import { storedDataOf } from '../../stack/data/stored-data';
+import { hasWrittenData } from '../data/holders';
 import type { ExaminedSwarm } from './report';
 
 /** After this many milliseconds, the user has probably accepted a move, and the warning becomes a note. */
@@ -36,7 +38,12 @@ interface Move {
 export function movedFromData(swarm: ExaminedSwarm, services: readonly Service[]): Finding[] {
   return services.flatMap((service): Finding[] => {
     if (isGlobal(service) || isJob(service)) return [];
-    const volumes = dataVolumes(service, swarm);
+    const stored = storedDataOf(service.Spec.TaskTemplate.ContainerSpec, swarm.volumes).filter(
+      ({ mount, place }) => mount.Source && place !== 'shared',
+    );
+    const local = stored.filter(({ place }) => place === 'node');
+    const isSure = local.length > 0;
+    const volumes = (isSure ? local : stored).map(({ name }) => name);
     if (volumes.length === 0) return [];
     const view = serviceViewOf(service, tasksByService(swarm).get(service.ID) ?? [], swarm);
     const moves = view.slots.flatMap((slot) => moveOf(slot, volumes, view) ?? []);
@@ -44,11 +51,12 @@ export function movedFromData(swarm: ExaminedSwarm, services: readonly Service[]
     if (!move) return [];
     const nameOf = (task: Task) => nodeNameOf(swarm, task);
     const cause = causeOf('data-left-behind', view.name, shortList(move.volumes), nameOf(move.from), nameOf(move.to));
+    const isAccepted = moves.every(({ to }) => millisecondsSince(swarm, to.CreatedAt) > acceptedAfter);
     return [
       {
         ...cause,
-        ...returnFix(view, cause.fix, nameOf(move.from)),
-        severity: moves.every(({ to }) => millisecondsSince(swarm, to.CreatedAt) > acceptedAfter) ? 'note' : 'warning',
+        ...(isSure ? returnFix(view, cause.fix, nameOf(move.from)) : unknownStorage(view, move, cause.fix)),
+        severity: isSure && !isAccepted ? 'warning' : 'note',
         subject: aboutService(service),
         evidence: moves
           .slice(0, 3)
@@ -67,13 +75,18 @@ export function movedFromData(swarm: ExaminedSwarm, services: readonly Service[]
   });
 }
 
-/** Returns the names of the local volumes that a service writes to, and whose data a new task needs. */
-function dataVolumes({ Spec }: Service, swarm: ExaminedSwarm): string[] {
-  const holdsData = (mount: Mount) => mount.Type === 'volume' && !mount.ReadOnly && isLocalVolume(mount, swarm);
-  // Skip a volume whose name contains a task or node template, because it is meant to change when the task moves.
-  return dataMountsOf(Spec.TaskTemplate)
-    .filter(holdsData)
-    .flatMap(({ Source }) => (Source && !/\.(Task\.(ID|Name)|Node\.)/.test(Source) ? Source : []));
+/** Returns the texts for a move that did no harm if the nodes share the storage. They offer no command. */
+function unknownStorage({ name, swarm }: ServiceView, { from, to, volumes }: Move, fix: Message) {
+  return {
+    message: say(
+      '{0} has moved from {1} to {2}. Its data in {3} stayed behind, unless the nodes share that storage.',
+      name,
+      nodeNameOf(swarm, from),
+      nodeNameOf(swarm, to),
+      shortList(volumes),
+    ),
+    fix: say('Compare the data on both nodes. If it differs: {0}', [fix]),
+  };
 }
 
 /**
@@ -87,15 +100,12 @@ function moveOf({ current, tasks }: Slot, volumes: readonly string[], { slots, s
   const started = tasks.filter(
     (task) => task.Status.ContainerStatus?.ContainerID && byID(swarm.nodes, task.NodeID) && mounted(task).length > 0,
   );
-  // Skip tasks that crashed at their start, because they have left no data.
-  const from = started.findLast(
-    (task) => task.Status.State !== 'failed' || taskLifetime(task) > 10_000 + restartDelayOf(task),
-  );
+  const from = started.findLast(hasWrittenData);
   const here = nodeOf(started[0] ?? current);
   if (!from || !isLive(current) || nodeOf(from) === here) return undefined;
   // Replicas on one node share a volume, unless the volume's name contains their slot.
   const isInUse = slots.some((other) => isLive(other.current) && nodeOf(other.current) === nodeOf(from));
-  const left = mounted(from).filter((name) => !isInUse || name.includes('.Task.Slot'));
+  const left = mounted(from).filter((name) => !isInUse || isPerSlot({ Source: name }));
   return left.length > 0 ? { from, to: started.findLast((task) => nodeOf(task) === here)!, volumes: left } : undefined;
 }
 

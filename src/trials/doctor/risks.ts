@@ -9,6 +9,7 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
 import { quoteIfNeeded } from '../../formats/words';
+import type { ClusterView } from '../../stack/checks';
 import { checkStacks } from '../../stack/checks';
 import type { PageCode } from '../../stack/checks/pages';
 import type { LoadedStack } from '../../stack/compose/load';
@@ -25,6 +26,9 @@ const settled = new Set(
   ignored-key undeclared no-image bad-image refused-service port-conflict missing-object fixed-contents local-network subnet-overlap
   bad-subnet no-suitable-node impossible-constraint too-many-replicas shared-name localhost-ipv6`.split(/\s+/),
 );
+
+/** The codes of `check` whose notes matter in a running swarm, where there is data to lose. */
+const aboutData: ReadonlySet<string> = new Set<PageCode>(['local-data', 'no-volume']);
 
 /** The codes of `check` for mistakes that can stop a task. */
 const fatal: ReadonlySet<string> = new Set<PageCode>([
@@ -67,6 +71,7 @@ const failing: ReadonlySet<string> = new Set<FindingCode>([
 const repeats: Readonly<Record<string, PageCode | undefined>> = {
   'mutual-wait': 'health-check-cycle',
   'data-left-behind': 'local-data',
+  'split-data': 'split-data',
 } satisfies Partial<Record<FindingCode, PageCode>>;
 
 /** Returns the findings about failing tasks, by the ID of their service. */
@@ -82,6 +87,8 @@ export function failuresByService(findings: readonly Finding[]): Map<string, Fin
 export interface Risk {
   readonly code: string;
   readonly message: Message;
+  /** The host name that the finding concerns. */
+  readonly host?: string | undefined;
   readonly stack: string;
   readonly service: Service | undefined;
   /** The name of the service, or else of the stack. */
@@ -112,16 +119,19 @@ export function runningStacks({ networks }: Observation, services: readonly Serv
 }
 
 /** Runs `check` on the specs of running services. */
-export function runningSpecRisks(swarm: Observation, stacks: readonly RunningStack[]): Risk[] {
-  const cluster = { nodes: swarm.nodes, services: swarm.services, networks: swarm.networks };
+export function runningSpecRisks(
+  swarm: Observation & Pick<ClusterView, 'volumes'>,
+  stacks: readonly RunningStack[],
+): Risk[] {
+  const cluster = { nodes: swarm.nodes, services: swarm.services, networks: swarm.networks, volumes: swarm.volumes };
   const risks = stacks.flatMap(({ stack, loaded, byKey }) => {
     const { text } = loaded.sources[0]!.document;
     const keys = [...text.matchAll(/^ {2}["']?([\w.-]+)["']?:/gm)].slice(0, byKey.size + 1);
     return checkStacks([{ stack: loaded, name: stack || undefined }], { cluster })
-      .filter(({ code, severity }) => severity !== 'information' && !settled.has(code))
-      .map(({ code, message, range }) => {
+      .filter(({ code, severity }) => (severity !== 'information' || aboutData.has(code)) && !settled.has(code))
+      .map(({ code, message, range, host }) => {
         const service = byKey.get(keys.findLast(({ index }) => index <= range.start)?.[1] ?? '');
-        return { code, message, stack, service, name: service?.Spec.Name ?? stack };
+        return { code, message, host, stack, service, name: service?.Spec.Name ?? stack };
       });
   });
   return risks.sort((a, b) => compareNatural(a.name, b.name));

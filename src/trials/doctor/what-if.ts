@@ -10,10 +10,10 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
 import type { ClusterView } from '../../stack/checks';
+import { storedDataOf } from '../../stack/data/stored-data';
 import type { SwarmCopyOptions } from '../copy/copy-swarm';
 import { copySwarm } from '../copy/copy-swarm';
 import { TrialCluster } from '../copy/trial-cluster';
-import { localMounts } from '../forecast/local-data';
 import { quorumOf } from '../forecast/quorum';
 import { stackServiceFilter } from './report';
 
@@ -201,5 +201,7 @@ function localImageOf({ Spec, NodeID }: Task, { tasks = [] }: ClusterView): stri
 
 function dataOf({ Spec, ServiceID }: Task, cluster: ClusterView): string[] {
   if (isGlobal(byID(cluster.services, ServiceID)!)) return [];
-  return localMounts(Spec, cluster).map(({ Source, Target }) => Source || Target || '');
+  return storedDataOf(Spec.ContainerSpec, cluster.volumes).flatMap(({ name, place }) =>
+    place === 'shared' ? [] : name,
+  );
 }

@@ -2,6 +2,7 @@ import { parseReference } from '../../formats/reference';
 import { closestSpelling } from '../../formats/spelling';
 import { describedNames } from '../../simulation/daemon/images/catalogue';
 import { parseCatalogue } from '../../simulation/daemon/images/catalogue-file';
+import type { ImageDefinition } from '../../simulation/daemon/images/definition';
 import type { Manifest } from '../../simulation/daemon/images/registry';
 import { Registry } from '../../simulation/daemon/images/registry';
 import type { ComposeConfig } from '../../stack/compose/types';
@@ -32,6 +33,18 @@ function imagesWith(
       return false;
     }
   });
+}
+
+/** Returns the description of an image. `images` has extra entries for the catalogue, as YAML. */
+export function imageDefinitionOf(image: string, images?: string): ImageDefinition | undefined {
+  const registry = new Registry(images === undefined ? {} : { images: parseCatalogue(images) });
+  const [withoutDigest = ''] = image.split('@');
+  try {
+    return registry.known(parseReference(withoutDigest))?.definition;
+  } catch {
+    // Ignore the error here: the deployment reports the invalid image name.
+    return undefined;
+  }
 }
 
 /** Suggests popular images for likely typos: `ngnix` -> `nginx`. */

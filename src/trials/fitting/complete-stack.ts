@@ -30,12 +30,20 @@ export function missingText({ variables, files }: MissingInputs): string {
   return lines.join('\n');
 }
 
+/** The inputs that were invented in place of missing ones. A failure that rests on one of them proves nothing. */
+export interface Examples {
+  readonly variables: readonly string[];
+  /** The absolute paths of the stand-ins for config, secret and env files. */
+  readonly files: readonly string[];
+}
+
 export interface CompleteStack {
   readonly loaded: LoadedStack;
   /** The variables used for loading, including example values. */
   readonly env: StackFiles['env'];
   readonly read: StackHost['read'];
   readonly missing: MissingInputs;
+  readonly examples: Examples;
   /** All unset variables and missing files, whether or not examples replaced them. */
   readonly gaps: { readonly variables: readonly OpenVariable[]; readonly files: readonly string[] };
   /** The assumptions made, as equivalent shell commands. */
@@ -123,6 +131,7 @@ export async function completeStack(
     env,
     read,
     assumed,
+    examples: { variables: filled.map(({ name }) => name), files: [...examples.keys()] },
     gaps: { variables: open, files: [...absent] },
     missing: {
       variables: open.filter(({ isRequired }) => isRequired && !fillsAll).map(({ name }) => name),

@@ -19,6 +19,9 @@ interface Use {
   readonly after: string;
 }
 
+/** Matches a required variable, and captures its operator: `?` accepts an empty value, and `:?` doesn't. */
+const requiredForm = /^\$\{?\w+(:?\?)/;
+
 /** Returns the variables with neither a value nor a default, in file order. */
 export function openVariables(files: readonly YamlValue[], lookup: Lookup): OpenVariable[] {
   const found = new Map<string, { isRequired: boolean; uses: Use[] }>();
@@ -40,9 +43,11 @@ export function openVariables(files: readonly YamlValue[], lookup: Lookup): Open
     }
     if (typeof value !== 'string' || !value.includes('$')) return;
     for (const { name, start, end, fallback } of variablesIn(value)) {
-      const isRequired = /^\$\{?\w+:?\?/.test(value.slice(start, end));
+      const demand = requiredForm.exec(value.slice(start, end))?.[1];
+      const isRequired = demand !== undefined;
       const given = lookup(name);
-      if (fallback !== undefined || (isRequired ? given : given !== undefined)) continue;
+      const isMissing = given === undefined || (given === '' && demand === ':?');
+      if (fallback !== undefined || !isMissing) continue;
       note(name, isRequired, { path, before: value.slice(0, start), after: value.slice(end) });
     }
   };

@@ -6,17 +6,11 @@ import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { ClusterView } from '../../stack/checks';
-import { perNodePaths } from '../../stack/checks/rules/local-data';
+import { storedDataOf } from '../../stack/data/stored-data';
 
 /** Returns a task's volumes and bind mounts whose data exists only on its own node. */
 export function localMounts({ ContainerSpec }: TaskSpec, { volumes }: ClusterView): Mount[] {
-  return (ContainerSpec?.Mounts ?? []).filter(({ Type = 'bind', Source = '', ReadOnly, VolumeOptions }) => {
-    if (Type === 'bind') return !ReadOnly && !perNodePaths.test(Source);
-    const known = volumes?.find(({ Name }) => Name === Source);
-    const driver = VolumeOptions?.DriverConfig?.Name || known?.Driver || 'local';
-    const { type = 'none' } = VolumeOptions?.DriverConfig?.Options ?? known?.Options ?? {};
-    return Type === 'volume' && driver === 'local' && /^(|none|bind|ext\d|xfs|btrfs|zfs)$/.test(type);
-  });
+  return storedDataOf(ContainerSpec, volumes).flatMap(({ mount, place }) => (place === 'shared' ? [] : mount));
 }
 
 type Placed = Pick<Task, 'Spec' | 'NodeID'>;

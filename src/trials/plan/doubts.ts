@@ -9,15 +9,14 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import { isFailure } from '../../simulation/swarm/precedent';
-import { sharedFolder } from '../../stack/checks/rules/local-data';
 import { scopedName } from '../../stack/convert/namespace';
 import { taggedImage } from '../../stack/deploy/image';
 import { mayComplete } from '../copy/failures';
+import { passwordDoubts, writerDoubts } from '../data/doubts';
 import { healthCheckMount, imageOf, queriesRegistry } from './deployment';
-import type { ChangedService, Evidence, TrialService } from './evidence';
+import type { ChangeContext, ChangedService, Evidence, TrialService } from './evidence';
 import { distinctSpecs, nodesFor, openRisks } from './evidence';
-import { isRaised, uncertainSettings, universalPath } from './fields';
-import { dataMountsOf, isLocalVolume } from './left-data';
+import { isRaised, uncertainSettings } from './fields';
 import type { PlanOptions } from './plan';
 import { mentions } from './risky-changes';
 
@@ -57,7 +56,7 @@ const hostnamesOf = (nodes: readonly Node[]) => shortList(nodes.map(hostnameOf).
 
 /** Yields the plan's unchecked assumptions about the services. `unknown` lists the images without a description. */
 export function* doubtsOf(
-  options: PlanOptions,
+  options: ChangeContext,
   services: readonly TrialService[],
   evidence: Evidence,
   unknown: readonly string[],
@@ -68,10 +67,12 @@ export function* doubtsOf(
     const { name, after, rollout } = service;
     if (isJob(after) && rollout!.capacity.at(-1)!.running > 0)
       yield specificDoubt('job', name, say('whether the job {0} completes', name));
+    yield* writerDoubts(service, options, rollout!.updates.length > 0);
+    yield* passwordDoubts(service, options);
     if (state) continue;
     yield* settingDoubts(service, options, evidence, unknown.includes(service.image));
     yield* portDoubts(service, options);
-    yield* writerDoubts(service, options, rollout!.updates.length > 0);
+    if (service.isRevert) continue;
     if (unknown.includes(service.image)) yield* targetPortDoubts(service);
     if (after.Precedents?.some(isFailure) && !rollout!.tasks.some(({ error }) => error))
       yield specificDoubt(
@@ -114,7 +115,7 @@ export function* doubtsOf(
  * that it works.
  */
 export function* settingDoubts(
-  { name, image, before, running, wanted }: ChangedService,
+  { name, image, before, running, wanted, isRevert }: ChangedService & { readonly isRevert?: boolean },
   { cluster, showValues }: Pick<PlanOptions, 'cluster' | 'showValues'>,
   evidence: Evidence,
   isUnknown: boolean,
@@ -130,7 +131,8 @@ export function* settingDoubts(
   const current = (hasEnded ? [before.Spec.TaskTemplate] : distinctSpecs(running)).flatMap(uncertainSettings);
   const present = new Set(current.map(({ text }) => text));
   const oldNodes = before ? nodesFor(before.Spec, cluster) : [];
-  const risks = openRisks({ before, running, wanted });
+  // A revert returns to settings with which the program has already run.
+  const risks = isRevert ? [] : openRisks({ before, running, wanted });
   const ofProgram = risks.flatMap((risk) => risk.with ?? []);
   const ofNodes: string[] = [];
   const unproven = new Set<Node>();
@@ -141,7 +143,7 @@ export function* settingDoubts(
     const whole = shown[index]?.text ?? '';
     const short = whole.length > 100 ? `${whole.slice(0, 100)}…` : whole;
     if (on === 'program') {
-      if (!proven && !present.has(text) && (cluster || isUnknown)) ofProgram.push(short);
+      if (!isRevert && !proven && !present.has(text) && (cluster || isUnknown)) ofProgram.push(short);
       continue;
     }
     const isUnchanged =
@@ -232,46 +234,9 @@ export function* targetPortDoubts({ name, before, wanted }: ChangedService): Gen
   }
 }
 
-/**
- * Yields an unchecked assumption if the change lets two tasks write to the same files on a node, which a database
- * doesn't allow.
- */
-export function* writerDoubts(
-  { name, before, running, wanted }: ChangedService,
-  { cluster }: Pick<PlanOptions, 'cluster'>,
-  isReplaced: boolean,
-): Generator<Doubt> {
-  const isAlone = wanted.TaskTemplate.Placement?.MaxReplicas === 1;
-  const sharesNode = new Set(running.map(({ NodeID }) => NodeID)).size < running.length;
-  if (!before || !cluster || running.length === 0 || isAlone || sharesNode) return;
-  const overlaps = isReplaced && wanted.UpdateConfig?.Order === 'start-first';
-  const replicas = wanted.Mode?.Replicated?.Replicas ?? 0;
-  const isCrowded = replicas > replicasOf(before) && replicas > nodesFor(wanted, cluster).length;
-  if (!overlaps && !isCrowded) return;
-  const shared = dataMountsOf(wanted.TaskTemplate).filter((mount) => {
-    const { Type, Source, Target = '', ReadOnly } = mount;
-    // The old and the new task of a slot differ only in their ID and name, so only those templates give them separate
-    // volumes.
-    if (!Source || ReadOnly || (overlaps ? /\.Task\.(ID|Name)/ : /\.Task\./).test(Source)) return false;
-    if (Type === 'volume') return isLocalVolume(mount, cluster);
-    return !universalPath.test(Source) && !sharedFolder.test(Source) && !/^\/etc\/|\.\w+$/.test(Target);
-  });
-  if (shared.length === 0) return;
-  const sources = shortList(shared.map(({ Source }) => Source!));
-  yield specificDoubt(
-    'shared-data',
-    name,
-    overlaps
-      ? say(
-          'whether the new task of {0} can use {1} while the old one still does, which start-first requires',
-          name,
-          sources,
-        )
-      : say('whether two tasks of {0} can use {1} on one node', name, sources),
-  );
-}
+export { writerDoubts };
 
-function* imageDoubts(options: PlanOptions, services: readonly TrialService[]): Generator<Doubt> {
+function* imageDoubts(options: ChangeContext, services: readonly TrialService[]): Generator<Doubt> {
   const [present, added]: TrialService[][] = [[], []];
   let why: string | undefined;
   for (const service of services) {
@@ -317,7 +282,8 @@ function* imageDoubts(options: PlanOptions, services: readonly TrialService[]): 
   yield standing('moved-tags', present!, why ? say('{0} (the registry gave no answer: {1})', [moved], why) : moved);
 }
 
-function* contentDoubts({ stack, loaded, cluster }: PlanOptions): Generator<Doubt> {
+function* contentDoubts({ stack, loaded, cluster }: ChangeContext): Generator<Doubt> {
+  if (!loaded || stack === undefined) return;
   const unread = (['secrets', 'configs'] as const).flatMap((kind) => {
     const present = new Map(cluster?.[kind]?.map(({ Spec }) => [Spec.Name, Spec]));
     return Object.entries(loaded.config[kind]).flatMap(([key, { external, file, name = scopedName(stack, key) }]) => {

@@ -6,10 +6,9 @@ import type { NodeSetting } from '../../simulation/swarm/precedent';
 import { unknownHost } from '../fitting/neighbours';
 import type { Doubt } from './doubts';
 import { specificDoubt } from './doubts';
-import type { Evidence, TrialService } from './evidence';
+import type { ChangeContext, Evidence, TrialService } from './evidence';
 import { uncertainSettings } from './fields';
 import type { Failure } from './outcome';
-import type { PlanOptions } from './plan';
 
 /**
  * An assumption that lets a service's simulated tasks get past a failure. `doubt` is absent if a running task proves
@@ -31,7 +30,7 @@ export const isSameGuess = (a: Guess, b: Guess): boolean =>
 export function guessFor(
   { name, image, wanted }: Pick<TrialService, 'name' | 'image' | 'wanted'>,
   { reason, exitCode, output, isProven }: NonNullable<Failure['end']>,
-  { cluster, loaded }: Pick<PlanOptions, 'cluster' | 'loaded'>,
+  { cluster, loaded }: ChangeContext,
   evidence: Evidence,
 ): Guess | undefined {
   if (isProven) return undefined;
@@ -56,7 +55,7 @@ export function guessFor(
   const host = unknownHost.exec(output)?.[1];
   if (host !== undefined) {
     const swarmNames = [
-      ...Object.keys(loaded.config.services),
+      ...Object.keys(loaded?.config.services ?? {}),
       ...(cluster?.services ?? []).map(({ Spec }) => Spec.Name),
     ];
     if (swarmNames.includes(host.replace(/^tasks\./, '').split('.')[0]!)) return undefined;

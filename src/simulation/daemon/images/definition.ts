@@ -182,6 +182,8 @@ export interface ImageDefinition {
    */
   readonly anyTool?: boolean;
   readonly required?: readonly Requirement[];
+  /** The variables with passwords that the image reads only while it creates its data. `NAME_FILE` counts too. */
+  readonly firstStartPasswords?: readonly string[];
   readonly refuses?: readonly Refusal[];
   readonly checks?: readonly string[];
   /** The base system, which determines the common programs and files. */

@@ -4,7 +4,7 @@ export const dataPages = {
   'local-data': {
     title: 'The data stays on one machine',
     what: 'A swarm starts a new task on any node that fits: after a crash, an update or a drain. On another node the task finds no data, other data, or no folder, and then it doesn’t start.',
-    rule: 'Volumes of the driver `local` and mounted folders belong to one node. Nothing copies them. A constraint that leaves one node keeps task and data together.',
+    rule: 'Volumes of the driver `local` and mounted folders belong to one node. Nothing copies them. A constraint that leaves one node keeps task and data together. An external volume or a folder such as `/mnt/ssd` may be local or shared, so it only gets a note.',
     mend: 'Keep the service on the node that has its data, or use storage that all nodes share: a volume driver, or NFS by `driver_opts`.',
     example:
       'services:\n  db:\n    deploy:\n      placement: {constraints: [node.hostname == swarm-2]}\nvolumes:\n  media:\n    driver_opts: {type: nfs, o: "addr=192.0.2.9,rw", device: ":/media"}',
@@ -37,6 +37,12 @@ export const dataPages = {
     rule: 'All tasks of a service on a node use the same volume or folder. With `start-first`, the old task still runs when the new one opens it.',
     mend: 'Run one task with `order: stop-first`. To have several servers, make a service or a volume for each, and let the database copy its data.',
     example: 'services:\n  db:\n    volumes: [{type: volume, source: "db-{{.Task.Slot}}", target: /var/lib/mysql}]',
+  },
+  'split-data': {
+    title: 'Each replica of the database has its own data',
+    what: 'Clients reach a different server with each connection, so records seem to come and go.',
+    rule: 'A swarm starts replicas and balances connections among them. It never copies their data.',
+    mend: 'Run one replica. To have several servers, make a service for each, and set up the replication of the database.',
   },
   'moved-data': {
     title: 'A newer image has its data in another folder',

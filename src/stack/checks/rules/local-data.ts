@@ -1,7 +1,12 @@
-import type { Node } from '../../../api';
-import { parseReference } from '../../../formats/reference';
+import type { ContainerSpec, Mount, Node } from '../../../api';
+import type { DataPlace } from '../../../diagnosis/data/mounts';
+import { dataPlaceOf, isPerSlot, isPerTask } from '../../../diagnosis/data/mounts';
+import { isAppendOnlyRedis, isDatabase } from '../../../diagnosis/data/servers';
 import { unsetText } from '../../compose/interpolate';
 import type { ComposeMount, ComposeService } from '../../compose/types';
+import { convertMount } from '../../convert/mounts';
+import { withStackLabel } from '../../convert/namespace';
+import { mayHoldDatabase, unmountedDataFolder, unreplicatedDataOf } from '../../data/stored-data';
 import type { Path } from '../../yaml/values';
 import { changeTo } from '../change-to';
 import { capacityFor, demandOf } from '../cluster/capacity';
@@ -15,71 +20,54 @@ export function checkLocalData(view: StackView, report: Report, cluster: Cluster
   for (const [name, service] of view.services) {
     const replicas = view.replicasOf(service);
     if (replicas === 0 || service.deploy?.mode?.endsWith('-job')) continue;
-    checkAppendOnly(view, report, name, service);
-    if (!service.volumes) continue;
-    const mounts = service.volumes.map((mount) => locateMount(view, name, mount));
-    const nodes = nodeSpreadOf(service, cluster?.nodes);
-    const local = nodes === 'one' ? [] : mounts.filter((mount) => isLocal(view, mount));
-    const isKept = ({ mount, source }: LocatedMount) => !isDisposable(service, { ...mount, source });
-    const losable = local.filter((mount) => !isOnlyRead(mount) && isKept(mount));
-    const needed = local.filter((mount) => !losable.includes(mount) && isRelativeBind(mount));
-    reportPaths(report, name, needed, nodes);
+
+    const program = programOf(service);
+    const mounts = (service.volumes ?? []).flatMap((mount) => locateMount(view, name, mount, program, cluster) ?? []);
+    const container = { ...program, Mounts: mounts.map(({ mount }) => mount) };
+    const isWhole = mounts.length === (service.volumes?.length ?? 0);
+    if (isWhole) checkUnmountedData(view, report, name, container);
+
+    // Another rule reports anonymous volumes.
+    const named = mounts.filter(({ mount }) => mount.Source);
+    const nodes = named.length > 0 ? nodeSpreadOf(service, cluster?.nodes) : 'one';
+    const movable = (wanted: DataPlace) => named.filter(({ place }) => place === wanted && nodes !== 'one');
+    const losable = movable('node');
+    reportPaths(report, name, movable('disposable').filter(isRelativeBind), nodes);
     if (replicas === undefined) {
       checkGlobal(report, name, losable, nodes);
       continue;
     }
     if (losable.length > 0) reportMove(report, name, losable, nodes);
-    const data = isDatabase(service) ? mounts.find(({ mount }) => isDataDirectory(mount)) : undefined;
+    else reportUnknownStorage(report, name, movable('unknown'));
+
+    const data = isDatabase(container) ? named.find(({ mount }) => holdsFiles(mount)) : undefined;
     // With one task per node, each task has its own local files.
-    const alone = service.deploy?.placement?.max_replicas_per_node === 1;
-    const apart = alone && data !== undefined && isLocal(view, data);
-    if (data && !apart) checkConcurrentWriters(view, report, name, service, replicas, data);
+    const isAlone = service.deploy?.placement?.max_replicas_per_node === 1;
+    const isApart = !data || (isPerSlot(data.mount) && replicas > 1) || (isAlone && data.place !== 'shared');
+    if (!isApart) checkConcurrentWriters(view, report, name, service, replicas, data);
+    else if (isWhole && replicas > 1 && unreplicatedDataOf(container, cluster?.volumes))
+      reportSplit(view, report, name, replicas);
   }
 }
 
-type Program = Pick<ComposeService, 'image' | 'command'>;
-type PlainMount = Pick<ComposeMount, 'type' | 'source' | 'target'>;
+/** Returns the part of a service's spec that shows which program it runs. */
+const programOf = ({ image, entrypoint, command, environment = {}, configs = [] }: ComposeService): ContainerSpec => ({
+  Image: image,
+  Command: entrypoint,
+  Args: command,
+  Env: Object.entries(environment).map((pair) => pair.join('=')),
+  Configs: configs.map(({ source = '', target = source }) => ({
+    ConfigID: '',
+    ConfigName: source,
+    File: { Name: target, UID: '0', GID: '0', Mode: 0 },
+  })),
+  Labels: withStackLabel('', {}),
+});
 
-/** Returns true if a mount holds only a cache or logs, so that a task can start without its contents. */
-export const isDisposable = (service: Program, mount: PlainMount): boolean =>
-  isCache(service, mount) || isLog(service, mount);
-
-const isRedis = ({ image = '' }: Program): boolean => /(?:^|\/)(?:redis|valkey|keydb)(?:[:@]|$)/.test(image);
-const appendsOnly = ({ command = [] }: Program): boolean => /--appendonly[ ="']+yes/i.test(command.join(' '));
-
-const cacheName = /cache(?!t)|(?:^|[_.-])te?mp(?:$|[_.-])/i;
-const cacheFolder = /cache(?!t)|\/te?mp(?:\/|$)|^(?:\/var)?\/run(?:\/|$)|^\/var\/lib\/varnish|\/node_modules\/?$/i;
-
-/**
- * Returns true if a mount holds only data that can be rebuilt. Redis counts as a cache unless its command turns on
- * persistence.
- */
-const isCache = (service: Program, { type, source = '', target = '' }: PlainMount): boolean =>
-  cacheName.test(source.replace(/^.*\/(?=.)/, '')) ||
-  cacheFolder.test(target) ||
-  (type === 'volume' &&
-    isRedis(service) &&
-    !appendsOnly(service) &&
-    !/--save \d|\.conf/.test(service.command?.join(' ') ?? ''));
-
-const logName = /(?:^|[/_.-])logs?\/?$/i;
-const logFolder = /\/logs?(?:\/|$)|\.log$/i;
-/** Matches servers that keep their data in a folder named for logs. */
-const storesLogs = /kafka|zookeeper|redpanda|mssql|loki|victoria-?logs/;
-
-/** Returns true if a mount holds only log files, which a new task doesn't need. */
-const isLog = (service: Program, { source = '', target = '' }: PlainMount): boolean =>
-  /^\/var\/log(?:\/|$)/.test(target) ||
-  (!storesLogs.test(service.image ?? '') && (logFolder.test(target) || (logName.test(source) && !isDatabase(service))));
-
-/** Matches settings and scripts, which programs only read, even from a writable mount. */
-const settingsFile = /\.(?:conf|cnf|cfg|ini|ya?ml|toml|sh|sql)$|\/Caddyfile$|^\/docker-entrypoint/;
-
-const isOnlyRead = ({ mount: { type, target = '', read_only } }: LocatedMount): boolean =>
-  read_only === true || (type === 'bind' && settingsFile.test(target));
+const holdsFiles = (mount: Mount): boolean => mayHoldDatabase(mount) && !isPerTask(mount);
 
 /** Returns true for a bind mount relative to the stack file, which exists only on the deploying machine. */
-const isRelativeBind = ({ mount, source }: LocatedMount): boolean => mount.type === 'bind' && !source.startsWith('/');
+const isRelativeBind = ({ mount, source }: LocatedMount): boolean => mount.Type === 'bind' && !source.startsWith('/');
 
 /** Reports relative bind mounts that risk no data, but make every node that lacks the path reject the task. */
 function reportPaths(report: Report, name: string, mounts: readonly LocatedMount[], nodes: NodeSpread): void {
@@ -93,14 +81,49 @@ function reportPaths(report: Report, name: string, mounts: readonly LocatedMount
   }
 }
 
-function checkAppendOnly(view: StackView, report: Report, name: string, service: ComposeService): void {
-  if (!isRedis(service) || !appendsOnly(service)) return;
-  if (service.volumes?.some(({ type, target = '' }) => type !== 'tmpfs' && !otherThanData.test(target))) return;
+function checkUnmountedData(view: StackView, report: Report, name: string, container: ContainerSpec): void {
+  const folder = unmountedDataFolder(container);
+  if (folder === undefined) return;
+
+  if (isAppendOnlyRedis(container)) {
+    const message = say(
+      '"{0}" saves its data with --appendonly, but has no volume, so each new task starts empty. Mount a volume at {1}.',
+      name,
+      folder,
+    );
+    report.add(view, ['services', name, 'command'], 'warning', 'no-volume', message, { key: true });
+    return;
+  }
+
+  // A database without any volume may be meant for tests. A volume at the wrong path shows that the data should last.
+  const severity = container.Mounts?.some(mayHoldDatabase) ? 'warning' : 'information';
   const message = say(
-    '"{0}" saves its data with --appendonly, but has no volume, so each new task starts empty. Mount a volume at /data.',
+    '"{0}" keeps its data in {1}, but has no named volume at that path, so each new task starts empty. Mount one there.',
+    name,
+    folder,
+  );
+  report.add(view, ['services', name, 'image'], severity, 'no-volume', message);
+}
+
+function reportUnknownStorage(report: Report, name: string, mounts: readonly LocatedMount[]): void {
+  const [first] = mounts;
+  if (!first) return;
+
+  const message = say(
+    'The file doesn’t show whether the nodes share {0}. If they don’t, a task of "{1}" that moves leaves its data behind.',
+    mounts.map(({ source }) => `"${source}"`).join(', '),
     name,
   );
-  report.add(view, ['services', name, 'command'], 'warning', 'no-volume', message, { key: true });
+  report.add(first.view, first.path, 'information', 'local-data', message, { group: { key: 'unknown' } });
+}
+
+function reportSplit(view: StackView, report: Report, name: string, replicas: number): void {
+  const message = say(
+    'Each of the {0} tasks of "{1}" is a database with its own data, so clients get different answers. Run one, or set up replication.',
+    replicas,
+    name,
+  );
+  report.add(view, ['services', name, 'deploy', 'replicas'], 'warning', 'split-data', message);
 }
 
 /**
@@ -109,7 +132,7 @@ function checkAppendOnly(view: StackView, report: Report, name: string, service:
  */
 function checkGlobal(report: Report, name: string, mounts: readonly LocatedMount[], nodes: NodeSpread): void {
   for (const { view, mount, path, source } of mounts) {
-    if (mount.type !== 'bind' || !source.startsWith('.')) continue;
+    if (mount.Type !== 'bind' || !source.startsWith('.')) continue;
     const message = say(
       '"{0}" runs on every node, but only the machine that deploys has "{1}". The other nodes reject its tasks. Use a config.',
       name,
@@ -135,40 +158,39 @@ function nodeSpreadOf(service: ComposeService, nodes: readonly Node[] | undefine
   return choosing.length > 0 ? 'perhaps' : 'some';
 }
 
-/** Matches system paths that exist on every node, each with its own contents. */
-export const perNodePaths =
-  /^\/(|dev|proc|sys|boot|tmp|run|var\/run|lib\/modules|var\/log|var\/lib\/docker|etc\/(localtime|timezone|hostname|os-release|machine-id|passwd|group|hosts|resolv\.conf|ssl|docker)|usr\/(share\/zoneinfo|share\/ca-certificates|bin\/docker))(\/|$)/;
-/** Matches folders where users typically mount storage that all nodes share. */
-export const sharedFolder =
-  /^\/(mnt|media|net)\/|nfs|efs|cifs|smb|gluster|ceph|lustre|moosefs|seaweed|beegfs|longhorn|shared?\b|storage/i;
-
-function isLocal(view: StackView, placed: LocatedMount): boolean {
-  const { type, source = '', target = '' } = placed.mount;
-  // A source with a template doesn't count as local data, because it gives each task its own volume.
-  if (source === '' || target === '' || source.includes('{{') || source.includes(unsetText)) return false;
-  if (type === 'bind') return isRelativeBind(placed) || (!perNodePaths.test(source) && !sharedFolder.test(source));
-  const volume = view.config.volumes[source];
-  if (type !== 'volume' || !volume || volume.external) return false;
-  const { driver = 'local', driver_opts: options = {} } = volume;
-  if (driver !== 'local') return false;
-  const { type: kind = '', o = '', device = '' } = options;
-  if (kind !== '' && !/^(none|tmpfs|ext\d|xfs|btrfs)$/.test(kind)) return false;
-  return kind !== 'tmpfs' && !/\baddr=/.test(o) && !sharedFolder.test(device) && !device.startsWith(':');
-}
-
 interface LocatedMount {
-  readonly mount: ComposeMount;
+  readonly mount: Mount;
+  readonly place: DataPlace;
   readonly view: StackView;
   readonly path: Path;
-  /** The source as written in the file. In `mount`, relative paths are already absolute. */
+  /** The source as written in the file. */
   readonly source: string;
 }
 
-function locateMount(stack: StackView, service: string, mount: ComposeMount): LocatedMount {
-  const { view, path } = stack.itemOf(service, 'volumes', mount);
+/** Returns undefined for a mount that is invalid or has an unset variable, which other rules report. */
+function locateMount(
+  stack: StackView,
+  service: string,
+  given: ComposeMount,
+  program: ContainerSpec,
+  cluster: ClusterView | undefined,
+): LocatedMount | undefined {
+  if (!given.target || `${given.source}${given.target}`.includes(unsetText)) return undefined;
+
+  const { view, path } = stack.itemOf(service, 'volumes', given);
   const raw = view.at(path);
-  const source = typeof raw === 'string' ? raw.split(':')[0]! : (view.at([...path, 'source']) ?? mount.source ?? '');
-  return { mount, view, path, source: String(source) };
+  const source = String(
+    typeof raw === 'string' ? raw.split(':')[0] : (view.at([...path, 'source']) ?? given.source ?? ''),
+  );
+
+  // Judge a relative path as it is written, because the stack may be deployed from another folder.
+  const written = given.type === 'bind' && source.startsWith('.') ? { ...given, source } : given;
+  try {
+    const mount = convertMount(written, stack.config.volumes, '');
+    return { mount, place: dataPlaceOf(mount, program, cluster?.volumes), view, path, source };
+  } catch {
+    return undefined;
+  }
 }
 
 /** Reports all of a service's node-local mounts in one message, at the first mount. */
@@ -195,7 +217,7 @@ function reportMove(report: Report, service: string, mounts: readonly LocatedMou
     report.add(view, path, severity, 'local-data', message, { group });
     return;
   }
-  const isVolume = mount.type === 'volume';
+  const isVolume = mount.Type === 'volume';
   const message =
     nodes === 'perhaps'
       ? say(
@@ -215,33 +237,6 @@ function reportMove(report: Report, service: string, mounts: readonly LocatedMou
             service,
           );
   report.add(view, path, severity, 'local-data', message, { group });
-}
-
-/** Images whose servers need exclusive access to their files. */
-const databases = new Set(
-  `postgres postgresql postgis timescaledb pgvector mysql mysql-server mariadb percona mongo mongodb redis valkey keydb influxdb
-  elasticsearch opensearch couchdb cassandra scylla neo4j rabbitmq clickhouse-server clickhouse etcd prometheus victoria-metrics zookeeper
-  kafka nats minio cockroach consul vault loki grafana grafana-oss grafana-enterprise gitea forgejo vaultwarden jenkins portainer
-  portainer-ce portainer-ee sonarqube uptime-kuma n8n gitlab-ce gitlab-ee meilisearch qdrant`.split(/\s+/),
-);
-
-function isDatabase({ image = '' }: Program): boolean {
-  try {
-    const { repository } = parseReference(image);
-    const last = repository.split('/').at(-1)!;
-    return databases.has(last) || repository === 'mcr.microsoft.com/mssql/server';
-  } catch {
-    return false;
-  }
-}
-
-/** Matches mount targets that don't hold a server's data: configuration, scripts, certificates, backups and logs. */
-const otherThanData =
-  /^\/(etc|docker-entrypoint|run|var\/run|var\/log|tmp|opt\/certs)|conf|cert|backup|dump|log|plugin|init|script|\.\w{2,5}$/i;
-
-function isDataDirectory({ type, source = '', target = '', read_only }: ComposeMount): boolean {
-  if (read_only || source === '' || source.includes('{{') || (type !== 'volume' && type !== 'bind')) return false;
-  return !otherThanData.test(target);
 }
 
 function checkConcurrentWriters(

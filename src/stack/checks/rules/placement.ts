@@ -27,7 +27,9 @@ function checkReservations(view: StackView, report: Report, name: string, { depl
     const message = say('"{0}" reserves {1} of memory, but its limit is {2}.', name, reserved, limit);
     report.add(view, [...path, 'memory'], 'warning', 'reservation-above-limit', message);
   }
-  if (limits.cpus && reservations.cpus && cpusOf(reservations.cpus) > cpusOf(limits.cpus)) {
+  // A limit of 0 is no limit.
+  if (!limits.cpus || cpusOf(limits.cpus) === 0) return;
+  if (reservations.cpus && cpusOf(reservations.cpus) > cpusOf(limits.cpus)) {
     const message = say('"{0}" reserves {1} CPUs, but its limit is {2}.', name, reservations.cpus, limits.cpus);
     report.add(view, [...path, 'cpus'], 'warning', 'reservation-above-limit', message);
   }

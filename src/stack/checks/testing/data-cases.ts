@@ -34,6 +34,20 @@ export const dataCases = {
       marks: 'command',
       fine: services('r: {image: redis, command: --appendonly yes, volumes: ["/mnt/r:/data"]}'),
     },
+    { bad: db('', 'data:/backups'), marks: 'mysql', fine: db() },
+    { bad: db('', 'data:/var/lib'), marks: 'mysql', fine: db('    command: --datadir /var/lib/db\n', 'data:/var/lib') },
+    {
+      bad: services('db: {image: postgres, command: postgres -N 9}'),
+      marks: 'postgres',
+      fine: services('db: {image: postgres, command: pg_dump -U postgres}'),
+    },
+  ],
+  'split-data': [
+    {
+      bad: db(deploy('replicas: 2, placement: {max_replicas_per_node: 1}')),
+      marks: '2',
+      fine: db(`    command: --wsrep-on\n${deploy('replicas: 2, placement: {max_replicas_per_node: 1}')}`),
+    },
   ],
   'local-data': [
     ...['data:/var/log/mysql', 'data:/app/logs', '/srv/a.log:/app/out.log'].map((logs) => ({
@@ -54,7 +68,7 @@ export const dataCases = {
     {
       bad: db('', './storage:/var/lib/mysql'),
       marks: '"./storage:/var/lib/mysql"',
-      fine: db('', '/srv/storage:/var/lib/mysql'),
+      fine: db('', '/srv/gluster:/var/lib/mysql'),
     },
     { bad: db(on('node.platform.os == linux')), marks: mount, fine: db('', undefined, 'driver: rexray') },
     {
@@ -62,7 +76,11 @@ export const dataCases = {
       marks: mount,
       fine: db('', undefined, 'driver_opts: {type: nfs, o: "addr=192.0.2.1", device: ":/x"}'),
     },
-    { bad: db(), marks: mount, fine: db('', undefined, 'external: true') },
+    {
+      bad: db('', undefined, 'external: true'),
+      marks: mount,
+      fine: db(on('node.id == a'), undefined, 'external: true'),
+    },
     { bad: db(), marks: mount, fine: db('', 'data:/var/lib/mysql:ro') },
     { bad: db('', '/srv/db:/db'), marks: '"/srv/db:/db"', fine: db('', '/srv/db:/db:ro') },
     { bad: db('', '/srv/cachet:/db'), marks: '"/srv/cachet:/db"', fine: db('', '/srv/page-cache:/db') },

@@ -1,0 +1,103 @@
+// Says where a mount keeps its data. `check`, plans, forecasts and the doctor all ask here.
+import type { ContainerSpec, Mount } from '../../api';
+import type { VolumeSummary } from '../../client/engine-client';
+import { stackOf } from '../observation';
+import { isDatabase, isRedisCache, storesLogs } from './servers';
+
+/**
+ * - `node`: each node has its own data, so a task that moves leaves it behind.
+ * - `shared`: all nodes see the same data.
+ * - `disposable`: the task writes nothing there that its successor needs.
+ * - `unknown`: only the node can tell whether the storage is its own or shared.
+ */
+export type DataPlace = 'node' | 'shared' | 'disposable' | 'unknown';
+
+/** Returns the place of a mount's data. `volumes` are those of a manager, which show an external volume's driver. */
+export function dataPlaceOf(mount: Mount, container: ContainerSpec, volumes?: readonly VolumeSummary[]): DataPlace {
+  const { Type = 'bind', Source = '', Target = '' } = mount;
+  if (mount.ReadOnly || isPerTask(mount) || holdsCacheOrLogs(mount, container)) return 'disposable';
+
+  switch (Type) {
+    case 'bind':
+      return settingsFile.test(Target) || isSystemPath(Source) ? 'disposable' : placeOfPath(Source);
+    case 'volume':
+      return placeOfVolume(mount, container, volumes);
+    case 'cluster':
+      return 'shared';
+    default:
+      return 'disposable';
+  }
+}
+
+/** True if each replica of a service gets its own volume or folder, even on one node. */
+export const isPerSlot = ({ Source = '' }: Pick<Mount, 'Source'>): boolean => Source.includes('.Task.Slot');
+
+const taskTemplate = /\.Task\.(?:ID|Name)/;
+
+/** True if each task gets a new volume, which shows that the data isn't meant to last. */
+export const isPerTask = ({ Source = '' }: Mount): boolean => taskTemplate.test(Source);
+
+/** Matches settings and scripts, which programs only read, even from a writable mount. */
+const settingsFile = /\.(?:conf|cnf|cfg|ini|ya?ml|toml|sh|sql)$|\/(?:Caddyfile|conf\.d\/?)$|^\/docker-entrypoint/;
+
+const cacheName = /cache(?!t)|(?:^|[_.-])te?mp(?:$|[_.-])/i;
+const cacheFolder = /cache(?!t)|\/te?mp(?:\/|$)|^(?:\/var)?\/run(?:\/|$)|^\/var\/lib\/varnish|\/node_modules\/?$/i;
+const logName = /(?:^|[_.-])logs?$/i;
+const logFolder = /\/logs?(?:\/|$)|\.log$/i;
+
+function holdsCacheOrLogs({ Type, Source = '', Target = '' }: Mount, container: ContainerSpec): boolean {
+  // The names of the stack and of the parent folders say nothing about the contents.
+  const prefix = `${stackOf({ Spec: container }) ?? ''}_`;
+  const name = Source.startsWith(prefix) ? Source.slice(prefix.length) : (Source.split('/').findLast(Boolean) ?? '');
+
+  if (cacheName.test(name) || cacheFolder.test(Target)) return true;
+  if (Type === 'volume' && isRedisCache(container)) return true;
+
+  if (`${Target}/`.startsWith('/var/log/')) return true;
+  if (storesLogs(container)) return false;
+  return logFolder.test(Target) || (logName.test(name) && !isDatabase(container));
+}
+
+const systemFolder =
+  /^\/(?:|dev|proc|sys|boot|tmp|run|var\/run|lib\/modules|var\/log|var\/lib\/docker|etc\/(?:localtime|timezone|hostname|os-release|machine-id|passwd|group|hosts|resolv\.conf|ssl|docker)|usr\/(?:share\/zoneinfo|share\/ca-certificates|bin\/docker))(?:\/|$)/;
+/** Matches users' data inside a system folder: a single volume, or a folder of a project that is stored under /tmp. */
+const dataInSystemFolder = /^\/(?:var\/lib\/docker\/volumes|tmp\/[^/]+)\/./;
+
+/** True if a task mounts a path to work with whichever node it runs on. */
+const isSystemPath = (path: string): boolean =>
+  path.endsWith('.sock') || (systemFolder.test(path) && !dataInSystemFolder.test(path));
+
+/** Matches the name of a network file system in a path, a mount's type or a driver's name. */
+const networkStorage =
+  /(?<![a-z])(?:nfs|efs|cifs|smb|gfs|ocfs)|gluster|ceph|lustre|moosefs|seaweed|beegfs|juicefs|longhorn|sshfs|s3fs|davfs/i;
+/** Matches folders where users mount a second disk as often as a file server. */
+const mountPoint = /^\/(?:mnt|media|net)(?:\/|$)|\bnas\b|shared?\b|storage/i;
+
+function placeOfPath(path: string): DataPlace {
+  if (!path.startsWith('/')) return 'node';
+  if (networkStorage.test(path)) return 'shared';
+  return mountPoint.test(path) ? 'unknown' : 'node';
+}
+
+const sharingDriver = /rexray|cloudstor|portworx|pxd|storageos|linstor|rbd|rclone|netapp|trident|vsphere|hetzner|azure/;
+const diskFileSystem = /^(?:ext\d|xfs|btrfs|zfs)$/;
+const serverOption = /\baddr=/;
+
+function placeOfVolume(mount: Mount, container: ContainerSpec, volumes?: readonly VolumeSummary[]): DataPlace {
+  const { DriverConfig, Labels } = mount.VolumeOptions ?? {};
+  // A stack labels the volumes that it declares. An external volume's driver isn't in the spec.
+  const isExternal = mount.Source && stackOf({ Spec: container }) !== undefined && !Labels && !DriverConfig;
+  if (isExternal && !volumes) return 'unknown';
+
+  // A node that lacks a volume creates it with the spec's driver, or else with the local one.
+  const listed = volumes?.find(({ Name }) => Name === mount.Source);
+  const driver = DriverConfig?.Name || listed?.Driver || 'local';
+  const { type = '', o = '', device = '', mountpoint = '' } = DriverConfig?.Options ?? listed?.Options ?? {};
+  if (driver.includes('local-persist')) return placeOfPath(mountpoint);
+  if (driver !== 'local') return networkStorage.test(driver) || sharingDriver.test(driver) ? 'shared' : 'unknown';
+
+  if (type === 'tmpfs') return 'disposable';
+  if (networkStorage.test(type) || serverOption.test(o) || device.startsWith(':')) return 'shared';
+  if (diskFileSystem.test(type)) return 'node';
+  return o.includes('bind') || ['', 'none', 'bind'].includes(type) ? placeOfPath(device) : 'unknown';
+}

@@ -1,0 +1,70 @@
+// Lists the data that a task writes, including the data for which only its image declares a volume.
+import type { ContainerSpec, Mount } from '../../api';
+import type { VolumeSummary } from '../../client/engine-client';
+import type { DataPlace } from '../../diagnosis/data/mounts';
+import { dataPlaceOf } from '../../diagnosis/data/mounts';
+import {
+  commandLineOf,
+  isAppendOnlyRedis,
+  runsDatabaseServer,
+  runsStandaloneDatabase,
+} from '../../diagnosis/data/servers';
+import { isAtOrBelow } from '../../formats/paths';
+import { describedImage } from '../checks/discovery/served-ports';
+
+export interface StoredData {
+  /** A mount without a source is an anonymous volume, which no other task ever gets. */
+  readonly mount: Mount;
+  /** The name of the volume, the path on the node, or an anonymous volume's path in the container. */
+  readonly name: string;
+  readonly place: Exclude<DataPlace, 'disposable'>;
+}
+
+/** Returns the data that a task writes and its successor needs. */
+export function storedDataOf(container: ContainerSpec = {}, volumes?: readonly VolumeSummary[]): StoredData[] {
+  const mounts = [...(container.Mounts ?? [])];
+  const unmounted = unmountedDataFolder(container);
+  if (unmounted) mounts.push({ Type: 'volume', Target: unmounted });
+
+  return mounts.flatMap((mount) => {
+    const place = dataPlaceOf(mount, container, volumes);
+    return place === 'disposable' ? [] : { mount, name: mount.Source || mount.Target || '', place };
+  });
+}
+
+/** Matches mount targets that don't hold a server's data: configuration, scripts, certificates, backups and logs. */
+const otherThanData =
+  /^\/(etc|dev|docker-entrypoint|run|var\/run|var\/log|tmp|opt\/certs)|conf|cert|backup|dump|log|plugin|init|script|\.\w{2,5}$/i;
+
+/** True if a database may keep its own files in a mount. */
+export const mayHoldDatabase = ({ Target = '', ReadOnly }: Mount): boolean => !ReadOnly && !otherThanData.test(Target);
+
+/** Returns the files of a database that each replica has for itself, if the replicas run on different nodes. */
+export function unreplicatedDataOf(container: ContainerSpec = {}, volumes?: readonly VolumeSummary[]) {
+  if (!runsStandaloneDatabase(container)) return undefined;
+  return storedDataOf(container, volumes).find(({ mount, place }) => mayHoldDatabase(mount) && place !== 'shared');
+}
+
+const folderSetting = /(?:\bPGDATA=|--(?:datadir|dbpath|dir)[= ])(\/[^\s"']+)/;
+
+/** Returns the folder in which a database keeps its files, if no mount of its spec holds that folder. */
+export function unmountedDataFolder(container: ContainerSpec): string | undefined {
+  if (!runsDatabaseServer(container)) return undefined;
+
+  const image = describedImage({ image: container.Image });
+  const declared = image?.volumes?.find((Target) => mayHoldDatabase({ Target }));
+  const chosen = folderSetting.exec([...(container.Env ?? []), commandLineOf(container)].join(' '))?.[1];
+  // All kinds of Redis use /data, also those that the catalogue lacks.
+  const folder = chosen ?? declared ?? (isAppendOnlyRedis(container) ? '/data' : undefined);
+  if (folder === undefined) return undefined;
+
+  // An image's own volume covers that part of a mount further up. The catalogue is sure of it for official images.
+  const ownVolume = !image?.name.includes('/') && declared && isAtOrBelow(folder, declared) ? declared : undefined;
+  const isHeld = container.Mounts?.some((mount) => {
+    const target = mount.Target?.replace(/\/$/, '') ?? '';
+    if (ownVolume?.startsWith(`${target}/`)) return false;
+    // A configuration file may name another folder, so any mount that looks like data counts.
+    return isAtOrBelow(folder, target) || (!chosen && mount.Type !== 'tmpfs' && mayHoldDatabase(mount));
+  });
+  return isHeld ? undefined : folder;
+}

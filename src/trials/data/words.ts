@@ -1,0 +1,117 @@
+// The ways in which a change separates a service from its data, and the texts for them.
+import { shortList } from '../../diagnosis/finding';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import { quoteIfNeeded } from '../../formats/words';
+import type { StoredData } from '../../stack/data/stored-data';
+
+/** `nodes` are the nodes on which the data stays. */
+export type Separation = { readonly nodes: readonly string[] } & (
+  | { readonly kind: 'lost' | 'dropped' | 'unused' | 'moves' | 'may-move' | 'split' }
+  /** The service mounts `next` in place of the data. */
+  | { readonly kind: 'exchanged'; readonly next: string }
+  /** The service still mounts the data, but its database now uses `folder`. */
+  | { readonly kind: 'bypassed'; readonly folder: string }
+  /** Any of the `nodes` may have the data. `choices` counts the nodes that may get the new task. */
+  | { readonly kind: 'forgotten'; readonly choices: number }
+);
+
+/** True if shared storage would prevent the separation. */
+export const dependsOnPlace = ({ kind }: Separation): boolean =>
+  ['unused', 'moves', 'may-move', 'forgotten', 'split'].includes(kind);
+
+const nounOf = ({ mount, name }: StoredData): Message =>
+  mount.Type === 'bind' ? say('folder {0}', name) : say('volume {0}', name);
+
+export function separationMessage(service: string, data: StoredData, separation: Separation): Message {
+  if (data.place !== 'unknown' || !dependsOnPlace(separation)) return sureMessage(service, data, separation);
+
+  const command = data.mount.Type === 'bind' ? 'findmnt -T' : 'docker volume inspect';
+  return say(
+    'If {0} starts on another node, its {1} stays behind on {2}, unless the nodes share that storage. Run "{3}" there to find out.',
+    service,
+    [nounOf(data)],
+    shortList(separation.nodes),
+    `${command} ${quoteIfNeeded(data.name)}`,
+  );
+}
+
+function sureMessage(service: string, data: StoredData, separation: Separation): Message {
+  const noun = [nounOf(data)];
+  const nodes = shortList(separation.nodes);
+
+  switch (separation.kind) {
+    case 'lost':
+      return say(
+        '{0} loses its data in {1}, because no named volume holds it. Back it up first, and mount a named volume there.',
+        service,
+        data.name,
+      );
+    case 'dropped':
+      return say('{0} starts without the {1}. Its data stays behind there.', service, noun);
+    case 'exchanged':
+      return say(
+        '{0} gets {1} at {2}, which may be empty. Its data stays behind in the {3}.',
+        service,
+        separation.next,
+        data.mount.Target ?? '',
+        noun,
+      );
+    case 'bypassed':
+      return say(
+        '{0} starts empty, because it has no volume at {1}. Its data stays behind in the {2}.',
+        service,
+        separation.folder,
+        noun,
+      );
+    case 'unused':
+      return say('{0} no longer runs on {1}, and its {2} stays behind.', service, nodes, noun);
+    case 'moves':
+      return say(
+        '{0} leaves {1}, and its {2} stays behind. On another node it is empty, or has other data.',
+        service,
+        nodes,
+        noun,
+      );
+    case 'may-move':
+      return say(
+        '{0} may start on another node, with an empty volume or folder: {1} stays behind on {2}. A placement constraint keeps it there.',
+        service,
+        data.name,
+        nodes,
+      );
+    case 'forgotten':
+      return say(
+        '{0} may start empty while its {1} stays behind on another node, because the swarm has forgotten where it ran. Look for the data on {2}, and constrain the service to that node.',
+        service,
+        noun,
+        nodes,
+      );
+    case 'split':
+      return say(
+        'A new replica of {0} may start as a second, empty database under the same name: the {1} stays behind on {2}. Run one replica, or set up replication.',
+        service,
+        noun,
+        nodes,
+      );
+  }
+}
+
+export function separationSummary(service: string, data: StoredData, separation: Separation): Message {
+  const { kind, nodes } = separation;
+  if (kind === 'lost')
+    return say('{0} in {1} is lost: an anonymous volume is deleted with its task', data.name, service);
+  if (kind === 'split') return sureMessage(service, data, separation);
+  if (data.place === 'shared') return nounOf(data);
+
+  let summary =
+    kind === 'forgotten'
+      ? say('{0} on one of {1}', [nounOf(data)], shortList(nodes))
+      : say('{0} on {1}', [nounOf(data)], shortList(nodes));
+  if (kind === 'may-move' || kind === 'forgotten')
+    summary = say('{0}, if {1} starts on another node', [summary], service);
+  if (data.place === 'unknown' && dependsOnPlace(separation)) summary = unlessShared(summary);
+  return summary;
+}
+
+export const unlessShared = (data: Message): Message => say('{0} (unless the nodes share that storage)', [data]);
