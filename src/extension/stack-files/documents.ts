@@ -12,6 +12,8 @@ import { setting } from '../cluster/settings';
 import { inSlices } from '../slices';
 import { pathOfUri } from '../stacks/files';
 import { folderOf } from './context';
+import type { StackProjects } from './projects';
+import { stackInputs } from './projects';
 import type { StackNames } from './stack-names';
 import type { StackVariables, Variables } from './variables';
 
@@ -51,6 +53,7 @@ export class StackDocuments implements vscode.Disposable {
   constructor(
     readonly names: StackNames,
     readonly variables: StackVariables,
+    readonly projects: StackProjects,
     /** Returns the services of the swarm that the editor shows. */
     readonly runningServices: () => readonly Service[],
   ) {
@@ -71,9 +74,12 @@ export class StackDocuments implements vscode.Disposable {
     if (document.languageId !== 'yaml' && document.languageId !== 'dockercompose') return false;
     const choice = this.names.choiceFor(document.uri);
     if (choice !== undefined) return choice;
+
+    // If the project lists the file, the names change soon, and the callers ask again.
+    void this.projects.of(document.uri);
     const patterns = setting('stackFiles.patterns', document);
     return (
-      this.names.known(document.uri) !== undefined ||
+      (this.names.known(document.uri) ?? this.names.suggested(document.uri)) !== undefined ||
       patterns.some((pattern) => vscode.languages.match({ pattern }, document) > 0) ||
       isStackFile(document.uri.path.split('/').at(-1)!, document.getText())
     );
@@ -107,7 +113,7 @@ export class StackDocuments implements vscode.Disposable {
     const own = stack.sources[0]!;
     return (
       base &&
-      this.#load(document, await this.variables.of(uri), [
+      this.#load(document, await this.#variablesOf(uri), [
         base,
         { name: own.name, text: own.document.text, document: own.document },
       ])
@@ -122,11 +128,15 @@ export class StackDocuments implements vscode.Disposable {
       () => document.version === version && !document.isClosed,
     );
     if (!source) return undefined;
-    const variables = await this.variables.of(document.uri);
+    const variables = await this.#variablesOf(document.uri);
     const stack = this.#load(document, variables, [{ name: document.uri.toString(), text, document: source }]);
     const read = new ParsedStack(version, stack, variables);
     if (read.isReadable) this.#lastValid.set(document.uri.toString(), read);
     return read;
+  }
+
+  async #variablesOf(file: vscode.Uri): Promise<Variables> {
+    return this.variables.of(stackInputs(await this.projects.of(file), file, this.names.of(file)));
   }
 
   #load(document: vscode.TextDocument, { env }: Variables, files: readonly StackFile[]): LoadedStack {

@@ -4,19 +4,31 @@ import { StackDiagnostics } from './diagnostics';
 import { StackDocuments } from './documents';
 import { StackLanguage } from './language';
 import { registerPages } from './pages';
+import { checkProjectFiles } from './project-diagnostics';
+import { StackProjects } from './projects';
 import { StackQuickFixes } from './quick-fixes';
 import { StackNames } from './stack-names';
-import { StackVariables } from './variables';
+import { currentSwarm, StackVariables } from './variables';
 
 export function registerStackFiles(app: App): StackDocuments {
   const { context } = app;
-  const names = new StackNames(context.workspaceState);
+  const projects: StackProjects = new StackProjects(() => {
+    variables.refresh();
+    names.refresh();
+  });
+  const names = new StackNames(
+    context.workspaceState,
+    () => currentSwarm(app),
+    (file) => projects.namesOf(file),
+  );
   const variables = new StackVariables(app);
-  const documents = new StackDocuments(names, variables, () => app.model.objects.services.values());
+  const documents = new StackDocuments(names, variables, projects, () => app.model.objects.services.values());
   const diagnostics = new StackDiagnostics(app, documents);
   registerPages(context);
   context.subscriptions.push(
     diagnostics,
+    projects,
+    checkProjectFiles(),
     names,
     variables,
     documents,

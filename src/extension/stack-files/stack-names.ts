@@ -1,36 +1,68 @@
 import * as vscode from 'vscode';
 import { guessStackName } from '../../stack/language';
+import type { StackSource } from '../stacks/files';
+import { inputsOf } from '../stacks/files';
+import type { SwarmIdentity } from './variables';
+import { simulationIdentity } from './variables';
 
 const KEY = 'swarmscope.stackNames';
 const CHOICES = 'swarmscope.stackFileChoices';
-/** The number of files whose stack name is remembered. The least recently used is dropped first. */
-const maxFiles = 200;
+/** The number of entries that are remembered. The least recently used is dropped first. */
+const maxEntries = 1_000;
 
-/** Remembers in the workspace the stack name that each file was deployed under, so that the user is asked only once. */
+/** Earlier releases stored no swarm. Their entries count for the simulation, and are suggestions elsewhere. */
+type Entry = readonly [file: string, stack: string, swarm?: string, isOnlyNamed?: boolean];
+
+const isOn = ({ key }: SwarmIdentity, [, , swarm = simulationIdentity.key]: Entry): boolean => swarm === key;
+
+/** Remembers for each swarm the stack name that each file was deployed under, so that the user is asked only once. */
 export class StackNames implements vscode.Disposable {
   readonly #changed = new vscode.EventEmitter<void>();
   readonly onDidChange = this.#changed.event;
 
-  constructor(private readonly state: vscode.Memento) {}
+  constructor(
+    private readonly state: vscode.Memento,
+    private readonly currentSwarm: () => SwarmIdentity,
+    /** Returns the names that the project file has for a file. */
+    private readonly declared: (file: vscode.Uri) => readonly string[] = () => [],
+  ) {}
 
+  /** Returns a file's stack name from the project file, or else the one that it has on the current swarm. */
   known(file: vscode.Uri): string | undefined {
-    return this.#all().find(([uri]) => uri === file.toString())?.[1];
+    const remembered = this.#here().find(([uri]) => uri === file.toString())?.[1];
+    const declared = this.declared(file);
+    return declared.find((name) => name === remembered) ?? declared[0] ?? remembered;
   }
 
-  /** Returns a file's remembered stack name, or else a guess from its path. */
+  /** Returns the last stack name that a file had on any swarm. */
+  suggested(file: vscode.Uri): string | undefined {
+    return this.#all().findLast(([uri]) => uri === file.toString())?.[1];
+  }
+
+  /** Returns a file's most likely stack name. */
   of(file: vscode.Uri): string {
-    return this.known(file) ?? guessStackName(file.path);
+    return this.known(file) ?? this.suggested(file) ?? guessStackName(file.path);
   }
 
-  /** Returns the file that a stack was last deployed from. */
+  /** Returns the file that a stack of the current swarm was last deployed from. Of several, it is the last override. */
   fileOf(stack: string): vscode.Uri | undefined {
-    const found = this.#all().findLast(([, name]) => name === stack);
+    const found = this.#here().findLast(([, name, , isOnlyNamed]) => name === stack && !isOnlyNamed);
     return found && vscode.Uri.parse(found[0]);
   }
 
-  async remember(file: vscode.Uri, stack: string): Promise<void> {
-    const others = this.#all().filter(([uri]) => uri !== file.toString());
-    await this.state.update(KEY, [...others.slice(1 - maxFiles), [file.toString(), stack]]);
+  /** Makes files the files of a stack on a swarm. */
+  async remember(source: StackSource, stack: string, swarm = this.currentSwarm()): Promise<void> {
+    for (const file of inputsOf(source).files) await this.#add(swarm, [file.toString(), stack, swarm.key]);
+  }
+
+  /** Remembers only the name: a plan or a cancelled deployment doesn't make a file the stack's file. */
+  rememberName(file: vscode.Uri, stack: string): Promise<void> {
+    const swarm = this.currentSwarm();
+    return this.#add(swarm, [file.toString(), stack, swarm.key, true]);
+  }
+
+  /** Tells the listeners that the project file has changed. */
+  refresh(): void {
     this.#changed.fire();
   }
 
@@ -48,7 +80,18 @@ export class StackNames implements vscode.Disposable {
     this.#changed.dispose();
   }
 
-  #all(): (readonly [string, string])[] {
-    return this.state.get<(readonly [string, string])[]>(KEY, []);
+  async #add(swarm: SwarmIdentity, added: Entry): Promise<void> {
+    const others = this.#all().filter((entry) => entry[0] !== added[0] || !isOn(swarm, entry));
+    await this.state.update(KEY, [...others.slice(1 - maxEntries), added]);
+    this.#changed.fire();
+  }
+
+  #here(): Entry[] {
+    const swarm = this.currentSwarm();
+    return this.#all().filter((entry) => isOn(swarm, entry));
+  }
+
+  #all(): Entry[] {
+    return this.state.get<Entry[]>(KEY, []);
   }
 }

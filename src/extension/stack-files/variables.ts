@@ -6,7 +6,8 @@ import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import type { VariableSource } from '../stacks/answers';
 import { readAnswers, rememberAnswers } from '../stacks/answers';
-import { pathOfUri, readerFor } from '../stacks/files';
+import type { StackSource } from '../stacks/files';
+import { fileBeside, inputsOf, pathOfUri, readerFor } from '../stacks/files';
 import { FileWatch } from './file-watch';
 
 type Environment = Readonly<Record<string, string>>;
@@ -36,7 +37,10 @@ export interface Variables {
   readonly problem?: string;
 }
 
-/** Stores a stack file's source of variables for each swarm. Only the simulation uses a `.env` file by default. */
+/**
+ * Stores a stack's source of variables for each swarm. Only the simulation uses `.env` and the project's variables
+ * without being asked.
+ */
 export class StackVariables implements vscode.Disposable {
   readonly #changed = new vscode.EventEmitter<void>();
   /** Fires when the user chooses a source, a variables file changes, or the editor switches swarms. */
@@ -54,49 +58,55 @@ export class StackVariables implements vscode.Disposable {
     this.#subscriptions.push({ dispose: app.model.onDidChange(noteSwitch) });
   }
 
-  async of(stackFile: vscode.Uri, swarm = currentSwarm(this.app)): Promise<Variables> {
+  async of(stack: StackSource, swarm = currentSwarm(this.app)): Promise<Variables> {
     const { sources, variables } = await readAnswers(this.app.context);
-    const dotEnv = vscode.Uri.joinPath(stackFile, '..', '.env').toString();
+    const dotEnv = vscode.Uri.joinPath(inputsOf(stack).files[0], '..', '.env').toString();
     const isSimulated = swarm.name === undefined;
-    const source =
-      sources[keyOf(stackFile, swarm)] ?? (isSimulated ? { file: dotEnv, values: variables } : { values: {} });
-    const given = { ...(process.env as Environment), ...source.values };
-    const titleOf = (...names: string[]) => {
-      const parts = [...names, ...(Object.keys(source.values).length > 0 ? [t('your values')] : [])];
+    const source = sources[keyOf(stack, swarm)] ?? (isSimulated ? { file: dotEnv, values: variables } : { values: {} });
+
+    const isDefault = isSimulated && source.file === dotEnv;
+    const projectFiles = isDefault ? projectVariablesOf(stack) : (source.projectFiles ?? []);
+    const env = { ...(process.env as Environment), ...source.values };
+    const names: string[] = [];
+    const titleOf = () => {
+      const parts = [...new Set(names), ...(Object.keys(source.values).length > 0 ? [t('your values')] : [])];
       return t('Variables: {0}', parts.join(' + ') || t('environment only'));
     };
-    if (source.file === undefined) return { source, env: given, title: titleOf() };
-    const file = vscode.Uri.parse(source.file);
-    const name = vscode.workspace.asRelativePath(file);
-    this.#watch.add(file);
-    try {
-      const text = decodeStrictText(await readerFor(file)(pathOfUri(file)));
-      const own = parseDotEnv(
-        text,
-        (variable) => given[variable],
-        (variable, message) => {
-          if (!isSimulated) throw new Error(message ?? t('It uses the variable {0}, which isn’t set.', variable));
-        },
-      );
-      return { source, env: { ...given, ...own }, title: titleOf(name) };
-    } catch (error) {
-      // Ignore a missing or invalid `.env` file on the simulation: it is optional there, and the diagnostics report its
-      // errors.
-      if (isSimulated && source.file === dotEnv) return { source, env: given, title: titleOf() };
-      const problem = t('Swarmscope can’t read the variables in {0}: {1}', name, messageOf(error));
-      return { source, env: given, title: titleOf(t('{0} (unreadable)', name)), problem };
+
+    for (const uri of [source.file ?? [], projectFiles].flat()) {
+      const file = vscode.Uri.parse(uri);
+      const name = vscode.workspace.asRelativePath(file);
+      this.#watch.add(file);
+      try {
+        Object.assign(env, await readVariables(file, env, isSimulated));
+        names.push(name);
+      } catch (error) {
+        // Ignore a missing or invalid `.env` file on the simulation: it is optional there, and the diagnostics report
+        // its errors.
+        if (isSimulated && uri === dotEnv) continue;
+
+        names.push(t('{0} (unreadable)', name));
+        const problem = t('Swarmscope can’t read the variables in {0}: {1}', name, messageOf(error));
+        return { source, env, title: titleOf(), problem };
+      }
     }
+    return { source, env, title: titleOf() };
   }
 
   /** Returns the variables for a plan or a deployment. Throws if the chosen file can't be used. */
-  async usable(stackFile: vscode.Uri, swarm?: SwarmIdentity): Promise<Variables> {
-    const variables = await this.of(stackFile, swarm);
+  async usable(stack: StackSource, swarm?: SwarmIdentity): Promise<Variables> {
+    const variables = await this.of(stack, swarm);
     if (variables.problem) throw new Error(variables.problem);
     return variables;
   }
 
-  async choose(stackFile: vscode.Uri, swarm: SwarmIdentity, source: VariableSource): Promise<void> {
-    await rememberAnswers(this.app.context, { sources: { [keyOf(stackFile, swarm)]: source } });
+  async choose(stack: StackSource, swarm: SwarmIdentity, source: VariableSource): Promise<void> {
+    await rememberAnswers(this.app.context, { sources: { [keyOf(stack, swarm)]: source } });
+    this.#changed.fire();
+  }
+
+  /** Tells the listeners that the project file has changed. */
+  refresh(): void {
     this.#changed.fire();
   }
 
@@ -105,4 +115,27 @@ export class StackVariables implements vscode.Disposable {
   }
 }
 
-const keyOf = (stackFile: vscode.Uri, { key }: SwarmIdentity): string => JSON.stringify([key, stackFile.toString()]);
+async function readVariables(file: vscode.Uri, known: Environment, allowsUnset: boolean): Promise<Environment> {
+  const text = decodeStrictText(await readerFor(file)(pathOfUri(file)));
+  return parseDotEnv(
+    text,
+    (variable) => known[variable],
+    (variable, message) => {
+      if (!allowsUnset) throw new Error(message ?? t('It uses the variable {0}, which isn’t set.', variable));
+    },
+  );
+}
+
+/** Returns the URIs of the variables files that the project has for a stack. */
+export function projectVariablesOf(stack: StackSource): string[] {
+  const { file, project, declared } = inputsOf(stack);
+  return ((declared ?? project)?.variables ?? []).map((path) => fileBeside(file, path).toString());
+}
+
+/** Stacks that share their files, such as production and staging, have separate variables. */
+function keyOf(stack: StackSource, { key }: SwarmIdentity): string {
+  const { file, files, project, declared } = inputsOf(stack);
+  const last = files.at(-1) ?? file;
+  const users = project?.stacks.filter((other) => other.files.at(-1) === pathOfUri(last)) ?? [];
+  return JSON.stringify([key, last.toString(), ...(declared && users.length > 1 ? [declared.name] : [])]);
+}

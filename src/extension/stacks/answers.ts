@@ -4,6 +4,8 @@ import type { ExtensionContext } from 'vscode';
 export interface VariableSource {
   /** The URI of a variables file. */
   readonly file?: string;
+  /** The URIs of the project's variables files, as they were when the user chose them. */
+  readonly projectFiles?: readonly string[];
   /** The values that the user typed for variables that the variables file doesn't set. */
   readonly values: Readonly<Record<string, string>>;
 }

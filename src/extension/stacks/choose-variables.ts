@@ -5,29 +5,38 @@ import type { defaultedValues } from '../../trials/plan/unset-variables';
 import { unsetVariables } from '../../trials/plan/unset-variables';
 import { t } from '../../views/model/l10n';
 import type { StackVariables, SwarmIdentity, Variables } from '../stack-files/variables';
-import { baseName, loadFile } from './files';
+import { projectVariablesOf } from '../stack-files/variables';
+import type { StackSource } from './files';
+import { baseName, inputsOf, loadFile } from './files';
 
 /** Prompts for the source of a stack file's variables on one swarm. Returns false if the user cancels. */
 export async function chooseVariables(
   store: StackVariables,
-  file: vscode.Uri,
+  stack: StackSource,
   swarm: SwarmIdentity,
   { onlyFiles = false, defaulted = [] }: { onlyFiles?: boolean; defaulted?: readonly string[] } = {},
 ): Promise<boolean> {
-  const { source } = await store.of(file, swarm);
+  const { source } = await store.of(stack, swarm);
   const useFile = async (uri: vscode.Uri | undefined) => {
-    if (uri) await store.choose(file, swarm, { ...source, file: uri.toString() });
+    if (uri) await store.choose(stack, swarm, { values: source.values, file: uri.toString() });
     return uri !== undefined;
   };
-  const folder = vscode.Uri.joinPath(file, '..');
+  const folder = vscode.Uri.joinPath(inputsOf(stack).file, '..');
   const entries = await vscode.workspace.fs.readDirectory(folder).then(undefined, () => []);
   const beside = (entries as [string, vscode.FileType][])
     .filter(([name, type]) => /^\.env|\.env$/.test(name) && !(type & vscode.FileType.Directory))
     // List `.env` last: it usually holds development values, so Enter alone shouldn't pick it.
     .sort(([a], [b]) => Number(a === '.env') - Number(b === '.env'))
     .map(([name]) => vscode.Uri.joinPath(folder, name));
-  const title = titleOf(file, swarm);
+  const title = titleOf(stack, swarm);
+  const projectFiles = projectVariablesOf(stack);
+  const ofProject = {
+    label: `$(repo) ${t('The project’s variables')}`,
+    description: projectFiles.map((uri) => vscode.workspace.asRelativePath(vscode.Uri.parse(uri))).join(' + '),
+    run: () => store.choose(stack, swarm, { values: source.values, projectFiles }).then(() => true),
+  };
   const files = [
+    ...(projectFiles.length > 0 ? [ofProject] : []),
     ...beside.map((uri) => ({
       label: `$(file) ${baseName(uri)}`,
       description: uri.toString() === source.file ? t('current') : '',
@@ -41,12 +50,12 @@ export async function chooseVariables(
   const others = [
     {
       label: `$(edit) ${t('Enter values…')}`,
-      run: () => enterValues(store, file, swarm, [...defaulted, ...Object.keys(source.values)]),
+      run: () => enterValues(store, stack, swarm, [...defaulted, ...Object.keys(source.values)]),
     },
     {
       label: `$(clear-all) ${t('Use only the editor’s environment')}`,
       description: t('Forgets the file and your values'),
-      run: () => store.choose(file, swarm, { values: {} }).then(() => true),
+      run: () => store.choose(stack, swarm, { values: {} }).then(() => true),
     },
   ];
   const placeHolder = t('Swarmscope remembers your choice for this file and swarm.');
@@ -54,24 +63,25 @@ export async function chooseVariables(
   return picked?.run() ?? false;
 }
 
-const titleOf = (file: vscode.Uri, { name = t('the simulated swarm') }: SwarmIdentity): string =>
-  t('Variables of {0} for {1}', baseName(file), name);
+const titleOf = (stack: StackSource, { name = t('the simulated swarm') }: SwarmIdentity): string =>
+  t('Variables of {0} for {1}', baseName(inputsOf(stack).file), name);
 
 /** Prompts for each unset variable, and for those in `more`. Returns false if the user cancels. */
 async function enterValues(
   store: StackVariables,
-  file: vscode.Uri,
+  stack: StackSource,
   swarm: SwarmIdentity,
   more: readonly string[],
 ): Promise<boolean> {
-  const { source, env } = await store.of(file, swarm);
-  const unset = unsetVariables(await loadFile(file, env), env).map(({ name }) => name);
+  const { source, env } = await store.of(stack, swarm);
+  const unset = unsetVariables(await loadFile(stack, env), env).map(({ name }) => name);
   const values = { ...source.values };
   const names = [...new Set([...unset, ...more])];
-  if (names.length === 0) throw new Error(t('All variables of {0} have a value already.', baseName(file)));
+  if (names.length === 0)
+    throw new Error(t('All variables of {0} have a value already.', baseName(inputsOf(stack).file)));
   for (const name of names) {
     const value = await vscode.window.showInputBox({
-      title: titleOf(file, swarm),
+      title: titleOf(stack, swarm),
       prompt: t('Value of {0}', name),
       value: values[name],
       password: isSecretName(name),
@@ -80,7 +90,7 @@ async function enterValues(
     if (value === undefined) return false;
     values[name] = value;
   }
-  await store.choose(file, swarm, { ...source, values });
+  await store.choose(stack, swarm, { ...source, values });
   return true;
 }
 
@@ -94,14 +104,14 @@ export const isSecretName = (name: string): boolean => /pass|pwd?\b|secret|token
  */
 export async function settleVariables(
   store: StackVariables,
-  file: vscode.Uri,
+  stack: StackSource,
   swarm: SwarmIdentity,
   defaultedIn: (loaded: LoadedStack, env: Variables['env']) => Promise<ReturnType<typeof defaultedValues>>,
 ): Promise<Variables | undefined> {
   for (;;) {
-    const variables = await store.of(file, swarm);
+    const variables = await store.of(stack, swarm);
     const { env, title, problem } = variables;
-    const loaded = await loadFile(file, env);
+    const loaded = await loadFile(stack, env);
     const unset = unsetVariables(loaded, env);
     const defaulted = await defaultedIn(loaded, env);
     const open = [...new Set([...unset.map(({ name }) => name), ...defaulted.map(({ variable }) => variable)])];
@@ -132,8 +142,8 @@ export async function settleVariables(
     if (chosen === leave) return variables;
     const asking =
       chosen === pick
-        ? chooseVariables(store, file, swarm, { onlyFiles: true })
-        : enterValues(store, file, swarm, open);
+        ? chooseVariables(store, stack, swarm, { onlyFiles: true })
+        : enterValues(store, stack, swarm, open);
     if (!(await asking)) return undefined;
   }
 }

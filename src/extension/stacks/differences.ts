@@ -7,7 +7,8 @@ import type { StackDocuments } from '../stack-files/documents';
 import { runningScheme } from '../stack-files/documents';
 import { notify } from '../ui/notify';
 import type { StackCall } from './call';
-import { baseName, chooseFile, loadFile, nameStack, throwRefusal } from './files';
+import { chooseStack } from './choose-stack';
+import { baseName, loadFile, throwRefusal } from './files';
 
 /** Shows a diff between a stack file and the same file with the deployed values. */
 export class StackDifferences implements vscode.TextDocumentContentProvider, vscode.Disposable {
@@ -26,13 +27,13 @@ export class StackDifferences implements vscode.TextDocumentContentProvider, vsc
    * file, stack? }`, and no editor opens.
    */
   async show(call: StackCall): Promise<string | undefined> {
-    const file = await chooseFile(this.documents, call);
-    if (!file) return undefined;
-    const named = call.isProgram ? this.documents.names.of(file) : undefined;
-    const stack = call.stack ?? named ?? (await nameStack(this.documents, file));
-    if (stack === undefined) return undefined;
-    const { env } = await this.documents.variables.usable(file);
-    const loaded = await loadFile(file, env);
+    const chosen = await chooseStack(this.documents, call);
+    if (!chosen) return undefined;
+
+    const { stack } = chosen;
+    const [file] = chosen.files;
+    const { env } = await this.documents.variables.usable(chosen);
+    const loaded = await loadFile(chosen, env);
     await throwRefusal(loaded, env);
     const text = runningText(await readCluster(this.app.client), loaded, stack);
     const isSame = text === loaded.sources[0]!.document.text;

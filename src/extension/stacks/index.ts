@@ -11,9 +11,10 @@ import { showError } from '../ui/errors';
 import { notifyWithUndo } from '../ui/undo';
 import type { StackCall } from './call';
 import { readCall } from './call';
+import { chooseFile, chooseStack, renameStack } from './choose-stack';
 import { chooseVariables } from './choose-variables';
 import { StackDifferences } from './differences';
-import { baseName, chooseFile, nameStack } from './files';
+import { baseName } from './files';
 import { StackLenses } from './lenses';
 import { StackPlans } from './plan';
 import { choosePlanCluster } from './plan-cluster';
@@ -41,11 +42,11 @@ export function registerStacks(app: App, documents: StackDocuments): void {
     });
   const rename = async (call: StackCall) => {
     const file = await chooseFile(documents, call);
-    return file && nameStack(documents, file, { again: true });
+    return file && renameStack(documents, file);
   };
   const choose = async (call: StackCall) => {
-    const file = await chooseFile(documents, call);
-    return file && chooseVariables(documents.variables, file, currentSwarm(app));
+    const chosen = await chooseStack(documents, call, { asksName: false });
+    return chosen && chooseVariables(documents.variables, chosen, currentSwarm(app));
   };
   const open = async (call: StackCall) => {
     const file = await chooseFile(documents, call);

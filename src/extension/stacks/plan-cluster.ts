@@ -17,6 +17,7 @@ import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { profileOf } from '../cluster/profile';
 import { openReal } from '../cluster/real';
+import { workspaceProjects } from '../stack-files/projects';
 import type { SwarmIdentity } from '../stack-files/variables';
 import { currentSwarm, realSwarmIdentity } from '../stack-files/variables';
 import { readerFor } from './files';
@@ -45,6 +46,9 @@ const key = 'swarmscope.planCluster';
 export async function choosePlanCluster(app: App): Promise<Choice | undefined> {
   const { workspaceState } = app.context;
   const contexts = await runningContexts();
+  const clusters = (await workspaceProjects()).flatMap(
+    ({ uri, project }) => (uri.scheme === 'file' && project.cluster) || [],
+  );
   const known = readChoice(app);
   const item = (icon: string, label: string, choice: Choice | 'open', detail?: string) => ({
     label: `$(${icon}) ${label}`,
@@ -55,6 +59,9 @@ export async function choosePlanCluster(app: App): Promise<Choice | undefined> {
   const picked = await vscode.window.showQuickPick(
     [
       item('server-environment', t('The current swarm'), { kind: 'shown' }),
+      ...clusters.map((name) =>
+        item('repo', t('The project’s cluster'), { kind: 'file', name }, vscode.workspace.asRelativePath(name)),
+      ),
       ...contexts.map(({ name, endpoint }) => item('plug', name, { kind: 'context', name }, endpoint.host)),
       item('file', t('A saved snapshot…'), 'open', 'swarmscope snapshot -o FILE'),
     ],

@@ -7,7 +7,8 @@ import { FileWatch } from '../stack-files/file-watch';
 import type { StackVariables, Variables } from '../stack-files/variables';
 import { currentSwarm } from '../stack-files/variables';
 import { eachSecond } from '../ui/each-second';
-import { baseName, fileBeside, pathOfUri, readerFor } from './files';
+import type { StackSource } from './files';
+import { baseName, fileBeside, inputsOf, pathOfUri, readerFor } from './files';
 import { hasSwarmChanged } from './model/swarm-changes';
 import type { PlanCluster } from './plan-cluster';
 
@@ -21,18 +22,22 @@ export class PlanInputs implements vscode.Disposable {
   constructor(
     private readonly app: App,
     private readonly store: StackVariables,
-    private readonly file: vscode.Uri,
+    private readonly source: StackSource,
     private readonly variables: Variables,
     readonly target: PlanCluster,
   ) {
     if (target.snapshot) this.#texts.set(pathOfUri(target.snapshot.file), target.snapshot);
+
+    const projectFile = inputsOf(source).project?.file;
+    if (projectFile !== undefined) this.read(projectFile).catch(() => undefined);
   }
 
   /** Reads a file for the plan. */
   readonly read = (name: string): Promise<Uint8Array> => {
-    const bytes = readerFor(this.file)(name);
+    const { file } = inputsOf(this.source);
+    const bytes = readerFor(file)(name);
     const keep = (text: string | undefined) => {
-      if (!this.#texts.has(name)) this.#texts.set(name, { file: fileBeside(this.file, name), text });
+      if (!this.#texts.has(name)) this.#texts.set(name, { file: fileBeside(file, name), text });
     };
     void bytes.then(decodeTextFile, () => undefined).then(keep);
     return bytes;
@@ -77,7 +82,7 @@ export class PlanInputs implements vscode.Disposable {
       const now = await readerFor(file)(pathOfUri(file)).then(decodeTextFile, () => undefined);
       if (now !== text) changes.push(t('{0} has changed.', baseName(file)));
     }
-    const { env } = await this.store.of(this.file, this.target.swarm);
+    const { env } = await this.store.of(this.source, this.target.swarm);
     const before = this.variables.env;
     const isSame = Object.keys({ ...before, ...env }).every((name) => before[name] === env[name]);
     return isSame ? changes : [...changes, t('The variables have changed.')];

@@ -10,10 +10,12 @@ import type { StackDocuments } from '../stack-files/documents';
 import { simulationIdentity } from '../stack-files/variables';
 import { readAnswers, rememberAnswers } from './answers';
 import type { StackCall } from './call';
+import { chooseStack } from './choose-stack';
 import { isSecretName } from './choose-variables';
 import type { DeployResult } from './deploy';
 import { deploy } from './deploy';
-import { baseName, chooseFile, pathOfUri, readerFor, throwRefusal } from './files';
+import type { StackInputs } from './files';
+import { baseName, pathOfUri, readerFor, throwRefusal } from './files';
 import { removeWithRetry } from './restore';
 import { askInForm } from './run-form/panel';
 
@@ -27,14 +29,15 @@ export async function runHere(app: App, documents: StackDocuments, call: StackCa
     throw new Error(t('Run It Here uses the simulated swarm. Disconnect from {0} first.', app.real));
   // Bind the client now, because the editor may connect to a real swarm while the form is open.
   const client = app.session.clientForCommand();
-  const file = await chooseFile(documents, call);
-  if (!file) return undefined;
-  let stack = call.stack ?? documents.names.of(file);
+  const chosen = await chooseStack(documents, call, { asksName: false });
+  if (!chosen) return undefined;
+  const { file } = chosen;
+  let { stack } = chosen;
   const { context } = app;
   const known = await readAnswers(context);
   const again = known.stacks.includes(stack) && isRunning(app, stack);
-  const { source, env } = await documents.variables.usable(file, simulationIdentity);
-  let complete = await loadCompleted(file, env, !call.isProgram);
+  const { source, env } = await documents.variables.usable(chosen, simulationIdentity);
+  let complete = await loadCompleted(chosen, env, !call.isProgram);
   if (hasMissingInputs(complete.missing)) throw new Error(missingText(complete.missing));
   await throwRefusal(complete.loaded, complete.env);
   let lacking = await missingPrerequisites(client, complete.loaded.config, stack);
@@ -43,10 +46,10 @@ export async function runHere(app: App, documents: StackDocuments, call: StackCa
     // Treat the values that the user typed earlier as unset, so that the form offers them again, unless the variables
     // file overrides them.
     const untyped = Object.fromEntries(Object.entries(env).filter(([name, value]) => source.values[name] !== value));
-    const { variables, files } = (again ? complete : await loadCompleted(file, untyped, true)).gaps;
+    const { variables, files } = (again ? complete : await loadCompleted(chosen, untyped, true)).gaps;
     const form = {
       title: t('Run {0}', baseName(file)),
-      ...(!again && { stack }),
+      ...(!again && !chosen.declared && { stack }),
       fields: variables.map(({ name, isRequired, example }) => ({
         name,
         isRequired,
@@ -56,18 +59,21 @@ export async function runHere(app: App, documents: StackDocuments, call: StackCa
       files: again ? files.filter((name) => !known.files.includes(name)) : files,
       commands: lacking.flatMap(({ commands }) => commands),
     };
-    if (!again || form.fields.length + form.files.length + form.commands.length > 0) {
+    if (form.stack !== undefined || form.fields.length + form.files.length + form.commands.length > 0) {
       const answer = await askInForm(context.extensionUri, form);
       if (!answer) return undefined;
       stack = answer.stack ?? stack;
       values = answer.values;
       await rememberAnswers(context, { files: form.files });
-      complete = await loadCompleted(file, { ...env, ...values }, true);
+      complete = await loadCompleted(chosen, { ...env, ...values }, true);
       lacking = await missingPrerequisites(client, complete.loaded.config, stack);
     }
   }
   if (Object.keys(values).length > 0)
-    await documents.variables.choose(file, simulationIdentity, { ...source, values: { ...source.values, ...values } });
+    await documents.variables.choose(chosen, simulationIdentity, {
+      ...source,
+      values: { ...source.values, ...values },
+    });
   const added: (() => Promise<unknown>)[] = [];
   for (const { add } of lacking) added.unshift(await add());
   const undo = async () => {
@@ -90,21 +96,25 @@ export async function deployOrUpdate(
   documents: StackDocuments,
   call: StackCall,
 ): Promise<DeployResult | undefined> {
-  const file = await chooseFile(documents, call);
-  if (!file) return undefined;
-  const stack = call.stack ?? documents.names.of(file);
+  const chosen = await chooseStack(documents, call, { asksName: false });
+  if (!chosen) return undefined;
+  const { file, stack, declared } = chosen;
   const isHere = app.real === undefined && !call.isProgram && isRunning(app, stack);
   const again = isHere && (await readAnswers(app.context)).stacks.includes(stack);
-  return (again ? runHere : deploy)(app, documents, { ...call, file });
+  return (again ? runHere : deploy)(app, documents, { ...call, file, ...(declared && { stack }) });
 }
 
 /**
  * Loads a stack file and fills in its missing parts. With `fillsAll`, everything that is missing gets an example value.
  */
-function loadCompleted(file: vscode.Uri, env: CompleteStack['env'], fillsAll: boolean): Promise<CompleteStack> {
+function loadCompleted(
+  { file, files }: StackInputs,
+  env: CompleteStack['env'],
+  fillsAll: boolean,
+): Promise<CompleteStack> {
   const name = pathOfUri(file);
   return completeStack(
-    [name],
+    files.map(pathOfUri),
     { folder: path.dirname(name), env, read: readerFor(file) },
     { fillsGaps: true, fillsAll, readsDotEnv: false },
   );
