@@ -13,7 +13,7 @@ import { inSlices } from '../slices';
 import { pathOfUri } from '../stacks/files';
 import { folderOf } from './context';
 import type { StackProjects } from './projects';
-import { stackInputs } from './projects';
+import { originInProject } from './projects';
 import type { StackNames } from './stack-names';
 import type { StackVariables, Variables } from './variables';
 
@@ -136,7 +136,7 @@ export class StackDocuments implements vscode.Disposable {
   }
 
   async #variablesOf(file: vscode.Uri): Promise<Variables> {
-    return this.variables.of(stackInputs(await this.projects.of(file), file, this.names.of(file)));
+    return this.variables.of(originInProject(await this.projects.of(file), file, this.names.of(file)));
   }
 
   #load(document: vscode.TextDocument, { env }: Variables, files: readonly StackFile[]): LoadedStack {

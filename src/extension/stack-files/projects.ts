@@ -5,7 +5,7 @@ import type { FolderEntry, ProjectDisk } from '../../stack/project/disk';
 import { projectOfFile, stacksWithFiles } from '../../stack/project/project';
 import type { Project, ProjectStack } from '../../stack/project/types';
 import { projectFileNames } from '../../stack/project/types';
-import type { StackInputs } from '../stacks/files';
+import type { StackOrigin } from '../stacks/files';
 import { fileBeside, pathOfUri, readerFor } from '../stacks/files';
 
 export const projectFilePattern = `**/{${projectFileNames.join(',')}}`;
@@ -57,7 +57,7 @@ export const declaredStacks = (project: Project | undefined, file: vscode.Uri): 
   project ? stacksWithFiles(project, [pathOfUri(file)]) : [];
 
 /** Returns what the project has for a file that is deployed under the name `stack`. */
-export function stackInputs(project: Project | undefined, file: vscode.Uri, stack: string): StackInputs {
+export function originInProject(project: Project | undefined, file: vscode.Uri, stack: string): StackOrigin {
   const [only, another] = declaredStacks(project, file);
   const named = project?.stacks.find(({ name, files }) => name === stack && files.includes(pathOfUri(file)));
   const declared = named ?? (another ? undefined : only);

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { guessStackName } from '../../stack/language';
 import type { StackSource } from '../stacks/files';
-import { inputsOf } from '../stacks/files';
+import { originOf } from '../stacks/files';
 import type { SwarmIdentity } from './variables';
 import { simulationIdentity } from './variables';
 
@@ -52,7 +52,7 @@ export class StackNames implements vscode.Disposable {
 
   /** Makes files the files of a stack on a swarm. */
   async remember(source: StackSource, stack: string, swarm = this.currentSwarm()): Promise<void> {
-    for (const file of inputsOf(source).files) await this.#add(swarm, [file.toString(), stack, swarm.key]);
+    for (const file of originOf(source).files) await this.#add(swarm, [file.toString(), stack, swarm.key]);
   }
 
   /** Remembers only the name: a plan or a cancelled deployment doesn't make a file the stack's file. */

@@ -7,7 +7,7 @@ import type { App } from '../app';
 import type { VariableSource } from '../stacks/answers';
 import { readAnswers, rememberAnswers } from '../stacks/answers';
 import type { StackSource } from '../stacks/files';
-import { fileBeside, inputsOf, pathOfUri, readerFor } from '../stacks/files';
+import { fileBeside, originOf, pathOfUri, readerFor } from '../stacks/files';
 import { FileWatch } from './file-watch';
 
 type Environment = Readonly<Record<string, string>>;
@@ -60,7 +60,7 @@ export class StackVariables implements vscode.Disposable {
 
   async of(stack: StackSource, swarm = currentSwarm(this.app)): Promise<Variables> {
     const { sources, variables } = await readAnswers(this.app.context);
-    const dotEnv = vscode.Uri.joinPath(inputsOf(stack).files[0], '..', '.env').toString();
+    const dotEnv = vscode.Uri.joinPath(originOf(stack).files[0], '..', '.env').toString();
     const isSimulated = swarm.name === undefined;
     const source = sources[keyOf(stack, swarm)] ?? (isSimulated ? { file: dotEnv, values: variables } : { values: {} });
 
@@ -128,13 +128,13 @@ async function readVariables(file: vscode.Uri, known: Environment, allowsUnset: 
 
 /** Returns the URIs of the variables files that the project has for a stack. */
 export function projectVariablesOf(stack: StackSource): string[] {
-  const { file, project, declared } = inputsOf(stack);
+  const { file, project, declared } = originOf(stack);
   return ((declared ?? project)?.variables ?? []).map((path) => fileBeside(file, path).toString());
 }
 
 /** Stacks that share their files, such as production and staging, have separate variables. */
 function keyOf(stack: StackSource, { key }: SwarmIdentity): string {
-  const { file, files, project, declared } = inputsOf(stack);
+  const { file, files, project, declared } = originOf(stack);
   const last = files.at(-1) ?? file;
   const users = project?.stacks.filter((other) => other.files.at(-1) === pathOfUri(last)) ?? [];
   return JSON.stringify([key, last.toString(), ...(declared && users.length > 1 ? [declared.name] : [])]);

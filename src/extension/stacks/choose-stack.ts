@@ -7,15 +7,15 @@ import { projectFileNames } from '../../stack/project/types';
 import { t } from '../../views/model/l10n';
 import { inSlices } from '../slices';
 import type { StackDocuments } from '../stack-files/documents';
-import { declaredStacks, projectAbove, stackInputs, workspaceProjects } from '../stack-files/projects';
+import { declaredStacks, projectAbove, originInProject, workspaceProjects } from '../stack-files/projects';
 import { notify } from '../ui/notify';
 import type { StackCall } from './call';
-import type { StackInputs } from './files';
+import type { StackOrigin } from './files';
 import { baseName, fileBeside, loadFile, pathOfUri, readerFor } from './files';
 import { fileRating } from './model/own-file';
 import { stackNamePattern } from './run-form/protocol';
 
-export interface ChosenStack extends StackInputs {
+export interface ChosenStack extends StackOrigin {
   readonly stack: string;
 }
 
@@ -38,14 +38,14 @@ export async function chooseStack(
   else stack ??= asksName ? await nameStack(documents, file) : documents.names.of(file);
   if (stack === undefined) return undefined;
 
-  const inputs = stackInputs(project, file, stack);
-  if (inputs.declared || call.isProgram) return { ...inputs, stack };
+  const origin = originInProject(project, file, stack);
+  if (origin.declared || call.isProgram) return { ...origin, stack };
 
   const last = documents.names.fileOf(stack);
   const lastFiles = last && (await withBase(last));
   const isPart = lastFiles?.some((part) => part.toString() === file.toString());
   // A base file keeps the override with which its stack runs on this swarm.
-  return { ...inputs, stack, files: lastFiles && isPart ? lastFiles : await withBase(file) };
+  return { ...origin, stack, files: lastFiles && isPart ? lastFiles : await withBase(file) };
 }
 
 async function chooseDeclared(names: string[], file: vscode.Uri, call: StackCall): Promise<string | undefined> {
@@ -58,7 +58,7 @@ async function chooseDeclared(names: string[], file: vscode.Uri, call: StackCall
 }
 
 /** Returns a file, after the base file beside it if it is an override. */
-async function withBase(file: vscode.Uri): Promise<StackInputs['files']> {
+async function withBase(file: vscode.Uri): Promise<StackOrigin['files']> {
   const beside = (name: string) => vscode.Uri.joinPath(file, '..', name);
   const read = (name: string) => readerFor(file)(pathOfUri(beside(name))).then(decodeTextFile);
   const loaded = await loadFile(file, {}).catch(() => undefined);

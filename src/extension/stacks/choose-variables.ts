@@ -7,7 +7,7 @@ import { t } from '../../views/model/l10n';
 import type { StackVariables, SwarmIdentity, Variables } from '../stack-files/variables';
 import { projectVariablesOf } from '../stack-files/variables';
 import type { StackSource } from './files';
-import { baseName, inputsOf, loadFile } from './files';
+import { baseName, originOf, loadFile } from './files';
 
 /** Prompts for the source of a stack file's variables on one swarm. Returns false if the user cancels. */
 export async function chooseVariables(
@@ -21,7 +21,7 @@ export async function chooseVariables(
     if (uri) await store.choose(stack, swarm, { values: source.values, file: uri.toString() });
     return uri !== undefined;
   };
-  const folder = vscode.Uri.joinPath(inputsOf(stack).file, '..');
+  const folder = vscode.Uri.joinPath(originOf(stack).file, '..');
   const entries = await vscode.workspace.fs.readDirectory(folder).then(undefined, () => []);
   const beside = (entries as [string, vscode.FileType][])
     .filter(([name, type]) => /^\.env|\.env$/.test(name) && !(type & vscode.FileType.Directory))
@@ -64,7 +64,7 @@ export async function chooseVariables(
 }
 
 const titleOf = (stack: StackSource, { name = t('the simulated swarm') }: SwarmIdentity): string =>
-  t('Variables of {0} for {1}', baseName(inputsOf(stack).file), name);
+  t('Variables of {0} for {1}', baseName(originOf(stack).file), name);
 
 /** Prompts for each unset variable, and for those in `more`. Returns false if the user cancels. */
 async function enterValues(
@@ -78,7 +78,7 @@ async function enterValues(
   const values = { ...source.values };
   const names = [...new Set([...unset, ...more])];
   if (names.length === 0)
-    throw new Error(t('All variables of {0} have a value already.', baseName(inputsOf(stack).file)));
+    throw new Error(t('All variables of {0} have a value already.', baseName(originOf(stack).file)));
   for (const name of names) {
     const value = await vscode.window.showInputBox({
       title: titleOf(stack, swarm),

@@ -9,7 +9,7 @@ import { unsetVariables, variablesCausingRefusal } from '../../trials/plan/unset
 import { t } from '../../views/model/l10n';
 
 /** The files that make a stack, and those that its project has for it. */
-export interface StackInputs {
+export interface StackOrigin {
   /** The file that the user chose. */
   readonly file: vscode.Uri;
   /** The base file and its overrides. */
@@ -20,9 +20,9 @@ export interface StackInputs {
 }
 
 /** A plain URI stands for a stack of that one file, without a project. */
-export type StackSource = StackInputs | vscode.Uri;
+export type StackSource = StackOrigin | vscode.Uri;
 
-export const inputsOf = (source: StackSource): StackInputs =>
+export const originOf = (source: StackSource): StackOrigin =>
   'files' in source ? source : { file: source, files: [source] };
 
 export const baseName = (file: vscode.Uri): string => path.posix.basename(file.path);
@@ -61,9 +61,9 @@ export const pathOfUri = (file: vscode.Uri): string => (file.scheme === 'file' ?
 export function loadFile(
   source: StackSource,
   env: Readonly<Record<string, string>>,
-  read = readerFor(inputsOf(source).file),
+  read = readerFor(originOf(source).file),
 ): Promise<LoadedStack> {
-  const { files } = inputsOf(source);
+  const { files } = originOf(source);
   return readStack(files.map(pathOfUri), { folder: path.dirname(pathOfUri(files[0])), env, read });
 }
 

@@ -8,7 +8,7 @@ import type { StackVariables, Variables } from '../stack-files/variables';
 import { currentSwarm } from '../stack-files/variables';
 import { eachSecond } from '../ui/each-second';
 import type { StackSource } from './files';
-import { baseName, fileBeside, inputsOf, pathOfUri, readerFor } from './files';
+import { baseName, fileBeside, originOf, pathOfUri, readerFor } from './files';
 import { hasSwarmChanged } from './model/swarm-changes';
 import type { PlanCluster } from './plan-cluster';
 
@@ -28,13 +28,13 @@ export class PlanInputs implements vscode.Disposable {
   ) {
     if (target.snapshot) this.#texts.set(pathOfUri(target.snapshot.file), target.snapshot);
 
-    const projectFile = inputsOf(source).project?.file;
+    const projectFile = originOf(source).project?.file;
     if (projectFile !== undefined) this.read(projectFile).catch(() => undefined);
   }
 
   /** Reads a file for the plan. */
   readonly read = (name: string): Promise<Uint8Array> => {
-    const { file } = inputsOf(this.source);
+    const { file } = originOf(this.source);
     const bytes = readerFor(file)(name);
     const keep = (text: string | undefined) => {
       if (!this.#texts.has(name)) this.#texts.set(name, { file: fileBeside(file, name), text });
@@ -57,7 +57,7 @@ export class PlanInputs implements vscode.Disposable {
     const listed = this.isCurrentSwarm ? model.data.read() : undefined;
     const compare = eachSecond(async () => {
       const own = ++turn;
-      files ??= this.#changedFiles();
+      files ??= this.changedFiles();
       const [changed] = await Promise.all([files, listed]);
       if (own === turn && !this.#isDisposed) listener([...changed, ...this.#changedSwarm()]);
     });
@@ -76,7 +76,7 @@ export class PlanInputs implements vscode.Disposable {
     for (const subscription of this.#subscriptions) subscription.dispose();
   }
 
-  async #changedFiles(): Promise<string[]> {
+  async changedFiles(): Promise<string[]> {
     const changes: string[] = [];
     for (const { file, text } of this.#texts.values()) {
       const now = await readerFor(file)(pathOfUri(file)).then(decodeTextFile, () => undefined);

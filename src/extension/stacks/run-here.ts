@@ -14,7 +14,7 @@ import { chooseStack } from './choose-stack';
 import { isSecretName } from './choose-variables';
 import type { DeployResult } from './deploy';
 import { deploy } from './deploy';
-import type { StackInputs } from './files';
+import type { StackOrigin } from './files';
 import { baseName, pathOfUri, readerFor, throwRefusal } from './files';
 import { removeWithRetry } from './restore';
 import { askInForm } from './run-form/panel';
@@ -108,7 +108,7 @@ export async function deployOrUpdate(
  * Loads a stack file and fills in its missing parts. With `fillsAll`, everything that is missing gets an example value.
  */
 function loadCompleted(
-  { file, files }: StackInputs,
+  { file, files }: StackOrigin,
   env: CompleteStack['env'],
   fillsAll: boolean,
 ): Promise<CompleteStack> {
