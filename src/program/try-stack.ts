@@ -14,37 +14,14 @@ import { guessStackName, statedStackName } from '../stack/language';
 import { mountedFiles } from '../trials/copy/mounted-files';
 import type { CompleteStack, MissingInputs } from '../trials/fitting/complete-stack';
 import { completeStack, hasMissingInputs } from '../trials/fitting/complete-stack';
-import { oneOf, readProfile } from './arguments';
-import { clusterOf, clusterOptions } from './real-swarm';
-import { readImagesFile, stackFiles, variablesOf, variablesOptions } from './stack-files';
+import { engineOf, stackArguments } from './arguments';
+import type { OptionValues } from './options/read';
+import type { trial } from './options/shared';
+import { clusterOf } from './real-swarm';
+import { readImagesFile, stackFiles, variablesOf } from './stack-files';
 import { isUsageError, printError, UsageError } from './usage';
 
-/** Options of all commands that try a stack on a simulated cluster. */
-export const trialOptions = {
-  ...clusterOptions,
-  stack: { type: 'string' },
-  profile: { type: 'string' },
-  format: { type: 'string' },
-  ...variablesOptions,
-  images: { type: 'string' },
-  assume: { type: 'boolean' },
-  help: { type: 'boolean', short: 'h' },
-} as const;
-
-export const trialUsage = `\
-      --cluster FILE        Description of the cluster, as for 'swarmscope check' (default: a
-                            cluster on which the stack can work)
-      --context NAME        Docker context of the swarm that the stack is for; it is only read
-      --host ADDRESS        Address of that swarm, instead of a context
-      --variables FILE      Variables for the stack files (formerly --env-file)
-      --images FILE         Descriptions of images, as for 'swarmscope serve'
-      --assume              Use example values for missing required variables and files
-      --stack NAME          Name of the stack (default: the one that the files mention, or the
-                            name of the file)`;
-
-type TrialValues = { readonly [Name in Exclude<keyof typeof trialOptions, 'help' | 'assume'>]?: string } & {
-  readonly assume?: boolean;
-};
+type TrialValues = Pick<OptionValues<'plan'>, keyof typeof trial | 'format'>;
 
 interface StackTrial {
   readonly name: string;
@@ -64,8 +41,6 @@ interface StackTrial {
   readonly host: typeof nodeTimers;
   readonly disk: Files;
 }
-
-type Format = 'text' | 'json' | 'markdown';
 
 interface Outcome {
   readonly report: unknown;
@@ -98,12 +73,13 @@ async function nameOf(file: string, { loaded, read }: CompleteStack): Promise<st
 export async function tryStack(
   command: string,
   values: TrialValues,
-  files: readonly string[],
+  positionals: readonly string[],
   attempt: (trial: StackTrial) => Promise<Outcome>,
-  { formats = ['text', 'json'], unreadable = 2 }: { formats?: readonly Format[]; unreadable?: number } = {},
+  { unreadable = 2 } = {},
 ): Promise<number> {
-  const format = oneOf(values.format ?? 'text', '--format', formats);
-  const given = values.profile === undefined ? undefined : readProfile(values.profile);
+  const { format } = values;
+  const given = engineOf(values);
+  const { files, stack } = stackArguments(values, positionals);
   if (files.length === 0) throw new UsageError(`give at least one stack file: 'swarmscope ${command} STACK.yml'`);
   useShellLibrary();
   let isIncomplete = false;
@@ -117,7 +93,7 @@ export async function tryStack(
     const documents = new Map(complete.loaded.sources.map(({ document }) => [document.text, document]));
     isIncomplete = hasMissingInputs(complete.missing);
     const { report, text, markdown, status } = await attempt({
-      name: values.stack ?? (await nameOf(path.resolve(files[0]!), complete)),
+      name: stack ?? (await nameOf(path.resolve(files[0]!), complete)),
       cluster,
       images: values.images === undefined ? undefined : readImagesFile(values.images),
       ...complete,
