@@ -2,7 +2,7 @@ import type { TaskState, UpdateState } from '../../api';
 import { compareTaskStates } from '../../api';
 import { runsNow } from '../../diagnosis/observation';
 import type { StoredNode, StoredTask } from '../../simulation/swarm/objects';
-import type { ServiceNameFilter } from './settled';
+import { groupBy } from '../../formats/collections';
 import type { TrialCluster } from './trial-cluster';
 
 /** The state history of one task in a rollout. Times are milliseconds since the recording began. */
@@ -19,6 +19,8 @@ export interface RolloutTask {
   readonly states: readonly { readonly at: number; readonly state: TaskState; readonly message: string }[];
   /** The time at which the managers decided to stop the task. */
   readonly stopAt?: number;
+  /** The time at which the task's machine lost power. */
+  readonly lostAt?: number;
   /** The engine's latest reason why the task waits or failed. */
   readonly error?: string;
 }
@@ -32,6 +34,17 @@ export interface Rollout {
   readonly updates: readonly { readonly at: number; readonly state: UpdateState; readonly message: string }[];
 }
 
+/** The signs that a service's rollout leads nowhere. */
+export interface Progress {
+  /** The largest number of tasks that one slot has had. */
+  readonly mostTasks: number;
+  /** True if some slots had many rejected tasks, and every other slot has a running or pending task. */
+  readonly isRejected: boolean;
+  readonly isPending: boolean;
+  /** The time at which a task last changed its state. */
+  readonly changedAt: number;
+}
+
 type Writable<T> = { -readonly [K in keyof T]: T[K] };
 
 /** After this many rejected tasks in one slot, the next task is expected to be rejected too. */
@@ -43,8 +56,6 @@ interface Record {
   readonly capacity: Rollout['capacity'][number][];
   readonly updates: Rollout['updates'][number][];
   readonly running: Set<string>;
-  /** The number of tasks that each slot has had. */
-  readonly slots: Map<number | string, number>;
 }
 
 export class RolloutRecorder {
@@ -82,50 +93,28 @@ export class RolloutRecorder {
     this.#begin = this.trial.now;
     for (const record of this.#services.values()) {
       for (const [id, task] of record.tasks) {
-        if (!record.running.has(id)) {
-          record.tasks.delete(id);
-          record.slots.set(task.slot, record.slots.get(task.slot)! - 1);
-        } else task.states = [{ ...task.states.at(-1)!, at: 0 }];
+        if (!record.running.has(id)) record.tasks.delete(id);
+ else task.states = [{ ...task.states.at(-1)!, at: 0 }];
       }
       record.updates.length = 0;
       record.capacity.splice(0, record.capacity.length, { at: 0, running: record.running.size });
     }
   }
 
-  /** Returns the largest number of tasks that any one slot has had. */
-  maxTasksPerSlot(counts: ServiceNameFilter): number {
-    let most = 0;
-    for (const { slots } of this.#of(counts)) for (const count of slots.values()) most = Math.max(most, count);
-    return most;
-  }
+  progressOf(serviceID: string): Progress {
+    const tasks = [...this.#recordOf(serviceID).tasks.values()];
+    const slots = [...groupBy(tasks, ({ slot }) => slot).values()].map((own) =>
+      own.map(({ states }) => states.at(-1)?.state),
+    );
+    const restless = slots.filter((states) => !states.includes('running') && !states.includes('pending'));
+    const rejections = restless.map((states) => states.filter((state) => state === 'rejected').length);
 
-  /** True if some slots had many rejected tasks, and every other slot has a running or pending task. */
-  isStuck(counts: ServiceNameFilter): boolean {
-    let isRefused = false;
-    const isStill = this.#of(counts).every(({ tasks }) => {
-      const slots = new Map<number | string, { refused: number; rests: boolean }>();
-      for (const { slot, states } of tasks.values()) {
-        const known = slots.get(slot) ?? { refused: 0, rests: false };
-        slots.set(slot, known);
-        const { state } = states.at(-1)!;
-        if (state === 'rejected') known.refused++;
-        known.rests ||= state === 'running' || state === 'pending';
-      }
-      isRefused ||= [...slots.values()].some(({ refused }) => refused >= stuckAfterRejections);
-      return [...slots.values()].every(({ refused, rests }) => rests || refused >= stuckAfterRejections);
-    });
-    return isRefused && isStill;
-  }
-
-  lastChangeTime(counts: ServiceNameFilter): number {
-    let last = 0;
-    for (const { tasks } of this.#of(counts))
-      for (const { states } of tasks.values()) last = Math.max(last, states.at(-1)?.at ?? 0);
-    return last;
-  }
-
-  #of(counts: ServiceNameFilter): Record[] {
-    return [...this.#services.values()].filter(({ name }) => counts(name));
+    return {
+      mostTasks: slots.reduce((most, { length }) => Math.max(most, length), 0),
+      isRejected: rejections.length > 0 && rejections.every((count) => count >= stuckAfterRejections),
+      isPending: slots.some((states) => states.includes('pending')),
+      changedAt: tasks.reduce((last, { states }) => Math.max(last, states.at(-1)?.at ?? 0), 0),
+    };
   }
 
   /** The rollouts of all recorded services, sorted by name. */
@@ -146,7 +135,7 @@ export class RolloutRecorder {
     let record = this.#services.get(id);
     if (!record) {
       const capacity = [{ at: 0, running: 0 }];
-      record = { name: id, tasks: new Map(), capacity, updates: [], running: new Set(), slots: new Map() };
+      record = { name: id, tasks: new Map(), capacity, updates: [], running: new Set() };
       this.#services.set(id, record);
     }
     return record;
@@ -184,13 +173,13 @@ export class RolloutRecorder {
         ...(version === undefined ? {} : { version }),
       };
       record.tasks.set(task.ID, course);
-      record.slots.set(course.slot, (record.slots.get(course.slot) ?? 0) + 1);
     }
     if (node) course.node = node;
     if (Err) course.error = Err;
     else delete course.error;
     if (course.states.at(-1)?.state !== State) course.states.push({ at: this.#now, state: State, message: Message });
     if (course.stopAt === undefined && compareTaskStates(task.DesiredState, 'complete') > 0) course.stopAt = this.#now;
+    if (this.#lost.has(task.ID)) course.lostAt ??= this.#now;
     const runs = State === 'running' && !removed && !this.#lost.has(task.ID);
     if (runs === record.running.has(task.ID)) return;
     if (runs) record.running.add(task.ID);

@@ -36,7 +36,8 @@ export async function settle(
   const stands = () => {
     const { store } = trial.swarm;
     const service = obstacle && store.get('service', obstacle.service);
-    return service !== undefined && (isUpdating(service) || isMoving(store.get('task', obstacle?.task ?? '')));
+    if (!service || !counts(service.Spec.Name)) return false;
+    return isUpdating(service) || isMoving(store.get('task', obstacle?.task ?? ''));
   };
   const look = async (): Promise<'restless' | 'verifying' | 'lasted'> => {
     if (stands()) return 'restless';

@@ -40,8 +40,7 @@ const quietPeriod = 5 * 60_000_000;
  * so hours pass in a moment.
  */
 export class TrialCluster {
-  /** A client for the first manager's engine. */
-  readonly client: EngineClient;
+  readonly #clients = new Map<string, EngineClient>();
   readonly #simulation: OpenSimulation;
   readonly #host: HostTimers;
   readonly #begin: number;
@@ -56,7 +55,6 @@ export class TrialCluster {
     this.#host = host;
     this.#begin = simulation.cluster.sim.now;
     this.#lastYield = host.now();
-    this.client = this.clientOf(this.#manager.name);
     this.observe(['service', 'task', 'node', 'network'], () => {
       this.#changed = true;
     });
@@ -76,6 +74,14 @@ export class TrialCluster {
   get #manager(): NodeEngine {
     const { engines } = this.#simulation.cluster;
     return engines.find(({ isManager, power }) => isManager && power === 'on') ?? engines[0]!;
+  }
+
+  /** A client for the first manager that has power. */
+  get client(): EngineClient {
+    const { name } = this.#manager;
+    const client = this.#clients.get(name) ?? this.clientOf(name);
+    this.#clients.set(name, client);
+    return client;
   }
 
   /** Virtual milliseconds since the trial began. */

@@ -45,15 +45,3 @@ export function forecastScope(whole: ClusterView, requests: readonly WriteReques
   return { cluster, names, machines: machinesOf({ ...cluster, nodes: sorted }, { folders }) };
 }
 
-/** Names the affected services whose running tasks don't run in the copy, although they aren't known to fail. */
-export function uncopiedServices({ swarm: { store } }: TrialCluster, { cluster, names }: Scope): string[] {
-  const stranded = new Set(
-    cluster.tasks
-      ?.filter((task) => isRunning(task) && !isDown(byID(cluster.nodes, task.NodeID)))
-      .flatMap(({ ID, ServiceID }) => (store.get('task', ID)?.Status.State === 'running' ? [] : ServiceID)),
-  );
-  return (cluster.services ?? [])
-    .filter((service) => names.has(service.Spec.Name) && stranded.has(service.ID) && !isJob(service))
-    .map(({ Spec }) => Spec.Name)
-    .filter((name) => !store.named('service', name)?.Precedents?.some(isFailure));
-}

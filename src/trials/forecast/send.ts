@@ -74,13 +74,6 @@ async function prepare(trial: TrialCluster, client: EngineClient, request: Write
   if (kind === 'volumes' && id) await client.volumes.create(id);
   for (const spec of kind === 'services' ? [request.body as ServiceSpec | undefined, service?.PreviousSpec] : [])
     trial.provideImage(spec?.TaskTemplate.ContainerSpec?.Image ?? '');
-  // If the copy had to override the simulated outcome of the service's current containers, override it for the new ones
-  // too.
-  if (service?.Precedents)
-    trial.changePrecedents(service.Spec.Name, (known) => [
-      ...known,
-      ...known.flatMap((precedent) => (isFailure(precedent) ? [] : { ...precedent, When: {} })),
-    ]);
   const version = (store.get('service', id) ?? store.get('node', id))?.Version.Index;
   return request.path.replace(/(?<=[?&]version=)\d+/, String(version));
 }

@@ -6,6 +6,7 @@ import type { ClusterView } from '../../stack/checks';
 import { withWantedValues } from '../../stack/compare/hidden-values';
 import { scopedName } from '../../stack/convert/namespace';
 import { wantedSpec } from '../../stack/convert/wanted-spec';
+import type { ChangeContext } from './evidence';
 import type { Plan, PlanOptions } from './plan';
 
 type Files = Pick<PlanOptions, 'loaded' | 'stack'>;
@@ -54,14 +55,14 @@ export const shownRefusal = (refusal: string): string =>
     `$1${hiddenValue}`,
   );
 
-/** Hides the credentials and secret contents that a plan's errors and logs may quote. */
-export function withoutQuotedValues(plan: Plan, options: PlanOptions, secrets: readonly string[]): Plan {
+/** Hides what a plan's errors and logs may quote: secrets' contents, and the credentials in the files and in `specs`. */
+export function withoutQuotedValues(plan: Plan, context: ChangeContext, specs: readonly object[]): Plan {
+  const { stack = '', loaded, cluster, secrets } = context;
   let known: CredentialContext | undefined;
   const collect = (): CredentialContext => {
-    const { nodes, services, networks } = options.cluster ?? {};
-    const specs = Object.keys(options.loaded.config.services).map((key) => specOf(key, options));
-    const present = services?.filter(({ Spec }) => Spec.Name.startsWith(scopedName(options.stack, '')));
-    return credentialContextOf([specs, present], {
+    const { nodes, services, networks } = cluster ?? {};
+    const inFiles = loaded && Object.keys(loaded.config.services).map((key) => specOf(key, { stack, loaded }));
+    return credentialContextOf([inFiles, specs], {
       values: new Set(secrets),
       names: namesIn([nodes, services, networks]),
     });

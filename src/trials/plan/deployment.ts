@@ -14,20 +14,12 @@ import { imageLabel } from '../../stack/convert/namespace';
 import { deployStack } from '../../stack/deploy/deploy';
 import { pinImage, taggedImage, withDigest, withTag } from '../../stack/deploy/image';
 import type { TrialCluster } from '../copy/trial-cluster';
-import type { Guess } from './guesses';
+import type { MadeChange } from '../change/try-change';
 import { movedPorts } from './moved-ports';
 import type { PlanOptions } from './plan';
 
-export interface TrialDeployment {
-  readonly refusal?: string;
-  /** Reasons for replacing tasks that the files don't show, by service name. */
-  readonly reasons: ReadonlyMap<string, Message>;
-  /** The specs of the services that were created or updated, by name. */
-  readonly sent: ReadonlyMap<string, ServiceSpec>;
-}
-
 export const imageOf = (task: TaskSpec | undefined): string => task?.ContainerSpec?.Image ?? '';
-const withoutDigest = (image: string) => image.replace(/@.*/, '');
+export const withoutDigest = (image: string): string => image.replace(/@.*/, '');
 
 /** True if Docker would query the registry for a service's image. */
 export const queriesRegistry = (
@@ -41,13 +33,12 @@ export async function deploy(
   trial: TrialCluster,
   options: PlanOptions,
   staying: ReadonlySet<string>,
-  guesses: readonly Guess[],
-): Promise<TrialDeployment> {
+): Promise<MadeChange> {
   const { stack, loaded, prune, read, signal, cluster } = options;
   const { client } = trial;
   const reasons = new Map<string, Message>();
   const sent = new Map<string, ServiceSpec>();
-  const names = namesByID({ networks: await client.networks.list(), configs: await client.configs.list() });
+  let names: ReadonlyMap<string, string> | undefined;
   const finish = async (wanted: ServiceSpec, service?: Service): Promise<ServiceSpec | undefined> => {
     const { Name } = wanted;
     const image = taggedImage(imageOf(wanted.TaskTemplate));
@@ -57,6 +48,7 @@ export async function deploy(
       return resolved;
     }
     const stored = service.Spec;
+    names ??= namesByID({ networks: await client.networks.list(), configs: await client.configs.list() });
     let spec = withImageOf(
       resolved.TaskTemplate,
       staying.has(Name) ? stored : minimalUpdateSpec(stored, wanted, names),
@@ -104,7 +96,6 @@ export async function deploy(
     () => undefined,
     (error: Error) => error.message,
   );
-  if (!trial.isExact) for (const spec of sent.values()) addPrecedents(trial, options, spec, guesses);
   return { refusal, reasons, sent };
 }
 
@@ -130,7 +121,7 @@ async function resolve(
     trial.provideImage(imageOf(result.TaskTemplate));
     return result;
   }
-  if (answer && (answer.kind !== 'unknown' || (answer.isDenied && !options.withRegistryAuth))) return spec;
+  if (answer && (answer.kind !== 'unknown' || (answer.isDenied && (answer.isFinal || !options.withRegistryAuth)))) return spec;
   const tasks = service ? [...trial.swarm.store.tasksOfService(service.ID).values()] : [];
   const known = [stored?.TaskTemplate, ...tasks.map(({ Spec }) => Spec), service?.PreviousSpec?.TaskTemplate].find(
     (task) => task && [imageOf(task), withoutDigest(imageOf(task))].map(taggedImage).includes(image),
@@ -192,44 +183,3 @@ export function healthCheckMount({ Healthcheck, Mounts = [], Dir = '/' }: Contai
 export const portHolder = ({ PublishedPort, Protocol }: PortConfig, cluster: PlanOptions['cluster']) =>
   cluster?.manager?.ports?.find(({ port, protocol }) => port === PublishedPort && protocol === (Protocol || 'tcp'));
 
-/** Adds precedents (known outcomes) for a service's new tasks before any of them starts. */
-function addPrecedents(
-  trial: TrialCluster,
-  { cluster, registry, withRegistryAuth }: PlanOptions,
-  { Name: name, TaskTemplate }: ServiceSpec,
-  guesses: readonly Guess[],
-): void {
-  const image = taggedImage(imageOf(TaskTemplate));
-  const service = trial.swarm.store.named('service', name);
-  if (!service) return;
-  const { TaskTemplate: Spec, EndpointSpec } = service.Spec;
-  const task = { Spec, Endpoint: { Spec: EndpointSpec }, NodeID: cluster?.manager?.nodeID };
-  const answer = registry?.get(image);
-  const known = service.Precedents ?? [];
-  const canPull = answer?.kind === 'found' && withRegistryAuth;
-  const all: Precedent[] = known.filter(
-    (precedent) => isFailure(precedent) && !(canPull && precedent.Kind === 'rejected' && precedent.When.Image),
-  );
-  if (answer?.kind === 'missing' && imageOf(Spec) === image)
-    all.push(precedentOf(task, ['Image'], { Kind: 'rejected', Err: `No such image: ${imageOf(Spec)}` }));
-  for (const port of EndpointSpec?.Ports ?? []) {
-    const held = portHolder(port, cluster);
-    if (port.PublishMode !== 'host' || !held) continue;
-    const Err = `Bind for 0.0.0.0:${held.port} failed: port is already allocated by the container ${held.container}`;
-    all.push(precedentOf(task, ['Ports', 'NodeID'], { Kind: 'failed', Err }));
-  }
-  // If the simulation was wrong about the service's current containers, don't trust it for the new ones either.
-  const standIns = known.filter((precedent) => !isFailure(precedent));
-  const own = guesses.filter((guess) => guess.service === name);
-  const kinds = [
-    ...standIns.map(({ Kind }) => Kind),
-    ...own.map(({ kind }) => kind),
-    healthCheckMount(Spec.ContainerSpec) && 'healthy',
-  ];
-  const Kind = (['runs', 'healthy', 'starts'] as const).find((kind) => kinds.includes(kind));
-  const Waived = own.flatMap(({ waives }) => waives ?? []);
-  if (Kind) all.push(precedentOf(task, ['ContainerSpec', 'LogDriver'], { Kind, Waived }));
-  // Keep the known outcomes of the old spec too, because a rollback starts that spec again.
-  all.push(...standIns.map((precedent) => ({ ...precedent, When: {} })));
-  if (all.length + known.length > 0) trial.changePrecedents(name, () => all);
-}

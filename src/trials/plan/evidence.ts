@@ -11,7 +11,7 @@ import type { TrialCluster } from '../copy/trial-cluster';
 import { riskyChangesBetween, uncertainSettings } from './fields';
 import type { PlannedRollout, PlanOptions } from './plan';
 import type { RiskyChange } from './risky-changes';
-import { replacesTasks } from './services';
+import type { Guess } from './guesses';
 
 /**
  * The facts against which a change is judged. Only a deployment has `stack`, `loaded` and `read`. Once the change is
@@ -19,6 +19,12 @@ import { replacesTasks } from './services';
  */
 export interface ChangeContext extends Partial<PlanOptions> {
   readonly skipsConnections?: boolean;
+  /** The engine's errors for the objects that couldn't be copied. */
+  readonly uncopied?: readonly string[];
+  /** The assumptions that earlier trials of this change have asked for. */
+  readonly guesses?: readonly Guess[];
+  /** The contents of secrets, which no result may quote. */
+  readonly secrets?: readonly string[];
 }
 
 export interface ChangedService {
@@ -46,46 +52,6 @@ export interface TrialService extends ChangedService {
   readonly kept: readonly Task[];
   /** The copy's new tasks that got a node. */
   readonly started: readonly Task[];
-}
-
-export function trialServices(
-  trial: TrialCluster,
-  { stack, loaded, cluster }: PlanOptions,
-  sent: ReadonlyMap<string, ServiceSpec>,
-  rollouts: readonly PlannedRollout[],
-  oldTasks: ReadonlySet<string>,
-): TrialService[] {
-  const services = new Map(cluster?.services?.map((service) => [service.Spec.Name, service]));
-  const tasks = groupBy(cluster?.tasks?.filter(isRunning) ?? [], ({ ServiceID }) => ServiceID);
-  const courses = new Map(rollouts.map((rollout) => [rollout.service, rollout]));
-  return Object.entries(loaded.config.services).flatMap(([key, { image = '' }]) => {
-    const name = scopedName(stack, key);
-    const [before, after, rollout] = [services.get(name), trial.swarm.store.named('service', name), courses.get(name)];
-    if (!after) return [];
-    const starts = rollout?.tasks.some(({ id }) => !oldTasks.has(id)) ?? false;
-    const running = (before && tasks.get(before.ID)) ?? [];
-    const live = [...trial.swarm.store.tasksOfService(after.ID).values()].filter((task) => isLive(task) && task.NodeID);
-    const kept = running.filter(({ ID }) => live.some((task) => task.ID === ID));
-    const stopped = running.filter((task) => !kept.includes(task));
-    const started = live.filter(({ ID }) => !oldTasks.has(ID));
-    const isReplaced = !!before && !!rollout && replacesTasks(rollout, oldTasks);
-    const wanted = sent.get(name) ?? after.Spec;
-    return {
-      name,
-      image,
-      before,
-      running,
-      wanted,
-      after,
-      rollout,
-      starts,
-      isReplaced,
-      isRevert: false,
-      kept,
-      stopped,
-      started,
-    };
-  });
 }
 
 /** Maps each setting's key to the IDs of the nodes on which a task runs with that setting. */

@@ -14,7 +14,7 @@ export interface LostName {
 export interface KnownNames {
   /** The service names and aliases on each network. */
   readonly on: ReadonlyMap<string, ReadonlySet<string>>;
-  /** The networks of each running service of the stack, and its own names. */
+  /** The networks of each running service that the change can reach, and its own names. */
   readonly from: ReadonlyMap<string, ServiceNames>;
 }
 
@@ -23,7 +23,7 @@ interface ServiceNames {
   readonly own: ReadonlySet<string>;
 }
 
-export function knownNames(trial: TrialCluster, stack: string): KnownNames {
+export function knownNames(trial: TrialCluster, clients: ReadonlySet<string>): KnownNames {
   const running = runningTasks(trial);
   const on = new Map<string, Set<string>>();
   const from = new Map<string, ServiceNames>();
@@ -34,19 +34,19 @@ export function knownNames(trial: TrialCluster, stack: string): KnownNames {
       networks.push(Target);
       const names = on.get(Target) ?? new Set();
       on.set(Target, names);
-      for (const name of [Spec.Name, shortName(stack, Spec.Name), ...Aliases]) {
+      for (const name of [Spec.Name, ...Aliases]) {
         own.add(name);
         names.add(name);
       }
     }
-    if (Spec.Labels?.[stackLabel] === stack && running.has(Spec.Name)) from.set(Spec.Name, { networks, own });
+    if (clients.has(Spec.Name) && running.has(Spec.Name)) from.set(Spec.Name, { networks, own });
   }
   return { on, from };
 }
 
 /** Returns the names that services resolved before the deployment and, though still running, no longer resolve. */
-export async function lostNames(trial: TrialCluster, before: KnownNames, stack: string): Promise<LostName[]> {
-  const now = knownNames(trial, stack);
+export async function lostNames(trial: TrialCluster, before: KnownNames, clients: ReadonlySet<string>): Promise<LostName[]> {
+  const now = knownNames(trial, clients);
   const running = runningTasks(trial);
   /** The names that disappeared, by network. */
   const gone = new Map<string, readonly string[]>();
@@ -75,6 +75,7 @@ export async function lostNames(trial: TrialCluster, before: KnownNames, stack: 
  * spec shows.
  */
 export function lostNameDoubts(trial: TrialCluster, before: KnownNames, lost: readonly LostName[]): Doubt[] {
+  if (lost.length === 0) return [];
   const removed = new Set(
     [...before.from].flatMap(([service, { own }]) => (trial.swarm.store.named('service', service) ? [] : [...own])),
   );

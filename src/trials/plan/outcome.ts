@@ -1,4 +1,4 @@
-// Runs a trial until its outcome is known, and names the services that fail.
+// Names the services that have failed at a trial's end.
 
 import type { Service } from '../../api';
 import type { ServiceFinding, ServiceState } from '../../diagnosis';
@@ -18,72 +18,6 @@ import type { TrialCluster } from '../copy/trial-cluster';
 import type { TaskEnd, WaitingTask } from '../copy/waiting-tasks';
 import { containerExitOf, stripRuntimePrefix } from '../copy/waiting-tasks';
 
-/**
- * Thresholds for abandoning a trial: a service has made more than `tasks` tasks after `after` milliseconds, or is stuck
- * with more than `ends` tasks.
- */
-export const giveUpLimits = { after: 5 * 60_000, tasks: 25, ends: 3 };
-/** The interval, in simulated milliseconds, between checks for permanently rejected tasks. */
-const stuckCheckInterval = 15_000;
-/** The time allowed for a deployment, on top of the delays that its services configure. */
-const deployTimeout = 30 * 60_000;
-
-/** Advances the clock until the services settle or stop progressing. Returns the time at which they settled. */
-export async function waitForServices(
-  trial: TrialCluster,
-  recorder: RolloutRecorder,
-  isOwn: ServiceNameFilter,
-  signal?: { readonly aborted: boolean },
-) {
-  const nodes = trial.all('node').length;
-  const own = trial.all('service').filter(({ Spec }) => isOwn(Spec.Name));
-  const longest = own.reduce((most, service) => Math.max(most, updateTime(service, nodes)), 0);
-  const isHopeless = () =>
-    trial.now - recorder.began > giveUpLimits.after && recorder.maxTasksPerSlot(isOwn) > giveUpLimits.tasks;
-  let look = recorder.began + stuckCheckInterval;
-  let isStuck = false;
-  const stop = {
-    get aborted(): boolean {
-      if (trial.now >= look) {
-        look = trial.now + stuckCheckInterval;
-        isStuck ||= recorder.maxTasksPerSlot(isOwn) > giveUpLimits.ends && recorder.isStuck(isOwn);
-      }
-      return signal?.aborted || isStuck || isHopeless();
-    },
-  };
-  // Resending the same spec clears the status of a running update, but the update continues (ORCH-83).
-  const { store } = trial.swarm;
-  const goesOn = ({ ID }: StoredService): boolean => {
-    const service = store.get('service', ID);
-    if (!service || service.UpdateStatus) return false;
-    return [...store.tasksOfService(ID).values()].some((task) => {
-      const node = store.get('node', task.NodeID ?? '');
-      if (!isLive(task) || node?.Spec.Availability === 'pause') return false;
-      return task.DesiredState === 'ready' || isTaskDirty(service, task, node);
-    });
-  };
-  const unseen = own.filter(goesOn);
-  await trial.pass(longest, () => stop.aborted || !unseen.some(goesOn));
-  const restedAt = await settle(trial, deployTimeout + longest, stop, isOwn);
-  // Wait for the tasks of removed services, which may still be stopping.
-  const leaving = trial
-    .all('task')
-    .filter((task) => task.DesiredState === 'remove' && isOwn(task.ServiceAnnotations.Name));
-  await trial.pass(deployTimeout, () =>
-    leaving.every(({ ID }) => trial.swarm.store.get('task', ID)?.Status.State !== 'running'),
-  );
-  return restedAt;
-}
-
-/** Returns an upper bound, in milliseconds, for a service's successful update. */
-function updateTime({ Spec: { Mode, UpdateConfig, TaskTemplate } }: StoredService, nodes: number): number {
-  const { Parallelism = 1, Delay = 0, Monitor = 0 } = UpdateConfig ?? {};
-  const { Healthcheck, StopGracePeriod = 0 } = TaskTemplate.ContainerSpec ?? {};
-  const step = Delay + StopGracePeriod + (Healthcheck?.StartPeriod ?? 0) + (Healthcheck?.Interval ?? 0) + 60e9;
-  const steps = Parallelism ? Math.ceil((Mode?.Replicated?.Replicas ?? nodes) / Parallelism) : 1;
-  return ((steps + 1) * step + Monitor) / 1e6;
-}
-
 /** The main reason why a service makes the deployment fail. */
 export interface Failure extends Pick<ServiceFinding, 'code' | 'message' | 'evidence'> {
   readonly service: string;
@@ -92,32 +26,39 @@ export interface Failure extends Pick<ServiceFinding, 'code' | 'message' | 'evid
   readonly end?: TaskEnd & { readonly isProven: boolean };
 }
 
+export interface Outcome {
+  readonly failures: readonly Failure[];
+  readonly warnings: readonly (ServiceFinding & { readonly service: string })[];
+}
+
 /**
  * Returns the failed services and the warnings about the others. A deployment succeeds only if every service is
- * in the state "well".
+ * in the state "well". `rolledBack` names the services whose rollback the user asked for.
  */
 export async function outcomeOf(
   trial: TrialCluster,
   isOwn: ServiceNameFilter,
   rollouts: readonly Rollout[],
   pending: readonly WaitingTask[],
-): Promise<{ failures: Failure[]; warnings: ServiceFinding[] }> {
+  rolledBack: ReadonlySet<string>,
+): Promise<Outcome> {
   const courses = new Map(rollouts.map((rollout) => [rollout.service, rollout]));
   const failures: Failure[] = [];
   const unfinished: Failure[] = [];
-  const warnings: ServiceFinding[] = [];
+  const warnings: Outcome['warnings'][number][] = [];
   for (const { service, state } of await statesOf(trial, isOwn)) {
     const name = service.Spec.Name;
     const rollout = courses.get(name);
     const waiting = pending.find((task) => task.service === name);
+    const findings = state.findings.filter(({ code }) => code !== 'rolled-back' || !rolledBack.has(name));
     const stopped = rollout?.updates.length
-      ? state.findings.find(({ code }) => code === 'update-paused' || code === 'rolled-back')
+      ? findings.find(({ code }) => code === 'update-paused' || code === 'rolled-back')
       : undefined;
     const finding = stopped ?? (state.kind === 'sick' ? state.findings[0] : undefined);
     // A job may run for days, so a job that still runs is listed as unchecked, not as failed.
     const isFine = state.kind === 'well' || (isJob(service) && state.running > 0);
     if (!finding && !waiting && isFine) {
-      warnings.push(...state.findings.filter(({ severity }) => severity === 'warning'));
+      for (const warning of findings) if (warning.severity === 'warning') warnings.push({ ...warning, service: name });
       continue;
     }
     const end = waiting?.state === 'pending' ? undefined : await firstEnd(trial, rollout);
@@ -132,9 +73,7 @@ export async function outcomeOf(
       end,
     });
   }
-  // Report unfinished updates only if nothing failed: the trial stops early at a failure, so they may just have lacked
-  // time.
-  return { failures: failures.length > 0 ? failures : unfinished, warnings };
+  return { failures: [...failures, ...unfinished], warnings };
 }
 
 function unready({ Spec: { Name }, UpdateStatus }: Service, { reason }: ServiceState): Omit<Failure, 'service'> {

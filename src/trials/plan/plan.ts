@@ -10,7 +10,7 @@ import type { Severity } from '../../stack/checks/diagnostic';
 import type { ServiceChange } from '../../stack/compare/compare-stack';
 import { compareStack } from '../../stack/compare/compare-stack';
 import type { LoadedStack } from '../../stack/compose/load';
-import { scopedName } from '../../stack/convert/namespace';
+import { shortName } from '../../stack/convert/namespace';
 import type { ResolveImage, StackHost } from '../../stack/deploy/deploy';
 import { descriptionsOf } from '../../stack/deploy/describe';
 import { taggedImage } from '../../stack/deploy/image';
@@ -44,7 +44,7 @@ import { doubtsOf, hiddenValueDoubts, spellingDoubts, uncopiedDoubts } from './d
 import { provenSettings, trialServices } from './evidence';
 import type { Guess } from './guesses';
 import { guessFor, isSameGuess } from './guesses';
-import type { LeftData } from './left-data';
+import type { LeftData } from '../data/left-data';
 import { leftData } from './left-data';
 import { explainPortRace } from './moved-ports';
 import type { LostName } from './names';
@@ -54,15 +54,18 @@ import { giveUpLimits, outcomeOf, waitForServices } from './outcome';
 import type { RegistryAnswers } from './registry';
 import type { ServicePlan } from './services';
 import { servicePlans } from './services';
-import { defaultedValues, emptiedValues, variablesCausingRefusal } from './unset-variables';
+import { lostValues, variablesCausingRefusal } from './unset-variables';
 import { defaultedCode, emptiedCode } from './verdict';
-import { warningsOf } from './warnings';
+import { wordsFor } from '../change/result';
+import type { TriedStack } from './try-stacks';
+import { tryStacks } from './try-stacks';
 
 /**
- * The predicted effects of `docker stack deploy` on a cluster, as plain data. Times are milliseconds since the
- * deployment began.
+ * The predicted effects of a deployment, or of any other change, as plain data. Times are milliseconds since the change
+ * began.
  */
 export interface Plan extends PlannedConnections {
+  /** The stack's name. It is empty for a change that is no deployment. */
   readonly stack: string;
   /**
    * The error with which the docker command or the engine would reject the deployment. Earlier steps would still take
@@ -72,10 +75,12 @@ export interface Plan extends PlannedConnections {
   /** Consequences of a refusal in the middle of the deployment, and advice. */
   readonly refusalNotes?: readonly string[];
   readonly leftData?: readonly LeftData<string>[];
+  /** Data that stays on a node while no new task needs it, as after a removal. It is no objection. */
+  readonly unusedData?: readonly LeftData<string>[];
   /** The reasons why an accepted deployment would fail, one per service. */
   readonly failures?: readonly PlanFailure[];
   /** Effects that don't fail the deployment, such as edits that Docker ignores. */
-  readonly warnings?: readonly { readonly code: string; readonly message: string }[];
+  readonly warnings?: readonly PlanWarning[];
   /** The managers' quorum before and after the change, if the change affects it. */
   readonly quorum?: { readonly before: Quorum; readonly after: Quorum };
   /** True if the node that the client is connected to stops being a manager, and so can no longer show the swarm. */
@@ -107,6 +112,13 @@ export interface Plan extends PlannedConnections {
   readonly doubts: readonly string[];
   /** The unchecked assumptions with their kinds and services. Those specific to this deployment come first. */
   readonly notChecked?: readonly Doubt<string>[];
+}
+
+export interface PlanWarning {
+  readonly code: string;
+  readonly message: string;
+  /** The services that lose a value to an unset variable. */
+  readonly services?: readonly string[];
 }
 
 export interface PlanFailure {
@@ -152,6 +164,8 @@ export interface PlanOptions {
   readonly cluster?: ClusterView;
   /** A simulated cluster's state from `client.lab.state()`, which makes the copy exact. */
   readonly state?: readonly string[] | undefined;
+  /** True if the stack is deployed only for the sake of the others, and gets no plan. */
+  readonly isNeighbour?: boolean;
   readonly prune?: boolean;
   readonly resolveImage?: ResolveImage;
   readonly withRegistryAuth?: boolean;
@@ -176,252 +190,78 @@ export interface PlanOptions {
   readonly missing?: MissingInputs;
 }
 
-/**
- * Base64 placeholder contents for a running config that differs from its file, so that the simulated engine rejects the
- * update.
- */
-const otherContents = btoa('other contents');
-
 const maxNeighbours = 10;
 
 /** Tries a deployment on a copy of the cluster, without contacting or changing the original. */
 export async function planStack(options: PlanOptions): Promise<Plan> {
-  const { plan } = await planWithNeighbours(options);
-  const { stack, loaded, cluster, env } = options;
-  if (!env) return plan;
-  const words = wordsFor(options);
-  const unset = cluster
-    ? [
-        ...emptiedValues(cluster, loaded, stack, env).map((message) => ({ code: emptiedCode, message })),
-        ...defaultedValues(cluster, loaded, stack, env).map(({ message }) => ({ code: defaultedCode, message })),
-      ].map(({ code, message }) => ({ code, message: words(message) }))
-    : [];
-  const refusalOf = async (other: LoadedStack) => (await tryOnce({ ...options, loaded: other }, [])).plan.refusal;
-  const cause = plan.refusal && (await variablesCausingRefusal(plan.refusal, loaded, env, refusalOf));
-  return {
-    ...plan,
-    ...(cause && { refusal: `${plan.refusal?.trimEnd()}\n${words(cause)}` }),
-    ...(unset.length > 0 && { warnings: [...unset, ...(plan.warnings ?? [])] }),
-  };
+  const [plan] = await planStacks([{ ...options, isNeighbour: false }]);
+  return plan!;
 }
 
-const wordsFor =
-  ({ translations }: PlanOptions) =>
-  (message: Message) =>
-    formatMessage(message, (text, ...values) => english({ text: translations?.[text] ?? text, values }));
+/**
+ * Deploys stacks to one copy, in their order, and returns a plan for each stack that isn't a neighbour. The options
+ * that describe the cluster are the same for all stacks.
+ */
+export async function planStacks(stacks: readonly PlanOptions[]): Promise<Plan[]> {
+  const { results } = await tryWithAssumptions(stacks);
+
+  const plans: Plan[] = [];
+  for (const { options, plan } of results) if (!options.isNeighbour) plans.push(await withUnsetVariables(plan, options));
+  return plans;
+}
 
 /** Runs a trial to find the other stacks' services that this stack needs on external networks. */
 export async function neighboursOf(options: PlanOptions): Promise<readonly Neighbour[]> {
   const isJoined = Object.values(options.loaded.config.networks).some(({ external }) => external);
-  return isJoined ? (await planWithNeighbours(options)).neighbours : [];
+  return isJoined ? (await tryWithAssumptions([options])).neighbours : [];
 }
 
-async function planWithNeighbours(
-  options: PlanOptions,
-): Promise<{ readonly plan: Plan; readonly neighbours: readonly Neighbour[] }> {
-  const { stack, loaded, cluster, signal } = options;
+/** Repeats the trial until no failure rests on a guess, or on a host that an unknown stack may provide. */
+async function tryWithAssumptions(stacks: readonly PlanOptions[]) {
   const neighbours: Neighbour[] = [];
   const guesses: Guess[] = [];
+
   for (;;) {
-    const { plan, more = [] } = await tryOnce(options, neighbours, guesses);
-    if (signal?.aborted) return { plan, neighbours };
-    const missed =
-      cluster || neighbours.length >= maxNeighbours ? [] : missedNeighbours(plan.pending, loaded.config, stack);
-    const added = more.filter((guess) => !guesses.some((known) => isSameGuess(known, guess)));
-    if (missed.length > 0) neighbours.push(...missed);
-    else if (added.length > 0) guesses.push(...added);
-    else return { plan, neighbours };
-  }
-}
+    const results = await tryStacks(stacks, neighbours, guesses);
+    if (stacks[0]?.signal?.aborted) return { results, neighbours };
 
-/**
- * Runs one trial deployment. In the result, `more` lists the assumptions with which another trial would get past its
- * failures.
- */
-async function tryOnce(
-  options: PlanOptions,
-  neighbours: readonly Neighbour[],
-  guesses: readonly Guess[] = [],
-): Promise<{ readonly plan: Plan; readonly more?: readonly Guess[] }> {
-  const { stack, loaded, host, profile, seed, images, missing } = options;
-  // Report an invalid stack file before reporting missing variables and files.
-  const isReadable = ['variable', 'value', undefined].includes(loaded.problems[0]?.kind);
-  if (missing && hasMissingInputs(missing) && isReadable)
-    return { plan: { ...refused(stack, missingText(missing)), missing } };
-  const before = beforeDeploy(loaded);
-  if (before.refusal !== undefined)
-    return { plan: refused(stack, options.showValues ? before.refusal : shownRefusal(before.refusal)) };
-  let descriptions: ReadonlyMap<string, string>;
-  try {
-    descriptions = descriptionsOf(loaded.config, stack);
-  } catch (error) {
-    return { plan: refused(stack, (error as Error).message) };
-  }
-  const files = mountedFiles(loaded.config, options.disk);
-  const fitting = options.cluster ? undefined : fittingCluster(loaded.config, files);
-  const given = options.cluster && withFileValues(options.cluster, options);
-  const cluster: ClusterView = given?.cluster ?? { ...fitting!.view, services: neighbours.map(neighbourService) };
-  // A cluster description doesn't list its machines' folders, so assume that the mounted folders exist.
-  const folders = foldersOf(loaded.config).filter((folder) => !files.has(folder));
-  const machines = machinesOf(cluster, {
-    folders,
-    ...defaultMachineSize(loaded.config),
-    ...(fitting && { plugins: fitting.plugins }),
-  });
-  let changes: readonly ServiceChange[] = [];
-  let staying: ReadonlySet<string> = new Set();
-  try {
-    changes = compareStack(cluster, loaded.config, stack, options.showValues);
-    const moved = new Set(changes.map(({ service }) => service));
-    const names = Object.keys(loaded.config.services).filter((name) => !moved.has(name));
-    staying = new Set(names.map((name) => scopedName(stack, name)));
-  } catch {
-    // Ignore the error here: the deployment reports it at the right step.
-  }
-  const removed = changes.flatMap(({ service, change }) => (change === 'remove' ? [service] : []));
-  const own = new Set([...Object.keys(loaded.config.services), ...removed].map((name) => scopedName(stack, name)));
-  const trial = await TrialCluster.open({ host, seed, profile, images, state: options.state, ...machines });
-  try {
-    await copyMountedFiles(trial, files);
-    const contents = await knownContents(options);
-    const uncopied = await copyCluster(trial, neighbourhood(cluster, loaded.config, stack), contents, descriptions);
-    const recorder = new RolloutRecorder(trial);
-    // Wait only for this stack, because other services may be permanently broken.
-    const isOwn = (service: string) => own.has(service);
-    // A description without tasks stands for a settled swarm, so let the copy settle first.
-    if (!cluster.tasks && (await settle(trial, copySettleTimeout)) === undefined)
-      await waitForServices(trial, recorder, isOwn, options.signal);
-    const old = await objectsOf(trial.client);
-    const oldTasks = new Set(trial.all('task').map(({ ID }) => ID));
-    const names = knownNames(trial, stack);
-    const words = wordsFor(options);
-    const connectionsAfter = await watchConnections(trial, options, words);
-    recorder.begin();
-    const { refusal, reasons, sent } = await deploy(trial, options, staying, guesses);
-    const restedAt = await waitForServices(trial, recorder, isOwn, options.signal);
-    const pending = await waitingTasks(trial, isOwn);
-    const rollouts = rolloutsOf(trial, recorder, isOwn);
-    const { failures, warnings } = await outcomeOf(trial, isOwn, rollouts, pending);
-    const works = failures.length === 0 && !options.signal?.aborted;
-    let settledAt = works ? restedAt : undefined;
-    // Run-once tasks never reach the replica count, so use the time of their last change.
-    if (works && recorder.maxTasksPerSlot(isOwn) <= giveUpLimits.tasks)
-      settledAt ??= recorder.began + recorder.lastChangeTime(isOwn);
-    const known = { ...options, cluster: given?.cluster };
-    const tried = trialServices(trial, known, sent, rollouts, oldTasks);
-    const evidence = provenSettings(known.cluster);
-    const started = new Set(tried.flatMap(({ image, starts }) => (starts ? image : [])));
-    const unknown = assumedImages(loaded.config, images).filter((image) => !given || started.has(image));
-    const unseen = [...unknown, ...missingImages(loaded.config, images)].filter(
-      (image) => options.registry?.get(taggedImage(image))?.kind !== 'found',
-    );
-    const specs = trial.all('service').map(({ Spec }) => Spec);
-    const objects = changesBetween(old, await objectsOf(trial.client));
-    const done = new Set(objects.flatMap(({ kind, name }) => (kind === 'service' ? [name] : [])));
-    const services = servicePlans(loaded.config, stack, changes, rollouts, oldTasks, options.prune).map((planned) =>
-      planned.change === 'replace' && reasons.has(planned.service)
-        ? { ...planned, reason: words(reasons.get(planned.service)!) }
-        : planned,
-    );
-    const meant = suggestImages(unseen);
-    const chance = refusal === undefined ? undefined : explainPortRace(refusal, options);
-    const lost = await lostNames(trial, names, stack);
-    const connections = refusal === undefined && !options.signal?.aborted ? await connectionsAfter() : {};
-    const doubts: Doubt[] = [
-      ...(chance ? [chance.doubt] : []),
-      ...guesses.flatMap(({ doubt }) => doubt ?? []),
-      ...uncopiedDoubts(uncopied),
-      ...spellingDoubts(tried, meant),
-      ...doubtsOf(known, tried, evidence, unknown),
-      ...(connections.brokenConnections?.some(({ isNew }) => isNew) ? [] : lostNameDoubts(trial, names, lost)),
-      ...hiddenValueDoubts(given?.hidden ?? new Map()),
-    ];
-    const notChecked = (['specific', 'standing'] as const)
-      .flatMap((kind) => doubts.filter((doubt) => doubt.kind === kind))
-      .map((doubt) => ({ ...doubt, message: words(doubt.message) }));
-    const replaced = new Set(services.flatMap(({ service, change }) => (change === 'replace' ? service : [])));
-    const partly = say('Docker stops there and undoes nothing, so a part of the stack may already be deployed.');
-    const plan: Plan = {
-      stack,
-      ...(refusal !== undefined && { refusal, refusalNotes: [...(chance ? [chance.advice] : []), partly].map(words) }),
-      leftData: [...leftData(known, tried, replaced)].map((data) => ({ ...data, message: words(data.message) })),
-      failures: failures.map(({ service, code, message, evidence, fix }) => ({
-        service,
-        code,
-        message: words(message),
-        evidence: evidence.map(words),
-        fix: fix ? words(fix) : '',
-      })),
-      warnings: [
-        ...guesses.flatMap(({ warning }) => (warning ? { code: 'guess', message: warning } : [])),
-        ...warningsOf(options, tried, specs),
-        ...warnings,
-      ].map(({ code, message }) => ({ code, message: words(message) })),
-      objects,
-      // Docker stops at the first error, so later services stay unchanged.
-      services: refusal === undefined ? services : services.filter(({ service }) => done.has(service)),
-      rollouts,
-      pending,
-      lostNames: lost,
-      ...connections,
-      ...(settledAt === undefined ? {} : { settledAt: settledAt - recorder.began }),
-      doubts: notChecked.map(({ message }) => message),
-      notChecked,
-      assumed: [...(options.assumed ?? []), ...(fitting?.assumed ?? []), ...neighbours.map(neighbourCommand)],
-      assumedImages: unknown,
-      meantImages: meant,
-    };
-    const secrets = [...contents].flatMap(([key, data]) =>
-      key.startsWith('secrets ') ? new TextDecoder().decode(fromBase64(data)) : [],
-    );
-    // An exact copy needs no assumptions, because its original runs in the same simulation.
-    const more = (trial.isExact ? [] : tried).flatMap((service) => {
-      const end = failures.find((failure) => failure.service === service.name)?.end;
-      return (end && guessFor(service, end, known, evidence)) ?? [];
-    });
-    return { plan: options.showValues ? plan : withoutQuotedValues(plan, options, secrets), more };
-  } finally {
-    await trial.close();
-  }
-}
-
-/** Returns the rollouts of the selected services in which something happened. */
-function rolloutsOf(trial: TrialCluster, recorder: RolloutRecorder, isOwn: ServiceNameFilter): PlannedRollout[] {
-  const jobs = new Set(trial.all('service').flatMap((service) => (isJob(service) ? service.Spec.Name : [])));
-  return recorder.rollouts
-    .filter(({ service }) => isOwn(service))
-    .filter(({ tasks, updates }) => updates.length > 0 || tasks.some((task) => task.states.length > 1))
-    .map(
-      (rollout): PlannedRollout => ({
-        ...rollout,
-        before: rollout.capacity[0]!.running,
-        lowest: lowestCapacity(rollout),
-        down: timeWithoutTasks(rollout),
-        ...(jobs.has(rollout.service) && { isJob: true }),
-      }),
-    );
-}
-
-function refused(stack: string, refusal: string): Plan {
-  return { stack, refusal, objects: [], rollouts: [], pending: [], lostNames: [], doubts: [] };
-}
-
-/**
- * Infers the contents of the cluster's secrets and configs from the stack's files, by kind and name. Secrets can't be
- * read, and snapshots hold only fingerprints of configs.
- */
-async function knownContents({ stack, loaded, read, cluster }: PlanOptions): Promise<ReadonlyMap<string, string>> {
-  const data = new Map<string, string>();
-  for (const kind of ['secrets', 'configs'] as const) {
-    for (const [key, object] of Object.entries(loaded.config[kind])) {
-      if (object.external || !object.file) continue;
-      const bytes = await read(object.file).catch(() => undefined);
-      const name = object.name ?? scopedName(stack, key);
-      const known = kind === 'configs' ? cluster?.fingerprints?.[name] : undefined;
-      if (!bytes) continue;
-      const isSame = known === undefined || known === fingerprint(bytes);
-      data.set(`${kind} ${name}`, isSame ? toBase64(bytes) : otherContents);
+    const known = neighbours.length + guesses.length;
+    const assumedHosts = new Set(neighbours.map(({ host }) => host));
+    for (const result of results) {
+      const missed = assumedHosts.size < maxNeighbours ? unknownNeighbours(result, stacks) : [];
+      if (missed.every(({ host }) => assumedHosts.has(host))) guesses.push(...result.guesses);
+      neighbours.push(...missed.filter(({ host }) => !neighbours.some((other) => other.host === host)));
     }
+    if (neighbours.length + guesses.length === known) return { results, neighbours };
   }
-  return data;
+}
+
+/** Returns the hosts that a stack misses on an assumed cluster, unless another of the stacks has such a service. */
+function unknownNeighbours({ options, plan }: TriedStack, stacks: readonly PlanOptions[]): Neighbour[] {
+  if (options.cluster) return [];
+
+  const hasService = ({ stack, loaded }: PlanOptions, host: string) =>
+    Object.hasOwn(loaded.config.services, shortName(stack, host));
+  return missedNeighbours(plan.pending, options.loaded.config, options.stack).filter(
+    ({ host }) => !stacks.some((other) => other !== options && hasService(other, host)),
+  );
+}
+
+/** Adds the running values that unset variables would change, and names the variables that cause a refusal. */
+async function withUnsetVariables(plan: Plan, options: PlanOptions): Promise<Plan> {
+  const { stack, loaded, cluster, env } = options;
+  if (!env) return plan;
+
+  const words = wordsFor(options);
+  const lost = cluster ? lostValues(cluster, loaded, stack, env) : [];
+  const warnings = lost.map(({ code, services, message }) => ({ code, services, message: words(message) }));
+
+  const refusalOf = async (other: LoadedStack) => (await tryStacks([{ ...options, loaded: other }]))[0]?.plan.refusal;
+  const cause = plan.refusal && (await variablesCausingRefusal(plan.refusal, loaded, env, refusalOf));
+
+  return {
+    ...plan,
+    ...(cause && { refusal: `${plan.refusal?.trimEnd()}\n${words(cause)}` }),
+    ...(warnings.length > 0 && { warnings: [...warnings, ...(plan.warnings ?? [])] }),
+  };
 }

@@ -1,7 +1,9 @@
+import { isJob } from '../../diagnosis/observation';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
 import type { ServiceChange } from '../../stack/compare/compare-stack';
-import type { ComposeConfig } from '../../stack/compose/types';
-import { scopedName } from '../../stack/convert/namespace';
-import type { PlannedRollout } from './plan';
+import type { TriedPart } from '../change/result';
+import type { TrialService } from './evidence';
 
 export interface ServicePlan {
   readonly service: string;
@@ -16,34 +18,25 @@ export interface ServicePlan {
   readonly reason?: string;
 }
 
-/** Returns a plan for each service, in file order. Services that are missing from the files come last. */
-export function servicePlans(
-  { services }: ComposeConfig,
-  stack: string,
-  changes: readonly ServiceChange[],
-  rollouts: readonly PlannedRollout[],
-  oldTasks: ReadonlySet<string>,
-  prune = false,
-): ServicePlan[] {
-  const byName = new Map(changes.map((change) => [change.service, change]));
-  const courses = new Map(rollouts.map((rollout) => [rollout.service, rollout]));
-  const names = [
-    ...Object.keys(services),
-    ...changes.flatMap((change) => (change.change === 'remove' ? [change.service] : [])),
-  ];
-  return names.map((name) => {
-    const service = scopedName(stack, name);
-    const { change = 'none', fields = [] } = byName.get(name) ?? {};
-    if (change === 'remove') return { service, change: prune ? 'remove' : 'leave', fields };
-    const rollout = courses.get(service);
-    const replaces = change !== 'create' && rollout && replacesTasks(rollout, oldTasks);
-    return { service, change: replaces ? 'replace' : change, fields };
-  });
-}
+/** A service's change as the files or the requests ask for it. Only the trial shows whether it replaces tasks. */
+export type RequestedChange = Pick<ServicePlan, 'change' | 'fields'>;
 
-/** True if a rollout replaces old tasks. Restarts and added replicas don't count. */
-export function replacesTasks({ tasks, updates, isJob }: PlannedRollout, oldTasks: ReadonlySet<string>): boolean {
-  if (tasks.every(({ id }) => oldTasks.has(id))) return false;
-  const stopsOld = tasks.some(({ id, states }) => oldTasks.has(id) && states.at(-1)!.state === 'shutdown');
-  return isJob || updates.length > 0 || stopsOld;
+/** Returns a plan for each judged service. After a refusal, only the services that did change are listed. */
+export function servicePlans(
+  { judged, requested, reasons, refusal, objects }: TriedPart,
+  tried: readonly TrialService[],
+  words: (message: Message) => string,
+): ServicePlan[] {
+  const replaced = new Map(tried.filter(({ isReplaced }) => isReplaced).map(({ name, after }) => [name, after]));
+  const written = new Map(objects.filter(({ kind }) => kind === 'service').map(({ name, change }) => [name, change]));
+  const names = [...judged].filter((name) => refusal === undefined || written.has(name));
+
+  return names.map((service) => {
+    const { change = written.get(service) ?? 'none', fields = [] } = requested?.get(service) ?? {};
+    const after = replaced.get(service);
+    if (!after) return { service, change, fields };
+
+    const reason = reasons?.get(service) ?? (isJob(after) && say('a job runs again with each update'));
+    return { service, change: 'replace', fields, ...(reason && { reason: words(reason) }) };
+  });
 }

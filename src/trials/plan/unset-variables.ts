@@ -13,6 +13,7 @@ import { beforeDeploy } from '../../stack/deploy/read';
 import type { Path } from '../../stack/yaml/values';
 import type { OpenVariable } from '../fitting/variables';
 import { openVariables } from '../fitting/variables';
+import { defaultedCode, emptiedCode } from './verdict';
 
 type Environment = Readonly<Record<string, string>>;
 
@@ -91,8 +92,8 @@ function placesOf<Use extends UnsetUse>(
   env: Environment,
   find: (loaded: LoadedStack, env: Environment) => Use[],
   isAffected: (changes: readonly FieldChange[], use: Use) => boolean,
-): [variable: string, places: string][] {
-  const places = new Map<string, Set<string>>();
+): { variable: string; services: string[]; places: string }[] {
+  const found: { variable: string; service: string; path: string }[] = [];
   try {
     const uses = groupBy(loaded.refusal === undefined ? find(loaded, env) : [], ({ path: [section, key] }) =>
       section === 'services' ? key : undefined,
@@ -102,25 +103,43 @@ function placesOf<Use extends UnsetUse>(
         const own = fields.filter((field) => comesFrom(field, service, use, env));
         for (const [path, changes] of groupBy(own, (field) => field.path.join('.'))) {
           if (changes.some(({ old }) => (old ?? '') !== '') && isAffected(changes, use))
-            places.set(use.name, (places.get(use.name) ?? new Set()).add(`${scopedName(stack, service)} ${path}`));
+            found.push({ variable: use.name, service: scopedName(stack, service), path });
         }
       }
     }
   } catch {
     // Ignore the error here: the deployment reports an invalid service or template.
   }
-  return [...places].map(([variable, found]) => [variable, [...found].join(', ')]);
+  return [...groupBy(found, ({ variable }) => variable)].map(([variable, uses]) => ({
+    variable,
+    services: [...new Set(uses.map(({ service }) => service))],
+    places: [...new Set(uses.map(({ service, path }) => `${service} ${path}`))].join(', '),
+  }));
 }
 
-/** Returns a warning for each unset variable that empties all or part of a running service's value. */
-export const emptiedValues = (cluster: ClusterView, loaded: LoadedStack, stack: string, env: Environment): Message[] =>
-  placesOf(cluster, loaded, stack, env, emptiedVariables, () => true).map(([variable, places]) =>
-    say(
+/** An unset variable that changes values of running services. */
+export interface LostValue {
+  readonly code: string;
+  readonly variable: string;
+  readonly services: readonly string[];
+  readonly message: Message;
+}
+
+const emptied = (cluster: ClusterView, loaded: LoadedStack, stack: string, env: Environment): LostValue[] =>
+  placesOf(cluster, loaded, stack, env, emptiedVariables, () => true).map(({ variable, services, places }) => ({
+    code: emptiedCode,
+    variable,
+    services,
+    message: say(
       'The variable {0} isn’t set, so it empties a value that is set now: {1}. docker stack deploy doesn’t read .env.',
       variable,
       places,
     ),
-  );
+  }));
+
+/** Returns a warning for each unset variable that empties all or part of a running service's value. */
+export const emptiedValues = (...args: Parameters<typeof emptied>): Message[] =>
+  emptied(...args).map(({ message }) => message);
 
 /**
  * True if a variable's default replaces something else in a field's running value. A list field has several `changes`.
@@ -153,15 +172,23 @@ export const defaultedValues = (
   loaded: LoadedStack,
   stack: string,
   env: Environment,
-): { readonly variable: string; readonly message: Message }[] =>
-  placesOf(cluster, loaded, stack, env, defaultUses, replacesValue).map(([variable, places]) => ({
+): LostValue[] =>
+  placesOf(cluster, loaded, stack, env, defaultUses, replacesValue).map(({ variable, services, places }) => ({
+    code: defaultedCode,
     variable,
+    services,
     message: say(
       'The variable {0} isn’t set, so its default replaces another value that runs now: {1}. docker stack deploy doesn’t read .env.',
       variable,
       places,
     ),
   }));
+
+/** Returns the running values that unset variables would empty or replace. */
+export const lostValues = (...args: Parameters<typeof defaultedValues>): LostValue[] => [
+  ...emptied(...args),
+  ...defaultedValues(...args),
+];
 
 /** Reloads the files with example values for the given variables. Doesn't read `env_file` files. */
 function withExamples(loaded: LoadedStack, env: Environment, variables: readonly OpenVariable[]): LoadedStack {

@@ -21,6 +21,9 @@ export function objectionsTo(plan: Plan): string[] {
 
 export const isCertain = (plan: Plan): boolean => objectionsTo(plan).length === 0;
 
+/** True if the copy can't show what happens to a service, so that outages and lost data may be missing. */
+export const isPartial = ({ notChecked = [] }: Plan): boolean => notChecked.some(({ code }) => code === 'uncopied');
+
 /** True if the refusal depends on the random order in which Docker deploys services. */
 export const isRefusedByChance = ({ notChecked = [] }: Plan): boolean =>
   notChecked.some(({ code }) => code === 'service-order');
@@ -96,9 +99,9 @@ const promptStopTime = 3_000;
  * asked to stop.
  */
 function downtime(tasks: readonly RolloutTask[], lasts: number): number {
-  const spans = tasks.flatMap(({ states, stopAt = Infinity }) => {
+  const spans = tasks.flatMap(({ states, stopAt = Infinity, lostAt = Infinity }) => {
     const at = states.findIndex(({ state }) => state === 'running');
-    return at < 0 ? [] : { from: states[at]!.at, to: Math.min(states[at + 1]?.at ?? Infinity, stopAt + lasts) };
+    return at < 0 ? [] : { from: states[at]!.at, to: Math.min(states[at + 1]?.at ?? Infinity, stopAt + lasts, lostAt) };
   });
   let [sum, served] = [0, 0];
   for (const { from, to } of spans.sort((a, b) => a.from - b.from)) {

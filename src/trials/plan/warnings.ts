@@ -1,5 +1,5 @@
 // A surprising effect of a deployment that doesn't make it fail.
-import type { Labels, NetworkResource, ServiceSpec } from '../../api';
+import type { Labels, NetworkResource, Service } from '../../api';
 import { shortList } from '../../diagnosis/finding';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
@@ -10,19 +10,18 @@ import { scopedName, stackLabel } from '../../stack/convert/namespace';
 import { convertNetwork, joinedNetworks } from '../../stack/convert/objects';
 import { taggedImage } from '../../stack/deploy/image';
 import { imageOf, portHolder } from './deployment';
-import type { TrialService } from './evidence';
-import type { PlanOptions } from './plan';
+import type { ChangeContext, TrialService } from './evidence';
 
 export interface Warning {
   readonly code: string;
   readonly message: Message;
 }
 
-/** Returns a deployment's warnings. `all` holds the specs of the whole swarm after the deployment. */
+/** Returns a change's warnings. `all` holds the copy's services after the change. */
 export const warningsOf = (
-  options: PlanOptions,
+  options: ChangeContext,
   services: readonly TrialService[],
-  all: readonly ServiceSpec[],
+  all: ReadonlyMap<string, Pick<Service, 'Spec'>>,
 ): Warning[] => [
   ...ignoredNetworkEdits(options),
   ...ignoredVolumeEdits(options, services),
@@ -39,7 +38,9 @@ function differing(section: string, present: Labels | null | undefined, wanted: 
     .map((key) => `${section}.${key}`);
 }
 
-function* ignoredNetworkEdits({ stack, loaded: { config }, cluster }: PlanOptions): Generator<Warning> {
+function* ignoredNetworkEdits({ stack = '', loaded, cluster }: ChangeContext): Generator<Warning> {
+  if (!loaded) return;
+  const { config } = loaded;
   const networks = new Map<string, NetworkResource>(cluster?.networks?.map((network) => [network.Name, network]));
   for (const key of joinedNetworks(config)) {
     const wanted = convertNetwork(stack, key, config.networks[key]);
@@ -71,9 +72,10 @@ function* ignoredNetworkEdits({ stack, loaded: { config }, cluster }: PlanOption
  * inferred from the current mounts.
  */
 function* ignoredVolumeEdits(
-  { stack, loaded, cluster }: PlanOptions,
+  { stack = '', loaded, cluster }: ChangeContext,
   services: readonly TrialService[],
 ): Generator<Warning> {
+  if (!loaded) return;
   const mounts = services.flatMap(({ before }) => before?.Spec.TaskTemplate.ContainerSpec?.Mounts ?? []);
   const present = groupBy(
     [
@@ -107,7 +109,7 @@ function* ignoredVolumeEdits(
 }
 
 function* missingLogins(
-  { logins, withRegistryAuth, registry: answers }: PlanOptions,
+  { logins, withRegistryAuth, registry: answers }: ChangeContext,
   services: readonly TrialService[],
 ): Generator<Warning> {
   // Skip images that the registry found: its answer shows whether they are private, which the plan lists under "Not
@@ -125,7 +127,7 @@ function* missingLogins(
   }
 }
 
-function* heldPorts({ cluster }: PlanOptions, services: readonly TrialService[]): Generator<Warning> {
+function* heldPorts({ cluster }: ChangeContext, services: readonly TrialService[]): Generator<Warning> {
   for (const { name, after } of services) {
     for (const port of after.Spec.EndpointSpec?.Ports ?? []) {
       const held = portHolder(port, cluster);
@@ -144,8 +146,9 @@ function* heldPorts({ cluster }: PlanOptions, services: readonly TrialService[])
 }
 
 /** Warns that Traefik may send requests to stopped tasks, because it routes directly to tasks and polls their list. */
-function* staleProxies(services: readonly TrialService[], all: readonly ServiceSpec[]): Generator<Warning> {
-  const proxies = all.filter(({ TaskTemplate }) => /(^|\/)traefik([:@]|$)/.test(imageOf(TaskTemplate)));
+function* staleProxies(services: readonly TrialService[], all: ReadonlyMap<string, Pick<Service, 'Spec'>>): Generator<Warning> {
+  if (!services.some(({ stopped, isReplaced }) => isReplaced || stopped.length > 0)) return;
+  const proxies = [...all.values()].map(({ Spec }) => Spec).filter(({ TaskTemplate }) => /(^|\/)traefik([:@]|$)/.test(imageOf(TaskTemplate)));
   for (const { name, after, rollout } of services) {
     if (!rollout?.tasks.some(({ states, stopAt }) => states[0]!.state === 'running' && stopAt !== undefined)) continue;
     const labels = Object.entries(after.Spec.Labels ?? {});

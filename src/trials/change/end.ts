@@ -1,0 +1,86 @@
+// The rule for a trial's end: each service has either settled, or is stuck.
+import type { StoredService } from '../../simulation/swarm/objects';
+import { isTaskDirty } from '../../simulation/swarm/orchestrator/dirty';
+import { isLive } from '../../simulation/swarm/orchestrator/slot';
+import type { RolloutRecorder } from '../copy/rollout';
+import { settle } from '../copy/settled';
+import type { TrialCluster } from '../copy/trial-cluster';
+
+/**
+ * A slot is in a lasting crash loop if it has had more than `tasks` tasks after `after` milliseconds. Until then, its
+ * program may be waiting for a slow server.
+ */
+const crashLoop = { after: 5 * 60_000, tasks: 25 };
+/** The simulated milliseconds between two searches for stuck services. */
+const stuckCheckInterval = 15_000;
+/** The time allowed for a change, on top of the delays that its services configure. */
+const changeTimeout = 30 * 60_000;
+
+/**
+ * Advances the clock to the trial's end. A stuck service doesn't cut the others' updates short. Returns the time at
+ * which the services settled, or undefined if one of them didn't.
+ */
+export async function runToEnd(
+  trial: TrialCluster,
+  recorder: RolloutRecorder,
+  names: ReadonlySet<string>,
+  signal?: AbortSignal,
+): Promise<number | undefined> {
+  const { store } = trial.swarm;
+  const nodes = trial.all('node').length;
+  const services = [...names].flatMap((name) => store.named('service', name) ?? []);
+  const longest = services.reduce((most, service) => Math.max(most, updateTime(service, nodes)), 0);
+
+  const isStuck = (service: StoredService): boolean => {
+    const { mostTasks, isRejected, isPending, changedAt } = recorder.progressOf(service.ID);
+    const elapsed = trial.now - recorder.began;
+    if (isRejected || (elapsed > crashLoop.after && mostTasks > crashLoop.tasks)) return true;
+    return isPending && elapsed - changedAt > updateTime(service, nodes);
+  };
+  let stuck = new Set<string>();
+  let nextCheck = recorder.began + stuckCheckInterval;
+  const isAwaited = (name: string): boolean => {
+    if (trial.now >= nextCheck) {
+      nextCheck = trial.now + stuckCheckInterval;
+      stuck = new Set(services.filter(isStuck).map(({ Spec }) => Spec.Name));
+    }
+    return names.has(name) && !stuck.has(name);
+  };
+
+  const goesOn = ({ ID, Spec }: StoredService) => isAwaited(Spec.Name) && updatesWithoutStatus(trial, ID);
+  const unseen = services.filter(goesOn);
+  await trial.pass(longest, () => signal?.aborted || !unseen.some(goesOn));
+  const settledAt = await settle(trial, changeTimeout + longest, signal, isAwaited);
+
+  // The tasks of removed services may still be stopping.
+  const { poweredOff } = trial;
+  const leaving = trial
+    .all('task')
+    .filter((task) => task.DesiredState === 'remove' && names.has(task.ServiceAnnotations.Name))
+    .filter(({ NodeID = '' }) => !poweredOff.has(NodeID));
+  await trial.pass(changeTimeout, () => leaving.every(({ ID }) => store.get('task', ID)?.Status.State !== 'running'));
+
+  return stuck.size === 0 ? settledAt : undefined;
+}
+
+/** Resending the same spec clears the status of a running update, but the update continues (ORCH-83). */
+function updatesWithoutStatus({ swarm: { store } }: TrialCluster, id: string): boolean {
+  const service = store.get('service', id);
+  if (!service || service.UpdateStatus) return false;
+
+  return [...store.tasksOfService(id).values()].some((task) => {
+    const node = store.get('node', task.NodeID ?? '');
+    if (!isLive(task) || node?.Spec.Availability === 'pause') return false;
+    return task.DesiredState === 'ready' || isTaskDirty(service, task, node);
+  });
+}
+
+/** Returns an upper bound, in milliseconds, for a service's successful update. */
+function updateTime({ Spec: { Mode, UpdateConfig, TaskTemplate } }: StoredService, nodes: number): number {
+  const { Parallelism = 1, Delay = 0, Monitor = 0 } = UpdateConfig ?? {};
+  const { Healthcheck, StopGracePeriod = 0 } = TaskTemplate.ContainerSpec ?? {};
+  const step = Delay + StopGracePeriod + (Healthcheck?.StartPeriod ?? 0) + (Healthcheck?.Interval ?? 0) + 60e9;
+  const steps = Parallelism ? Math.ceil((Mode?.Replicated?.Replicas ?? nodes) / Parallelism) : 1;
+  return ((steps + 1) * step + Monitor) / 1e6;
+}
+

@@ -1,0 +1,170 @@
+// The one trial behind a plan, a forecast and a power loss: it makes a change in a copy, and reports what happened.
+import type { Service, ServiceSpec } from '../../api';
+import { isJob } from '../../diagnosis/observation';
+import { groupBy } from '../../formats/collections';
+import type { Message } from '../../formats/message';
+import { lowestCapacity, RolloutRecorder, timeWithoutTasks } from '../copy/rollout';
+import type { TrialCluster } from '../copy/trial-cluster';
+import { waitingTasks } from '../copy/waiting-tasks';
+import type { ObjectChange } from '../plan/changes';
+import { changesBetween, objectsOf } from '../plan/changes';
+import { watchGroups } from '../plan/connections';
+import type { ChangeContext } from '../plan/evidence';
+import { provenSettings } from '../plan/evidence';
+import { knownNames, lostNames } from '../plan/names';
+import { outcomeOf } from '../plan/outcome';
+import type { PlannedRollout } from '../plan/plan';
+import type { RequestedChange } from '../plan/services';
+import { runToEnd } from './end';
+import { addPrecedents } from './precedents';
+import type { Course, TriedChange } from './result';
+import { resultOf, wordsFor } from './result';
+import { baselineOf, nodesAfterChange, servicesByName, servicesOutsideCopy, touchedServices } from './touched';
+
+/** A part of a change that gets a result of its own, such as one of several stacks. */
+export interface ChangePart {
+  /**
+   * The services that the part can reach. A deployment answers for all of them. Any other change answers for the
+   * services that it turns out to touch, and has only one part.
+   */
+  readonly services: ReadonlySet<string>;
+  /** The part's own facts, in place of the common ones. */
+  readonly context?: ChangeContext;
+  /** True if nobody reads the part's result, so that its connections go to the parts at their other ends. */
+  readonly isBackground?: boolean;
+  make(): Promise<MadeChange>;
+}
+
+export interface MadeChange {
+  readonly refusal?: string;
+  /** The changes that were asked for, by service name. */
+  readonly requested?: ReadonlyMap<string, RequestedChange>;
+  /** The specs that the original swarm would get, by name. If absent, they are the specs that the copy got. */
+  readonly sent?: ReadonlyMap<string, ServiceSpec>;
+  /** Reasons for replacing tasks that the changed fields don't show, by service name. */
+  readonly reasons?: ReadonlyMap<string, Message>;
+  /** The services that the user rolls back. Their rollback is no failure. */
+  readonly rolledBack?: readonly string[];
+}
+
+/** Makes the parts of a change in their order, runs the copy to the trial's end, and returns a result for each part. */
+export async function tryChange(
+  trial: TrialCluster,
+  context: ChangeContext,
+  parts: readonly ChangePart[],
+): Promise<TriedChange[]> {
+  const { cluster, signal } = context;
+  const isDeployment = context.stack !== undefined;
+  const reachable = new Set(parts.flatMap(({ services }) => [...services]));
+
+  const old = baselineOf(trial);
+  const oldNames = knownNames(trial, reachable);
+  const objectsAfter = await watchObjects(trial);
+  const listed = parts.filter(({ isBackground }) => !isBackground);
+  const inScope = new Set(listed.flatMap(({ services }) => [...services]));
+  const scope = ({ Spec }: Service) => inScope.has(Spec.Name);
+  const connectionsAfter = context.skipsConnections
+    ? undefined
+    : await watchGroups(trial, { cluster, scope }, wordsFor(context));
+  const recorder = new RolloutRecorder(trial);
+  recorder.begin();
+
+  const done: { readonly part: ChangePart; readonly made: MadeChange }[] = [];
+  for (const part of parts) {
+    objectsAfter.attributeTo(part);
+    const made = await part.make();
+    for (const name of made.sent?.keys() ?? part.services)
+      addPrecedents(trial, part.context ?? context, name, made.sent?.get(name));
+    done.push({ part, made });
+    await trial.yieldToHost();
+  }
+  objectsAfter.attributeTo(undefined);
+  if (trial.poweredOff.size > old.poweredOff.size) recorder.recount();
+  const written = servicesByName(trial);
+
+  // Wait only for these services, because others may be permanently broken.
+  const judged = isDeployment ? reachable : await touchedServices(trial, old);
+  const settledAt = await runToEnd(trial, recorder, judged, signal);
+
+  const isJudged = (name: string) => judged.has(name);
+  const pending = await waitingTasks(trial, isJudged);
+  const rollouts = rolloutsOf(trial, recorder, judged, cluster?.services);
+  const rolledBack = new Set(done.flatMap(({ made }) => made.rolledBack ?? []));
+  const course: Course = {
+    ...(await outcomeOf(trial, isJudged, rollouts, pending, rolledBack)),
+    trial,
+    old,
+    written,
+    oldNames,
+    pending,
+    rollouts,
+    settledAt: isDeployment && parts.length === 1 && settledAt !== undefined ? settledAt - recorder.began : undefined,
+    nodes: isDeployment ? undefined : await nodesAfterChange(trial, cluster?.nodes ?? []),
+    outside: cluster && !trial.isExact ? servicesOutsideCopy(old, cluster) : [],
+    lostNames: await lostNames(trial, oldNames, reachable),
+    evidence: provenSettings(cluster),
+  };
+  const objects = await objectsAfter.changes();
+
+  // The connections come last, because trying them advances the clock.
+  const isCutShort = ({ refusal }: MadeChange) => isDeployment && refusal !== undefined;
+  const isOver = signal?.aborted || done.every(({ made }) => isCutShort(made));
+  const connections = isOver ? [] : await connectionsAfter?.(listed.map(({ services }) => services));
+
+  return done.map(({ part, made }) =>
+    resultOf(course, part.context ?? context, {
+      ...made,
+      reachable: part.services,
+      judged: isDeployment ? part.services : judged,
+      objects: objects.get(part) ?? [],
+      connections: (!isCutShort(made) && connections?.[listed.indexOf(part)]) || {},
+    }),
+  );
+}
+
+/** Notes which part writes each object, so that one comparison of all objects serves every part. */
+async function watchObjects(trial: TrialCluster) {
+  const old = await objectsOf(trial.client);
+  const writers = new Map<string, ChangePart>();
+  let writer: ChangePart | undefined;
+
+  for (const kind of ['network', 'secret', 'config', 'service'] as const)
+    trial.observe([kind], (changes) => {
+      for (const change of changes)
+        if (writer && change.kind === kind) writers.set(`${kind} ${change.object.Spec.Name}`, writer);
+    });
+
+  return {
+    attributeTo(part: ChangePart | undefined): void {
+      writer = part;
+    },
+    async changes(): Promise<ReadonlyMap<ChangePart | undefined, ObjectChange[]>> {
+      const changes = changesBetween(old, await objectsOf(trial.client));
+      return groupBy(changes, ({ kind, name }) => writers.get(`${kind} ${name}`));
+    },
+  };
+}
+
+/** Returns the rollouts of the named services in which something happened. */
+function rolloutsOf(
+  trial: TrialCluster,
+  recorder: RolloutRecorder,
+  names: ReadonlySet<string>,
+  originals: readonly Service[] = [],
+): PlannedRollout[] {
+  const jobs = new Set([...originals, ...trial.all('service')].filter(isJob).map(({ Spec }) => Spec.Name));
+
+  return recorder.rollouts
+    .filter(({ service }) => names.has(service))
+    .filter(
+      ({ tasks, updates, capacity }) =>
+        updates.length > 0 || capacity.length > 1 || tasks.some(({ states }) => states.length > 1),
+    )
+    .map((rollout) => ({
+      ...rollout,
+      before: rollout.capacity[0]?.running ?? 0,
+      lowest: lowestCapacity(rollout),
+      down: timeWithoutTasks(rollout),
+      ...(jobs.has(rollout.service) && { isJob: true }),
+    }));
+}
