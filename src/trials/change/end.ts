@@ -83,4 +83,3 @@ function updateTime({ Spec: { Mode, UpdateConfig, TaskTemplate } }: StoredServic
   const steps = Parallelism ? Math.ceil((Mode?.Replicated?.Replicas ?? nodes) / Parallelism) : 1;
   return ((steps + 1) * step + Monitor) / 1e6;
 }
-

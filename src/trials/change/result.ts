@@ -187,16 +187,24 @@ function digestDoubts({ cluster, state, registry }: ChangeContext, services: rea
     if (state || !starts || image.includes('@') || registry?.has(image)) return false;
     if (!cluster?.tasks || image !== imageOf(before?.Spec.TaskTemplate)) return false;
 
-    const ran = cluster.tasks.filter(({ Spec, Status }) => imageOf(Spec) === image && Status.ContainerStatus?.ContainerID);
+    const ran = cluster.tasks.filter(
+      ({ Spec, Status }) => imageOf(Spec) === image && Status.ContainerStatus?.ContainerID,
+    );
     return nodesFor(wanted, cluster).some(({ ID }) => !ran.some(({ NodeID }) => NodeID === ID));
   });
   if (doubted.length === 0) return [];
 
-  const message = say('whether each node can get {0}, which has no digest', shortList(doubted.map(({ image }) => image)));
+  const message = say(
+    'whether each node can get {0}, which has no digest',
+    shortList(doubted.map(({ image }) => image)),
+  );
   return [{ kind: 'standing', code: 'no-digest', services: doubted.map(({ name }) => name), message }];
 }
 
-function managerChanges({ nodes = [], manager }: ClusterView, now: readonly Node[]): Pick<Plan, 'quorum' | 'losesManager'> {
+function managerChanges(
+  { nodes = [], manager }: ClusterView,
+  now: readonly Node[],
+): Pick<Plan, 'quorum' | 'losesManager'> {
   const before = quorumOf(nodes);
   const after = quorumOf(now);
   return {

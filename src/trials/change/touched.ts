@@ -82,6 +82,10 @@ export async function nodesAfterChange(trial: TrialCluster, originals: readonly 
     if (poweredOff.has(node.ID)) return { ...node, Spec: copy.Spec, Status: down, ManagerStatus: copy.ManagerStatus };
 
     // A ready manager may be unreachable in the original, which the copy doesn't show.
-    return { ...node, Spec: copy.Spec, ManagerStatus: copy.ManagerStatus && (node.ManagerStatus ?? copy.ManagerStatus) };
+    return {
+      ...node,
+      Spec: copy.Spec,
+      ManagerStatus: copy.ManagerStatus && (node.ManagerStatus ?? copy.ManagerStatus),
+    };
   });
 }

@@ -1,8 +1,8 @@
 import type { TaskState, UpdateState } from '../../api';
 import { compareTaskStates } from '../../api';
 import { runsNow } from '../../diagnosis/observation';
-import type { StoredNode, StoredTask } from '../../simulation/swarm/objects';
 import { groupBy } from '../../formats/collections';
+import type { StoredNode, StoredTask } from '../../simulation/swarm/objects';
 import type { TrialCluster } from './trial-cluster';
 
 /** The state history of one task in a rollout. Times are milliseconds since the recording began. */
@@ -94,7 +94,7 @@ export class RolloutRecorder {
     for (const record of this.#services.values()) {
       for (const [id, task] of record.tasks) {
         if (!record.running.has(id)) record.tasks.delete(id);
- else task.states = [{ ...task.states.at(-1)!, at: 0 }];
+        else task.states = [{ ...task.states.at(-1)!, at: 0 }];
       }
       record.updates.length = 0;
       record.capacity.splice(0, record.capacity.length, { at: 0, running: record.running.size });

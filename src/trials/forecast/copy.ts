@@ -1,10 +1,8 @@
 // Chooses the services and machines for the swarm copy on which a change is tried.
 import type { Service, ServiceSpec } from '../../api';
-import { attachmentsOf, byID, isDown, isGlobal, isJob, isRunning } from '../../diagnosis/observation';
-import { isFailure } from '../../simulation/swarm/precedent';
+import { attachmentsOf, isGlobal } from '../../diagnosis/observation';
 import type { ClusterView } from '../../stack/checks';
 import { machinesOf } from '../copy/machines';
-import type { TrialCluster } from '../copy/trial-cluster';
 import { servicesNear } from '../plan/neighbourhood';
 import type { WriteRequest } from './requests';
 import { subjectOf } from './requests';
@@ -44,4 +42,3 @@ export function forecastScope(whole: ClusterView, requests: readonly WriteReques
   const sorted = nodes.toSorted((a, b) => Number(subjects.has(a.ID)) - Number(subjects.has(b.ID)));
   return { cluster, names, machines: machinesOf({ ...cluster, nodes: sorted }, { folders }) };
 }
-

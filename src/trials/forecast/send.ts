@@ -3,7 +3,6 @@ import type { ServiceSpec } from '../../api';
 import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
 import { refusalOf } from '../../client/transport';
-import { isFailure } from '../../simulation/swarm/precedent';
 import type { ClusterView } from '../../stack/checks';
 import { isPredefined } from '../../stack/compare/predefined';
 import type { TrialCluster } from '../copy/trial-cluster';

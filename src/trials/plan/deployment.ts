@@ -6,15 +6,13 @@ import { isJob } from '../../diagnosis/observation';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
-import type { Precedent } from '../../simulation/swarm/precedent';
-import { isFailure, precedentOf } from '../../simulation/swarm/precedent';
 import { namesByID } from '../../stack/compare/compare-stack';
 import { minimalUpdateSpec } from '../../stack/compare/minimal-update-spec';
 import { imageLabel } from '../../stack/convert/namespace';
 import { deployStack } from '../../stack/deploy/deploy';
 import { pinImage, taggedImage, withDigest, withTag } from '../../stack/deploy/image';
-import type { TrialCluster } from '../copy/trial-cluster';
 import type { MadeChange } from '../change/try-change';
+import type { TrialCluster } from '../copy/trial-cluster';
 import { movedPorts } from './moved-ports';
 import type { PlanOptions } from './plan';
 
@@ -121,7 +119,8 @@ async function resolve(
     trial.provideImage(imageOf(result.TaskTemplate));
     return result;
   }
-  if (answer && (answer.kind !== 'unknown' || (answer.isDenied && (answer.isFinal || !options.withRegistryAuth)))) return spec;
+  if (answer && (answer.kind !== 'unknown' || (answer.isDenied && (answer.isFinal || !options.withRegistryAuth))))
+    return spec;
   const tasks = service ? [...trial.swarm.store.tasksOfService(service.ID).values()] : [];
   const known = [stored?.TaskTemplate, ...tasks.map(({ Spec }) => Spec), service?.PreviousSpec?.TaskTemplate].find(
     (task) => task && [imageOf(task), withoutDigest(imageOf(task))].map(taggedImage).includes(image),
@@ -182,4 +181,3 @@ export function healthCheckMount({ Healthcheck, Mounts = [], Dir = '/' }: Contai
 
 export const portHolder = ({ PublishedPort, Protocol }: PortConfig, cluster: PlanOptions['cluster']) =>
   cluster?.manager?.ports?.find(({ port, protocol }) => port === PublishedPort && protocol === (Protocol || 'tcp'));
-

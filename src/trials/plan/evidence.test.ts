@@ -9,12 +9,14 @@ import { readCluster } from '../../stack/snapshot/read-swarm';
 import { TrialCluster } from '../copy/trial-cluster';
 import { withFlaws } from './flaws';
 import { planMarkdown } from './markdown';
+import { objectionsTo } from './objections';
 import type { Plan, PlanOptions } from './plan';
 import { planStack } from './plan';
 import { queryRegistries } from './registry';
 import { planText, verdictText } from './text';
-import { hasChanges, isCertain, planSucceeds } from './verdict';
+import { hasChanges, planSucceeds } from './verdict';
 
+const isCertain = (plan: Plan) => objectionsTo(plan).length === 0;
 const read = async () => new TextEncoder().encode('server { location / { proxy_pass http://legacy; } }');
 const load = (stack: object) =>
   loadStack({ files: [{ name: 'shop.yml', text: JSON.stringify(stack) }], folder: '/shop', env: {} });

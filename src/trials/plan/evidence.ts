@@ -1,17 +1,14 @@
 // Collects what the real swarm's tasks prove about each service in the stack files.
 import type { Node, Service, ServiceSpec, Task, TaskSpec } from '../../api';
 import { isRunning, takesTasks } from '../../diagnosis/observation';
-import { isLive, nodeMeetsConstraints } from '../../diagnosis/slots';
-import { groupBy } from '../../formats/collections';
+import { nodeMeetsConstraints } from '../../diagnosis/slots';
 import type { StoredService } from '../../simulation/swarm/objects';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import type { ClusterView } from '../../stack/checks';
-import { scopedName } from '../../stack/convert/namespace';
-import type { TrialCluster } from '../copy/trial-cluster';
 import { riskyChangesBetween, uncertainSettings } from './fields';
+import type { Guess } from './guesses';
 import type { PlannedRollout, PlanOptions } from './plan';
 import type { RiskyChange } from './risky-changes';
-import type { Guess } from './guesses';
 
 /**
  * The facts against which a change is judged. Only a deployment has `stack`, `loaded` and `read`. Once the change is

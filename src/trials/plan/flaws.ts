@@ -2,44 +2,19 @@ import { groupBy } from '../../formats/collections';
 import type { ClusterView, Diagnostic } from '../../stack/checks';
 import { checkStacks, english, groupDiagnostics } from '../../stack/checks';
 import { say } from '../../stack/checks/diagnostic';
-import type { PageCode } from '../../stack/checks/pages';
+import { bareName } from '../../stack/checks/discovery/names';
+import { pages } from '../../stack/checks/pages';
+import type { Page } from '../../stack/checks/pages/page';
 import type { LoadedStack } from '../../stack/compose/load';
 import { loadStack } from '../../stack/compose/load';
 import { scopedName } from '../../stack/convert/namespace';
 import { exportStack, stackText } from '../../stack/export/export-stack';
 import type { BrokenConnection } from './connections';
 import { withFileValues } from './credentials';
-import type { Plan, PlanFailure, PlanFlaw, PlanOptions } from './plan';
+import type { Plan, PlanFlaw, PlanOptions } from './plan';
 import { hasChanges, planSucceeds } from './verdict';
 
-/**
- * The errors of `check` that stop a real task even if the simulated task runs, each with the keys whose change triggers
- * the error.
- */
-const taskStoppingErrors: Readonly<Record<string, readonly string[] | undefined>> = {
-  'bad-health-check': ['healthcheck'],
-  'health-check-cycle': [],
-  'moved-data': ['image', 'volumes'],
-} satisfies Partial<Record<PageCode, readonly string[]>>;
-
-/**
- * The errors of `check` about starting tasks. They become warnings if the trial succeeds, because running tasks or the
- * order of events avoid them for now.
- */
-const startErrors: ReadonlySet<string> = new Set([
-  ...Object.keys(taskStoppingErrors),
-  ...([
-    'bad-name-server',
-    'bad-subnet',
-    'impossible-constraint',
-    'local-network',
-    'no-suitable-node',
-    'subnet-overlap',
-    'subnet-too-small',
-    'too-many-replicas',
-    'update-deadlock',
-  ] satisfies PageCode[]),
-]);
+const pageOf = (code: string) => (pages as Readonly<Record<string, Page | undefined>>)[code];
 
 const placeOf = ({ file, range, code }: Diagnostic) => `${file} ${range.start} ${code}`;
 
@@ -83,69 +58,91 @@ export function withFlaws(
   words = english,
   brought: ReadonlySet<Diagnostic> = new Set(),
 ): Plan {
-  const broughtAt = new Set([...brought].map(placeOf));
   const documents = new Map(stack.sources.map((source) => [source.name, source.document]));
   const lineOf = ({ file, range }: Diagnostic) => documents.get(file)!.position(range.start).line;
+  const positionOf = (flaw: Diagnostic) => `${flaw.file}:${lineOf(flaw)}`;
   const serviceOf = ({ subject = '' }: Diagnostic) => scopedName(tried.stack, subject);
-  const failures = new Map(tried.failures?.map((failure) => [failure.service, failure]));
-  const causes = new Set<Diagnostic>();
-  for (const flaw of tried.refusal === undefined ? found : []) {
-    const { code, severity, file, message, fixes } = flaw;
-    const service = serviceOf(flaw);
-    if (severity !== 'error' || !startErrors.has(code)) continue;
-    const failure: PlanFailure | undefined =
-      failures.get(service) ??
-      (stopsTask(flaw, service, tried)
-        ? { service, code, message: words(say('The new tasks of {0} wouldn’t run.', service)), evidence: [], fix: '' }
-        : undefined);
-    if (!failure) continue;
-    const evidence = [...failure.evidence, `${file}:${lineOf(flaw)}  ${words(message)}`];
-    failures.set(service, { ...failure, evidence, fix: failure.fix || (fixes[0] ? words(fixes[0].title) : '') });
-    causes.add(flaw);
-  }
   const byService = groupBy(found, serviceOf);
+
+  /** The findings that a failure, a connection or left data already reports. */
+  const repeated = new Set<Diagnostic>();
+
+  const failures = new Map(tried.failures?.map((failure) => [failure.service, failure]));
+  for (const flaw of tried.refusal === undefined ? found.filter(isStartError) : []) {
+    const service = serviceOf(flaw);
+    if (!failures.has(service) && !stopsTask(flaw, service, tried)) continue;
+
+    const message = words(say('The new tasks of {0} wouldn’t run.', service));
+    const failure = failures.get(service) ?? { service, code: flaw.code, message, evidence: [], fix: '' };
+    const evidence = [...failure.evidence, `${positionOf(flaw)}  ${words(flaw.message)}`];
+    const fix = failure.fix || (flaw.fixes[0] ? words(flaw.fixes[0].title) : '');
+    failures.set(service, { ...failure, evidence, fix, place: failure.place ?? positionOf(flaw) });
+    repeated.add(flaw);
+  }
+
+  const withPlace = <Entry>(entry: Entry, same: readonly Diagnostic[]): Entry => {
+    for (const flaw of same) repeated.add(flaw);
+    return same[0] ? { ...entry, place: positionOf(same[0]) } : entry;
+  };
+  const about = (service: string) => byService.get(service) ?? [];
+
   const brokenConnections = tried.brokenConnections?.map((broken) => {
-    const same = [broken.service, ...(broken.leadsTo ?? [])]
-      .flatMap((service) => byService.get(service) ?? [])
-      // Match the client's findings. A finding about the server explains the connection only if its code is
-      // `shared-name`.
-      .filter((flaw) => reports(flaw, broken) && (serviceOf(flaw) === broken.service || flaw.code === 'shared-name'));
-    for (const flaw of same) causes.add(flaw);
-    return same[0] ? { ...broken, place: `${same[0].file}:${lineOf(same[0])}` } : broken;
+    // A finding about the server explains the connection only if its code is `shared-name`.
+    const ofServers = (broken.leadsTo ?? []).flatMap(about).filter(({ code }) => code === 'shared-name');
+    return withPlace(broken, [...about(broken.service), ...ofServers].filter((flaw) => reports(flaw, broken)));
   });
-  const plan = failures.size > 0 ? { ...tried, failures: [...failures.values()], settledAt: undefined } : tried;
-  const isRepeated = (flaw: Diagnostic) =>
-    causes.has(flaw) ||
-    (flaw.code === 'local-data' && !!plan.leftData?.some(({ service }) => service === serviceOf(flaw)));
-  const flawsOf = (repeated: boolean) =>
-    groupDiagnostics(found.filter((flaw) => flaw.severity !== 'information' && isRepeated(flaw) === repeated)).map(
-      (flaw): PlanFlaw => {
-        const { file, code, fixes } = flaw;
-        const { severity, message } = adjustSeverity(flaw, planSucceeds(plan));
-        const fix = fixes[0] && { fix: words(fixes[0].title) };
-        return {
-          file,
-          line: lineOf(flaw),
-          severity,
-          code,
-          message: words(message),
-          ...fix,
-          ...(repeated && { isRepeated: true }),
-          ...(hasChanges(plan) &&
-            [flaw, ...flaw.repeats].some((each) => broughtAt.has(placeOf(each))) && { isNew: true }),
-        };
-      },
-    );
-  return { ...plan, ...(brokenConnections && { brokenConnections }), flaws: [...flawsOf(false), ...flawsOf(true)] };
+  const connectionChanges = tried.connectionChanges?.map((change) => {
+    if (change.kind !== 'lost') return change;
+    return withPlace(change, about(change.service).filter((flaw) => isAboutHost(flaw, change.question?.name ?? '')));
+  });
+  const leftData = tried.leftData?.map((data) =>
+    withPlace(data, about(data.service).filter(({ code }) => code === 'local-data')),
+  );
+
+  const plan = {
+    ...tried,
+    brokenConnections,
+    connectionChanges,
+    leftData,
+    ...(failures.size > 0 && { failures: [...failures.values()], settledAt: undefined }),
+  };
+
+  const broughtAt = new Set(hasChanges(plan) ? [...brought].map(placeOf) : []);
+  const isAboutService = ({ subject = '' }: Diagnostic) => Object.hasOwn(stack.config.services, subject);
+  const shown = found.filter(({ severity }) => severity !== 'information');
+  const flawsOf = (isRepeated: boolean) =>
+    groupDiagnostics(shown.filter((flaw) => repeated.has(flaw) === isRepeated)).map((flaw): PlanFlaw => {
+      const { file, code, fixes } = flaw;
+      const { severity, message } = adjustSeverity(flaw, planSucceeds(plan));
+      const added = [flaw, ...flaw.repeats].filter((each) => broughtAt.has(placeOf(each)));
+      return {
+        file,
+        line: lineOf(flaw),
+        severity,
+        code,
+        message: words(message),
+        ...(fixes[0] && { fix: words(fixes[0].title) }),
+        ...(isRepeated && { isRepeated }),
+        ...(added.length > 0 && { isNew: true, services: [...new Set(added.filter(isAboutService).map(serviceOf))] }),
+      };
+    });
+
+  return { ...plan, flaws: [...flawsOf(false), ...flawsOf(true)] };
 }
 
-/** True if a finding of `check` reports the same problem as a broken connection. */
-const reports = ({ code, message }: Diagnostic, { codes, kind, host }: BrokenConnection): boolean =>
-  codes.includes(code) &&
-  (kind === 'port' || kind === 'route' || english(message).toLowerCase().includes(host.toLowerCase()));
+const isStartError = ({ severity, code }: Pick<Diagnostic, 'severity' | 'code'>): boolean =>
+  severity === 'error' && pageOf(code)?.stopsTasks !== undefined;
 
+const isAboutHost = (flaw: Diagnostic, host: string): boolean =>
+  flaw.host !== undefined && bareName(flaw.host.toLowerCase()) === bareName(host.toLowerCase());
+
+/** True if a finding of `check` reports the same problem as a broken connection. */
+const reports = (flaw: Diagnostic, { codes, kind, host }: BrokenConnection): boolean =>
+  codes.includes(flaw.code) && (kind === 'port' || kind === 'route' || isAboutHost(flaw, host));
+
+/** True if the deployment brings in an error that stops a real task, although the simulated task runs. */
 function stopsTask({ code }: Diagnostic, name: string, { services = [], rollouts }: Plan): boolean {
-  const keys = taskStoppingErrors[code];
+  const keys = pageOf(code)?.stopsTasks?.keys;
   const { change, fields = [] } = services.find(({ service }) => service === name) ?? {};
   if (!keys || !rollouts.some(({ service }) => service === name)) return false;
   return change === 'create' || fields.some(({ path }) => keys.includes(String(path[0])));
@@ -161,7 +158,7 @@ function adjustSeverity(
       severity: 'warning',
       message: say('{0} This is a guess: a standalone container or a DNS server may have the name.', [message]),
     };
-  if (works && severity === 'error' && startErrors.has(code))
+  if (works && isStartError({ severity, code }))
     return {
       severity: 'warning',
       message: say('This deployment isn’t affected, but a later one can be: {0}', [message]),
@@ -178,8 +175,8 @@ export function assumedHosts(stack: LoadedStack, { stack: name, refusal, assumed
   const faults = new Set(unknown().map(placeOf));
   // Checking against an empty swarm reveals every name expected from other stacks.
   const lines = unknown({ services: [] }).flatMap((diagnostic) => {
-    const [service, host] = diagnostic.message.values.map(String);
-    const joined = Object.keys(services[service!]?.networks ?? {}).filter((key) => networks[key]?.external);
+    const { subject = '', host } = diagnostic;
+    const joined = Object.keys(services[subject]?.networks ?? {}).filter((key) => networks[key]?.external);
     if (faults.has(placeOf(diagnostic)) || assumed.some((line) => line.includes(`alias=${host} `))) return [];
     return [`# another stack has "${host}" on ${joined.map((key) => networks[key]?.name ?? key).join(' or ')}`];
   });

@@ -1,6 +1,20 @@
+import { gateSummary, marksOf } from './marks';
+import type { Gate, Objection } from './objections';
+import { defaultGate } from './objections';
 import type { Plan } from './plan';
-import { changeText, fieldText, groupWaitingTasks, outageText, planText, verdictText } from './text';
-import { brokenConnectionsOf, flawsOf, outagesOf, unexplainedNames, unexplainedTasks, warningTexts } from './verdict';
+import { acceptHint, changeText, fieldText, groupWaitingTasks, outageText, planText, verdictText } from './text';
+import {
+  brokenConnectionsOf,
+  defaultedCode,
+  doubtEntries,
+  emptiedCode,
+  flawsOf,
+  otherConnectionChanges,
+  outagesOf,
+  unexplainedNames,
+  unexplainedTasks,
+  warningTexts,
+} from './verdict';
 
 /** GitHub rejects comments over 65,536 characters. This limit leaves room for a few lines around the plan. */
 const maxCharacters = 62_000;
@@ -14,10 +28,10 @@ interface Detail {
 }
 
 /** Formats a plan as a pull request comment. An oversized plan loses its details first. */
-export function planMarkdown(plan: Plan): string {
+export function planMarkdown(plan: Plan, gate: Gate = defaultGate): string {
   let detail: Detail = { whole: true, values: true, later: 4_096, first: 4_096 };
   for (;;) {
-    const text = markdown(plan, detail);
+    const text = markdown(plan, gate, detail);
     if (text.length <= maxCharacters || detail.first === 1) return text;
     if (detail.whole) detail = { ...detail, whole: false };
     else if (detail.values) detail = { ...detail, values: false };
@@ -26,10 +40,9 @@ export function planMarkdown(plan: Plan): string {
   }
 }
 
-function markdown(plan: Plan, { whole, values, later, first }: Detail): string {
-  const { stack, refusal, services = [], objects, doubts, connectionNotes = [] } = plan;
-  const { failures = [], assumed = [], refusalNotes = [], leftData = [] } = plan;
-  const warnings = warningTexts(plan);
+function markdown(plan: Plan, gate: Gate, { whole, values, later, first }: Detail): string {
+  const { stack, refusal, services = [], objects, warnings = [], connectionNotes = [] } = plan;
+  const { failures = [], assumed = [], refusalNotes = [], leftData = [], unusedData = [] } = plan;
   const cut = (text: string) => (values || text.length <= 400 ? text : `${text.slice(0, 400)}…`);
   const code = (text: string) => codeSpan(cut(text));
   const prose = (text: string) => escapeMarkdown(cut(text));
@@ -54,58 +67,72 @@ function markdown(plan: Plan, { whole, values, later, first }: Detail): string {
       // A pipe ends a table cell even inside a code span.
       return `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
     });
-  const flaws = (severity: 'error' | 'warning') =>
-    flawsOf(plan, severity).map(({ file, line, message }) => `${code(`${file}:${line}`)} ${prose(message)}`);
-  const connections = (areNew: boolean) =>
-    brokenConnectionsOf(plan, areNew).map(({ message, place, fix }) =>
-      [...(place ? [code(place)] : []), prose(message), prose(fix)].join(' ').trimEnd(),
+  const marks = marksOf(plan, gate);
+  const markOf = (entry: object) => (marks.has(entry) ? `**${code(marks.get(entry) ?? '')}**` : '');
+  const item = (entry: object, ...parts: (string | undefined)[]) => [...parts, markOf(entry)].filter(Boolean).join(' ');
+  // Marked entries come first, so that a shortened list keeps them.
+  const markedFirst = <Entry extends object>(entries: readonly Entry[]) =>
+    entries.toSorted((a, b) => Number(marks.has(b)) - Number(marks.has(a)));
+  const items = (entries: readonly Pick<Objection, 'message' | 'place' | 'fix'>[]) =>
+    markedFirst(entries).map((entry) =>
+      item(entry, entry.place && code(entry.place), prose(entry.message), prose(entry.fix ?? '')),
     );
+  const flaws = (severity: 'error' | 'warning') =>
+    markedFirst(flawsOf(plan, severity)).map((flaw) =>
+      item(flaw, code(`${flaw.file}:${flaw.line}`), prose(flaw.message)),
+    );
+  const connections = (areNew: boolean) => items(brokenConnectionsOf(plan, areNew));
+  const warningsWith = (wanted: string) => items(warnings.filter((warning) => warning.code === wanted));
+  const { accepted, blocking } = gateSummary(plan, gate);
+
   const same = services.length - rows.length;
   const waiting = groupWaitingTasks(unexplainedTasks(plan)).map(({ tasks: [task, ...others], more }) => {
     const rest = others.length + more;
     return `${code(`${task!.service}.${task!.slot}`)}${rest > 0 ? ` and ${rest} more` : ''} would not run: ${code(task!.message)}`;
   });
   return [
-    `### ${code(stack)}: ${verdictText(plan)}`,
+    `### ${code(stack)}: ${verdictText(plan, gate)}`,
     '',
-    ...(refusal === undefined ? [] : [fenced(cut(refusal)), '', ...list('', refusalNotes.map(prose), first)]),
-    ...list('Warning: emptied values', warnings.emptied.map(prose), first),
-    ...list('Warning: defaults replace values', warnings.defaulted.map(prose), first),
+    ...(refusal === undefined
+      ? []
+      : [fenced(cut(refusal)), '', markOf(plan), '', ...list('', refusalNotes.map(prose), first)]),
+    ...list('Warning: emptied values', warningsWith(emptiedCode), first),
+    ...list('Warning: defaults replace values', warningsWith(defaultedCode), first),
     ...list(
       '',
-      failures.map(({ message, evidence, fix }) =>
-        [prose(message), ...evidence.slice(0, 2).map(code), prose(fix)].join(' ').trimEnd(),
+      failures.map((failure) =>
+        item(failure, prose(failure.message), ...failure.evidence.slice(0, 2).map(code), prose(failure.fix)),
       ),
       first,
     ),
     ...list('Connections that would fail', connections(true), first),
+    ...list('Connections that change', items(otherConnectionChanges(plan)), first),
     ...list('Connections that fail already', connections(false), first),
     ...some(
       [],
       connectionNotes.map((note) => `${prose(note)}  `),
       first,
     ),
-    ...list(
-      'Data stays behind',
-      leftData.map(({ message }) => prose(message)),
-      first,
-    ),
+    ...list('Data stays behind', items(leftData), first),
+    ...list('Data that no task uses afterwards', items(unusedData), first),
     ...list(
       'Goes down',
       outagesOf(plan).map((outage) => `${code(outage.service)} ${outageText(outage)}`),
       first,
     ),
-    ...list('Not checked', [...doubts.map(prose), ...assumed.map((line) => `assumed: ${code(line)}`)], first),
+    ...list('Not checked', [...items(doubtEntries(plan)), ...assumed.map((line) => `assumed: ${code(line)}`)], first),
     ...list('Wrong in the files', flaws('error'), later),
     ...list(
       'Warnings',
       [
-        ...warnings.others.map(prose),
         ...flaws('warning'),
+        ...warningTexts(plan).others.map(prose),
         ...unexplainedNames(plan).map(({ name, from }) => `${code(name)} would no longer resolve from ${code(from)}`),
       ],
       later,
     ),
+    ...list('Accepted', accepted.map(code), first),
+    ...(blocking.length > 0 ? [`${acceptHint} ${code(`--accept ${blocking[0]}`)}.`, ''] : []),
     ...some(['| Service | Change | Values |', '| --- | --- | --- |'], rows, later),
     ...list(
       '',
@@ -117,7 +144,7 @@ function markdown(plan: Plan, { whole, values, later, first }: Detail): string {
     ),
     ...(same > 0 && rows.length > 0 ? [`${same} service${same === 1 ? ' stays' : 's stay'} unchanged.`, ''] : []),
     ...(whole
-      ? ['<details><summary>The whole plan</summary>', '', fenced(planText(plan)), '', '</details>']
+      ? ['<details><summary>The whole plan</summary>', '', fenced(planText(plan, gate)), '', '</details>']
       : ['Details are left out to fit a comment. `--format text` prints them all.']),
     '',
   ].join('\n');

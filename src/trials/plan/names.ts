@@ -1,7 +1,6 @@
 import { shortList } from '../../diagnosis/finding';
 import { say } from '../../formats/message';
 import type { StoredTask } from '../../simulation/swarm/objects';
-import { shortName, stackLabel } from '../../stack/convert/namespace';
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { Doubt } from './doubts';
 
@@ -45,7 +44,11 @@ export function knownNames(trial: TrialCluster, clients: ReadonlySet<string>): K
 }
 
 /** Returns the names that services resolved before the deployment and, though still running, no longer resolve. */
-export async function lostNames(trial: TrialCluster, before: KnownNames, clients: ReadonlySet<string>): Promise<LostName[]> {
+export async function lostNames(
+  trial: TrialCluster,
+  before: KnownNames,
+  clients: ReadonlySet<string>,
+): Promise<LostName[]> {
   const now = knownNames(trial, clients);
   const running = runningTasks(trial);
   /** The names that disappeared, by network. */

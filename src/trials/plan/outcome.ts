@@ -6,13 +6,9 @@ import { verbatim } from '../../diagnosis/finding';
 import { isJob } from '../../diagnosis/observation';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import type { StoredService } from '../../simulation/swarm/objects';
-import { isTaskDirty } from '../../simulation/swarm/orchestrator/dirty';
-import { isLive } from '../../simulation/swarm/orchestrator/slot';
 import { isFailure, precedentFor } from '../../simulation/swarm/precedent';
-import type { Rollout, RolloutRecorder } from '../copy/rollout';
+import type { Rollout } from '../copy/rollout';
 import type { ServiceNameFilter } from '../copy/settled';
-import { settle } from '../copy/settled';
 import { statesOf } from '../copy/sick-services';
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { TaskEnd, WaitingTask } from '../copy/waiting-tasks';
@@ -56,7 +52,11 @@ export async function outcomeOf(
       : undefined;
     const finding = stopped ?? (state.kind === 'sick' ? state.findings[0] : undefined);
     // A job may run for days, so a job that still runs is listed as unchecked, not as failed.
-    const isFine = state.kind === 'well' || (isJob(service) && state.running > 0);
+    // Between two runs of periodic work the state is unknown, and `pending` shows whether a health check ended the run.
+    const isFine =
+      state.kind === 'well' ||
+      (state.kind === 'unknown' && state.completed > 0) ||
+      (isJob(service) && state.running > 0);
     if (!finding && !waiting && isFine) {
       for (const warning of findings) if (warning.severity === 'warning') warnings.push({ ...warning, service: name });
       continue;

@@ -1,64 +1,29 @@
 import type { ProfileName } from '../../api';
-import { isJob } from '../../diagnosis/observation';
-import type { Message } from '../../formats/message';
-import { english, formatMessage, say } from '../../formats/message';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
-import { fromBase64, toBase64 } from '../../simulation/runtime/base64';
 import type { Files } from '../../simulation/unix/files';
 import type { ClusterView } from '../../stack/checks';
 import type { Severity } from '../../stack/checks/diagnostic';
-import type { ServiceChange } from '../../stack/compare/compare-stack';
-import { compareStack } from '../../stack/compare/compare-stack';
 import type { LoadedStack } from '../../stack/compose/load';
 import { shortName } from '../../stack/convert/namespace';
 import type { ResolveImage, StackHost } from '../../stack/deploy/deploy';
-import { descriptionsOf } from '../../stack/deploy/describe';
-import { taggedImage } from '../../stack/deploy/image';
-import { beforeDeploy } from '../../stack/deploy/read';
-import { fingerprint } from '../../stack/snapshot/fingerprint';
-import { copyCluster } from '../copy/copy-cluster';
-import { machinesOf } from '../copy/machines';
-import { copyMountedFiles, mountedFiles } from '../copy/mounted-files';
+import { wordsFor } from '../change/result';
 import type { Rollout } from '../copy/rollout';
-import { lowestCapacity, RolloutRecorder, timeWithoutTasks } from '../copy/rollout';
-import type { ServiceNameFilter } from '../copy/settled';
-import { copySettleTimeout, settle } from '../copy/settled';
-import { TrialCluster } from '../copy/trial-cluster';
 import type { WaitingTask } from '../copy/waiting-tasks';
-import { waitingTasks } from '../copy/waiting-tasks';
-import { assumedImages, missingImages, suggestImages } from '../fitting/assumed-images';
+import type { LeftData } from '../data/left-data';
 import type { MissingInputs } from '../fitting/complete-stack';
-import { hasMissingInputs, missingText } from '../fitting/complete-stack';
-import { defaultMachineSize, fittingCluster, foldersOf } from '../fitting/fitting-cluster';
 import type { Neighbour } from '../fitting/neighbours';
-import { missedNeighbours, neighbourCommand, neighbourService } from '../fitting/neighbours';
+import { missedNeighbours } from '../fitting/neighbours';
 import type { Quorum } from '../forecast/quorum';
 import type { ObjectChange } from './changes';
-import { changesBetween, objectsOf } from './changes';
 import type { PlannedConnections } from './connections';
-import { watchConnections } from './connections';
-import { shownRefusal, withFileValues, withoutQuotedValues } from './credentials';
-import { deploy } from './deployment';
 import type { Doubt } from './doubts';
-import { doubtsOf, hiddenValueDoubts, spellingDoubts, uncopiedDoubts } from './doubts';
-import { provenSettings, trialServices } from './evidence';
 import type { Guess } from './guesses';
-import { guessFor, isSameGuess } from './guesses';
-import type { LeftData } from '../data/left-data';
-import { leftData } from './left-data';
-import { explainPortRace } from './moved-ports';
 import type { LostName } from './names';
-import { knownNames, lostNameDoubts, lostNames } from './names';
-import { neighbourhood } from './neighbourhood';
-import { giveUpLimits, outcomeOf, waitForServices } from './outcome';
 import type { RegistryAnswers } from './registry';
 import type { ServicePlan } from './services';
-import { servicePlans } from './services';
-import { lostValues, variablesCausingRefusal } from './unset-variables';
-import { defaultedCode, emptiedCode } from './verdict';
-import { wordsFor } from '../change/result';
 import type { TriedStack } from './try-stacks';
 import { tryStacks } from './try-stacks';
+import { lostValues, variablesCausingRefusal } from './unset-variables';
 
 /**
  * The predicted effects of a deployment, or of any other change, as plain data. Times are milliseconds since the change
@@ -129,6 +94,8 @@ export interface PlanFailure {
   readonly evidence: readonly string[];
   /** The suggested fix; empty if the evidence is enough. */
   readonly fix: string;
+  /** The position of an error of `check` that explains the failure, as `file:line`. */
+  readonly place?: string;
 }
 
 /** A problem in a stack file that a trial doesn't reveal, with its location. */
@@ -144,6 +111,8 @@ export interface PlanFlaw {
   readonly isRepeated?: boolean;
   /** True for an error of `check` that the running stack doesn't have. */
   readonly isNew?: boolean;
+  /** The services in which the error is new. */
+  readonly services?: readonly string[];
 }
 
 export interface PlannedRollout extends Rollout {
@@ -206,7 +175,8 @@ export async function planStacks(stacks: readonly PlanOptions[]): Promise<Plan[]
   const { results } = await tryWithAssumptions(stacks);
 
   const plans: Plan[] = [];
-  for (const { options, plan } of results) if (!options.isNeighbour) plans.push(await withUnsetVariables(plan, options));
+  for (const { options, plan } of results)
+    if (!options.isNeighbour) plans.push(await withUnsetVariables(plan, options));
   return plans;
 }
 

@@ -3,14 +3,20 @@ import type { FieldChange } from '../../stack/compare/compare-stack';
 import { formatValue } from '../../stack/compare/format-value';
 import type { RolloutTask } from '../copy/rollout';
 import type { ObjectChange } from './changes';
+import { gateSummary, marksOf } from './marks';
+import type { Gate } from './objections';
+import { defaultGate, rulingsOn } from './objections';
 import type { Plan, PlanFlaw, PlannedRollout } from './plan';
 import type { ServicePlan } from './services';
 import type { Outage } from './verdict';
 import {
   brokenConnectionsOf,
+  doubtEntries,
   flawsOf,
   hasChanges,
+  isLostValue,
   isRefusedByChance,
+  otherConnectionChanges,
   outagesOf,
   planSucceeds,
   unexplainedNames,
@@ -20,56 +26,66 @@ import {
 
 const marks: Readonly<Record<ObjectChange['change'], string>> = { create: '+', update: '~', remove: '-' };
 
+interface Entry {
+  readonly message: string;
+  readonly evidence?: readonly string[];
+  readonly fix?: string | undefined;
+}
+
+export const acceptHint = 'The marked lines stop the deployment. If you intend one, add its code, as in';
+
 const section = (title: string, lines: readonly string[]): string[] =>
   lines.length > 0 ? [title, ...lines.map((line) => `  ${line}`), ''] : [];
 
 /**
  * Formats a plan: the verdict, connections, left-behind data, outages and assumptions, followed by warnings, changes and rollouts.
  */
-export function planText(plan: Plan): string {
-  const { stack, refusal, rollouts, settledAt, doubts, connectionNotes = [] } = plan;
-  const { failures = [], assumed = [], refusalNotes = [], leftData = [] } = plan;
+export function planText(plan: Plan, gate: Gate = defaultGate): string {
+  const { stack, refusal, rollouts, settledAt, connectionNotes = [], warnings = [] } = plan;
+  const { failures = [], assumed = [], refusalNotes = [], leftData = [], unusedData = [] } = plan;
   const pending = unexplainedTasks(plan);
-  const warnings = warningTexts(plan);
+  const { accepted, blocking } = gateSummary(plan, gate);
+
+  const entryMarks = marksOf(plan, gate);
+  const marked = (text: string, entry: object) => (entryMarks.has(entry) ? `${text}  ${entryMarks.get(entry)}` : text);
+  const entryLines = (entry: Entry, place?: string) => [
+    marked(place ? `${place}  ${entry.message}` : entry.message, entry),
+    ...(entry.evidence ?? []).map((line) => `  ${line}`),
+    ...(entry.fix ? [`  fix: ${entry.fix}`] : []),
+  ];
+  const linesOf = (entries: readonly Entry[]) => entries.flatMap((entry) => entryLines(entry));
   const flawLines = (severity: PlanFlaw['severity']) =>
-    flawsOf(plan, severity).flatMap(({ file, line, message, fix }) => [
-      `${file}:${line}  ${message}`,
-      ...(fix === undefined ? [] : [`  fix: ${fix}`]),
-    ]);
+    flawsOf(plan, severity).flatMap((flaw) => entryLines(flaw, `${flaw.file}:${flaw.line}`));
   const connectionLines = (areNew: boolean) =>
-    brokenConnectionsOf(plan, areNew).flatMap(({ message, place, fix }) => [
-      place ? `${place}  ${message}` : message,
-      ...(fix ? [`  fix: ${fix}`] : []),
-    ]);
+    brokenConnectionsOf(plan, areNew).flatMap((broken) => entryLines(broken, broken.place));
+
   return [
-    `Plan for stack ${stack}: ${verdictText(plan)}`,
-    ...(refusal === undefined ? [] : [refusal, ...refusalNotes].flatMap(indented)),
-    ...[...warnings.emptied, ...warnings.defaulted].map((text) => `  Warning: ${text}`),
-    ...failures.flatMap(({ message, evidence, fix }) => [
-      `  ${message}`,
-      ...[...evidence, ...(fix ? [`fix: ${fix}`] : [])].map((line) => `    ${line}`),
-    ]),
+    `Plan for stack ${stack}: ${verdictText(plan, gate)}`,
+    ...(refusal === undefined ? [] : [marked(refusal.trimEnd(), plan), ...refusalNotes].flatMap(indented)),
+    ...linesOf(warnings.filter(isLostValue)).map((text) => `  Warning: ${text}`),
+    ...linesOf(failures).map((line) => `  ${line}`),
     ...(planSucceeds(plan) && rollouts.length > 0
       ? [`  All services would be ready after ${seconds(settledAt!)}.`]
       : []),
     '',
     ...section('Connections that would fail:', connectionLines(true)),
+    ...section('Connections that change:', linesOf(otherConnectionChanges(plan))),
     ...section('Connections that fail already:', connectionLines(false)),
     ...(connectionNotes.length > 0 ? [...connectionNotes, ''] : []),
-    ...section(
-      'Data stays behind:',
-      leftData.map(({ message }) => message),
-    ),
+    ...section('Data stays behind:', linesOf(leftData)),
+    ...section('Data that no task uses afterwards:', linesOf(unusedData)),
     ...section(
       'Goes down:',
       outagesOf(plan).map((outage) => `${outage.service} ${outageText(outage)}`),
     ),
     ...section('Not checked:', [
-      ...doubts,
+      ...linesOf(doubtEntries(plan)),
       ...section('Assumed to be set up by these commands:', assumed).slice(0, -1),
     ]),
     ...section('Wrong in the files:', flawLines('error')),
-    ...section('Warnings:', [...warnings.others, ...flawLines('warning')]),
+    ...section('Warnings:', [...warningTexts(plan).others, ...flawLines('warning')]),
+    ...section('Accepted:', accepted),
+    ...(blocking.length > 0 ? [`${acceptHint} --accept ${blocking[0]}`, ''] : []),
     ...(plan.withExamples ? exampleLines(plan.withExamples) : ['Changes:', ...changeLines(plan)]),
     '',
     ...rollouts.flatMap((rollout) => [...rolloutLines(rollout, plan), '']),
@@ -81,30 +97,40 @@ export function planText(plan: Plan): string {
   ].join('\n');
 }
 
-export function verdictText(plan: Plan): string {
+/** Returns a plan's headline. It says "would work" only if nothing harms, and the gate lets the deployment pass. */
+export function verdictText(plan: Plan, gate: Gate = defaultGate): string {
   if (isRefusedByChance(plan)) return 'the deployment would be refused or not, by chance';
   if (plan.refusal !== undefined) return 'the deployment would be refused';
   if (!planSucceeds(plan)) return 'the deployment would fail';
-  const errors = flawsOf(plan, 'error').length;
-  const broken = (areNew: boolean, one: string, several: string) => {
-    const { length } = brokenConnectionsOf(plan, areNew);
-    return length === 0 ? [] : [length === 1 ? `a connection ${one}` : `${length} connections ${several}`];
-  };
-  const drawbacks = [
-    ...broken(true, 'would fail', 'would fail'),
-    ...broken(false, 'fails already', 'fail already'),
-    ...(errors > 0 ? [`the files have ${errors === 1 ? 'an error' : `${errors} errors`}`] : []),
-    ...(plan.leftData?.some(({ isCertain }) => isCertain) ? ['data stays behind'] : []),
-  ];
+
+  const drawbacks = drawbacksOf(plan, gate);
   const works = drawbacks.length > 0 ? 'the tasks would start' : 'the deployment would work';
-  const { emptied, defaulted } = warningTexts(plan);
-  if (emptied.length + defaulted.length > 0) drawbacks.push('an unset variable changes a running value');
-  const isPartial = plan.connections?.some(({ result }) => result === 'not checked');
-  return [
-    hasChanges(plan) ? works : 'the deployment would change nothing',
-    ...(plan.doubts.length > 0 || plan.assumed?.length || isPartial ? ['as far as it was checked'] : []),
-    ...(drawbacks.length > 0 ? [`but ${drawbacks.join(' and ')}`] : []),
-  ].join(', ');
+  const hasOpenConnection = plan.connections?.some(({ result, isPartial }) => result === 'not checked' || isPartial);
+
+  const clauses = [hasChanges(plan) ? works : 'the deployment would change nothing'];
+  if (plan.doubts.length > 0 || plan.assumed?.length || hasOpenConnection) clauses.push('as far as it was checked');
+  if (drawbacks.length > 0) clauses.push(`but ${drawbacks.join(' and ')}`);
+  return clauses.join(', ');
+}
+
+function drawbacksOf(plan: Plan, gate: Gate): string[] {
+  const counted: readonly (readonly [entries: readonly object[], one: string, several: string])[] = [
+    [brokenConnectionsOf(plan, true), 'a connection would fail', '# connections would fail'],
+    [brokenConnectionsOf(plan, false), 'a connection fails already', '# connections fail already'],
+    [flawsOf(plan, 'error'), 'the files have an error', 'the files have # errors'],
+  ];
+  const drawbacks = counted
+    .filter(([entries]) => entries.length > 0)
+    .map(([{ length }, one, several]) => (length === 1 ? one : several.replace('#', String(length))));
+
+  // An error of check that the plan shows as a warning is a drawback only if it stops the deployment.
+  const named = new Set(counted.flatMap(([entries]) => entries));
+  const warnings = new Set<object>(flawsOf(plan, 'warning'));
+  for (const { entry, objection, summary, isBlocking } of rulingsOn(plan, gate)) {
+    const isHarm = objection.level === 'harm' && !warnings.has(entry);
+    if ((isBlocking || isHarm) && !named.has(entry)) drawbacks.push(summary);
+  }
+  return [...new Set(drawbacks)];
 }
 
 export const outageText = ({ milliseconds, keepsConnections }: Outage): string =>

@@ -190,7 +190,9 @@ function withFileFacts(
 }
 
 const secretsIn = (contents: ReadonlyMap<string, string>): string[] =>
-  [...contents].filter(([key]) => key.startsWith('secrets ')).map(([, data]) => new TextDecoder().decode(fromBase64(data)));
+  [...contents]
+    .filter(([key]) => key.startsWith('secrets '))
+    .map(([, data]) => new TextDecoder().decode(fromBase64(data)));
 
 /**
  * Base64 placeholder contents for a running config that differs from its file, so that the simulated engine rejects the

@@ -1,25 +1,13 @@
 import type { RolloutTask } from '../copy/rollout';
 import type { BrokenConnection } from './connections';
-import type { Plan, PlanFlaw } from './plan';
+import type { Plan, PlanFlaw, PlanWarning } from './plan';
 
-/** True if the engine accepts the deployment, its updates complete and all its tasks run. */
-export const planSucceeds = ({ refusal, settledAt }: Plan): boolean => refusal === undefined && settledAt !== undefined;
-
-/** Returns the reasons for which `--strict` stops a deployment that would work. */
-export function objectionsTo(plan: Plan): string[] {
-  const { notChecked = [], leftData = [], flaws = [] } = plan;
-  const { emptied, defaulted } = warningTexts(plan);
-  const objections = {
-    'an unset variable changes a running value': emptied.length + defaulted.length > 0,
-    'a connection would fail': brokenConnectionsOf(plan, true).length > 0,
-    'the change brings in an error of check': flaws.some(({ isNew, isRepeated }) => isNew && !isRepeated),
-    'data stays behind': leftData.length > 0,
-    'the plan has a specific doubt': notChecked.some(({ kind }) => kind === 'specific'),
-  };
-  return Object.entries(objections).flatMap(([text, holds]) => (holds ? text : []));
-}
-
-export const isCertain = (plan: Plan): boolean => objectionsTo(plan).length === 0;
+/**
+ * True if the engine accepts the deployment, its updates complete, all its tasks run, and no other stack's service
+ * answers in place of its own.
+ */
+export const planSucceeds = ({ refusal, settledAt, connectionChanges = [] }: Plan): boolean =>
+  refusal === undefined && settledAt !== undefined && !connectionChanges.some(({ level }) => level === 'failure');
 
 /** True if the copy can't show what happens to a service, so that outages and lost data may be missing. */
 export const isPartial = ({ notChecked = [] }: Plan): boolean => notChecked.some(({ code }) => code === 'uncopied');
@@ -43,6 +31,14 @@ export const unexplainedTasks = ({ pending, failures = [] }: Plan): Plan['pendin
 export const brokenConnectionsOf = ({ brokenConnections = [] }: Plan, areNew: boolean): BrokenConnection[] =>
   brokenConnections.filter(({ isNew }) => isNew === areNew);
 
+/** Returns the changes of connections that aren't among the broken connections. */
+export const otherConnectionChanges = ({ connectionChanges = [] }: Plan) =>
+  connectionChanges.filter(({ kind }) => kind !== 'broken' && kind !== 'taken');
+
+/** Returns a plan's doubts as entries, also if it has only their texts. */
+export const doubtEntries = ({ notChecked, doubts }: Plan): readonly { readonly message: string }[] =>
+  notChecked ?? doubts.map((message) => ({ message }));
+
 /** Returns the lost names that no broken connection reports. */
 export function unexplainedNames({ lostNames, brokenConnections = [] }: Plan): Plan['lostNames'] {
   const reported = new Set(brokenConnections.map(({ service, host }) => `${service} ${host}`));
@@ -54,6 +50,8 @@ export const hasChanges = ({ objects, services = [] }: Plan): boolean =>
 
 export const emptiedCode = 'emptied-value';
 export const defaultedCode = 'defaulted-value';
+
+export const isLostValue = ({ code }: PlanWarning): boolean => code === emptiedCode || code === defaultedCode;
 
 /** Returns a plan's warning texts. Those about unset variables are separate, to be shown right below the verdict. */
 export function warningTexts({ warnings = [] }: Plan): Record<'emptied' | 'defaulted' | 'others', string[]> {
@@ -111,24 +109,5 @@ function downtime(tasks: readonly RolloutTask[], lasts: number): number {
   return Math.round(sum);
 }
 
-/** Returns a plan's JSON form, with the verdict, outages and assumptions first. */
-export function planReport(plan: Plan): object {
-  const { stack, refusal, failures, leftData = [], doubts, notChecked = [], assumed, assumedImages, ...rest } = plan;
-  const { connections = [], brokenConnections: _, connectionNotes: __, ...details } = rest;
-  const verdict = planSucceeds(plan) ? 'works' : 'fails';
-  const outages = outagesOf(plan);
-  return {
-    stack,
-    verdict,
-    refusal,
-    failures,
-    leftData,
-    outages,
-    doubts,
-    notChecked,
-    assumed,
-    assumedImages,
-    connections,
-    ...details,
-  };
-}
+export { objectionsTo } from './objections';
+export { planReport } from './report';

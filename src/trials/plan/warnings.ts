@@ -146,9 +146,14 @@ function* heldPorts({ cluster }: ChangeContext, services: readonly TrialService[
 }
 
 /** Warns that Traefik may send requests to stopped tasks, because it routes directly to tasks and polls their list. */
-function* staleProxies(services: readonly TrialService[], all: ReadonlyMap<string, Pick<Service, 'Spec'>>): Generator<Warning> {
+function* staleProxies(
+  services: readonly TrialService[],
+  all: ReadonlyMap<string, Pick<Service, 'Spec'>>,
+): Generator<Warning> {
   if (!services.some(({ stopped, isReplaced }) => isReplaced || stopped.length > 0)) return;
-  const proxies = [...all.values()].map(({ Spec }) => Spec).filter(({ TaskTemplate }) => /(^|\/)traefik([:@]|$)/.test(imageOf(TaskTemplate)));
+  const proxies = [...all.values()]
+    .map(({ Spec }) => Spec)
+    .filter(({ TaskTemplate }) => /(^|\/)traefik([:@]|$)/.test(imageOf(TaskTemplate)));
   for (const { name, after, rollout } of services) {
     if (!rollout?.tasks.some(({ states, stopAt }) => states[0]!.state === 'running' && stopAt !== undefined)) continue;
     const labels = Object.entries(after.Spec.Labels ?? {});

@@ -5,6 +5,11 @@ export interface Page {
   /** The rule that Docker follows. */
   readonly rule: string;
   readonly mend: string;
+  /**
+   * Set if the error can keep a task from starting. A trial decides that, unless the simulation can't show the fault.
+   * Then `keys` lists the service's keys whose change brings it in.
+   */
+  readonly stopsTasks?: { readonly keys?: readonly string[] };
   /** A stack file excerpt that shows the corrected form. */
   readonly example?: string;
   /** A shell script that works around the problem, with its explanation. */

@@ -22,6 +22,7 @@ export const swarmPages = {
     example: 'constraints:\n  - node.role == manager\n  - node.labels.zone != b',
   },
   'impossible-constraint': {
+    stopsTasks: {},
     title: 'No node can satisfy this constraint',
     what: 'The engine creates the service, but its tasks stay pending: "no suitable node".',
     rule: 'A node must satisfy all constraints of a service. Keys are `node.id`, `node.hostname`, `node.role` (manager or worker), `node.ip`, `node.platform.os`, `node.platform.arch`, `node.labels.NAME` and `engine.labels.NAME`. Architectures have the names of the kernel: `x86_64`, `aarch64`.',
@@ -35,12 +36,14 @@ export const swarmPages = {
     example: 'preferences:\n  - spread: node.labels.zone',
   },
   'no-suitable-node': {
+    stopsTasks: {},
     title: 'No node of this swarm can run the service',
     what: 'The engine creates the service, but its tasks stay pending until a node changes. The message gives the reason for each node.',
     rule: 'A node must be active and ready, satisfy all constraints, and have enough free CPUs and memory.',
     mend: 'Label a node (`docker node update --label-add zone=a NODE`), or reserve less.',
   },
   'too-many-replicas': {
+    stopsTasks: {},
     title: 'The swarm has no room for all tasks',
     what: 'Some tasks stay pending.',
     rule: 'A node keeps reservations free, even if tasks don’t use them. `max_replicas_per_node` and ports in host mode limit the number of tasks on a node.',
@@ -53,6 +56,7 @@ export const swarmPages = {
     mend: 'Reserve at most as much as the limit.',
   },
   'update-deadlock': {
+    stopsTasks: {},
     title: 'An update of this service can wait forever',
     what: 'The first new task finds no room and stays pending. The update waits for it, and neither continues nor rolls back.',
     rule: 'With `order: start-first`, the old task keeps its room, its port in host mode and its reservations until the new task runs. A pending task does not count as failed.',
@@ -66,6 +70,7 @@ export const swarmPages = {
     example: 'update_config:\n  parallelism: 1\n  order: start-first',
   },
   'local-network': {
+    stopsTasks: {},
     title: 'The network exists on one node only',
     what: 'The engine creates the network, but refuses the first service on it: "The network cannot be used with services."',
     rule: 'Tasks of a service run on any node, so they need a network that reaches all nodes. The drivers `bridge`, `host`, `macvlan` and `ipvlan` create networks on one node.',
@@ -73,12 +78,14 @@ export const swarmPages = {
     example: 'networks:\n  back:\n    driver: overlay',
   },
   'subnet-overlap': {
+    stopsTasks: {},
     title: 'Two networks have the same addresses',
     what: 'The engine creates the network, but it gets no addresses. Tasks on it stay in the state "new", without a reason.',
     rule: 'Subnets of a swarm must not overlap. The first network, `ingress`, has 10.0.0.0/24 unless `docker swarm init` sets another pool. Networks without a subnet get the next ones.',
     mend: 'Leave the subnet out, or choose one outside 10.0.0.0/8.',
   },
   'subnet-too-small': {
+    stopsTasks: {},
     title: 'The network has too few addresses',
     what: 'The last tasks or services get no address, and stay in the state "new".',
     rule: 'Each service, each task, each node with a task and the gateway need one address. Tasks keep their address until they have stopped. A network without a subnet has 253 addresses.',
@@ -86,12 +93,14 @@ export const swarmPages = {
     example: 'networks:\n  big:\n    ipam: {config: [{subnet: 10.200.0.0/22}]}',
   },
   'bad-subnet': {
+    stopsTasks: {},
     title: 'This is not a valid subnet',
     what: 'The engine refuses the network.',
     rule: 'A subnet is an address and the length of its prefix.',
     mend: 'Write it as `10.20.0.0/24`.',
   },
   'bad-health-check': {
+    stopsTasks: { keys: ['healthcheck'] },
     title: 'The health check does not run this command',
     what: 'Tasks never become healthy: they stay "starting", or Docker kills and restarts them. Names resolve to healthy tasks only.',
     rule: 'A list starts with `CMD` and has each word of the command as an item. Or it starts with `CMD-SHELL` and has one text for a shell. With any other first word, no check runs, and tasks wait for it.',
@@ -106,6 +115,7 @@ export const swarmPages = {
     example: 'healthcheck:\n  test: wget -qO- http://127.0.0.1/ || exit 1',
   },
   'health-check-cycle': {
+    stopsTasks: { keys: [] },
     title: 'Services wait for each other',
     what: 'No task becomes ready. If health checks wait for each other, Docker kills each task after its retries, and starts it again.',
     rule: 'The name of a service resolves after one of its tasks is healthy. A health check that needs this name can’t succeed the first time. The same is true for a service that waits in turn.',

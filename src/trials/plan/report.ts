@@ -1,0 +1,33 @@
+import type { Gate } from './objections';
+import { defaultGate, rulingsOn } from './objections';
+import type { Plan } from './plan';
+import { outagesOf, planSucceeds } from './verdict';
+
+/** Returns a plan's JSON form, with the verdict, outages and assumptions first. */
+export function planReport(plan: Plan, gate: Gate = defaultGate): object {
+  const { stack, refusal, failures, leftData = [], doubts, notChecked = [], assumed, assumedImages, ...rest } = plan;
+  const { connections = [], brokenConnections: _, connectionNotes: __, ...details } = rest;
+  const verdict = planSucceeds(plan) ? 'works' : 'fails';
+  const outages = outagesOf(plan);
+  const objections = rulingsOn(plan, gate).map(({ objection, isAccepted, isBlocking }) => ({
+    ...objection,
+    isAccepted,
+    isBlocking,
+  }));
+
+  return {
+    stack,
+    verdict,
+    refusal,
+    failures,
+    leftData,
+    outages,
+    doubts,
+    notChecked,
+    objections,
+    assumed,
+    assumedImages,
+    connections,
+    ...details,
+  };
+}
