@@ -1,5 +1,5 @@
 // Builds the result of a change from what the trial saw.
-import type { Node } from '../../api';
+import type { Node, Task } from '../../api';
 import { shortList } from '../../diagnosis/finding';
 import { byID } from '../../diagnosis/observation';
 import type { Message } from '../../formats/message';
@@ -47,6 +47,8 @@ export interface Course extends Outcome {
   readonly nodes: readonly Node[] | undefined;
   /** The services that run in the original, but not in the copy. */
   readonly outside: readonly string[];
+  /** The original's running tasks, by their service's ID. */
+  readonly runningTasks: ReadonlyMap<string | undefined, readonly Task[]>;
   readonly evidence: Evidence;
 }
 

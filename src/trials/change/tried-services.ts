@@ -1,6 +1,6 @@
 // Compares each service of a change with its original.
 import type { Service, Task, TaskSpec } from '../../api';
-import { isRolledBack, isRunning, tasksByService } from '../../diagnosis/observation';
+import { isRolledBack, isRunning } from '../../diagnosis/observation';
 import { isLive } from '../../diagnosis/slots';
 import type { StoredService } from '../../simulation/swarm/objects';
 import { isFailure, precedentFor } from '../../simulation/swarm/precedent';
@@ -15,8 +15,8 @@ import type { Baseline } from './touched';
 
 /** Returns the judged services that exist after the change, except those that a stack's files no longer have. */
 export function triedServices(
-  { trial, old, written }: Course,
-  { cluster, stack = '', loaded }: ChangeContext,
+  { trial, old, written, runningTasks }: Course,
+  { stack = '', loaded }: ChangeContext,
   { judged, sent, requested }: TriedPart,
   originals: readonly Service[],
   rollouts: readonly PlannedRollout[],
@@ -36,7 +36,7 @@ export function triedServices(
 
     const before = originalOf.get(name);
     const rollout = rolloutOf.get(name);
-    const running = (cluster && before && tasksByService(cluster).get(before.ID)?.filter(isRunning)) ?? [];
+    const running = (before && runningTasks.get(before.ID)) ?? [];
     const runningSpecs = running.flatMap(({ ID }) => old.tasks.get(ID)?.Spec ?? []);
     const placed = [...store.tasksOfService(after.ID).values()].filter((task) => isLive(task) && task.NodeID);
     const started = placed.filter(({ ID }) => !old.tasks.get(ID)?.NodeID);

@@ -1,6 +1,6 @@
 // The one trial behind a plan, a forecast and a power loss: it makes a change in a copy, and reports what happened.
 import type { Service, ServiceSpec } from '../../api';
-import { isJob } from '../../diagnosis/observation';
+import { isJob, isRunning } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { lowestCapacity, RolloutRecorder, timeWithoutTasks } from '../copy/rollout';
@@ -102,6 +102,7 @@ export async function tryChange(
     nodes: isDeployment ? undefined : await nodesAfterChange(trial, cluster?.nodes ?? []),
     outside: cluster && !trial.isExact ? servicesOutsideCopy(old, cluster) : [],
     lostNames: await lostNames(trial, oldNames, reachable),
+    runningTasks: groupBy(cluster?.tasks?.filter(isRunning) ?? [], ({ ServiceID }) => ServiceID),
     evidence: provenSettings(cluster),
   };
   const objects = await objectsAfter.changes();

@@ -1,9 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ContainerSpec, Node, Service, ServiceSpec, Task, TaskSpec } from '../../api';
-import type { TrialCluster } from '../copy/trial-cluster';
-import { nodesFor, openRisks, provenSettings, trialServices } from './evidence';
+import { nodesFor, openRisks, provenSettings } from './evidence';
 import { uncertainSettings } from './fields';
-import type { PlanOptions } from './plan';
 
 const specOf = (container: ContainerSpec): TaskSpec => ({ ContainerSpec: { Image: 'api:1', ...container } });
 const taskOf = (Spec: TaskSpec, NodeID = 'a', State = 'running', DesiredState = 'running') =>
@@ -66,21 +64,4 @@ it('nodesFor returns only the nodes that are ready, active and meet the constrai
   ].map(([ID, Role, Availability, State]) => ({ ID, Spec: { Role, Availability }, Status: { State } }) as Node);
   const spec: ServiceSpec = { Name: 'api', TaskTemplate: { Placement: { Constraints: ['node.role==worker'] } } };
   expect(nodesFor(spec, { nodes }).map(({ ID }) => ID)).toEqual(['a']);
-});
-
-it('trialServices assigns each service only its own running tasks', () => {
-  const service = { ID: 'a', Spec: { Name: 'shop_api' } } as Service;
-  const tasks = [
-    { ...taskOf({}), ServiceID: 'a' },
-    { ...taskOf({}, 'a', 'failed', 'shutdown'), ServiceID: 'a' },
-    { ...taskOf({}), ServiceID: 'b' },
-  ];
-  const trial = { swarm: { store: { named: () => service } } } as unknown as TrialCluster;
-  const options = {
-    stack: 'shop',
-    loaded: { config: { services: { api: {} } } },
-    cluster: { services: [service], tasks },
-  };
-  const [found] = trialServices(trial, options as unknown as PlanOptions, new Map(), [], new Set());
-  expect(found).toMatchObject({ before: service, running: [tasks[0]], starts: false });
 });

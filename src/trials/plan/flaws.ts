@@ -89,14 +89,23 @@ export function withFlaws(
   const brokenConnections = tried.brokenConnections?.map((broken) => {
     // A finding about the server explains the connection only if its code is `shared-name`.
     const ofServers = (broken.leadsTo ?? []).flatMap(about).filter(({ code }) => code === 'shared-name');
-    return withPlace(broken, [...about(broken.service), ...ofServers].filter((flaw) => reports(flaw, broken)));
+    return withPlace(
+      broken,
+      [...about(broken.service), ...ofServers].filter((flaw) => reports(flaw, broken)),
+    );
   });
   const connectionChanges = tried.connectionChanges?.map((change) => {
     if (change.kind !== 'lost') return change;
-    return withPlace(change, about(change.service).filter((flaw) => isAboutHost(flaw, change.question?.name ?? '')));
+    return withPlace(
+      change,
+      about(change.service).filter((flaw) => isAboutHost(flaw, change.question?.name ?? '')),
+    );
   });
   const leftData = tried.leftData?.map((data) =>
-    withPlace(data, about(data.service).filter(({ code }) => code === 'local-data')),
+    withPlace(
+      data,
+      about(data.service).filter(({ code }) => code === 'local-data'),
+    ),
   );
 
   const plan = {

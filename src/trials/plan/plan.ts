@@ -10,7 +10,7 @@ import { wordsFor } from '../change/result';
 import type { Rollout } from '../copy/rollout';
 import type { WaitingTask } from '../copy/waiting-tasks';
 import type { LeftData } from '../data/left-data';
-import type { MissingInputs } from '../fitting/complete-stack';
+import type { Examples, MissingInputs } from '../fitting/complete-stack';
 import type { Neighbour } from '../fitting/neighbours';
 import { missedNeighbours } from '../fitting/neighbours';
 import type { Quorum } from '../forecast/quorum';
@@ -157,6 +157,8 @@ export interface PlanOptions {
   /** The assumptions made while reading the files. */
   readonly assumed?: readonly string[];
   readonly missing?: MissingInputs;
+  /** The values and files that were invented while reading the files. */
+  readonly examples?: Examples;
 }
 
 const maxNeighbours = 10;
