@@ -45,6 +45,7 @@ export const dataPages = {
     mend: 'Run one replica. To have several servers, make a service for each, and set up the replication of the database.',
   },
   'moved-data': {
+    stopsTasks: { keys: ['image', 'volumes'] },
     title: 'A newer image has its data in another folder',
     what: 'The container ends at once, and the swarm starts another one again and again.',
     rule: 'PostgreSQL 18 keeps its data below `/var/lib/postgresql`, in a folder for each version, and refuses a mount at the old place. Without a tag, an image is the newest one.',
@@ -94,6 +95,7 @@ export const dataPages = {
       'services:\n  db:\n    environment: {POSTGRES_PASSWORD_FILE: /run/secrets/db-password}\n    secrets: [db-password]',
   },
   'bad-name-server': {
+    stopsTasks: {},
     title: 'A name server needs an address',
     what: 'Engine 28 creates the service and starts none of its tasks. Newer versions of docker leave the entry out without a message.',
     rule: '`dns` takes IP addresses: a container can’t look up the name of its own name server.',
