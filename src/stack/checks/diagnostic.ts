@@ -60,6 +60,8 @@ export interface Diagnostic {
   };
   /** True if an editor's own YAML or Compose support reports the same problem. */
   readonly isGeneral: boolean;
+  /** True if Docker refuses the file for it, so that no comment can silence it. */
+  readonly isRefusal?: boolean;
   /** True if the finding depends on the target cluster. */
   readonly isAboutCluster: boolean;
 }

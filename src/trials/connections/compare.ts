@@ -27,6 +27,9 @@ export interface ConnectionChange<Text = Message> {
   readonly code: (typeof kinds)[keyof typeof kinds]['code'];
   /** The service that declares the connection. */
   readonly service: string;
+  readonly host: string;
+  /** The position of the matching finding of `check`, as `file:line`. A plan adds it. */
+  readonly place?: string;
   readonly message: Text;
   readonly fix?: Text | undefined;
   readonly question?: ConnectionQuestion | undefined;
@@ -132,8 +135,8 @@ function resultBefore(earlier: TriedConnection | undefined, tried: TriedConnecti
 }
 
 function changeOf(kind: Change['kind'], connection: TriedConnection, message = connectionLine(connection)): Change {
-  const { service, fix, question } = connection;
-  return { kind, ...kinds[kind], service, message, fix, question, connection };
+  const { service, host, fix, question } = connection;
+  return { kind, ...kinds[kind], service, host, message, fix, question, connection };
 }
 
 const newlyBroken = (connection: TriedConnection): Change | undefined =>
