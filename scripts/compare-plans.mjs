@@ -1,11 +1,12 @@
 // Generates random service changes, and compares each change's `swarmscope plan` with its deployment to a real swarm.
+
 import { execFile } from 'node:child_process';
-import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
+import { seededPick } from './test/seeded-pick.mjs';
 
 const usage = `Usage: node scripts/compare-plans.mjs --host ADDRESS [--seed 1] [--count 60] [--only N,N] [--parallel 5] [--program FILE]
 
@@ -49,9 +50,7 @@ const { MemoryBytes, NanoCPUs } = nodes[0].Description.Resources;
 
 /** Generates a working service and a change to it, determined by the seed and `number`. */
 function draw(number) {
-  let drawn = 0;
-  const pick = (...choices) =>
-    choices[createHash('sha256').update(`${given.seed} ${number} ${drawn++}`).digest().readUInt32BE() % choices.length];
+  const pick = seededPick(`${given.seed} ${number}`);
   const port = (mode, offset = 0) => ({ target: 80, published: 21_000 + 2 * number + offset, mode });
   const ports = pick('none', 'ingress', 'host');
   const placement = pick('free', 'pinned', 'one per node', 'not one node', 'global');

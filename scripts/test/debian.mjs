@@ -1,5 +1,5 @@
 // Downloads Debian packages into a folder, without installing them or changing the machine's package lists.
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 
@@ -30,4 +30,25 @@ export function aptIn(folder, suite) {
   }).map(([name, value]) => `-o${name}=${value}`);
   return (...args) =>
     spawnSync('apt-get', [...options, '-qq', ...args], { cwd: folder, stdio: 'inherit' }).status === 0;
+}
+
+/** Unpacks packages and their dependencies. `target` appears only after `configure` has finished its files. */
+export function unpackPackages(target, suite, packages, configure = () => {}) {
+  const work = `${target}.partial`;
+  const inWork = (name) => path.join(work, name);
+  const removeWork = () => fs.rmSync(work, { recursive: true, force: true });
+  removeWork();
+  try {
+    const apt = aptIn(work, suite);
+    if (!apt('update') || !apt('--yes', '--download-only', 'install', ...packages))
+      throw new Error(`apt-get couldn't fetch ${packages[0]} from Debian ${suite}`);
+    const files = fs.readdirSync(inWork('archives')).filter((file) => file.endsWith('.deb'));
+    // base-files comes first, because it makes the links /bin and /lib.
+    files.sort((a, b) => b.startsWith('base-files_') - a.startsWith('base-files_'));
+    for (const file of files) execFileSync('dpkg-deb', ['--extract', inWork(`archives/${file}`), inWork('root')]);
+    configure(inWork('root'));
+    fs.renameSync(inWork('root'), target);
+  } finally {
+    removeWork();
+  }
 }

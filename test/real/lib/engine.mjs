@@ -3,7 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { root } from '../../../scripts/lib.mjs';
-import { aptIn, debianKeyring, debianMirror } from '../../../scripts/test/debian.mjs';
+import { debianKeyring, debianMirror, unpackPackages } from '../../../scripts/test/debian.mjs';
 
 const suite = process.env.DEBIAN_SUITE ?? 'sid';
 const packages =
@@ -33,23 +33,7 @@ export function missingForRealSwarm() {
 export function provideEngine() {
   if (fs.existsSync(engineRoot)) return;
   console.log(`Fetching Docker from Debian ${suite} into ${path.relative(root, engineRoot)}`);
-  const work = `${engineRoot}.partial`;
-  const inWork = (name) => path.join(work, name);
-  const removeWork = () => fs.rmSync(work, { recursive: true, force: true });
-  removeWork();
-  try {
-    const apt = aptIn(work, suite);
-    if (!apt('update') || !apt('--yes', '--download-only', 'install', ...packages))
-      throw new Error(`apt-get couldn't fetch Docker from Debian ${suite}`);
-    const files = fs.readdirSync(inWork('archives')).filter((file) => file.endsWith('.deb'));
-    // base-files comes first, because it makes the links /bin and /lib.
-    files.sort((a, b) => b.startsWith('base-files_') - a.startsWith('base-files_'));
-    for (const file of files) execFileSync('dpkg-deb', ['--extract', inWork(`archives/${file}`), inWork('root')]);
-    configure(inWork('root'));
-    fs.renameSync(inWork('root'), engineRoot);
-  } finally {
-    removeWork();
-  }
+  unpackPackages(engineRoot, suite, packages, configure);
 }
 
 /** Performs the steps of the Debian packages' install scripts that the engine needs. */
@@ -63,10 +47,21 @@ function configure(top) {
       fs.symlinkSync('xtables-legacy-multi', path.join(top, 'usr/sbin', program + suffix));
 }
 
-/** Returns the command line that runs one of the engine's programs outside a node, with the engine's libraries. */
-export function outsideCommand(program) {
-  const folder = fs.readdirSync(path.join(engineRoot, 'usr/lib')).find((name) => name.endsWith('-linux-gnu'));
-  const libraries = path.join(engineRoot, 'usr/lib', folder);
-  const loader = fs.readdirSync(libraries).find((name) => name.startsWith('ld-linux'));
-  return [path.join(libraries, loader), '--library-path', libraries, path.join(engineRoot, 'usr/bin', program)];
+/** Returns the command line that runs an unpacked program outside a node, with the libraries that lie beside it. */
+export function outsideCommand(program, top = engineRoot) {
+  const folder = fs.readdirSync(path.join(top, 'lib')).find((name) => name.endsWith('-linux-gnu'));
+  const libraries = ['lib', 'usr/lib'].map((parent) => path.join(top, parent, folder));
+  const loader = fs.readdirSync(libraries[0]).find((name) => name.startsWith('ld-linux'));
+  return [path.join(libraries[0], loader), '--library-path', libraries.join(':'), path.join(top, program)];
+}
+
+/** Adds BusyBox with its commands, and a folder for temporary files, to the root folder of an image. */
+export function addBusybox(top) {
+  fs.mkdirSync(path.join(top, 'tmp'));
+  fs.chmodSync(path.join(top, 'tmp'), 0o1777);
+
+  const busybox = path.join(top, 'bin/busybox');
+  fs.cpSync(path.join(engineRoot, 'usr/bin/busybox'), busybox);
+  for (const name of execFileSync(busybox, ['--list'], { encoding: 'utf8' }).trim().split('\n'))
+    if (name !== 'busybox') fs.symlinkSync('busybox', path.join(top, 'bin', name));
 }

@@ -40,14 +40,14 @@ export class RealNode extends Machine {
     const cable = `cable${++cables}`;
     const card = ['eth0', 'address', `02:00:00:00:00:0${this.#number}`, 'netns', String(this.pid)];
     const peer = ['peer', 'name', cable, 'netns', String(this.#swarm.hub.pid)];
-    await run([...outsideCommand('ip'), 'link', 'add', ...card, 'type', 'veth', ...peer]);
+    await run([...outsideCommand('usr/bin/ip'), 'link', 'add', ...card, 'type', 'veth', ...peer]);
     await this.#swarm.hub.shell(`ip link set ${cable} master br0 up`);
     await this.shell(`ip address add ${this.address}/24 dev eth0; ip link set eth0 up`);
     await this.startEngine();
   }
 
   async startEngine() {
-    const options = `--host unix:///sockets/docker.sock --cgroup-parent /${this.#swarm.id}/${this.name}`;
+    const options = `--host unix:///sockets/docker.sock --host unix:///run/docker.sock --cgroup-parent /${this.#swarm.id}/${this.name}`;
     await this.shell(`setsid --fork dockerd ${options} </dev/null >>/sockets/dockerd.log 2>&1`);
     await until(() => this.docker('version'), `the engine of ${this.name}`, 120_000);
   }

@@ -1,12 +1,12 @@
 // A swarm of three real engines. A hub in its own network namespace connects them, and has no link to the host's
 // network.
-import { execFileSync, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { root } from '../../../scripts/lib.mjs';
 import { until } from '../../ui/until.mjs';
-import { engineRoot, outsideCommand } from './engine.mjs';
+import { addBusybox, outsideCommand } from './engine.mjs';
 import { Machine, run, tryRun } from './machine.mjs';
 import { RealNode } from './node.mjs';
 
@@ -44,7 +44,7 @@ export class RealSwarm {
     this.host = this.nodes[0].host;
     process.on('exit', this.remove);
 
-    const quoted = outsideCommand('docker').map((word) => `'${word.replaceAll("'", "'\\''")}'`);
+    const quoted = outsideCommand('usr/bin/docker').map((word) => `'${word.replaceAll("'", "'\\''")}'`);
     this.bin = path.dirname(this.write('bin/docker', `#!/bin/sh\nexec ${quoted.join(' ')} "$@"\n`, 0o755));
     const inherited = Object.entries(process.env).filter(([name]) => !name.startsWith('DOCKER_'));
     const env = {
@@ -78,12 +78,7 @@ export class RealSwarm {
     this.write('image/bin/serve', serve, 0o755);
     this.write('image/etc/passwd', 'root:x:0:0:root:/root:/bin/sh\n');
     this.write('image/etc/group', 'root:x:0:\n');
-    fs.mkdirSync(path.join(top, 'tmp'));
-    fs.chmodSync(path.join(top, 'tmp'), 0o1777);
-    const busybox = path.join(top, 'bin/busybox');
-    fs.copyFileSync(path.join(engineRoot, 'usr/bin/busybox'), busybox);
-    for (const name of execFileSync(busybox, ['--list'], { encoding: 'utf8' }).trim().split('\n'))
-      if (name !== 'busybox') fs.symlinkSync('busybox', path.join(top, 'bin', name));
+    addBusybox(top);
     await run(['tar', '-C', top, '-cf', `${top}.tar`, '.']);
     for (const image of images) await this.docker('import', '--change', 'CMD ["serve"]', `${top}.tar`, image);
     // The other nodes load copies of the images, so that image IDs are the same on all nodes.
