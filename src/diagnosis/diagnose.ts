@@ -6,6 +6,7 @@ import type { Diagnosis, Finding } from './finding';
 import { bySeverity, shortList } from './finding';
 import type { Observation } from './observation';
 import { tasksByService } from './observation';
+import { dependenciesFirst } from './order';
 import { ambiguousName } from './rules/ambiguous-name';
 import { certificate } from './rules/certificate';
 import { engineFaults, uncheckedEngines } from './rules/engine-faults';
@@ -50,9 +51,12 @@ export function diagnose(swarm: Observation, counts?: (service: Service) => bool
   // Skip plugin services, because the engine's task list omits their tasks.
   const judged = swarm.tasks ? services.filter(({ Spec }) => !Spec.TaskTemplate.PluginSpec) : [];
   const ids = new Set(services.map(({ ID }) => ID));
+  const ofServices = judged.flatMap((service) =>
+    diagnoseService(service, tasksByService(swarm).get(service.ID) ?? [], swarm),
+  );
   const findings = mergeByCause([
     ...rules.flatMap((rule) => rule(swarm)),
-    ...judged.flatMap((service) => diagnoseService(service, tasksByService(swarm).get(service.ID) ?? [], swarm)),
+    ...dependenciesFirst(ofServices, swarm),
   ]).filter((finding) => !counts || (finding.services?.some((id) => ids.has(id)) ?? true));
   return { findings, unchecked: [...uncheckedMessages(swarm, services), ...uncheckedEngines(swarm)] };
 }

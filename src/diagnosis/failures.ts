@@ -2,18 +2,15 @@ import type { Task } from '../api';
 import { shownOutput } from '../formats/credentials';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
-import { minute, outlivedHealthCheck, restartDelayOf } from './ends';
+import { minute, restartDelayOf } from './ends';
 import type { Severity } from './finding';
 import { shortList } from './finding';
+import type { FailedOutcome } from './history';
+import { isFirstTask } from './history/tasks';
 import { taskCredentialContext } from './known';
 import type { Observation } from './observation';
 import { byID, isDown, isJob, nodeNameOf, timeInState } from './observation';
 import type { ServiceView } from './slots';
-
-export type End = 'rejected' | 'unhealthy' | 'crashed' | 'completed' | 'pruned';
-
-/** The error text for a task that the swarm pruned from its history before a deployment wait could see how it ended. */
-export const prunedError = 'ended, and the swarm no longer lists it';
 
 export interface Failures {
   /** The latest failed task, preferably on a node that can still serve its log. */
@@ -27,37 +24,29 @@ export interface Failures {
   readonly evidence: readonly Message[];
 }
 
-/**
- * Classifies the way a task ended. `waited` is the time in milliseconds between the task's creation and its container's
- * start.
- */
-export function classifyTaskEnd(task: Task, waited = restartDelayOf(task)): End {
-  const { State, Err = '' } = task.Status;
-  if (State === 'complete') return outlivedHealthCheck(task, waited) ? 'unhealthy' : 'completed';
-  if (Err === prunedError) return 'pruned';
-  if (Err.includes('unhealthy container')) return 'unhealthy';
-  return Err.includes('non-zero exit') ? 'crashed' : 'rejected';
-}
-
 /** Returns the failures of a service's slots whose last task ended in the way that `end` names. */
-export function failuresByEnd(end: End, { service, slots, swarm }: ServiceView): Failures | undefined {
-  const failing = slots.filter(({ failures: [last] }) => last && classifyTaskEnd(last) === end);
+export function failuresByEnd(
+  end: FailedOutcome,
+  { service, history, slots, swarm }: ServiceView,
+): Failures | undefined {
+  const failing = slots.filter(({ failures: [last] }) => last && history.runOf(last).outcome === end);
   const age = (task: Task) => timeInState(task, swarm);
   const all = failing.flatMap(({ failures }) =>
     failures.filter((task) => task.Status.State === failures[0]!.Status.State),
   );
-  const alike = all.filter((task) => classifyTaskEnd(task) === end).sort((a, b) => age(a) - age(b));
+  const alike = all.filter((task) => history.runOf(task).outcome === end).sort((a, b) => age(a) - age(b));
   const last = alike.find((task) => !isDown(byID(swarm.nodes, task.NodeID))) ?? alike[0];
   if (!last) return undefined;
   const isGivenUp = failing.some(({ current }) => current.DesiredState === 'shutdown');
   const isSure =
     isGivenUp || all.length > failing.length || last.Status.State === 'rejected' || restartDelayOf(last) > 10 * minute;
   const isHistory = isJob(service) && age(last) > 24 * 60 * minute;
-  const isFirst = (task: Task) => Date.parse(task.CreatedAt) - Date.parse(service.CreatedAt) < 500;
   return {
     last,
     count: all.length,
-    mayBeMore: failing.some(({ tasks, failures }) => failures.at(-1) === tasks.at(-1) && !isFirst(tasks.at(-1)!)),
+    mayBeMore: failing.some(
+      ({ tasks, failures }) => failures.at(-1) === tasks.at(-1) && !isFirstTask(tasks.at(-1)!, service),
+    ),
     nodes: shortList(all.map((task) => nodeNameOf(swarm, task)).sort()),
     severity: isHistory ? 'note' : isSure ? 'error' : 'warning',
     evidence: [...taskEvidence(last, swarm), ...(isGivenUp ? [say('The restart policy starts no further task.')] : [])],

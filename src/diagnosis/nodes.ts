@@ -2,8 +2,9 @@
 import type { Node, Task } from '../api';
 import { quoteIfNeeded } from '../formats/words';
 import { memoizeByObject } from '../simulation/runtime/once';
-import { isInterrupted, isLostInReboot, isSingleStop, restartsAfterSuccess } from './ends';
+import { restartsAfterSuccess } from './ends';
 import { hostnameOf } from './finding';
+import { isInterrupted, isLostInReboot, isSingleStop } from './history/reboots';
 import type { Observation } from './observation';
 import { isDown, millisecondsSince, tasksByNode, timeInState } from './observation';
 

@@ -25,6 +25,18 @@ export interface Observation {
   /** The IDs of the powered-off nodes. Only a simulation knows of a power loss before the managers do. */
   readonly poweredOff?: ReadonlySet<string> | undefined;
   readonly unread?: readonly Unread[] | undefined;
+  /** What earlier polls have seen of the tasks, by task ID. Only a deployment wait has them. */
+  readonly sightings?: ReadonlyMap<string, Sighting> | undefined;
+}
+
+/** What was seen of a task before it ended, in milliseconds. The API keeps only a task's last state. */
+export interface Sighting {
+  /** The time at which its container started. */
+  readonly startedAt: number;
+  /** The time for which it was `starting`. A task keeps that state until its health check passes. */
+  readonly starting: number;
+  /** The time for which it was `running`. */
+  readonly running: number;
 }
 
 /** A request that failed. */

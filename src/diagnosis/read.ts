@@ -5,6 +5,7 @@ import { say } from '../formats/message';
 import { quoteIfNeeded } from '../formats/words';
 import { sameSpec } from '../simulation/swarm/orchestrator/spec-equality';
 import { verbatim } from './finding';
+import { withMemory } from './history/memory';
 import { taskCredentialContext } from './known';
 import type { Observation, Unread } from './observation';
 import { byID, isDown, tasksByService } from './observation';
@@ -19,6 +20,8 @@ export interface ReadOptions {
   readonly counts?: ((service: Service) => boolean) | undefined;
   /** If false, skips one request per network. The rules about gossip then find nothing. */
   readonly gossip?: boolean;
+  /** The last poll of a deployment wait. The result then includes what the wait has seen. */
+  readonly earlier?: Observation;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -29,7 +32,7 @@ export interface ReadOptions {
  */
 export async function readObservation(
   client: EngineClient,
-  { counts, gossip = true, signal }: ReadOptions = {},
+  { counts, gossip = true, earlier, signal }: ReadOptions = {},
 ): Promise<Observation> {
   const unread: Unread[] = [];
   let firstError: Error | undefined;
@@ -107,7 +110,8 @@ export async function readObservation(
   // The default bridge's creation time is the engine's start time, because an engine recreates that bridge at each
   // start.
   const started = listed?.find(({ Name }) => Name === 'bridge')?.Created;
-  const swarm: Observation = { now, started, self, trustRoot, nodes, services, tasks, networks, logs, unread };
+  const read: Observation = { now, started, self, trustRoot, nodes, services, tasks, networks, logs, unread };
+  const swarm = earlier && tasks ? withMemory(earlier, read) : read;
   const crashed = (services ?? [])
     .filter(counts ?? (() => true))
     .filter(({ ID }) =>

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Task } from '../api';
 import { english } from '../formats/message';
-import { isInterrupted } from './ends';
+import { isInterrupted } from './history/reboots';
 import { stateSince } from './observation';
 import { stateOf } from './state';
 import type { ServiceFacts, Stage } from './testing/timeline';

@@ -136,6 +136,6 @@ describe("the cause and the fix in a service's finding", () => {
     await swarm.pass(10);
     expect(await found(swarm)).toMatch(/^error update-paused.*previous version failed too.*\$ undefined$/);
     await swarm.pass(60);
-    expect(await found(swarm)).toMatch(/^error update-paused.*no longer lists its tasks.*\$ undefined$/);
+    expect(await found(swarm)).toMatch(/^error update-paused.*lists no task that shows it.*\$ undefined$/);
   });
 });

@@ -3,28 +3,21 @@ import type { Service, Task } from '../api';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
 import { causeOf } from './causes';
-import {
-  hasHealthCheck,
-  isStoppedServer,
-  mayHavePulled,
-  minute,
-  repeatsOnPurpose,
-  restartDelayOf,
-  restartsAfterSuccess,
-  taskLifetime,
-} from './ends';
+import { hasHealthCheck, minute, restartDelayOf, taskLifetime } from './ends';
 import type { ServiceFinding } from './finding';
 import { verbatim } from './finding';
+import { lastingTime } from './history/tasks';
 import type { Observation } from './observation';
 import { isJob, isUpdating, millisecondsSince, runsNow, stateSince, timeInState } from './observation';
 import { findingOf, findingsOf } from './service-rules';
 import type { ServiceView, Slot, Symptom } from './slots';
-import { hasSpec, isLive, serviceViewOf } from './slots';
+import { hasSpec, isLive, isUnclear, serviceViewOf } from './slots';
 
 export interface ServiceState {
   /**
    * `well`: each wanted task has run long enough, or has completed its work. `changing`: a start or an update is in
-   * progress. `sick`: the first finding says why. `unknown`: the tasks or the nodes couldn't be read.
+   * progress. `sick`: the first finding says why. `unknown`: the tasks or the nodes couldn't be read, or they
+   * don't tell periodic work from a failure.
    */
   readonly kind: 'well' | 'changing' | 'sick' | 'unknown';
   /** The number of slots with a task that runs on a ready node. */
@@ -56,10 +49,7 @@ export interface ServiceState {
   readonly isFinal?: boolean;
 }
 
-/**
- * The milliseconds that a task has to run before it counts as stable. The docker command waits equally long (API-110).
- */
-export const lastingTime = 5_000;
+export { lastingTime };
 
 /**
  * Returns a service's state. `tasks` includes its ended tasks, and is undefined if they couldn't be read. A task
@@ -73,7 +63,7 @@ export function stateOf(
 ): ServiceState {
   const view = serviceViewOf(service, tasks ?? [], swarm);
   const { slots, wanted } = view;
-  const open = slots.filter((slot) => !isDone(slot, service));
+  const open = slots.filter((slot) => !isDone(slot));
   const running = slots.filter((slot) => slot.tasks.some((task) => runsNow(task, swarm))).length;
   const counts = {
     running,
@@ -114,6 +104,7 @@ export function stateOf(
     const verifying = { ...counts, kind: 'changing', findings, reason: say('verifying'), isVerifying: true } as const;
     if (!open.every((slot) => hasLasted(slot, view, minUptime))) return verifying;
     if (minUptime > 0 && open.some((slot) => isYoung(slot, view, minUptime))) return { ...verifying, isYoung: true };
+    if (slots.some(isUnclear)) return { ...counts, kind: 'unknown', findings, reason: say('periodic, or unhealthy') };
     return { ...counts, kind: 'well', findings };
   }
   // Tasks that have a node don't stall here: the rule `slowStart` limits their start, and a job may run for days.
@@ -136,24 +127,17 @@ export function stateOf(
   return { ...counts, kind: 'changing', findings, reason: warning?.reason ?? step };
 }
 
-/** True if a slot's task has completed its work, for good or until its next periodic run. */
-export function isDone({ current, tasks }: Slot, service: Service): boolean {
-  if (current.Status.State === 'complete' && (isJob(service) || !restartsAfterSuccess(current)))
-    return !isStoppedServer(service, current);
-  if (isJob(service) || current.Status.State === 'running') return false;
-  const last = tasks[isLive(current) ? tasks.indexOf(current) + 1 : 0];
-  if (!last || !hasSpec(last, current.Spec)) return false;
-  return repeatsOnPurpose(service, last, current) && !mayHavePulled(service, last, tasks);
+/** True if a slot's task seems to have completed its work, for good or until its next periodic run. */
+export function isDone({ current, lastEnd }: Slot): boolean {
+  if (!lastEnd || current.Status.State === 'running') return false;
+  if (lastEnd.outcome === 'done') return lastEnd.task === current;
+  return lastEnd.outcome === 'repeated' || lastEnd.outcome === 'unclear';
 }
 
 const previousOf = ({ current, tasks }: Slot): Task | undefined => tasks[tasks.indexOf(current) + 1];
 
 /** True if a slot's task repeats periodic work that has succeeded before. */
-function repeatsWork(slot: Slot, service: Service): boolean {
-  const before = previousOf(slot);
-  if (!before || !hasSpec(before, slot.current.Spec)) return false;
-  return repeatsOnPurpose(service, before, slot.current) && !mayHavePulled(service, before, slot.tasks);
-}
+const repeatsWork = ({ lastEnd }: Slot): boolean => lastEnd?.outcome === 'repeated';
 
 /** True if a slot's task has run long enough. After a quick crash, it has to outlive the crashed task. */
 function hasLasted(slot: Slot, { service, swarm }: ServiceView, minUptime: number): boolean {
@@ -163,15 +147,15 @@ function hasLasted(slot: Slot, { service, swarm }: ServiceView, minUptime: numbe
   if (!before && !service.PreviousSpec)
     return age >= Math.min(minute, (service.Spec.UpdateConfig?.Monitor || 0) / 1e6 || lastingTime);
   if (!before || age > 2 * minute || !hasSpec(before, slot.current.Spec)) return age >= lastingTime;
-  if (repeatsWork(slot, service)) return true;
+  if (repeatsWork(slot)) return true;
   const quick = Math.max(minute / 2, 2 * minUptime) + restartDelayOf(before);
   const hasCrashed = ['failed', 'complete'].includes(before.Status.State) && taskLifetime(before) < quick;
   return age >= Math.max(lastingTime, hasCrashed ? 1.5 * Math.min(minute, taskLifetime(before)) : 0);
 }
 
 /** True if a slot's task is younger than `minUptime`, and its uptime is the only evidence that it works. */
-const isYoung = (slot: Slot, { service, swarm }: ServiceView, minUptime: number): boolean =>
-  timeInState(slot.current, swarm) < minUptime && !hasHealthCheck(slot.current.Spec) && !repeatsWork(slot, service);
+const isYoung = (slot: Slot, { swarm }: ServiceView, minUptime: number): boolean =>
+  timeInState(slot.current, swarm) < minUptime && !hasHealthCheck(slot.current.Spec) && !repeatsWork(slot);
 
 function retriesSince(open: readonly Slot[]): number | undefined {
   const isTrying = ({ current }: Slot) =>

@@ -3,6 +3,7 @@ import { groupBy } from '../formats/collections';
 import type { Message } from '../formats/message';
 import { english, say } from '../formats/message';
 import { expiryOf } from '../simulation/swarm/ca/authority';
+import { oneShotLabel } from './ends';
 import { hostnameOf, shortList } from './finding';
 import { restartedNodes } from './nodes';
 import type { Observation } from './observation';
@@ -43,7 +44,11 @@ export function uncheckedMessages(swarm: Observation, services: readonly Service
         (service.Spec.TaskTemplate.RestartPolicy?.Condition || 'any') !== 'any',
     ),
     (names) =>
-      say('Services that ended with 0 and count as one-shot: {0}. If one of them is a server, it is down.', names),
+      say(
+        'Services that ended with 0 and count as one-shot: {0}. If one of them is a server, it is down: give it the label {1}=false.',
+        names,
+        oneShotLabel,
+      ),
   );
   list(restartedNodes(swarm).map(hostnameOf), (names) =>
     say('Names on other nodes, because an engine seems to have just restarted: {0}. Ask again in a minute.', names),

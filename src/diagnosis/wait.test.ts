@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { NetworkAttachment, Service, Task } from '../api';
 import { english } from '../formats/message';
+import { withMemory } from './history/memory';
+import type { Observation } from './observation';
 import type { Attempt, ServiceFacts } from './testing/timeline';
 import { checked, image, oneShot, port, restart, serviceOf, slotAt, swarmAt, taskOf } from './testing/timeline';
 import type { Verdict, WaitOptions } from './wait';
 import { atTimeout, DeploymentWatch } from './wait';
-import { withPrunedTasks } from './wait-history';
 import { lifetimeOf } from './wait-scope';
 
 /** Returns a service and its tasks at a given second. */
@@ -53,7 +54,7 @@ function follow(
   { timeout = 400, gap, lacksNodes, ...options }: Run = command,
 ): [Verdict, number] {
   const watch = new DeploymentWatch(options);
-  let tasks: Task[] = [];
+  let swarm: Observation = { now: 0 };
   for (let now = 0; ; now++) {
     if (gap && now >= gap[0] && now < gap[1]) {
       watch.interrupt();
@@ -61,13 +62,13 @@ function follow(
     }
     const all = courses.map((course) => course(now));
     const services = all.map(([service]) => service);
-    const swarm = swarmAt(
+    const seen = swarmAt(
       now,
       services,
       all.flatMap(([, own]) => own),
     );
-    tasks = withPrunedTasks(tasks, swarm);
-    const verdict = watch.evaluate(services, tasks, lacksNodes ? { ...swarm, nodes: undefined } : swarm);
+    swarm = withMemory(swarm, seen);
+    const verdict = watch.evaluate(services, swarm.tasks!, lacksNodes ? { ...swarm, nodes: undefined } : swarm);
     if (verdict.outcome) return [verdict, now];
     if (now >= timeout) return [atTimeout(verdict), now];
   }
@@ -294,6 +295,7 @@ describe('one-shot services in a deployment wait', () => {
       service,
       task,
       before === undefined ? [task] : [task, taskOf(service, before, -9, 0)],
+      swarmAt(9, [service], []),
     );
     expect(`${runsOnce ? 'once' : 'permanent'}${isGuess ? ', guessed' : ''}`).toBe(expected);
   });
@@ -317,16 +319,17 @@ describe('a deployment wait with a low task history limit', () => {
     ]);
   });
 
-  it.each<[string, Partial<Task>, number]>([
-    ['restores a pruned task that ended by itself', {}, 2],
-    ['drops a task that an update replaced', { Spec: image('app:1') }, 1],
-    ['drops a task of a lost node', { NodeID: 'down' }, 1],
-    ['drops a task of a drained node', { NodeID: 'drained' }, 1],
-    ['drops a task that a scale-down removed', { DesiredState: 'remove' }, 1],
-    ['drops a task whose slot is gone', { Slot: 2 }, 1],
-  ])('withPrunedTasks repairs a short task history: it %s', (_, more, count) => {
+  it.each<[string, Partial<Task>, string?]>([
+    ['restores a pruned task that ended by itself as failed', {}, 'failed'],
+    ['restores a task that an update replaced as shut down', { Spec: image('app:1') }, 'shutdown'],
+    ['restores a task of a lost node as shut down', { NodeID: 'down' }, 'shutdown'],
+    ['restores a task of a drained node as shut down', { NodeID: 'drained' }, 'shutdown'],
+    ['drops a task that a scale-down removed', { DesiredState: 'remove' }, undefined],
+    ['drops a task whose slot is gone', { Slot: 2 }, undefined],
+  ])('withMemory repairs a short task history: it %s', (_, more, state) => {
     const service = serviceOf('app');
+    const earlier = swarmAt(8, [service], [taskOf(service, 'running', 0, 1, more)]);
     const swarm = swarmAt(10, [service], [taskOf(service, 'ready', 9, 9)]);
-    expect(withPrunedTasks([taskOf(service, 'running', 0, 1, more)], swarm)).toHaveLength(count);
+    expect(withMemory(earlier, swarm).tasks?.[1]?.Status.State).toBe(state);
   });
 });

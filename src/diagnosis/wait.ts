@@ -139,7 +139,7 @@ export class DeploymentWatch {
     if (!followsPause && !awaitsOneShots) return { service, state, pause };
     // A task that started long before the wait doesn't belong to the awaited deployment.
     const task = tasks.find((task) => isLive(task) && Date.parse(task.CreatedAt) > this.#began! - 5 * minute);
-    const lifetime = task && awaitsOneShots ? lifetimeOf(service, task, tasks) : undefined;
+    const lifetime = task && awaitsOneShots ? lifetimeOf(service, task, tasks, swarm) : undefined;
     if (lifetime?.runsOnce && state.running > 0 && (state.kind === 'well' || state.isYoung))
       state = { ...state, kind: 'changing', isYoung: false, reason: say("runs once, and hasn't completed") };
     return { service, state, pause, lifetime, hasNewTask: task !== undefined };

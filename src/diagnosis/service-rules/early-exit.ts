@@ -1,22 +1,48 @@
+import type { Task } from '../../api';
+import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { causeOf } from '../causes';
-import { minute, publishesPorts, repeatsOnPurpose, restartDelayOf, taskLifetime } from '../ends';
-import { exitsWith, failuresByEnd } from '../failures';
+import {
+  isLabelledOneShot,
+  isServer,
+  minute,
+  oneShotLabel,
+  publishesPorts,
+  restartDelayOf,
+  taskLifetime,
+} from '../ends';
+import { exitsWith, failuresByEnd, taskEvidence } from '../failures';
+import { suggestsRepeats } from '../history/outcome';
 import type { ServiceRule, ServiceView, Symptom } from '../slots';
+import { isUnclear } from '../slots';
+
+/** Explains why an exit with 0 counts as a failure, if only the service's earlier tasks show that. */
+export function ranBeforeEvidence(task: Task, { service, history }: ServiceView): Message[] {
+  if (isServer(service) || isLabelledOneShot(service) || history.earlierUptime(task) === 0) return [];
+  return [
+    say(
+      'An earlier version kept running. If this one is meant to end, give the service the label {0}=true.',
+      oneShotLabel,
+    ),
+  ];
+}
 
 /**
  * Finds tasks that keep exiting with 0. Suggests no command, because another restart condition would stop periodic
  * work.
  */
 export const earlyExit: ServiceRule = (view) => {
-  const found = failuresByEnd('completed', view);
-  if (found?.severity !== 'error') return repeats(view);
+  const found = failuresByEnd('exited', view);
+  if (found?.severity !== 'error') return unclearEnds(view) ?? repeats(view);
+
   const { last, evidence } = found;
+  const runsNowhere = view.slots.every(({ current }) => current.Status.State !== 'running');
+  const isDown = runsNowhere && isLabelledOneShot(view.service) === false;
   return {
     ...causeOf('exit-loop', view.name),
-    severity: taskLifetime(last) < minute ? 'error' : 'warning',
+    severity: isDown || taskLifetime(last) < minute ? 'error' : 'warning',
     reason: exitsWith(0, found),
-    evidence,
+    evidence: [...evidence, ...ranBeforeEvidence(last, view)],
     task: last.ID,
     ...(publishesPorts(view.service) && { fix: say('Give it a command that stays in the foreground.') }),
   };
@@ -28,6 +54,7 @@ export const earlyExit: ServiceRule = (view) => {
  */
 export const prunedEnds: ServiceRule = (view) => {
   const found = failuresByEnd('pruned', view);
+  const limit = view.swarm.self?.Cluster?.Spec?.Orchestration?.TaskHistoryRetentionLimit ?? 5;
   return (
     found && {
       code: found.count > 1 ? 'crash-loop' : 'task-failed',
@@ -36,23 +63,45 @@ export const prunedEnds: ServiceRule = (view) => {
       message: say('The swarm restarts the tasks of {0}, and its task history is too short to show why.', view.name),
       evidence: [say('Restarts that the wait has seen: at least {0}', found.count), ...found.evidence],
       fix: say('Let the swarm keep ended tasks and their logs, and ask again.'),
-      command: 'docker swarm update --task-history-limit 5',
+      // The command must not lower a limit. A negative limit keeps all tasks.
+      command: limit >= 0 && limit < 5 ? 'docker swarm update --task-history-limit 5' : undefined,
     }
   );
 };
 
+/** Reports exits with 0 that nobody saw running. Repeated ones are a warning, unless the spec suggests periodic work. */
+function unclearEnds({ name, history, slots, swarm }: ServiceView): Symptom | undefined {
+  const ends = slots.find(isUnclear)?.tasks.filter((task) => history.runOf(task).outcome === 'unclear') ?? [];
+  const [last] = ends;
+  if (!last) return undefined;
+
+  return {
+    code: 'exit-loop',
+    severity: ends.length > 1 && !suggestsRepeats(last) ? 'warning' : 'note',
+    reason: say('periodic, or unhealthy'),
+    message: say(
+      "{0} exits with 0 and starts again. The swarm doesn't show whether that is periodic work, or whether its image's health check stops it.",
+      name,
+    ),
+    evidence: taskEvidence(last, swarm),
+    task: last.ID,
+    fix: say(
+      'Give it the label {0}=true if its tasks are meant to end, or {0}=false if they should keep running.',
+      oneShotLabel,
+    ),
+  };
+}
+
 /**
  * Reports tasks that repeat quickly, as a note. That is probably intended, but a server that daemonizes looks the same.
  */
-function repeats({ service, name, slots }: ServiceView): Symptom | undefined {
-  const quick = slots.some(({ current, tasks: [, last] }) => {
-    return (
-      last &&
-      restartDelayOf(last) < minute / 2 &&
-      taskLifetime(last) < minute &&
-      repeatsOnPurpose(service, last, current)
-    );
-  });
+function repeats({ name, slots }: ServiceView): Symptom | undefined {
+  const quick = slots.some(
+    ({ lastEnd }) =>
+      lastEnd?.outcome === 'repeated' &&
+      restartDelayOf(lastEnd.task) < minute / 2 &&
+      taskLifetime(lastEnd.task) < minute,
+  );
   if (!quick) return undefined;
   return {
     code: 'exit-loop',

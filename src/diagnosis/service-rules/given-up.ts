@@ -3,7 +3,7 @@ import { say } from '../../formats/message';
 import { shortList } from '../finding';
 import { joinSentences, restartFix } from '../fixes';
 import { isJob, runsNow, stateSince, tasksByService } from '../observation';
-import { peersNamedIn } from '../peers';
+import { peersUsedBy } from '../peers';
 import type { ServiceView, Symptom } from '../slots';
 
 /**
@@ -42,10 +42,7 @@ export function withRestart(view: ServiceView, symptom: Symptom): Symptom {
  */
 function returnedPeers(last: Task, { service, swarm }: ServiceView): Service[] {
   if (!last.Status.ContainerStatus?.ContainerID || last.Status.ContainerStatus.ExitCode === 137) return [];
-  const { Env, Command, Args } = last.Spec.ContainerSpec ?? {};
-  const values = (Env ?? []).map((variable) => variable.slice(variable.indexOf('=') + 1));
-  const text = [values, Command, Args, swarm.logs?.get(last.ID)?.slice(-5)].flat().join(' ');
-  return peersNamedIn(text, service, swarm).filter(({ ID }) => {
+  return peersUsedBy(service, last.ID, swarm).filter(({ ID }) => {
     const running = (tasksByService(swarm).get(ID) ?? []).filter((task) => runsNow(task, swarm));
     return running.length > 0 && running.every((task) => Date.parse(stateSince(task)) > Date.parse(last.CreatedAt));
   });

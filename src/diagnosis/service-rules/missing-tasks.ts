@@ -2,10 +2,11 @@ import type { Task } from '../../api';
 import { isTerminal } from '../../api';
 import { say } from '../../formats/message';
 import { causeOf } from '../causes';
-import { isInterrupted, isServer, isStoppedServer, outlivedHealthCheck, publishesPorts } from '../ends';
+import { isServer, minute, publishesPorts, restartsAfterSuccess } from '../ends';
 import { taskEvidence } from '../failures';
 import { verbatim } from '../finding';
 import { changeFix, restartFix, unpinFix } from '../fixes';
+import { lastingTime } from '../history/tasks';
 import {
   byID,
   isDown,
@@ -16,31 +17,32 @@ import {
   sharesDataInUpdates,
   timeInState,
 } from '../observation';
-import type { ServiceRule } from '../slots';
+import type { ServiceRule, ServiceView, Symptom } from '../slots';
 import { isLive, nodeMeetsConstraints } from '../slots';
+import { ranBeforeEvidence } from './early-exit';
 
 /** Finds replicas whose task was stopped, and whose restart policy allows no new task. */
 export const missingTasks: ServiceRule = (view) => {
-  const { service, name, slots, wanted, swarm } = view;
+  const { service, name, history, slots, wanted, swarm } = view;
   if (isJob(service) || millisecondsSince(swarm, service.UpdatedAt) < 5_000) return undefined;
   const stopped = slots
     .filter(({ current, failures }) => !isLive(current) && failures.length === 0 && !restartsNow(current))
     .map(({ current }) => current)
-    .filter(
-      (task) => task.Status.State !== 'complete' || (isStoppedServer(service, task) && !outlivedHealthCheck(task, 0)),
-    )
+    .filter((task) => task.Status.State !== 'complete' || isStoppedServer(task, view))
     .filter((task) => !isGlobal(service) || timeInState(task, swarm) > 5_000);
   const missing = (isGlobal(service) ? 0 : wanted - slots.length) + stopped.length;
   if (missing <= 0) return undefined;
   const [task] = stopped;
   const condition = task?.Spec.RestartPolicy?.Condition || 'any';
   const cause = causeOf('tasks-missing', name, missing);
+  if (task && hasQuit(task, view)) return quitSymptom(task, view);
+
   return {
     ...cause,
     severity: 'error',
     reason: say('not restarted'),
     ...(task &&
-      isInterrupted(task, swarm) && {
+      history.runOf(task).outcome === 'interrupted' && {
         message: say(
           "{0} stopped when {1} rebooted or its engine restarted, and the swarm doesn't start it again.",
           name,
@@ -72,6 +74,30 @@ export const missingTasks: ServiceRule = (view) => {
     cause: isDown(byID(swarm.nodes, task?.NodeID)) ? task?.NodeID : undefined,
   };
 };
+
+/** True if a task that should keep running has exited with 0, and won't be restarted. */
+const isStoppedServer = (task: Task, { history }: ServiceView): boolean =>
+  !restartsAfterSuccess(task) && ['exited', 'interrupted'].includes(history.runOf(task).outcome);
+
+/** True if a program exited with 0 so soon that it would do so again after a restart. */
+function hasQuit(task: Task, { history }: ServiceView): boolean {
+  const { outcome, duration } = history.runOf(task);
+  const isShorterThanBefore = duration < Math.min(history.earlierUptime(task), minute);
+  return outcome === 'exited' && (duration < lastingTime || isShorterThanBefore);
+}
+
+const quitSymptom = (task: Task, view: ServiceView): Symptom => ({
+  code: 'tasks-missing',
+  severity: 'error',
+  reason: say('exited with {0}', 0),
+  message: say(
+    "{0} should keep running, but it exited with 0 soon after its start, and the swarm doesn't restart it.",
+    view.name,
+  ),
+  evidence: [...taskEvidence(task, view.swarm), ...ranBeforeEvidence(task, view)],
+  task: task.ID,
+  fix: say('Give it a command that stays in the foreground.'),
+});
 
 /** True if the orchestrator hasn't yet noticed that the task has ended. */
 const restartsNow = ({ Status, DesiredState }: Task): boolean => isTerminal(Status.State) && DesiredState === 'running';

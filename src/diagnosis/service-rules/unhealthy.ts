@@ -2,11 +2,14 @@ import type { Task } from '../../api';
 import { withoutCredentials } from '../../formats/credentials';
 import { say } from '../../formats/message';
 import { causeOf } from '../causes';
-import { isLabelledOneShot, isServer, outlivedHealthCheck, restartsAfterSuccess } from '../ends';
+import { isLabelledOneShot, isServer, oneShotLabel, restartsAfterSuccess } from '../ends';
 import { failuresByEnd, taskEvidence } from '../failures';
+import { outlivedHealthCheck } from '../history/outcome';
 import { localhostAdvice } from '../localhost';
 import { isJob } from '../observation';
 import type { ServiceRule, ServiceView } from '../slots';
+
+const labelHint = say('If its tasks are meant to end, give the service the label {0}=true.', oneShotLabel);
 
 /** Finds tasks that the engine stops because their health check fails. */
 export const unhealthy: ServiceRule = (view) => {
@@ -25,7 +28,7 @@ export const unhealthy: ServiceRule = (view) => {
           view.name,
         )
       : cause.message,
-    evidence: [healthCheckEvidence(last), ...evidence],
+    evidence: [healthCheckEvidence(last), ...evidence, ...(isInferred && !isServer(view.service) ? [labelHint] : [])],
     task: last.ID,
     fix: localhostAdvice(last) ?? cause.fix,
     command: healthCommandOf(last),
@@ -36,19 +39,22 @@ export const unhealthy: ServiceRule = (view) => {
  * Finds a server that exited with 0 when it was stopped as unhealthy. With the restart condition `on-failure`, the
  * swarm never restarts it.
  */
-function stoppedForGood({ service, slots, wanted, swarm }: ServiceView) {
+function stoppedForGood({ service, history, slots, swarm }: ServiceView) {
   if (isJob(service) || isLabelledOneShot(service)) return undefined;
-  const last = slots.find(
-    ({ current }) =>
-      current.Status.State === 'complete' && !restartsAfterSuccess(current) && outlivedHealthCheck(current, 0),
-  )?.current;
-  return (
-    last && {
-      last,
-      severity: isServer(service) || wanted > 1 ? ('error' as const) : ('warning' as const),
-      evidence: [...taskEvidence(last, swarm), say('The restart policy starts no further task.')],
-    }
-  );
+
+  const ends = slots
+    .filter(({ current }) => current.Status.State === 'complete' && !restartsAfterSuccess(current))
+    .map(({ current }) => history.runOf(current));
+  const failed = ends.find(({ outcome }) => outcome === 'unhealthy');
+  const run =
+    failed ?? ends.find(({ task, outcome, duration }) => outcome === 'done' && outlivedHealthCheck(task, duration));
+  if (!run) return undefined;
+
+  return {
+    last: run.task,
+    severity: failed ? ('error' as const) : ('warning' as const),
+    evidence: [...taskEvidence(run.task, swarm), say('The restart policy starts no further task.')],
+  };
 }
 
 export const healthCommandOf = ({ Status }: Task): string =>

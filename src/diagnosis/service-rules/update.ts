@@ -1,16 +1,20 @@
 import type { Task } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import { causeOf } from '../causes';
-import { healthCheckTimes, restartsAfterSuccess } from '../ends';
-import { classifyTaskEnd, showsError, taskEvidence } from '../failures';
+import { healthCheckTimes } from '../ends';
+import { showsError, taskEvidence } from '../failures';
 import { verbatim } from '../finding';
 import { changeFix, stopFirst } from '../fixes';
+import type { TrackRecord } from '../history';
+import { hasFailed } from '../history';
+import { hadContainer } from '../history/tasks';
 import { localhostAdvice } from '../localhost';
-import type { Observation } from '../observation';
-import { isRolledBack, isRunning, runsNow, sharesDataInUpdates, stackOf, stateSince } from '../observation';
-import type { ServiceView, Symptom } from '../slots';
-import { hasSpec } from '../slots';
+import { isRolledBack, isRunning, runsNow, sharesDataInUpdates, stackOf } from '../observation';
+import type { ServiceView, Slot, Symptom } from '../slots';
+import { hasSpec, isLive } from '../slots';
+import { ranBeforeEvidence } from './early-exit';
 import { healthCheckEvidence } from './unhealthy';
 
 /** Adds the update's state to the symptoms. A stalled update and the symptom that blocks it become one finding. */
@@ -39,24 +43,24 @@ export function withUpdate(view: ServiceView, symptoms: readonly Symptom[]): rea
  * True if a one-shot service has completed. The swarm pauses the service's update when the task ends, although the work
  * is done.
  */
-const hasCompleted = ({ service, slots }: ServiceView): boolean =>
+const hasCompleted = ({ service, history, slots }: ServiceView): boolean =>
   slots.length > 0 &&
   slots.every(
-    ({ current }) =>
-      current.Status.State === 'complete' &&
-      !restartsAfterSuccess(current) &&
-      hasSpec(current, service.Spec.TaskTemplate),
+    ({ current }) => history.runOf(current).outcome === 'done' && hasSpec(current, service.Spec.TaskTemplate),
   );
 
-const hasFailed = ({ Status }: Task): boolean => Status.State === 'failed' || Status.State === 'rejected';
-
-/** Explains why a task of an update ended. Such a task starts without a restart delay. */
-function whyEnded(task: Task, swarm: Observation): Message[] {
+/** Explains why a task of an update ended. */
+function whyEnded(task: Task, view: ServiceView): Message[] {
+  const { history, swarm } = view;
   const isClean = task.Status.State === 'complete';
   const evidence = taskEvidence(task, swarm);
-  if (classifyTaskEnd(task, 0) !== 'unhealthy')
+  if (history.runOf(task).outcome !== 'unhealthy')
     return isClean && !healthCheckTimes(task)
-      ? [say("The task exited with 0: its command ended, or its image's health check failed."), ...evidence]
+      ? [
+          say("The task exited with 0: its command ended, or its image's health check failed."),
+          ...evidence,
+          ...ranBeforeEvidence(task, view),
+        ]
       : evidence;
   return [
     isClean
@@ -69,16 +73,16 @@ function whyEnded(task: Task, swarm: Observation): Message[] {
 }
 
 function paused(view: ServiceView, symptom: Symptom | undefined): Symptom {
-  const { service, name, slots, swarm } = view;
+  const { service, name, slots } = view;
   const { State, Message = '' } = service.UpdateStatus!;
   const failed = slots.flatMap(({ tasks }) => tasks).find(({ ID }) => Message.includes(ID));
-  const why = symptom ? [symptom.message, ...symptom.evidence] : failed ? whyEnded(failed, swarm) : [];
+  const why = symptom ? [symptom.message, ...symptom.evidence] : failed ? whyEnded(failed, view) : [];
   const isPartial = slots.some(({ current }) => !hasSpec(current, service.Spec.TaskTemplate));
   return {
     ...causeOf('update-paused', name),
     severity: symptom || isPartial ? 'error' : 'warning',
     evidence: [...why, verbatim(Message)],
-    task: symptom ? symptom.task : failed?.Status.State === 'failed' ? failed.ID : undefined,
+    task: symptom ? symptom.task : failed && hadContainer(failed) ? failed.ID : undefined,
     ...(State === 'paused'
       ? { reason: say('update paused'), ...afterPausedUpdate(view, symptom) }
       : {
@@ -91,38 +95,75 @@ function paused(view: ServiceView, symptom: Symptom | undefined): Symptom {
 
 type Advice = Partial<Pick<Symptom, 'fix' | 'command' | 'mayRollBack'>>;
 
-/** Advises a rollback only with evidence that the previous spec ran. The swarm keeps only a slot's last few tasks. */
-function afterPausedUpdate(view: ServiceView, symptom: Symptom | undefined): Advice {
-  const { service, name, slots, swarm } = view;
-  if (!symptom) return resume(view);
+/** Returns what the version before the last update has done. */
+function previousRecord({ service, history }: ServiceView): TrackRecord {
   const previous = service.PreviousSpec?.TaskTemplate;
-  const earlier = slots.flatMap(({ tasks }) =>
-    tasks.filter((task) => previous && hasSpec(task, previous) && !hasSpec(task, service.Spec.TaskTemplate)),
-  );
-  const hasRun = ({ Status }: Task) => Status.State === 'shutdown' && Boolean(Status.ContainerStatus?.ContainerID);
-  const hasLasted = (task: Task) =>
-    runsNow(task, swarm) && Date.parse(stateSince(task)) < Date.parse(service.UpdateStatus?.StartedAt ?? '');
-  const isBroken = earlier.some(hasFailed) && !earlier.some(hasLasted);
-  if (isBroken)
+  const start = Date.parse(service.UpdateStatus?.StartedAt ?? '');
+  // An update of the ports or the placement leaves tasks that match both specs.
+  const isEarlier = (task: Task) => !hasSpec(task, service.Spec.TaskTemplate) || Date.parse(task.CreatedAt) < start;
+  return history.recordOf(history.tasks.filter((task) => previous && hasSpec(task, previous) && isEarlier(task)));
+}
+
+/** Advises a rollback only with evidence that the previous version ran. `fix` is the advice for that case. */
+function rollBack(view: ServiceView, fix: Message): Advice {
+  const { Spec, PreviousSpec } = view.service;
+  if (
+    sameSpec(PreviousSpec?.TaskTemplate, Spec.TaskTemplate) &&
+    sameSpec(PreviousSpec?.EndpointSpec, Spec.EndpointSpec)
+  )
+    return {
+      fix: say("Correct the cause and update again. The previous spec has the same tasks, so a rollback won't help."),
+    };
+
+  const { kind, proofs } = previousRecord(view);
+  if (kind === 'failed' && !proofs.some(({ task }) => runsNow(task, view.swarm)))
     return {
       fix: say("Correct the cause and update again. The previous version failed too, so a rollback won't help."),
     };
-  if (symptom.code === 'task-failed' && symptom.severity === 'warning')
+  if (proofs.some(({ outcome }) => outcome !== 'done')) return { fix, command: `docker service rollback ${view.name}` };
+  if (proofs.length > 0)
     return {
       mayRollBack: true,
-      fix: say(
-        'Only one task has failed so far. If its replacement keeps running, "docker service update {0}" lets the update continue. If not, roll back.',
-        name,
-      ),
+      fix: say('Correct the cause and update again. A rollback would run the work of the previous version again.'),
     };
-  if (earlier.some((task) => hasRun(task) || runsNow(task, swarm)))
-    return { command: `docker service rollback ${name}` };
+
   return {
     mayRollBack: true,
     fix: say(
-      'Correct the cause and update again. Roll back only if you know that the previous version ran: the swarm no longer lists its tasks.',
+      'Correct the cause and update again. Roll back only if you know that the previous version ran: the swarm lists no task that shows it.',
     ),
   };
+}
+
+/** True if each slot that the update has reached has a new task that is well, and there is such a slot. */
+function hasSoundNewTasks({ service, history, slots, swarm }: ServiceView): boolean {
+  const { TaskTemplate } = service.Spec;
+  const start = Date.parse(service.UpdateStatus?.StartedAt ?? '');
+  const isNew = (task: Task) => hasSpec(task, TaskTemplate) && Date.parse(task.CreatedAt) >= start;
+  const { kind, proofs } = history.recordOf(slots.flatMap(({ tasks }) => tasks.filter(isNew)));
+  if (kind !== 'ran' && kind !== 'recovered') return false;
+
+  const proven = new Set(proofs.map(({ task }) => task.ID));
+  const isWell = ({ current, lastEnd }: Slot) =>
+    (proven.has(current.ID) && runsNow(current, swarm)) ||
+    lastEnd?.outcome === 'repeated' ||
+    lastEnd?.outcome === 'done';
+  const reached = slots.filter(({ current }) => isNew(current));
+  return reached.length > 0 && reached.every(isWell);
+}
+
+function afterPausedUpdate(view: ServiceView, symptom: Symptom | undefined): Advice {
+  if (!symptom && hasSoundNewTasks(view)) return resume(view);
+
+  const isRetrying = view.slots.some(
+    ({ current }) => isLive(current) && hasSpec(current, view.service.Spec.TaskTemplate),
+  );
+  if (isRetrying && symptom?.severity !== 'error')
+    return rollBack(
+      view,
+      say("The new tasks haven't shown yet that they keep running. Roll back, or ask again in a minute."),
+    );
+  return rollBack(view, causeOf('update-paused', view.name).fix);
 }
 
 function afterPausedRollback(view: ServiceView, symptom: Symptom | undefined): Advice {
@@ -131,7 +172,9 @@ function afterPausedRollback(view: ServiceView, symptom: Symptom | undefined): A
       ...stopFirst('--rollback-order stop-first'),
       key: 'deploy.update_config.order, deploy.rollback_config.order',
     });
-  return symptom ? { fix: symptom.fix, command: symptom.command } : resume(view);
+  if (symptom) return { fix: symptom.fix, command: symptom.command };
+  if (hasSoundNewTasks(view)) return resume(view);
+  return { fix: say("The new tasks haven't shown yet that they keep running. Ask again in a minute.") };
 }
 
 /**
@@ -139,7 +182,7 @@ function afterPausedRollback(view: ServiceView, symptom: Symptom | undefined): A
  * of date.
  */
 const resume = ({ name }: ServiceView): Advice => ({
-  fix: say('No task fails now. Let the update continue.'),
+  fix: say('The new tasks are well now. Let the update continue.'),
   command: `docker service update ${name}`,
 });
 
@@ -157,10 +200,13 @@ function stuck(view: ServiceView, symptom: Symptom): Symptom {
       // Advise a rollback or `--force`, because changing the update order alone leaves the waiting task pending.
       (sharesDataInUpdates(service) || stackOf(service) !== undefined
         ? {
-            fix: say(
-              'With start-first, the new task needs room while the old one still runs. Roll back, and deploy again with stop-first.',
+            command: undefined,
+            ...rollBack(
+              view,
+              say(
+                'With start-first, the new task needs room while the old one still runs. Roll back, and deploy again with stop-first.',
+              ),
             ),
-            command: `docker service rollback ${name}`,
           }
         : changeFix(
             view,
@@ -174,12 +220,15 @@ function stuck(view: ServiceView, symptom: Symptom): Symptom {
  * Reports that a rollback left the service on an older version. A manual rollback, which keeps `PreviousSpec`, gets
  * only a note.
  */
-function rolledBack({ service, name, slots, swarm }: ServiceView): Symptom {
+function rolledBack(view: ServiceView): Symptom {
+  const { service, name, history, slots } = view;
   const { State, Message = '' } = service.UpdateStatus!;
   const [failed] = slots
     .flatMap(({ tasks }) => tasks)
     .filter(
-      (task) => (hasFailed(task) || task.Status.State === 'complete') && !hasSpec(task, service.Spec.TaskTemplate),
+      (task) =>
+        (hasFailed(history.runOf(task)) || task.Status.State === 'complete') &&
+        !hasSpec(task, service.Spec.TaskTemplate),
     )
     .sort((a, b) => Date.parse(b.CreatedAt) - Date.parse(a.CreatedAt));
   return {
@@ -188,9 +237,11 @@ function rolledBack({ service, name, slots, swarm }: ServiceView): Symptom {
     ...(State === 'rollback_started'
       ? { reason: say('rolling back'), message: say('The swarm is rolling back the last update of {0}.', name) }
       : { reason: say('rolled back') }),
-    evidence: [...(failed ? whyEnded(failed, swarm) : []), ...(State === 'completed' ? [] : [verbatim(Message)])],
+    evidence: [...(failed ? whyEnded(failed, view) : []), ...(State === 'completed' ? [] : [verbatim(Message)])],
     task: failed?.Status.State === 'rejected' ? undefined : failed?.ID,
     ...(failed &&
-      classifyTaskEnd(failed, 0) === 'unhealthy' && { fix: localhostAdvice(failed) ?? causeOf('unhealthy', name).fix }),
+      history.runOf(failed).outcome === 'unhealthy' && {
+        fix: localhostAdvice(failed) ?? causeOf('unhealthy', name).fix,
+      }),
   };
 }

@@ -12,7 +12,7 @@ import { withPullOptions } from '../../simulation/swarm/pull-options';
 import type { NewObject } from '../../simulation/swarm/store';
 import type { ClusterView } from '../../stack/checks';
 import type { ObservedTask } from './failures';
-import { failuresOf, impliedFailures, slotOf } from './failures';
+import { impliedFailures, precedentsOf, slotOf } from './failures';
 import type { TrialCluster } from './trial-cluster';
 
 export interface IDTranslator {
@@ -35,6 +35,7 @@ export async function copyTasks(trial: TrialCluster, view: ClusterView, translat
   const now = view.time
     ? Date.parse(view.time)
     : tasks.reduce((latest, task) => Math.max(latest, Date.parse(stateSince(task))), 0);
+  const swarm = { now, tasks };
   const byService = new Map(services.map(({ ID }) => [ID, [] as Task[]]));
   for (const task of tasks) byService.get(task.ServiceID ?? '')?.push(task);
   const drafts: Draft[] = [];
@@ -53,10 +54,10 @@ export async function copyTasks(trial: TrialCluster, view: ClusterView, translat
         const isRestart = Date.parse(task.CreatedAt) - Date.parse(original.UpdatedAt) > 1_000;
         if (isRestart && now - Date.parse(stateSince(task)) < start.watched) unproven.add(task.ID);
       }
-      const judged = { ...service, UpdatedAt: original.UpdatedAt };
+      const judged = { ...service, CreatedAt: original.CreatedAt, UpdatedAt: original.UpdatedAt };
       const Precedents = view.lacksHistory
         ? impliedFailures(judged, seen, now, idleNodes(trial, service, seen))
-        : failuresOf(judged, seen, now);
+        : precedentsOf(judged, seen, swarm);
       const stored = tx.update('service', { ...service, ...(Precedents.length > 0 && { Precedents }) });
       for (const draft of draftsOf(trial, stored, seen, translation)) drafts.push(draft);
     }

@@ -1,8 +1,11 @@
-// Infers from a real swarm's tasks which specs fail there.
+// Turns the failures in a real service's history into precedents, which let the same specs fail in a copy.
 
 import type { Endpoint, Service, Task } from '../../api';
 import { isTerminal } from '../../api';
-import { isJob, isRolledBack, stateSince } from '../../diagnosis/observation';
+import { minute } from '../../diagnosis/ends';
+import { hasFailed, historyOf } from '../../diagnosis/history';
+import type { Observation } from '../../diagnosis/observation';
+import { isJob, isRolledBack, stateSince, timeInState } from '../../diagnosis/observation';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import type { Outcome, Precedent, Trait } from '../../simulation/swarm/precedent';
 import { precedentFor, precedentOf } from '../../simulation/swarm/precedent';
@@ -22,18 +25,14 @@ const causes: readonly (readonly [RegExp, readonly Trait[]])[] = [
   [/Pool overlaps/, ['Networks']],
 ];
 
-/** Matches errors caused by a node's state rather than the spec. */
-const nodeStateErrors = /no longer meets|missing network attachments|No such container/;
+/** This error comes from a node's state, and not from the spec. */
+const nodeStateError = 'missing network attachments';
 
-/**
- * Task lifetimes in milliseconds: running for `proven` counts as a successful start, and ending after `longest` isn't a
- * startup failure.
- */
-const life = { proven: 10_000, longest: 10 * 60_000 };
+/** In a snapshot without ended tasks, a task that has run for this many milliseconds has started well. */
+const provenLife = 10_000;
 
 export const slotOf = ({ Slot, NodeID }: Task): number | string | undefined => Slot || NodeID;
 const changedAt = (task: Task): number => Date.parse(stateSince(task));
-const lifeOf = (task: Task): number => changedAt(task) - Date.parse(task.CreatedAt);
 
 /** True if a service's tasks may complete without being restarted. */
 export const mayComplete = (service: Service): boolean =>
@@ -41,45 +40,49 @@ export const mayComplete = (service: Service): boolean =>
 
 /**
  * Returns the failures that would happen again, as precedents (known outcomes) for the copy. `tasks` is sorted newest
- * first, and `now` is the engine's time in milliseconds.
+ * first.
  */
-export function failuresOf(service: Service, tasks: readonly ObservedTask[], now: number): Precedent[] {
-  const hasFailed = ({ Status: { State } }: Task) =>
-    State === 'failed' || State === 'rejected' || (State === 'complete' && !mayComplete(service));
-  const failed = tasks.filter(
-    (task) => hasFailed(task) && lifeOf(task) < life.longest && !nodeStateErrors.test(task.Status.Err ?? ''),
-  );
+export function precedentsOf(service: Service, tasks: readonly ObservedTask[], swarm: Observation): Precedent[] {
+  const history = historyOf(service, tasks, swarm);
+  const failed = tasks.filter((task) => hasFailed(history.runOf(task)) && !task.Status.Err?.includes(nodeStateError));
   const hasStopped = isRolledBack(service) || service.UpdateStatus?.State === 'paused';
   const found: Precedent[] = [];
   const judged: Precedent[] = [];
+
   for (const task of failed) {
     if (precedentFor(task, found) ?? precedentFor(task, judged)) continue;
     const cause = causes.find(([text]) => text.test(task.Status.Err ?? ''))?.[1];
     const anywhere = precedentOf(task, cause ?? exitTraits, outcomeOf(task));
     const here = { ...anywhere, When: { ...anywhere.When, NodeID: task.NodeID } };
     judged.push(here);
+
     const alike = tasks.filter((other) => precedentFor(other, [anywhere]));
-    const slot = alike.filter((other) => slotOf(other) === slotOf(task));
-    const repeats = slot.filter(hasFailed).length > 1;
+    const { failures, proofs } = history.recordOf(alike);
+    const isOver = !failures.some((run) => run.task.ID === task.ID);
+    if (isOver && !lacksOnNode(task, cause, swarm)) continue;
+
     // A single failure may be an accident, unless it stopped an update or was a job's last attempt.
-    if (!cause && !repeats && !hasStopped && !(slot[0] === task && isJob(service))) continue;
-    const enough = anywhere.Kind === 'exits' ? (repeats ? 2 : 1) * lifeOf(task) : 0;
-    const works = (other: Task): boolean => {
-      const { State, ContainerStatus } = other.Status;
-      if (State === 'running') return now - changedAt(other) >= enough;
-      if (hasFailed(other) || changedAt(other) < changedAt(task)) return false;
-      return (
-        State === 'complete' ||
-        (isTerminal(State) && !!ContainerStatus?.ContainerID && lifeOf(other) > 2 * lifeOf(task) + life.proven)
-      );
-    };
-    const working = alike.filter(works);
+    const isInSlot = (other: Task) => slotOf(other) === slotOf(task);
+    const repeats = failures.filter((run) => isInSlot(run.task)).length > 1;
+    if (!cause && !repeats && !hasStopped && !(alike.find(isInSlot) === task && isJob(service))) continue;
+
+    const working = proofs.filter((run) => run.outcome === 'running' || changedAt(run.task) >= changedAt(task));
     // A change of the constraints may fix the failure, by selecting a node that has what the task needs.
     if (working.length === 0)
       found.push(here, precedentOf(task, [...(cause ?? exitTraits), 'Constraints'], outcomeOf(task)));
-    else if ((cause || !task.Slot) && !working.some(({ NodeID }) => NodeID === task.NodeID)) found.push(here);
+    else if ((cause || !task.Slot) && !working.some((run) => run.task.NodeID === task.NodeID)) found.push(here);
   }
   return found;
+}
+
+/**
+ * True if a task's node lacked a bound path, or an image that no registry has, within the last hour. The service
+ * recovers on another node, but that doesn't heal this one.
+ */
+function lacksOnNode(task: Task, cause: readonly Trait[] | undefined, swarm: Observation): boolean {
+  const isLocalImage = cause?.includes('Image') && !task.Spec.ContainerSpec?.Image?.includes('@');
+  const isMissing = isLocalImage || task.Status.Err?.includes('bind source path does not exist');
+  return Boolean(isMissing) && timeInState(task, swarm) < 60 * minute;
 }
 
 function outcomeOf({ Spec, Status: { State, Err = '', ContainerStatus } }: Task): Outcome {
@@ -114,7 +117,7 @@ export function impliedFailures(
   if (!isPaused && !isEmpty && !current.some(({ Status }) => isTerminal(Status.State))) return [];
   const works = (task: Task) =>
     task.Status.State === 'running' &&
-    (now - changedAt(task) > life.proven || changedAt(task) - Date.parse(UpdatedAt) < life.proven);
+    (now - changedAt(task) > provenLife || changedAt(task) - Date.parse(UpdatedAt) < provenLife);
   const outcome = {
     Kind: 'failed',
     Err: "this spec fails in the swarm now, and the snapshot doesn't say why",

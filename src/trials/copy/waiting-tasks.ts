@@ -57,7 +57,7 @@ export async function waitingTasks(
       // A task that was shut down on purpose, as on a drained node, isn't waiting.
       if (newest.Status.State === 'shutdown') continue;
       // A task that seems complete may have been stopped by its health check, which the copy can verify.
-      const ended = isDone(found, service) && tasks.find(({ Status }) => isTerminal(Status.State));
+      const ended = isDone(found) && tasks.find(({ Status }) => isTerminal(Status.State));
       if (ended && (await containerExitOf(trial, ended, nodes))?.reason !== 'unhealthy') continue;
       const explained = await explain(newest);
       const isPending = explained?.outcome === 'pending';

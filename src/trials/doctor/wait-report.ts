@@ -1,10 +1,13 @@
 // Builds the report on the outcome of a deployment wait.
+
 import type { Finding, Observation, ServiceFinding } from '../../diagnosis';
 import { causeOf } from '../../diagnosis/causes';
 import { mergeByCause } from '../../diagnosis/diagnose';
 import { hasHealthCheck, oneShotLabel } from '../../diagnosis/ends';
 import { aboutService, shortList, verbatim } from '../../diagnosis/finding';
 import { isRunning, tasksByService, timeInState } from '../../diagnosis/observation';
+import { dependenciesFirst } from '../../diagnosis/order';
+import { peersUsedBy } from '../../diagnosis/peers';
 import type { Failure, Verdict, WatchedService } from '../../diagnosis/wait';
 import { formatDuration } from '../../formats/duration';
 import type { Message } from '../../formats/message';
@@ -22,6 +25,8 @@ export interface WaitResult {
   readonly problem: string | undefined;
   /** The findings by service ID, with more evidence than a poll collects. */
   readonly explained: ReadonlyMap<string, readonly ServiceFinding[]>;
+  /** The hint about one-shot services, unless the user has seen it already. */
+  readonly guess: Message | undefined;
 }
 
 const durationOf = (milliseconds: number): string => formatDuration(Math.round(milliseconds / 1_000) * 1e9);
@@ -31,9 +36,12 @@ const namesOf = (services: readonly WatchedService[]): string =>
     20,
   );
 
-export function reportOfWait({ stack, verdict, swarm, took, problem, explained }: WaitResult): Report {
+export function reportOfWait({ stack, verdict, swarm, took, problem, explained, guess }: WaitResult): Report {
   const { services, outcome } = verdict;
   const failures = new Map(verdict.failures.map((failure) => [failure.service, failure]));
+  const used = new Set(verdict.failures.flatMap(({ service, finding }) => peersUsedBy(service, finding.task, swarm)));
+  const isDeadDependency = ({ service, state }: WatchedService) => state.kind === 'sick' && used.has(service);
+
   const findings = services.flatMap((entry): Finding[] => {
     const { service, state } = entry;
     const explain = (finding: ServiceFinding) =>
@@ -43,12 +51,16 @@ export function reportOfWait({ stack, verdict, swarm, took, problem, explained }
     const troubles = state.findings.filter(({ severity }) => severity !== 'note').map(explain);
     if (state.kind === 'well' || outcome === 'well')
       return troubles.slice(0, 1).map((finding) => ({ ...finding, severity: 'warning' }));
-    if (outcome) return [];
-    return [
-      state.kind === 'sick' ? { ...explain(state.findings[0]!), severity: 'error' } : unfinished(entry, troubles),
-    ];
+    if (outcome && !isDeadDependency(entry)) return [];
+
+    const [cause] = state.findings;
+    if (cause && state.kind !== 'changing') return [{ ...explain(entry.pause ?? cause), severity: 'error' }];
+    return [unfinished(entry, troubles)];
   });
-  const open = services.filter(({ service, state }) => state.kind !== 'well' && !failures.has(service));
+
+  const open = services.filter(
+    (entry) => entry.state.kind !== 'well' && !failures.has(entry.service) && !isDeadDependency(entry),
+  );
   const headlines = {
     well: say('The stack {0} is well after {1}.', stack, durationOf(took)),
     failed: say('The deployment of {0} has failed after {1}.', stack, durationOf(took)),
@@ -56,13 +68,13 @@ export function reportOfWait({ stack, verdict, swarm, took, problem, explained }
   };
   return {
     headline: headlines[outcome ?? 'open'],
-    findings: mergeByCause(findings),
+    findings: mergeByCause(dependenciesFirst(findings, swarm)),
     unchecked: [
       ...(problem === undefined ? [] : [say('The present state, because the last request failed: {0}', problem)]),
       ...(outcome === 'failed' && open.length > 0
         ? [say("The outcome of {0}, which the wait didn't see.", namesOf(open))]
         : []),
-      ...(outcome === 'failed' ? [] : oneShotHints(services)),
+      ...(guess && outcome !== 'failed' ? [guess] : []),
       ...(outcome === 'well' ? [basisOf(services, swarm)] : []),
     ],
   };
@@ -81,34 +93,32 @@ function failed(finding: ServiceFinding, { grace }: Failure): Finding {
   return { ...finding, severity: 'error', evidence: [...finding.evidence, ...limit] };
 }
 
-/**
- * Returns hints for the services whose lifetime (one-shot or permanent) the wait had to guess. Each hint names the
- * label that decides it.
- */
-export function oneShotHints(services: readonly WatchedService[]): Message[] {
+/** Names the services whose lifetime (one-shot or permanent) the wait has to guess, and the label that decides it. */
+export function oneShotHint(services: readonly WatchedService[]): Message | undefined {
   const [once, permanent] = [true, false].map((runsOnce) =>
     namesOf(services.filter(({ lifetime }) => lifetime?.isGuess && lifetime.runsOnce === runsOnce)),
   );
-  return [
-    ...(once
-      ? [
-          say(
-            'The wait guesses that {0} has to complete. Give a service that keeps running the label {1}=false.',
-            once,
-            oneShotLabel,
-          ),
-        ]
-      : []),
-    ...(permanent
-      ? [
-          say(
-            'The wait guesses that {0} keeps running. Give a service that runs once the label {1}=true.',
-            permanent,
-            oneShotLabel,
-          ),
-        ]
-      : []),
-  ];
+
+  if (once && permanent)
+    return say(
+      'The wait guesses that {0} has to complete, and that {1} keeps running. The label {2}=true or false decides it.',
+      once,
+      permanent,
+      oneShotLabel,
+    );
+  if (once)
+    return say(
+      'The wait guesses that {0} has to complete. Give a service that keeps running the label {1}=false.',
+      once,
+      oneShotLabel,
+    );
+  if (permanent)
+    return say(
+      'The wait guesses that {0} keeps running. Give a service that runs once the label {1}=true.',
+      permanent,
+      oneShotLabel,
+    );
+  return undefined;
 }
 
 /** Describes the evidence behind a successful wait, such as passed health checks or uptime. */

@@ -1,21 +1,21 @@
 // Waits for a stack after a deployment. It only reads, with four requests for each poll.
-import type { Task } from '../../api';
+import type { Service } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import type { Observation, ServiceFinding } from '../../diagnosis';
+import type { Observation } from '../../diagnosis';
 import { readObservation, stateOf } from '../../diagnosis';
-import { byID } from '../../diagnosis/observation';
+import { withMemory } from '../../diagnosis/history/memory';
+import { byID, tasksByService } from '../../diagnosis/observation';
 import { withTimeout } from '../../diagnosis/requests';
 import type { Verdict, WatchedService } from '../../diagnosis/wait';
 import { atTimeout, DeploymentWatch } from '../../diagnosis/wait';
-import { withPrunedTasks } from '../../diagnosis/wait-history';
-import { groupBy } from '../../formats/collections';
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
 import { stackLabel } from '../../stack/convert/namespace';
 import type { Report } from './report';
-import { oneShotHints, reportOfWait } from './wait-report';
+import type { WaitResult } from './wait-report';
+import { oneShotHint, reportOfWait } from './wait-report';
 
 export { progressOf } from './wait-report';
 
@@ -38,7 +38,7 @@ export interface StackWaitOptions extends WaitLimits {
   readonly clock: { now(): number; sleep(milliseconds: number): Promise<unknown> };
   /** Receives the services' states after each poll, or the reason why the poll failed. */
   readonly progress?: (look: readonly WatchedService[] | Message) => void;
-  /** Receives a message when the wait first has to guess whether a service runs once. */
+  /** Receives one message when the wait first has to guess whether services run once. Without it, the report has it. */
   readonly hint?: (text: Message) => void;
 }
 
@@ -58,7 +58,7 @@ export async function waitForStack(
   const began = clock.now();
   const elapsed = () => clock.now() - began;
   const watch = new DeploymentWatch({ awaitsOneShots: true, followsPause: true, minUptime, gracePeriod });
-  const hinted = new Set<string>();
+  let guess: Message | undefined;
   let swarm: Observation = { now: 0 };
   let verdict: Verdict | undefined;
   let problem: string | undefined;
@@ -74,12 +74,12 @@ export async function waitForStack(
     } else {
       if (seen.services.length === 0) throw new Error(`the swarm has no stack ${stack}`);
       problem = undefined;
-      const tasks = withPrunedTasks(swarm.tasks ?? [], seen);
-      swarm = { ...seen, tasks };
-      verdict = watch.evaluate(seen.services, tasks, swarm);
-      const guessed = verdict.services.filter(({ service, lifetime }) => lifetime?.isGuess && !hinted.has(service.ID));
-      for (const { service } of guessed) hinted.add(service.ID);
-      for (const text of oneShotHints(guessed)) hint?.(text);
+      swarm = withMemory(swarm, seen);
+      verdict = watch.evaluate(seen.services, swarm.tasks ?? [], swarm);
+      if (!guess) {
+        guess = oneShotHint(verdict.services);
+        if (guess) hint?.(guess);
+      }
       progress?.(verdict.services);
     }
     if (verdict && (verdict.outcome || elapsed() >= timeout)) break;
@@ -88,8 +88,16 @@ export async function waitForStack(
   const took = elapsed();
   // Don't pass a wait whose last poll failed, because the tasks may have crashed since the poll before.
   if (!verdict.outcome && problem === undefined) verdict = atTimeout(verdict);
-  const explained = problem === undefined ? await readCauses(client, verdict, swarm.tasks!) : new Map();
-  return reportOfWait({ stack, verdict, swarm, took, problem, explained });
+  const { explained, logs } = problem === undefined ? await readCauses(client, verdict, swarm) : noCauses;
+  return reportOfWait({
+    stack,
+    verdict,
+    swarm: { ...swarm, logs },
+    took,
+    problem,
+    explained,
+    guess: hint ? undefined : guess,
+  });
 }
 
 async function pollStack(client: EngineClient, stack: string) {
@@ -102,27 +110,34 @@ async function pollStack(client: EngineClient, stack: string) {
   ]);
   const tasks = await client.tasks.list({ label });
   const now = Date.parse(String(info.SystemTime)) || Date.now();
-  return { now, nodes, tasks, services: services.sort((a, b) => compareNatural(a.Spec.Name, b.Spec.Name)) };
+  return {
+    now,
+    self: info.Swarm,
+    nodes,
+    tasks,
+    services: services.sort((a, b) => compareNatural(a.Spec.Name, b.Spec.Name)),
+  };
 }
+
+type Causes = Pick<WaitResult, 'explained'> & Pick<Observation, 'logs'>;
+const noCauses: Causes = { explained: new Map() };
 
 /** Reads the whole swarm once, and returns the troubled services' findings with logs and causes outside the stack, by ID. */
 async function readCauses(
   client: EngineClient,
   { services, failures }: Verdict,
-  known: readonly Task[],
-): Promise<Map<string, readonly ServiceFinding[]>> {
+  earlier: Observation,
+): Promise<Causes> {
   const troubled = services.filter(({ state }) => state.findings.some(({ severity }) => severity !== 'note'));
   const ids = new Set([...new Set([...failures, ...troubled].map(({ service }) => service.ID))].slice(0, maxExplained));
-  if (ids.size === 0) return new Map();
+  if (ids.size === 0) return noCauses;
   const swarm = await withTimeout(times.explanation, (signal) =>
-    readObservation(client, { gossip: false, counts: ({ ID }) => ids.has(ID), signal }),
+    readObservation(client, { gossip: false, counts: ({ ID }) => ids.has(ID), earlier, signal }),
   ).catch(() => undefined);
-  if (!swarm?.tasks) return new Map();
-  const tasks = groupBy(withPrunedTasks(known, swarm), ({ ServiceID }) => ServiceID);
-  return new Map(
-    [...ids].map((id) => {
-      const service = byID(swarm.services, id);
-      return [id, service ? stateOf(service, tasks.get(id) ?? [], swarm).findings : []];
-    }),
-  );
+  if (!swarm?.tasks) return noCauses;
+
+  const listed = [...ids].flatMap((id) => byID(swarm.services, id) ?? []);
+  const findingsOf = (service: Service) =>
+    stateOf(service, tasksByService(swarm).get(service.ID) ?? [], swarm).findings;
+  return { explained: new Map(listed.map((service) => [service.ID, findingsOf(service)])), logs: swarm.logs };
 }

@@ -1,5 +1,6 @@
 import type { Service, Task } from '../../api';
-import { repeatsOnPurpose, restartsAfterSuccess } from '../../diagnosis/ends';
+import { restartsAfterSuccess } from '../../diagnosis/ends';
+import { historyOf } from '../../diagnosis/history';
 import { isJob } from '../../diagnosis/observation';
 import { lastingTime } from '../../diagnosis/state';
 import type { TrialCluster } from '../copy/trial-cluster';
@@ -11,10 +12,16 @@ import type { Expectation } from './scenario';
  * start counts.
  */
 function hasEndedEarly(service: Service, before: Task, task: Task | undefined): boolean {
-  if (!task || repeatsOnPurpose(service, task, before)) return false;
+  if (task?.Status.State !== 'complete' && task?.Status.State !== 'failed') return false;
+
+  const startedAt = Date.parse(before.Status.Timestamp);
+  const now = Date.parse(task.Status.Timestamp);
+  const ran = now - startedAt;
+  const sightings = new Map([[task.ID, { startedAt, starting: 0, running: ran }]]);
+  if (historyOf(service, [task], { now, sightings }).runOf(task).outcome === 'repeated') return false;
+
   if (task.Status.State === 'complete') return restartsAfterSuccess(task) && !isJob(service);
-  const ran = Date.parse(task.Status.Timestamp) - Date.parse(before.Status.Timestamp);
-  return task.Status.State === 'failed' && (task.Spec.RestartPolicy?.Condition !== 'none' || ran < lastingTime);
+  return task.Spec.RestartPolicy?.Condition !== 'none' || ran < lastingTime;
 }
 
 /**

@@ -1,0 +1,35 @@
+// Orders findings so that the reader meets a cause before its effects.
+
+import type { Service } from '../api';
+import { groupBy } from '../formats/collections';
+import type { Finding } from './finding';
+import { bySeverity } from './finding';
+import { writtenSources } from './fixes';
+import type { Observation } from './observation';
+import { byID } from './observation';
+import { peersUsedBy } from './peers';
+
+/**
+ * Sorts findings about services: the worst first, and a service before those that name it in their settings or their
+ * log. Otherwise a service with data comes first, because its clients may have its name only in their image.
+ */
+export function dependenciesFirst<Found extends Finding>(findings: readonly Found[], swarm: Observation): Found[] {
+  const serviceOf = ({ subject }: Finding) => byID(swarm.services, subject.id);
+  const hasData = (service: Service | undefined) => Number(service !== undefined && writtenSources(service).length > 0);
+  const byService = groupBy(findings, ({ subject }) => subject.id);
+  const visited = new Set<Found>();
+  const ordered: Found[] = [];
+
+  function visit(finding: Found): void {
+    if (visited.has(finding)) return;
+    visited.add(finding);
+
+    const service = serviceOf(finding);
+    const peers = service ? peersUsedBy(service, finding.task, swarm) : [];
+    for (const cause of peers.flatMap(({ ID }) => byService.get(ID) ?? [])) visit(cause);
+    ordered.push(finding);
+  }
+
+  for (const finding of findings.toSorted((a, b) => hasData(serviceOf(b)) - hasData(serviceOf(a)))) visit(finding);
+  return ordered.sort(bySeverity);
+}
