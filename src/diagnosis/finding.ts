@@ -28,6 +28,8 @@ export interface Finding<Code extends string = string> {
   readonly mayRollBack?: boolean;
   /** The IDs of the affected services. Absent when the whole swarm is affected. */
   readonly services?: readonly string[] | undefined;
+  /** The DNS name that the finding is about. */
+  readonly host?: string;
   /** ID of the task whose log shows the cause. */
   readonly task?: string | undefined;
   /**

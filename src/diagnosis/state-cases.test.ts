@@ -147,13 +147,13 @@ const cases: Case[] = [
     { 8: 'sick exit-loop' },
   ],
   [
-    'a task that works for ten seconds and exits with 0 may repeat',
+    'a task that exits with 0 after ten seconds is unclear, because nobody saw it running',
     { changed: -999 },
     [
       [0, 0, 15],
       ['ready', 15, 15],
     ],
-    { 16: 'well exit-loop' },
+    { 16: 'unknown exit-loop' },
   ],
   [
     'a periodic task that has succeeded before counts at once',
@@ -299,7 +299,12 @@ describe("a service's state when its tasks exit", () => {
       twice(0, 25),
       { 51: 'sick exit-loop' },
     ],
-    ['a server may restart after five minutes', { ...running('serve'), ...port }, twice(0, 306), { 613: 'well' }],
+    [
+      'a server may restart after five minutes',
+      { ...running('serve'), ...port },
+      twice(0, 306),
+      { 613: 'unknown exit-loop' },
+    ],
     ['a server may restart after a long delay', { task: restart('any', 30), ...port }, twice(0, 31), { 63: 'well' }],
     [
       "an exit before the health check can fail isn't blamed on the check",
@@ -314,11 +319,16 @@ describe("a service's state when its tasks exit", () => {
       twice(0, 140),
       { 281: 'sick unhealthy' },
     ],
-    ['a short first run may have been an image pull', { changed: -9 }, once(0, 59), { 60: 'changing starting' }],
-    ['a first run of a minute counts as periodic work', { changed: -9 }, once(0, 60), { 61: 'well' }],
-    ["a service's first task has to work for a minute", {}, once(0, 64), { 65: 'changing starting' }],
-    ['a first task that has worked for a minute may repeat', {}, once(0, 65), { 66: 'well' }],
-    ['a second run on a node counts as periodic work', { changed: -9 }, twice(0, 20), { 41: 'well exit-loop' }],
+    ['a first run may have been an image pull', { changed: -9 }, once(0, 59), { 60: 'unknown exit-loop' }],
+    [
+      'a run under a time limit may have ended early',
+      running('work', '--max-time=3600'),
+      twice(0, 95),
+      { 191: 'unknown exit-loop' },
+    ],
+    ['a run may end at its time limit', running('work', '--max-time=90'), twice(0, 95), { 191: 'well' }],
+    ['the label makes unclear runs periodic work', oneShot('true'), twice(0, 95), { 191: 'well' }],
+    ['the label makes unclear runs a failure', oneShot('false'), twice(0, 95), { 191: 'sick exit-loop' }],
     [
       'a first run of a sleep command counts as periodic work',
       { ...running('sleep', '15'), changed: 0 },

@@ -156,7 +156,8 @@ function restartedExit(task: Task, duration: number, setting: Setting): Outcome 
   const check = healthCheckTimes(task);
   if (seen === 'starting') return 'unhealthy';
   if (check && outlivedHealthCheck(task, duration)) {
-    const hasPassed = seen === 'running' || duration > check.latest;
+    const pull = isRestart(task, setting) ? 0 : minute;
+    const hasPassed = seen === 'running' || duration > check.latest + pull;
     return hasPassed && (hasLimit(task) || !isServer(service)) ? 'repeated' : 'unhealthy';
   }
 

@@ -31,6 +31,7 @@ export function ambiguousName(swarm: Observation): Finding[] {
         code: 'ambiguous-name',
         severity: 'warning',
         subject: aboutNetwork(network),
+        host: name,
         message,
         evidence: [say('Each of them has the name or alias {0} on that network.', name)],
         ...editFix(
