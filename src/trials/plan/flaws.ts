@@ -98,7 +98,7 @@ export function withFlaws(
     if (change.kind !== 'lost') return change;
     return withPlace(
       change,
-      about(change.service).filter((flaw) => isAboutHost(flaw, change.question?.name ?? '')),
+      about(change.service).filter((flaw) => isAboutHost(flaw, change.host)),
     );
   });
   const leftData = tried.leftData?.map((data) =>

@@ -17,7 +17,7 @@ import {
 } from './verdict';
 
 /** GitHub rejects comments over 65,536 characters. This limit leaves room for a few lines around the plan. */
-const maxCharacters = 62_000;
+export const maxCharacters = 62_000;
 
 interface Detail {
   readonly whole: boolean;
@@ -151,13 +151,13 @@ function markdown(plan: Plan, gate: Gate, { whole, values, later, first }: Detai
 }
 
 /** Escapes tags, links, mentions and emphasis. Underscores inside words are already safe. */
-const escapeMarkdown = (text: string) =>
+export const escapeMarkdown = (text: string): string =>
   text.replace(/[&<>[\]`*\\~$]|(?<![a-z\d])[_@]|_(?![a-z\d])/gi, (char) =>
     char === '@' ? '@&#8203;' : `&#${char.charCodeAt(0)};`,
   );
 
 /** Wraps text in a code span, using more backticks than any run in the text. */
-function codeSpan(text: string): string {
+export function codeSpan(text: string): string {
   const longest = Math.max(0, ...[...text.matchAll(/`+/g)].map(([run]) => run.length));
   const fence = '`'.repeat(longest + 1);
   const pad = longest > 0 ? ' ' : '';

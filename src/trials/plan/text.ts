@@ -61,7 +61,7 @@ export function planText(plan: Plan, gate: Gate = defaultGate): string {
 
   return [
     `Plan for stack ${stack}: ${verdictText(plan, gate)}`,
-    ...(refusal === undefined ? [] : [marked(refusal.trimEnd(), plan), ...refusalNotes].flatMap(indented)),
+    ...(refusal === undefined ? [] : [refusal, ...refusalNotes, entryMarks.get(plan) ?? ''].flatMap(indented)),
     ...linesOf(warnings.filter(isLostValue)).map((text) => `  Warning: ${text}`),
     ...linesOf(failures).map((line) => `  ${line}`),
     ...(planSucceeds(plan) && rollouts.length > 0
