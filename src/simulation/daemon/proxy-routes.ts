@@ -75,6 +75,8 @@ export interface ProxyVisit {
   readonly process: Process;
   /** The route that took the request, if any. */
   route?: Pick<ProxyRoute, 'id' | 'name' | 'owner'> | undefined;
+  /** The other routes that match with the same priority. The real proxy may choose any of them. */
+  tied?: readonly Pick<ProxyRoute, 'id' | 'name' | 'owner'>[];
   /**
    * How the request ended. `answered` means that the settings give the answer, as for a redirect. With `file`, the
    * answer depends on the files that the container has.

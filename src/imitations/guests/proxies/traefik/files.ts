@@ -1,8 +1,11 @@
+import { loadAll } from 'js-yaml';
 import { parse as parseToml } from 'smol-toml';
-import { parse } from 'yaml';
+import { parse, YAMLParseError } from 'yaml';
+import { hiddenValue } from '../../../../formats/credentials';
 import { isAtOrBelow } from '../../../../formats/paths';
 import type { Process } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
+import { faultOfLabel } from './fields';
 import { expandFileTemplate } from './rule';
 
 const isRead = /\.(?:ya?ml|toml)$/;
@@ -20,11 +23,40 @@ function named(value: unknown, name = ''): readonly Value[] {
   return inner.flatMap(([key, one]) => named(one, name === '' ? key : `${name}.${key}`));
 }
 
+/** Parses a file of settings. Throws if Traefik can't parse it either. */
+function parseSettings(path: string, text: string): unknown {
+  if (path.endsWith('.toml')) return parseToml(text.trimStart(), { integersAsBigInt: 'asNeeded' });
+
+  try {
+    return parse(text, { merge: true, logLevel: 'error' });
+  } catch (error) {
+    if (error instanceof YAMLParseError && error.code === 'TAB_AS_INDENT') throw error;
+    // Go's parser is more lenient than the standard, much as this second one is.
+    return loadAll(text)[0];
+  }
+}
+
 function readSettings({ fs }: Process, path: string, text = fs.read(path) ?? ''): unknown {
   try {
-    return path.endsWith('.toml') ? parseToml(text.trimStart(), { integersAsBigInt: 'asNeeded' }) : parse(text);
+    return parseSettings(path, text);
   } catch {
     return undefined;
+  }
+}
+
+/** Returns the error for a static configuration file that Traefik can't parse. It never quotes the file's text. */
+export function syntaxErrorIn({ fs }: Process, path: string): string | undefined {
+  const text = fs.read(path) ?? '';
+  try {
+    parseSettings(path, text);
+    return undefined;
+  } catch (error) {
+    // The placeholder for a hidden credential may have broken the file.
+    if (text.includes(hiddenValue)) return undefined;
+
+    const { line, linePos, mark } = error as { line?: number; linePos?: { line: number }[]; mark?: { line: number } };
+    const number = line ?? linePos?.[0]?.line ?? (mark?.line ?? 0) + 1;
+    return `${path.endsWith('.toml') ? 'toml' : 'yaml'}: line ${number}: invalid syntax in ${path}`;
   }
 }
 
@@ -38,9 +70,11 @@ export function settingsFile(process: Process, given: string | undefined): reado
 /** Returns the path of Traefik's static configuration file, if it exists. */
 export function settingsPath(process: Process, given: string | undefined): string | undefined {
   const usual = ['/etc/traefik', ''].flatMap((folder) =>
-    ['toml', 'yml', 'yaml'].map((end) => `${folder}/traefik.${end}`),
+    ['toml', 'yaml', 'yml'].map((end) => `${folder}/traefik.${end}`),
   );
-  return (given === undefined ? usual : [given]).find((one) => isRead.test(one) && process.fs.exists(one));
+  return (given ? [normalizePath(given, process.cwd), ...usual] : usual).find(
+    (one) => isRead.test(one) && process.fs.exists(one),
+  );
 }
 
 /**
@@ -76,7 +110,36 @@ export function routesInFiles(process: Process, options: ReadonlyMap<string, str
   return paths.flatMap((path) => {
     const text = process.fs.read(path) ?? '';
     if (word && !word.test(text)) return [];
-    const settings = readSettings(process, path, expandFileTemplate(text, process.env));
-    return { name: path, labels: Object.fromEntries(named(settings ?? '', 'traefik')) };
+    const expanded = expandFileTemplate(text, process.env);
+    const labels = Object.fromEntries(named(readSettings(process, path, expanded) ?? '', 'traefik'));
+    return { name: path, labels, isTemplate: expanded.includes('{{') };
   });
+}
+
+const dynamicSetting = /^traefik\.(?:(?:http|tcp|udp)\.(?:routers|services|middlewares|serverstransports)|tls)\./i;
+const serverSetting = /\.loadbalancer\.servers\.\d+\.(?:url|weight|preservepath)$/i;
+
+/**
+ * Returns the file or folder of the file provider whose effect the simulation doesn't know, if there is one. Only the
+ * nodes may have it, or it may have a mistake for which Traefik refuses all the provider's files.
+ */
+export function unreadRoutesPath(
+  process: Process,
+  options: ReadonlyMap<string, string>,
+  files: ReturnType<typeof routesInFiles>,
+): string | undefined {
+  const { cwd, fs, machine } = process;
+  const given = options.get('providers.file.directory') ?? options.get('providers.file.filename');
+  if (given === undefined) return undefined;
+
+  const path = normalizePath(given, cwd);
+  const isOnNodes = machine?.mounts.some(
+    ({ assumed, type, target }) =>
+      (assumed || type === 'volume') && (isAtOrBelow(path, target) || isAtOrBelow(target, path)),
+  );
+  const hasFolders = fs.isFolder(path) && fs.list(path).some((name) => fs.isFolder(`${path}/${name}`));
+  if (isOnNodes || hasFolders || files.length === 0) return path;
+
+  const isSound = (key: string) => dynamicSetting.test(key) && (serverSetting.test(key) || !faultOfLabel(key));
+  return files.find(({ isTemplate, labels }) => isTemplate || !Object.keys(labels).every(isSound))?.name;
 }

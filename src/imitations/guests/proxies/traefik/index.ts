@@ -3,7 +3,6 @@ import { millisecond } from '../../../../simulation/runtime';
 import { failedStartWith } from '../../common/start';
 import type { Tool } from '../../common/tools';
 import { outsideBuilds, serverTool } from '../../common/tools';
-import { settingsPath } from './files';
 import { Traefik } from './traefik';
 import { traefikVersion } from './version';
 
@@ -18,8 +17,8 @@ const server: GuestServer = {
   },
   log(usual, { container, process, neighbours, image }, part) {
     if (part !== 'logs') return usual;
-    const file = settingsPath(process, /--configfile[= ](\S+)/i.exec(process.argv.join(' '))?.[1]);
     const site = new Traefik(process, neighbours, image);
+    const { file } = site;
     const more = site.startLines + site.refusalLines + (container.definition.anyTool ? '' : site.folderLine);
     return (file === undefined ? usual : usual.replace('from flags.', () => `from file: ${file}`)) + more;
   },

@@ -1,14 +1,18 @@
 import { formatDuration } from '../../../../formats/duration';
 import type { HttpReply } from '../../../../simulation/daemon/guest';
+import type { ProxyVisit } from '../../../../simulation/daemon/proxy-routes';
+import { recordCall } from '../../../../simulation/daemon/proxy-routes';
 import { second } from '../../../../simulation/runtime';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
-import { hostAddresses } from '../../../../simulation/unix';
+import { hostAddresses, httpRequest } from '../../../../simulation/unix';
 import { basicAccount, isLoggedIn } from '../../../../simulation/unix/programs/accounts/passwords';
 import { byteLength, parseUrl, statusText } from '../../../../simulation/unix/programs/http/http-client';
 import { passedHeaders } from '../../common/forward';
 import { goResponse } from '../../common/http';
 import { askedHost } from '../../common/site';
+import { noteUnknown } from '../trial/visits';
 import { splitCommaList } from './fields';
+import { unknownOptions, withoutProvider } from './known';
 import { goRegex, isClientInRange } from './rule';
 import type { Options } from './setup';
 import { isTraefikOptionOn } from './setup';
@@ -21,6 +25,7 @@ export interface Passage {
   /** Headers to add to the response. An empty value removes the header. */
   readonly added: Record<string, string>;
   readonly isSecure: boolean;
+  readonly visit: ProxyVisit | undefined;
   /** True if `Origin` is to be appended to the response's `Vary` header. */
   variesByOrigin?: boolean;
 }
@@ -102,15 +107,25 @@ function shareAcrossOrigins(options: Options, passage: Passage): HttpReply | und
 }
 
 /** Asks the `forwardAuth` server. If it refuses the request, returns its response. */
-function askedForLeave(process: Process, options: Options, { request }: Passage): HttpReply | undefined {
-  const server = parseUrl(options.get('forwardauth.address') ?? '');
-  const [address] = server ? hostAddresses(process, server.host) : [];
-  if (!server || !address) return goResponse(500, '');
+function askedForLeave(process: Process, options: Options, { request, visit }: Passage): HttpReply | undefined {
+  const url = options.get('forwardauth.address') ?? '';
+  const target = parseUrl(url);
+  if (!target) return goResponse(500, '');
+
   const { method, path, headers } = request;
-  const outcome = process.http(address, server.port, {
-    ...{ method: 'GET', path: server.path, body: '', isConfigured: true },
-    headers: { ...headers, host: server.authority, 'x-forwarded-method': method, 'x-forwarded-uri': path },
+  const server = {
+    host: target.host,
+    port: target.port,
+    protocol: url.startsWith('https:') ? 'https' : 'http',
+  } as const;
+  const [address] = hostAddresses(process, server.host);
+  const asked = httpRequest(target.path, {
+    isConfigured: true,
+    headers: { ...headers, host: target.authority, 'x-forwarded-method': method, 'x-forwarded-uri': path },
   });
+  const outcome = recordCall(visit, { purpose: 'login', server, address, path: target.path }, (to) =>
+    process.http(to, server.port, asked),
+  );
   if (outcome.kind !== 'answer') return goResponse(500, '');
   if (outcome.status >= 300)
     return { status: outcome.status, headers: passedHeaders(outcome.headers), body: outcome.body };
@@ -135,6 +150,11 @@ function changePath(options: Options, { request }: Passage): void {
   request.path = (options.get('addprefix.prefix') ?? '') + other + query;
 }
 
+const loginKind = /^(?:basic|digest|forward)auth\./;
+const allowListKind = /^ip(?:allow|white)list\./;
+/** Matches look-around and back references, which Go refuses, and named groups, which aren't imitated. */
+const unportableRegex = /\(\?[<=!P]|\\\d/;
+
 const simulated =
   /^(?:addprefix|basicauth|buffering|errors|headers|ip(?:allow|white)list|ratelimit|redirect|replacepath|retry|stripprefix)/;
 
@@ -148,6 +168,28 @@ export class Middlewares {
     private readonly process: Process,
     private readonly version: number,
   ) {}
+
+  /** Applies a middleware to a trial request, which passes guards, limits and all that the simulation doesn't know. */
+  applyToTrial(name: string, options: Options | undefined, passage: Passage, visit: ProxyVisit): HttpReply | undefined {
+    if (!options) {
+      visit.unknown.add(name);
+      return undefined;
+    }
+
+    noteUnknown(visit, unknownOptions('middlewares', name, options));
+    for (const [key, value] of options) {
+      const lacksFile = key.endsWith('.usersfile') && !this.process.fs.exists(value);
+      const isUnread = key.endsWith('.regex') && (unportableRegex.test(value) || !goRegex(value));
+      if (lacksFile || isUnread) visit.unknown.add(`middlewares.${withoutProvider(name)}.${key}`);
+    }
+
+    const [key = ''] = options.keys();
+    if (options.has('forwardauth.address')) askedForLeave(this.process, options, passage);
+    if (loginKind.test(key)) visit.guards.add('login');
+    else if (allowListKind.test(key)) visit.guards.add('allow list');
+    else if (simulated.test(key) && !key.startsWith('ratelimit.')) return this.apply(name, options, passage);
+    return undefined;
+  }
 
   /** Applies a middleware, which changes the request or returns a response. */
   apply(name: string, options: Options, passage: Passage): HttpReply | undefined {

@@ -1,16 +1,16 @@
 // Builds Traefik's routers, middlewares and services from labels and files.
 
-import { proxyPasses } from '../../../../api';
 import type { Labelled, Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
+import type { DroppedRoute } from '../../../../simulation/daemon/proxy-routes';
 import { stripPrefixLength } from '../../../../simulation/network/address';
 import type { Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
-import { healthCheckRequest } from '../../common/site';
+import { engineAccess } from './engine-access';
 import { faultOfLabel, splitCommaList } from './fields';
-import { routesInFiles } from './files';
+import { routesInFiles, unreadRoutesPath } from './files';
 import { withFrontends } from './frontends';
 import type { Rule, Syntax } from './rule';
-import { convertV1Rule, defaultRule, meetsConstraints, normalizeTraefikName, readRule, serviceName } from './rule';
+import { convertV1Rule, defaultRule, normalizeTraefikName, readConstraints, readRule, serviceName } from './rule';
 import type { Options, Setup } from './setup';
 import { hasTraefikOption, isTraefikOptionOn, ownLabels } from './setup';
 import type { Host } from './tasks';
@@ -22,6 +22,11 @@ export type Protocol = 'http' | 'tcp';
 /** A Traefik router. All names in it end with their provider, as in `web@docker`. */
 export interface Router {
   readonly name: string;
+  /** The declared name, which the router's copies for its entry points share. */
+  readonly id: string;
+  /** The service or container whose labels declare the router, or else the file. */
+  readonly owner: string | undefined;
+  readonly file: string | undefined;
   readonly rule: string;
   /** The original rule from a Traefik 1 label. */
   readonly firstRule?: string | undefined;
@@ -39,6 +44,9 @@ export interface Service {
   readonly options: Options;
   readonly urls: readonly string[];
   readonly hosts?: readonly Host[];
+  /** The swarm services whose tasks are the servers, or else the file that names the servers. */
+  readonly owners?: readonly string[] | undefined;
+  readonly file?: string;
   /** True if the service's tasks run but have no address that Traefik can use. */
   readonly isOutOfReach?: boolean;
 }
@@ -50,6 +58,16 @@ export interface Routes {
   readonly services: ReadonlyMap<string, Service>;
   /** The errors that Traefik logs about labels it ignores. */
   readonly complaints: readonly Complaint[];
+  /** The reason why Traefik ignores all labels of a service, by the service's name. */
+  readonly skipped: ReadonlyMap<string, DroppedRoute>;
+  /** The reason why Traefik sees none of the swarm's services. */
+  readonly swarmFault: DroppedRoute | undefined;
+  /** The providers that may have more than the simulation can read, each with the setting or path that causes this. */
+  readonly unread: ReadonlyMap<string, string>;
+  /** The TLS options of the routers that name none. */
+  readonly defaultTls: Options;
+  /** True if the routes are for trial requests, which pass whatever the simulation doesn't know. */
+  readonly isTrial: boolean;
 }
 
 /** The fields of an error in Traefik's log. Version 3 puts some errors in `message` and others in a separate field. */
@@ -89,18 +107,12 @@ function addressOf(process: Process, neighbours: Neighbours, name: string, wante
   ].slice(0, 1);
 }
 
-/** Returns true if a TCP endpoint's host resolves, and no socket proxy there refuses any of these API paths. */
-function mayRead(process: Process, endpoint: string, paths: readonly string[]): boolean {
-  const [, host, port = 2375] = /^(?:http|tcp):\/\/([^:/]+)(?::(\d+))?/.exec(endpoint) ?? [];
-  const [address] = host === undefined ? [] : hostAddresses(process, host);
-  if (address === undefined) return false;
-  const outcome = process.http(address, Number(port), healthCheckRequest('/_ping', address));
-  const proxy = outcome.kind === 'answer' ? outcome.proxy : undefined;
-  return !proxy || paths.every((path) => proxyPasses(proxy, 'GET', path));
-}
-
 /** Returns the prefix of the labels that select a service's network and load balancer. */
-export const labelPrefix = ({ version }: Setup): string => `traefik.${version > 302 ? 'swarm' : 'docker'}`;
+export const labelPrefix = ({ version, image }: Setup): string =>
+  `traefik.${version >= 300 && refusesMixedLabels(image) ? 'swarm' : 'docker'}`;
+
+const otherProvider = /^providers\.(?!docker|swarm|file|providersthrottle)(\w+)/;
+const defaultTlsOption = /^traefik\.tls\.options\.default\.(.+)/i;
 
 type Provider = '@docker' | '@swarm';
 
@@ -108,13 +120,25 @@ type Provider = '@docker' | '@swarm';
  * Returns the services or containers that a provider sees: the swarm's services through a manager, or the containers on
  * its node.
  */
-function seenBy(process: Process, neighbours: Neighbours, provider: Provider, setting: (name: string) => string) {
+function seenBy(
+  process: Process,
+  neighbours: Neighbours,
+  provider: Provider,
+  setting: (name: string) => string,
+  found: Gathered,
+) {
+  const name = provider.slice(1);
   const isSwarm = provider === '@swarm' || /^true$/i.test(setting('swarmmode'));
-  const isRemote = mayRead(process, setting('endpoint'), isSwarm ? ['/services', '/networks'] : ['/containers/json']);
-  const asked = isRemote ? 'a manager' : 'here';
-  const isOpen = isRemote || process.machine?.mounts.some(({ target }) => target.endsWith('docker.sock'));
-  const seen = !isOpen ? [] : isSwarm ? neighbours.services(asked) : neighbours.containers();
-  return { seen, store: isSwarm ? neighbours.swarm(asked) : undefined };
+  const { asked, isSure } = engineAccess(process, neighbours, setting('endpoint'), isSwarm);
+  if (!isSure) found.unread.set(name, `providers.${name}.endpoint`);
+  if (!asked) return { seen: [] };
+
+  const error = apiRefusal(found.setup.image, neighbours.minApiVersion);
+  if (isSwarm) found.swarmFault = error ? { reason: 'error', error } : undefined;
+  if (error) return { seen: [] };
+  return isSwarm
+    ? { seen: neighbours.services(asked), store: neighbours.swarm(asked) }
+    : { seen: neighbours.containers() };
 }
 
 /**
@@ -133,21 +157,26 @@ class Gathered {
   readonly middlewares = new Map<string, Options>();
   readonly services = new Map<string, Service>();
   readonly complaints: Complaint[] = [];
+  readonly skipped = new Map<string, DroppedRoute>();
+  readonly unread = new Map<string, string>();
+  readonly defaultTls = new Map<string, string>();
+  swarmFault: DroppedRoute | undefined = { reason: 'no access' };
   /** The definitions that different services and containers gave to each name, by kind and name. */
   readonly #meanings = new Map<string, Map<string, string>>();
 
   constructor(
-    private readonly setup: Setup,
-    private readonly protocol: Protocol,
+    readonly setup: Setup,
+    readonly protocol: Protocol,
+    readonly isTrial: boolean,
   ) {}
 
   groups(labels: Labelled['labels'], kind: string, provider: string) {
     return groupsOf(this.protocol, labels, kind, provider);
   }
 
-  #note(kind: string, name: string, owner: string, meaning: string): void {
+  #note(kind: string, name: string, owner: string | undefined, meaning: string): void {
     const key = `${kind} ${name}`;
-    if (this.setup.isKnown) this.#meanings.set(key, (this.#meanings.get(key) ?? new Map()).set(owner, meaning));
+    if (this.setup.isKnown) this.#meanings.set(key, (this.#meanings.get(key) ?? new Map()).set(owner ?? '', meaning));
   }
 
   addService(name: string, owner: string, service: Service): void {
@@ -162,7 +191,7 @@ class Gathered {
   add(
     labels: Labelled['labels'],
     provider: string,
-    usual = { owner: '', rule: '', service: '' },
+    usual: { owner?: string; file?: string; rule?: string; service?: string } = {},
     own = this.groups(labels, 'routers', provider),
   ): void {
     const { options: settings, isKnown, syntax, version } = this.setup;
@@ -174,7 +203,7 @@ class Gathered {
       this.middlewares.set(name, options);
     }
     for (const [name, options] of own) {
-      const rule = options.get('rule') || (isTcp ? '' : usual.rule);
+      const rule = options.get('rule') || (isTcp ? '' : (usual.rule ?? ''));
       if (isTcp && rule === '') continue;
       const named = splitCommaList(isKnown ? options.get('entrypoints') : options.get('entrypoints')?.toLowerCase());
       const form = /^v[23]$/.exec(options.get('rulesyntax') ?? '')?.[0] as Syntax | undefined;
@@ -184,11 +213,21 @@ class Gathered {
         entryPoints: [named, preferred].find((list) => list.length > 0) ?? all,
         middlewares: splitCommaList(options.get('middlewares')).map((one) => withProviderSuffix(one, name)),
         tls: hasTraefikOption(options, 'tls'),
-        service: withProviderSuffix(options.get('service')?.trim() || usual.service, name),
+        service: withProviderSuffix(options.get('service')?.trim() || (usual.service ?? ''), name),
       };
       this.#note('Router', name, usual.owner, JSON.stringify(known));
       const fits = readRule(rule, form ?? syntax, version);
-      this.routers.set(name, { ...known, name, options, fits, firstRule: options.get('firstrule') });
+      const { owner, file } = usual;
+      this.routers.set(name, {
+        ...known,
+        name,
+        id: name,
+        owner,
+        file,
+        options,
+        fits,
+        firstRule: options.get('firstrule'),
+      });
     }
   }
 
@@ -247,11 +286,16 @@ function addLabelled(
   const [isTcp, providerName] = [protocol === 'tcp', engine.slice(1)];
   const setting = (name: string) =>
     settings.get(`providers.${providerName}.${name}`) ?? settings.get(`docker.${name}`) ?? '';
-  if (apiRefusal(setup.image, neighbours.minApiVersion)) return;
   const [, amount, unit = ''] =
     /^([\d.]+)(m?s|m|h)?$/.exec(setting('refreshseconds') || setting('swarmmoderefreshseconds')) ?? [];
   const seconds = Number(amount) * ({ ms: 0.001, m: 60, h: 3_600 }[unit] ?? 1) || 15;
-  const { seen, store } = seenBy(process, neighbours, engine, setting);
+  const { seen, store } = seenBy(process, neighbours, engine, setting, found);
+  const constraints = settings.get(`providers.${providerName}.constraints`) ?? '';
+  const meetsConstraints = readConstraints(constraints);
+  if (!meetsConstraints) found.unread.set(providerName, `providers.${providerName}.constraints`);
+  const readsSwarmLabels = engine === '@swarm' && refusesMixedLabels(setup.image);
+  const usualPrefix = labelPrefix(setup);
+
   for (const { name, labels: written, port: exposed, runs, isUnwell } of seen) {
     const usual = normalizeTraefikName(serviceName(name, written));
     const labels = isKnown ? written : withFrontends(written, usual, convertV1Rule);
@@ -259,22 +303,32 @@ function addLabelled(
       Object.entries(labels).find(([one]) => one.toLowerCase() === `traefik.${wanted}`)?.[1];
     const ofFirst = (wanted: string) => (isKnown ? undefined : label(wanted));
     const isFor = (kind: RegExp) => Object.keys(labels).some((one) => kind.test(one));
-    const isMixed = engine === '@swarm' && isFor(/^traefik\.docker\./) && isFor(/^traefik\.swarm\./);
-    if (isMixed && refusesMixedLabels(setup.image)) {
+    const hasDockerLabels = isFor(/^traefik\.docker\./);
+    if (readsSwarmLabels && hasDockerLabels && isFor(/^traefik\.swarm\./)) {
       const error = 'both Docker and Swarm labels are defined';
       found.complaints.push({ message: `Skip container ${name}`, error, providerName });
+      found.skipped.set(name, { reason: 'error', error });
       continue;
     }
-    if (!/^(?:1|t|true|)$/i.test(label('enable') ?? setting('exposedbydefault'))) continue;
-    if (!meetsConstraints(written, settings.get(`providers.${providerName}.constraints`))) continue;
+    if (meetsConstraints?.(written) === false) {
+      found.skipped.set(name, { reason: 'constraints', constraints });
+      continue;
+    }
+    if (!/^(?:1|t|true|)$/i.test(label('enable') ?? setting('exposedbydefault'))) {
+      found.skipped.set(name, { reason: 'not enabled' });
+      continue;
+    }
     const isHttp = !isFor(/^traefik\.(?:tcp|udp)\.(?:routers|services)\./i);
     // A service with only TCP or UDP labels gets no HTTP router.
     if (isTcp ? !isFor(/^traefik\.tcp\./i) : !isHttp && !isFor(/^traefik\.http\./i)) continue;
-    const extra = (key: string) => (engine === '@swarm' && label(`swarm.${key}`)) || label(`docker.${key}`);
+    const extra = (key: string) => (readsSwarmLabels && label(`swarm.${key}`)) || label(`docker.${key}`);
     const network = extra('network') || setting('network') || undefined;
     const isVirtual = /^true$/i.test(extra('lbswarm') ?? ofFirst('backend.loadbalancer.swarm') ?? '');
+    // A fix keeps the prefix that the service uses, because Traefik skips a service that has both.
+    const prefix = hasDockerLabels ? 'traefik.docker' : usualPrefix;
+    const discovery = { network, isVirtual, seconds, prefix, usualNetwork: setting('network'), isAhead: found.isTrial };
     let hosts: readonly Host[] = [];
-    if (store) hosts = hostsInSwarm(process, store, name, { network, isVirtual, seconds, prefix: labelPrefix(setup) });
+    if (store) hosts = hostsInSwarm(process, store, name, discovery);
     else if (!isUnwell) hosts = addressOf(process, neighbours, name, network).map((address) => ({ address }));
     const isOutOfReach = hosts.length === 0 && !isUnwell && (runs?.() ?? true);
     if (hosts.length === 0 && !isOutOfReach && setting('allowemptyservices') !== 'true') continue;
@@ -293,6 +347,7 @@ function addLabelled(
     if (error) {
       // Traefik 1 skips a service without a port, and logs that below error level.
       if (version >= 200) found.complaints.push({ error, container: usual, providerName });
+      found.skipped.set(name, { reason: 'error', error });
       continue;
     }
     for (const [service, options] of named) {
@@ -310,6 +365,7 @@ function addLabelled(
           options,
           urls,
           isOutOfReach,
+          owners: store && [...(found.services.get(service)?.owners ?? []), name],
           hosts: [...(found.services.get(service)?.hosts ?? []), ...hosts],
         });
     }
@@ -331,26 +387,49 @@ function addLabelled(
   }
 }
 
-/** Returns Traefik's internal routes and those from its files and providers. */
-export function routesOf(process: Process, neighbours: Neighbours, setup: Setup, protocol: Protocol): Routes {
-  const found = new Gathered(setup, protocol);
-  found.add(ownLabels(setup), '@internal');
-  for (const { labels } of routesInFiles(process, setup.options)) {
+/** Adds the routes of the file provider. */
+function addFiles(process: Process, found: Gathered): void {
+  const files = routesInFiles(process, found.setup.options);
+  const unread = found.isTrial && unreadRoutesPath(process, found.setup.options, files);
+  if (unread) found.unread.set('file', unread);
+
+  for (const { name: file, labels } of files) {
     for (const [name, options] of found.groups(labels, 'services', '@file')) {
       const urls = [...options].flatMap(([key, url]) =>
         /^loadbalancer\.servers\.\d+\.(?:url|address)$/.test(key) ? url : [],
       );
-      found.services.set(name, { options, urls });
+      found.services.set(name, { options, urls, file });
     }
-    found.add(labels, '@file');
+    found.add(labels, '@file', { file });
+    for (const [label, value] of Object.entries(labels)) {
+      const [, key] = defaultTlsOption.exec(label) ?? [];
+      if (key) found.defaultTls.set(key, value);
+    }
   }
+}
+
+/** Returns Traefik's internal routes and those from its files and providers. */
+export function routesOf(
+  process: Process,
+  neighbours: Neighbours,
+  setup: Setup,
+  protocol: Protocol,
+  isTrial = false,
+): Routes {
+  const found = new Gathered(setup, protocol, isTrial);
+  for (const name of setup.options.keys()) {
+    const [, provider] = otherProvider.exec(name) ?? [];
+    if (provider) found.unread.set(provider, name);
+  }
+
+  found.add(ownLabels(setup), '@internal');
+  addFiles(process, found);
   for (const engine of ['@docker', '@swarm'] as const)
     if (setup.isKnown ? hasTraefikOption(setup.options, `providers.${engine.slice(1)}`) : engine === '@docker')
       addLabelled(process, neighbours, setup, protocol, engine, found);
   found.dropConflicts();
   const routers = [...found.routers.values()].flatMap((one) => (protocol === 'http' ? atEntryPoints(one, setup) : one));
-  const { middlewares, services, complaints } = found;
-  return { protocol, routers: routers.sort((a, b) => b.priority - a.priority), middlewares, services, complaints };
+  return { ...found, routers: routers.sort((a, b) => b.priority - a.priority) };
 }
 
 /** Expands `chain` middlewares into their members. A chain that includes itself isn't expanded again. */
@@ -374,31 +453,44 @@ function faultOfTcpRule({ rule, tls }: Router): string | undefined {
     : undefined;
 }
 
+/** Returns true if a trial request has to assume that a missing middleware or service exists on the real swarm. */
+function mayExist(name: string, { isTrial, unread }: Routes, options: Options): boolean {
+  const provider = name.slice(name.lastIndexOf('@') + 1);
+  // A copy of a swarm lacks the containers that run outside its services.
+  const readsContainers =
+    hasTraefikOption(options, 'providers.docker') && !isTraefikOptionOn(options, 'providers.docker.swarmmode');
+  return isTrial && (unread.has(provider) || (provider === 'docker' && readsContainers));
+}
+
 /** Returns the reason why Traefik disables a router, or undefined if the router works. */
 export function routerError(
   router: Router,
   routes: Routes,
   { fs }: Process,
-  { options, isKnown }: Setup,
+  { options: settings, isKnown }: Setup,
 ): string | undefined {
   const ofRule = routes.protocol === 'tcp' ? faultOfTcpRule(router) : typeof router.fits === 'string' && router.fits;
   if (ofRule) return ofRule;
   for (const name of expandChains(routes, router.middlewares)) {
     const options = routes.middlewares.get(name);
+    if (!options && mayExist(name, routes, settings)) continue;
     if (!options) return `middleware "${name}" does not exist`;
     if (new Set([...options.keys()].map((key) => key.split('.')[0])).size > 1)
       return 'cannot create middleware: multi-types middleware not supported, consider declaring two different pieces of middleware instead';
+    // A copy of a swarm may lack the real accounts.
+    if (routes.isTrial) continue;
     const user = splitCommaList(options.get('basicauth.users')).find((one) => one.split(':').length !== 2);
     if (user) return `error parsing BasicUser: ${user}`;
     const file = options.get('basicauth.usersfile');
     if (file && fs.read(file) === undefined) return `open ${file}: no such file or directory`;
   }
   if (router.service.endsWith('@internal')) {
-    if (/^(?:api|dashboard)@/.test(router.service) && isKnown && !hasTraefikOption(options, 'api'))
+    if (/^(?:api|dashboard)@/.test(router.service) && isKnown && !hasTraefikOption(settings, 'api'))
       return `${router.service.replace(/@.*/, '')} is not enabled`;
     return /^(?:acme-http|api|dashboard|noop|ping|prometheus|rest)@/.test(router.service)
       ? undefined
       : `unknown internal service ${router.service}`;
   }
-  return routes.services.has(router.service) ? undefined : `the service "${router.service}" does not exist`;
+  const exists = routes.services.has(router.service) || mayExist(router.service, routes, settings);
+  return exists ? undefined : `the service "${router.service}" does not exist`;
 }

@@ -3,6 +3,7 @@ import { Template } from '../../../../formats/template';
 import { cidrsOverlap } from '../../../../simulation/network/ipam';
 import type { HttpRequest } from '../../../../simulation/unix';
 import { askedHost, askedPath } from '../../common/site';
+import { anyWord, examplesOf, RequestParts } from '../trial/requests';
 
 export type Rule = (request: HttpRequest) => boolean;
 
@@ -104,6 +105,37 @@ export function readRule(text: string, syntax?: Syntax, version = 211): Rule | s
     : `error while parsing rule ${text}: ${step} rule ${text}${why}`;
 }
 
+const matcherCall = /(\w+)\s*\(((?:\s*(?:`[^`]*`|"[^"]*"),?)+)/g;
+const quotedValue = /`[^`]*`|"[^"]*"/g;
+const placeholder = /\{[a-z_]\w*[:}]/i;
+
+/** Returns the hosts, paths, methods, headers and parameters that a rule mentions. */
+export function partsOfRule(rule: string): RequestParts {
+  const parts = new RequestParts();
+  for (const [, name = '', list = ''] of rule.matchAll(matcherCall)) {
+    const matcher = name.toLowerCase();
+    const values = (list.match(quotedValue) ?? []).map((value) => value.slice(1, -1));
+    const [key = '', second = ''] = values;
+    const wanted = matcher.endsWith('regexp') ? (examplesOf(second).at(-1) ?? '') : second;
+
+    if (matcher.startsWith('header')) parts.headers[key.toLowerCase()] = wanted;
+    else if (matcher.startsWith('query'))
+      parts.parameters.push(key.includes('=') ? values.join('&') : `${key}=${wanted}`);
+    else for (const value of values) addPart(parts, matcher, value);
+  }
+  return parts;
+}
+
+function addPart(parts: RequestParts, matcher: string, value: string): void {
+  const isTemplate = placeholder.test(value);
+  if (matcher === 'method') parts.methods.push(value.toUpperCase());
+  else if (matcher === 'hostregexp') parts.addHostPattern(isTemplate ? ofTemplate(value, '.') : value);
+  else if (matcher.startsWith('host')) parts.hosts.push(value.replace('*', anyWord));
+  else if (matcher === 'pathregexp') parts.addPathPattern(value);
+  else if (isTemplate) parts.addPathPattern(ofTemplate(value, '/'));
+  else parts.addPrefix(value);
+}
+
 type Labels = Readonly<Record<string, string>>;
 
 const ofLabels: Matchers<Labels> = {
@@ -111,13 +143,12 @@ const ofLabels: Matchers<Labels> = {
   labelregex: (labels, name, value) => fitsPattern(labels[name] ?? '', value),
 };
 
-/**
- * Returns true if labels meet a provider's constraints, such as ``Label(`a`, `b`)``. Constraints that can't be parsed
- * exclude nothing.
- */
-export function meetsConstraints(labels: Labels, text = ''): boolean {
-  const test = text === '' || /"[^"]*\\/.test(text) ? undefined : readCondition(text, ofLabels, true);
-  return typeof test !== 'function' || test(labels);
+/** Compiles a provider's constraints, such as ``Label(`a`, `b`)``. Returns undefined if they can't be parsed. */
+export function readConstraints(text: string): ((labels: Labels) => boolean) | undefined {
+  if (text === '') return () => true;
+
+  const test = /"[^"]*\\/.test(text) ? undefined : readCondition(text, ofLabels, true);
+  return typeof test === 'function' ? test : undefined;
 }
 
 /**

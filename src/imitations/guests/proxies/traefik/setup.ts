@@ -1,6 +1,6 @@
 // Traefik's static configuration, which it reads at startup.
 import type { Process } from '../../../../simulation/unix';
-import { settingsFile } from './files';
+import { settingsFile, settingsPath } from './files';
 import type { Syntax } from './rule';
 import { normalizeTraefikName } from './rule';
 import { releaseOf } from './version';
@@ -17,6 +17,8 @@ export const isTraefikOptionOn = (options: Options, name: string): boolean =>
 
 export interface Setup {
   readonly options: Options;
+  /** The static configuration file, if there is one. */
+  readonly file: string | undefined;
   /** True if Traefik's settings came from a readable configuration file. */
   readonly isRead: boolean;
   /**
@@ -33,10 +35,33 @@ export interface Setup {
   readonly entryPoints: ReadonlyMap<string, number>;
 }
 
-function givenSettings({ argv, env }: Process): (readonly [string, string])[] {
+type Setting = readonly [name: string, value: string];
+
+const bareFlag = /^--?[\w.[\]-]+$/;
+const switchValue = /^(?:true|false)$/i;
+
+/**
+ * Joins each flag with a value in the next word, as in `--configFile /traefik.yml`. A switch takes no such value.
+ * Traefik 2 and 3 ignore all from the first word that belongs to no flag.
+ */
+function joinedFlags(argv: readonly string[]): string[] {
+  const flags: string[] = [];
+  for (const word of argv) {
+    const last = flags.at(-1);
+    if (word.startsWith('-')) flags.push(word);
+    else if (last === undefined) continue;
+    else if (bareFlag.test(last) && !switchValue.test(word)) flags[flags.length - 1] = `${last}=${word}`;
+    else break;
+  }
+  return flags;
+}
+
+function flagSettings({ argv }: Process): Setting[] {
   // Traefik 1 ignores spaces before a flag. A backslash at the end of a line in a stack file leaves such spaces.
-  const words = argv.some((word) => /^\s*--docker\b/.test(word)) ? argv.map((word) => word.trimStart()) : argv;
-  const flags = words.flatMap((word) => {
+  const words = argv.some((word) => /^\s*--docker\b/.test(word))
+    ? argv.map((word) => word.trimStart())
+    : joinedFlags(argv);
+  return words.flatMap((word) => {
     const [, name, value = 'true'] = /^--?([\w.[\]-]+)(?:=(.*))?$/s.exec(word) ?? [];
     // Traefik 1 defines an entry point in one flag: `--entrypoints='Name:https Address::443 TLS'`.
     const entryPoint = /^entrypoints$/i.test(name ?? '') && /\bname:(\S+)/i.exec(value)?.[1];
@@ -45,12 +70,12 @@ function givenSettings({ argv, env }: Process): (readonly [string, string])[] {
       key ? [[entryPoint ? `${name}.${entryPoint}.${key}` : key, one] as const] : [],
     );
   });
-  const variables = [...env].filter(([name]) => name.startsWith('TRAEFIK_'));
-  return [
-    ...flags,
-    ...variables.map(([name, value]) => [name.slice(8).toLowerCase().replaceAll('_', '.'), value] as const),
-  ];
 }
+
+const variableSettings = ({ env }: Process): Setting[] =>
+  [...env]
+    .filter(([name]) => name.startsWith('TRAEFIK_'))
+    .map(([name, value]) => [name.slice(8).toLowerCase().replaceAll('_', '.'), value]);
 
 /** Infers Traefik's version from its settings and the image tag. Returns undefined if neither reveals it. */
 function versionOf(options: Options, image: string): number | undefined {
@@ -73,11 +98,13 @@ function placeOf(options: Options, page: 'api' | 'metrics.prometheus' | 'ping'):
 }
 
 export function setupOf(process: Process, image: string): Setup {
-  const given = givenSettings(process);
-  const inFile = settingsFile(process, given.findLast(([name]) => /^configfile$/i.test(name))?.[1]);
-  const both = [...(inFile ?? []), ...given];
-  // Traefik 2 and 3 ignore their flags if there is a configuration file.
-  const written = inFile && !both.some(([name]) => /^docker(?:$|\.)/i.test(name)) ? inFile : both;
+  const flags = flagSettings(process);
+  const file = settingsPath(process, flags.findLast(([name]) => /^configfile$/i.test(name))?.[1]);
+  const inFile = settingsFile(process, file);
+  const sources = [inFile ?? [], flags, variableSettings(process)];
+  // Traefik 1 merges its sources. Later versions read only the first one that has any settings.
+  const isFirst = sources.flat().some(([name]) => /^docker(?:$|\.)/i.test(name));
+  const written = isFirst ? sources.flat() : (sources.find(({ length }) => length > 0) ?? []);
   const options = new Map(written.map(([name, value]) => [name.toLowerCase(), value]));
   const version = versionOf(options, image);
   const isKnown = hasTraefikOption(options, 'providers') && version !== 107;
@@ -94,7 +121,7 @@ export function setupOf(process: Process, image: string): Setup {
   if (isNeeded && !entryPoints.has('traefik')) entryPoints.set('traefik', 8_080);
   const isOld = (version ?? 0) < 300 || options.get('core.defaultrulesyntax') === 'v2';
   const syntax = (version ?? 0) < 200 ? undefined : isOld ? 'v2' : 'v3';
-  return { image, options, isRead: inFile !== undefined, isKnown, version: version ?? 211, syntax, entryPoints };
+  return { image, options, file, isRead: inFile !== undefined, isKnown, version: version ?? 211, syntax, entryPoints };
 }
 
 /** Returns Traefik's internal routers and middlewares, as labels. */

@@ -23,6 +23,10 @@ export interface Discovery {
   readonly seconds: number;
   /** The prefix of the labels for these settings, such as `traefik.swarm`. */
   readonly prefix: string;
+  /** The network that the provider's settings name. */
+  readonly usualNetwork: string;
+  /** True to get the tasks that the next listing will have. */
+  readonly isAhead: boolean;
 }
 
 const serves = ({ Status, DesiredState }: StoredTask): boolean =>
@@ -64,9 +68,22 @@ function listedAt(time: Micros, process: Process, store: Store, { ID }: StoredSe
   return isCurrent ? present : listed;
 }
 
+/**
+ * Returns the network of Traefik that a service should join. A network that the settings name is the best, and an
+ * internal one or a stack's default network is the worst.
+ */
+function networkToJoin(store: Store, own: ReadonlySet<string>, named: readonly (string | undefined)[]) {
+  const networks = [...own].flatMap((id) => store.get('network', id)?.Spec ?? []).filter(({ Ingress }) => !Ingress);
+  const best =
+    networks.find(({ Name }) => named.includes(Name)) ??
+    networks.find(({ Name, Internal }) => !Internal && !Name.endsWith('_default')) ??
+    networks[0];
+  return best?.Name;
+}
+
 /** Returns a swarm service's backends: its virtual IP, or its tasks. */
 export function hostsInSwarm(process: Process, store: Store, name: string, discovery: Discovery): readonly Host[] {
-  const { network: wanted, isVirtual, seconds, prefix } = discovery;
+  const { network: wanted, isVirtual, seconds, prefix, usualNetwork, isAhead } = discovery;
   const service = store.named('service', name);
   if (!service) return [];
   const { now } = process.sim;
@@ -83,7 +100,8 @@ export function hostsInSwarm(process: Process, store: Store, name: string, disco
     if (!chosen) return [];
     const far = named ? (named.isShared ? undefined : named) : all.find(({ isShared }) => !isShared);
     const troubleOn = ({ network }: typeof chosen): Trouble => {
-      const setting = `${prefix}.network=${all.find((one) => one.isShared)?.network ?? network}`;
+      const shared = all.find((one) => one.isShared)?.network;
+      const setting = `${prefix}.network=${shared ?? networkToJoin(store, own, [wanted, usualNetwork]) ?? network}`;
       return { kind: 'wrong-network', proxy: 'Traefik', service: name, network, setting };
     };
     const { address, isShared } = chosen;
@@ -99,7 +117,10 @@ export function hostsInSwarm(process: Process, store: Store, name: string, disco
     address,
     trouble: { kind: 'outdated-task-list', proxy: 'Traefik', address, seconds, setting: `${prefix}.lbswarm=true` },
   });
-  return listedAt(time, process, store, service)
+  const tasks = isAhead
+    ? [...store.tasksOfService(service.ID).values()].filter(serves)
+    : listedAt(time, process, store, service);
+  return tasks
     .flatMap(({ ID, NetworksAttachments = [] }) => {
       const hosts = choose(
         ID,

@@ -3,30 +3,34 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
+import type { ProxyRoute, ProxyVisit } from '../../../../simulation/daemon/proxy-routes';
+import { beginVisit, recordCall } from '../../../../simulation/daemon/proxy-routes';
 import { noteTroubles } from '../../../../simulation/network/troubles';
 import { timestamp } from '../../../../simulation/runtime';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
-import { parseUrl } from '../../../../simulation/unix/programs/http/http-client';
 import { passedHeaders } from '../../common/forward';
 import { goError, goResponse, json, parsePath } from '../../common/http';
 import { WeightedRoundRobin } from '../../common/round-robin';
-import { askedHost, healthCheckRequest } from '../../common/site';
+import { askedHost } from '../../common/site';
 import type { ToolReply } from '../../common/tools';
 import { toolAnswer, toolRequest } from '../../common/tools';
 import { KeepAlive } from '../../common/upstreams';
+import { healthyServers } from '../trial/visits';
 import { apiPage, providersPage } from './api';
 import { certificatesOf } from './certificates';
 import { splitCommaList } from './fields';
-import { folderFault, routesInFiles } from './files';
+import { folderFault, routesInFiles, syntaxErrorIn } from './files';
 import { labelRoutes } from './label-routes';
+import { Listing } from './listing';
 import type { Way } from './log';
 import { isStatusInRanges, TraefikLog } from './log';
 import type { Passage } from './middlewares';
 import { Middlewares, redirect, statusTextResponse, urlWith } from './middlewares';
-import type { Protocol, Router, Routes, Service } from './routes';
+import type { Protocol, Router, Routes } from './routes';
 import { expandChains, labelPrefix, routerError, routesOf, withProviderSuffix } from './routes';
 import { isClientInRange } from './rule';
+import { backendAt, membersOf, noteService, passesHealthCheck } from './services';
 import type { Options, Setup } from './setup';
 import { hasTraefikOption, isTraefikOptionOn, setupOf } from './setup';
 import { apiRefusal, releaseOf, startLines } from './version';
@@ -76,6 +80,7 @@ export class Traefik implements Server {
   readonly #middlewares: Middlewares;
   readonly #log: TraefikLog;
   readonly #servers: KeepAlive;
+  #listing: Listing | undefined;
 
   constructor(
     private readonly process: Process,
@@ -124,8 +129,19 @@ export class Traefik implements Server {
     );
   }
 
-  /** The error that stops Traefik 2 or 3 from starting: a misspelled setting, or an address that it can't listen on. */
+  /** The static configuration file, if there is one. */
+  get file(): string | undefined {
+    return this.#setup.file;
+  }
+
+  /**
+   * The error that stops Traefik from starting: a file that it can't parse, a misspelled setting, or an address that it
+   * can't listen on.
+   */
   get trouble(): string | undefined {
+    const syntaxError = this.file && !this.#setup.isRead && syntaxErrorIn(this.process, this.file);
+    if (syntaxError) return `command traefik error: ${syntaxError}\n`;
+
     const addresses = new Set<string>();
     for (const [name, value] of this.#has('providers') ? this.#options : []) {
       const [, entryPoint, field] = /^(?:entrypoints\.([^.]+)|providers\.(?:docker|swarm))\.([^.]+)/.exec(name) ?? [];
@@ -199,6 +215,17 @@ export class Traefik implements Server {
     return [...this.#setup.entryPoints.values()].includes(port) || (port === 8_080 && this.#has('ping'));
   }
 
+  routes(): readonly ProxyRoute[] {
+    this.#listing = undefined;
+    return this.#currentListing().routes();
+  }
+
+  #currentListing(): Listing {
+    if (this.#listing?.time !== this.process.sim.now)
+      this.#listing = new Listing(this.process, this.neighbours, this.#setup);
+    return this.#listing;
+  }
+
   labelRoutes() {
     return labelRoutes(this.process, this.neighbours, this.#setup);
   }
@@ -236,11 +263,14 @@ export class Traefik implements Server {
   answer(port: number, request: HttpRequest): HttpReply {
     const tool = toolRequest(request);
     if (tool) return toolAnswer(this.#health(tool));
-    const [entryPoint = 'traefik'] = [...this.#setup.entryPoints].find(([, one]) => one === port) ?? [];
+    const visit = beginVisit(this.process);
+    const isUdp = (name: string) => this.#options.get(`entrypoints.${name.toLowerCase()}.address`)?.endsWith('/udp');
+    const [entryPoint = 'traefik'] =
+      [...this.#setup.entryPoints].find(([name, own]) => own === port && !isUdp(name)) ?? [];
     const isHttp2 = request.tls?.hasHttp2 && this.#offersHttp2;
     const way: Way = { entryPoint, protocol: isHttp2 ? 'HTTP/2.0' : 'HTTP/1.1', hops: [] };
-    const reply = this.#ownPage(request, way) ?? this.#route(port, request, way);
-    if (!request.isProbe) this.#log.request(request, reply, way);
+    const reply = this.#ownPage(request, way) ?? this.#route(port, request, way, visit);
+    if (!request.isProbe && !visit) this.#log.request(request, reply, way);
     const hasLength = !reply.headers || !('date' in reply.headers);
     const headers: Record<string, string> = { date: '', ...(hasLength && { 'content-length': '' }), ...reply.headers };
     // Before Traefik 3, Go guesses the content type of a body that has none.
@@ -321,19 +351,19 @@ export class Traefik implements Server {
     return apiPage(request.path, routes, this.#routes('tcp'), {
       setup: this.#setup,
       faultOf: (router, own) => routerError(router, own, this.process, this.#setup),
-      isUp: (service, url) => this.#isUp(service, url),
+      isUp: (service, url) => passesHealthCheck(this.process, service, url),
     });
   }
 
-  #route(port: number, request: HttpRequest, way: Way): Reply {
+  #route(port: number, request: HttpRequest, way: Way, visit: ProxyVisit | undefined): Reply {
     const own = (name: string) => this.#options.get(`entrypoints.${way.entryPoint.toLowerCase()}.${name}`);
     if (own('redirect.entrypoint')) return redirect(request, urlWith(request, 'https'), false);
     const mayBeSecure = this.speaksTls(port);
-    const isSecure = mayBeSecure && !request.isPlain;
+    const isSecure = request.tls !== undefined || (mayBeSecure && !request.isPlain);
     // Traefik 1's frontends don't say whether they use TLS, so they all match.
     const takesAll = mayBeSecure && (this.#has('docker') || this.#options.size === 0);
-    const routes = this.#routes('http');
-    const router = routes.routers.find(
+    const routes = visit ? this.#currentListing().http : this.#routes('http');
+    const matching = routes.routers.filter(
       (one) =>
         one.entryPoints.includes(way.entryPoint) &&
         (takesAll || one.tls === isSecure) &&
@@ -341,6 +371,9 @@ export class Traefik implements Server {
         one.fits(request) &&
         !routerError(one, routes, this.process, this.#setup),
     );
+    if (visit) this.#currentListing().noteRouter(visit, request, way.entryPoint, matching);
+
+    const [router] = matching;
     const { host = '' } = request.headers;
     const me = this.process.hostname;
     if (!router) {
@@ -365,14 +398,23 @@ export class Traefik implements Server {
       'x-forwarded-for': before ? `${before}, ${client}` : client,
       'x-forwarded-server': me,
     };
-    const passage: Passage = { request: { ...request, headers }, added: {}, isSecure };
+    const passage: Passage = { request: { ...request, headers }, added: {}, isSecure, visit };
     const passed: string[] = [];
     let reply: Reply | undefined;
     for (const name of expandChains(routes, router.middlewares)) {
-      reply = this.#middlewares.apply(name, routes.middlewares.get(name)!, passage);
+      const options = routes.middlewares.get(name);
+      if (visit) reply = this.#middlewares.applyToTrial(name, options, passage, visit);
+      else if (options) reply = this.#middlewares.apply(name, options, passage);
       if (reply) break;
       passed.push(name);
     }
+    if (visit) {
+      // A load balancer in front may have ended TLS already, and Traefik then doesn't redirect its requests.
+      const forwarding = `entrypoints.${way.entryPoint.toLowerCase()}.forwardedheaders`;
+      if (reply && !isSecure && this.#has(forwarding)) visit.unknown.add(forwarding);
+      return reply ?? this.#serve(router.service, routes, passage, way);
+    }
+
     way.user = passage.user;
     const setting = (name: string, key: string) => routes.middlewares.get(name)!.get(key);
     const attempts = Math.max(1, ...passed.map((name) => Number(setting(name, 'retry.attempts')) || 1));
@@ -390,27 +432,18 @@ export class Traefik implements Server {
     return { ...reply, headers: withoutEmpty({ ...reply.headers, ...passage.added }, passage.added) };
   }
 
-  /** Runs the service's health check on one backend, on demand. */
-  #isUp({ options }: Service, url: string): boolean {
-    const path = options.get('loadbalancer.healthcheck.path');
-    const server = parseUrl(url);
-    if (path === undefined || !server) return true;
-    const port = Number(options.get('loadbalancer.healthcheck.port') ?? server.port);
-    const outcome = this.process.http(server.host, port, healthCheckRequest(path, server.authority));
-    return outcome.kind === 'answer' && outcome.status < 400;
-  }
-
   /**
    * Picks the next member of a weighted service, or returns an empty string if all weights are 0. Traefik requires all
    * members to exist.
    */
-  #chosen(name: string, { services }: Routes): string {
-    const { options } = services.get(name)!;
-    if (!hasTraefikOption(options, 'weighted') || hasTraefikOption(options, 'weighted.sticky')) return name;
-    const keys = [...options.keys()].filter((key) => /^weighted\.services\.\d+\.name$/.test(key));
-    const names = keys.map((key) => withProviderSuffix(options.get(key)!, name));
-    const weights = keys.map((key) => Number(options.get(key.replace(/name$/, 'weight')) ?? 1));
-    return names.find((one) => !services.has(one)) ?? names[this.#shares.next(name, weights)] ?? '';
+  #chosen(name: string, routes: Routes): string {
+    const options = routes.services.get(name)?.options;
+    if (!options || !hasTraefikOption(options, 'weighted') || hasTraefikOption(options, 'weighted.sticky')) return name;
+
+    const members = membersOf(name, routes);
+    const weights = members.map(({ weight }) => weight);
+    const missing = members.find((member) => !routes.services.has(member.name));
+    return (missing ?? members[this.#shares.next(name, weights)])?.name ?? '';
   }
 
   get #noServer(): HttpReply {
@@ -419,11 +452,12 @@ export class Traefik implements Server {
 
   /** Forwards a request to a service. With several `attempts`, tries the next backend if one is unreachable. */
   #serve(wanted: string, routes: Routes, passage: Passage, way: Way, attempts = 1): Reply {
-    const { added, request } = passage;
+    const { added, request, visit } = passage;
     way.service = wanted;
     if (wanted.endsWith('@internal')) return this.#ownService(wanted, request);
     const name = this.#chosen(wanted, routes);
     const service = routes.services.get(name);
+    if (visit) noteService(visit, routes, wanted, name);
     if (!service) return name ? notFound : this.#noServer;
     way.service = name;
     const { options } = service;
@@ -432,7 +466,9 @@ export class Traefik implements Server {
         501,
         "# The simulated Traefik doesn't know mirroring, failover, and weighted services within others or with cookies",
       );
-    const urls = service.urls.filter((url) => this.#isUp(service, url));
+    const urls = healthyServers(visit, service.urls, (url, checks) =>
+      passesHealthCheck(this.process, service, url, checks),
+    );
     const sticky = 'loadbalancer.sticky.cookie';
     const cookie =
       hasTraefikOption(options, 'loadbalancer.sticky') &&
@@ -446,7 +482,7 @@ export class Traefik implements Server {
     const weights = urls.map((url) => Number(weightOf(url)));
     const next = () => (weights.every((one) => one === 1) ? turn % urls.length : this.#shares.next(name, weights));
     const url = held ?? urls[next()] ?? '';
-    const server = parseUrl(url);
+    const server = backendAt(url, service);
     const { hops } = way;
     const place = `traefik on ${this.process.hostname}: router ${way.router?.replace(/@.*/, '')}, service ${name.replace(/@.*/, '')}`;
     if (!server) {
@@ -455,19 +491,20 @@ export class Traefik implements Server {
       return service.isOutOfReach ? statusTextResponse(504) : this.#noServer;
     }
     way.url = url;
-    const [address = server.host] = hostAddresses(this.process, server.host);
+    const [resolved] = hostAddresses(this.process, server.host);
+    const address = resolved ?? server.host;
     if (options.get('loadbalancer.passhostheader') === 'false') request.headers.host = server.authority;
     hops.push(`${place}, ${address} port ${server.port}`);
-    const outcome = this.#servers.http(address, server.port, {
-      ...request,
-      headers: withoutEmpty(request.headers),
-      isPlain: undefined,
-      tls: undefined,
-    });
+    const isPlain = visit && server.protocol !== 'https';
+    const sent = { ...request, headers: withoutEmpty(request.headers), isPlain, tls: undefined };
+    const outcome = recordCall(visit, { purpose: 'forward', server, address: resolved, path: sent.path }, (to) =>
+      this.#servers.http(to, server.port, sent),
+    );
     hops.push(...outcome.hops);
     if (outcome.kind !== 'answer') noteTroubles(() => service.hosts?.find((one) => one.address === address)?.trouble);
     if (outcome.kind !== 'answer' && attempts > 1) return this.#serve(wanted, routes, passage, way, attempts - 1);
-    if (outcome.kind !== 'answer') return statusTextResponse(outcome.kind === 'refused' || outcome.cause ? 502 : 504);
+    if (outcome.kind !== 'answer')
+      return statusTextResponse(outcome.kind === 'refused' || outcome.cause || !resolved ? 502 : 504);
     if (cookie && !held) {
       const others = outcome.headers['set-cookie'];
       added['set-cookie'] = `${pairOf(url)}; ${marksOf(options)}${others ? `, ${others}` : ''}`;

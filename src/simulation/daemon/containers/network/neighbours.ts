@@ -13,6 +13,8 @@ export interface Neighbours {
   services(asked: 'here' | 'a manager'): readonly Labelled[];
   /** Returns the managers' store, or undefined if no manager can be asked. */
   swarm(asked: 'here' | 'a manager'): Store | undefined;
+  /** Returns true if the engine of a machine can list the swarm's services. */
+  isManager(hostname: string): boolean;
   containers(): readonly Labelled[];
   settings(): readonly ContainerSettings[];
   /** Returns the resource usage until `at` of the node's running containers that had started by then. */
@@ -64,6 +66,7 @@ export function neighboursOf(context: ContainerContext, running: () => readonly 
         labels: Spec.Labels ?? {},
       })),
     swarm: (asked) => context.wire.swarm(context.hostname, asked),
+    isManager: (hostname) => context.wire.swarm(hostname, 'here') !== undefined,
     containers: () =>
       running().map(({ name, config, health }) => ({
         name,

@@ -1,0 +1,228 @@
+// Lists Traefik's routes for the connection checks: those of its files, and those that the services' labels declare.
+import { groupBy } from '../../../../formats/collections';
+import { hiddenValue } from '../../../../formats/credentials';
+import type { Labelled, Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
+import type {
+  Backend,
+  DroppedRoute,
+  ProxyRoute,
+  ProxyVisit,
+  RouteRequest,
+} from '../../../../simulation/daemon/proxy-routes';
+import { stripPrefixLength } from '../../../../simulation/network/address';
+import type { HttpRequest, Process } from '../../../../simulation/unix';
+import { askedHost } from '../../common/site';
+import type { Listener } from '../trial/requests';
+import { noteUnknown } from '../trial/visits';
+import { unknownOptions, unknownStaticOptions, withoutProvider } from './known';
+import type { Protocol, Router, Routes } from './routes';
+import { expandChains, routerError, routesOf } from './routes';
+import { goRegex, normalizeTraefikName, partsOfRule } from './rule';
+import { backendAt, membersOf } from './services';
+import type { Setup } from './setup';
+import { hasTraefikOption } from './setup';
+
+type Details = Omit<ProxyRoute, 'id' | 'name' | 'declaredAt' | 'owner'>;
+
+const routerLabel = /^traefik\.(http|tcp)\.routers\.([^.]+)\.(rule$)?/i;
+const middlewareLabel = /^traefik\.http\.middlewares\./i;
+const exposingLabel = /^traefik\.(?:enable$|http\.services\.)/i;
+const clientMatcher = /\bClientIP\(/i;
+const hostMatcher = /\bHost\(/i;
+const matchesAnyHost = /`\*`|regexp|clientip|alpn/i;
+
+const nothing: Details = { requests: [], servers: [] };
+const droppedFor = (error: string): Details => ({ ...nothing, dropped: { reason: 'error', error } });
+const identityOf = ({ id, owner }: Router) => ({ id, name: withoutProvider(id), owner });
+
+/** Traefik's routes as they will be after its next poll. All trial requests at one simulated time share a listing. */
+export class Listing {
+  readonly http: Routes;
+  readonly tcp: Routes;
+  readonly time: number;
+  /** The routers by their IDs. A router has a copy for each entry point that has settings for it. */
+  readonly #copies: Readonly<Record<Protocol, ReadonlyMap<string, readonly Router[]>>>;
+  readonly #provider: string;
+
+  constructor(
+    private readonly process: Process,
+    private readonly neighbours: Neighbours,
+    private readonly setup: Setup,
+  ) {
+    this.time = process.sim.now;
+    this.http = routesOf(process, neighbours, setup, 'http', true);
+    this.tcp = routesOf(process, neighbours, setup, 'tcp', true);
+    this.#copies = { http: groupBy(this.http.routers, ({ id }) => id), tcp: groupBy(this.tcp.routers, ({ id }) => id) };
+    this.#provider = hasTraefikOption(setup.options, 'providers.swarm') ? 'swarm' : 'docker';
+  }
+
+  routes(): ProxyRoute[] {
+    if (!this.setup.isKnown) return [];
+
+    const labelled = this.neighbours.services('a manager').flatMap((service) => this.#ofLabels(service));
+    return [...labelled, ...this.#ofFiles('http'), ...this.#ofFiles('tcp')];
+  }
+
+  /** Records which of the `matching` routers takes a trial request, and the unknown settings up to that router. */
+  noteRouter(visit: ProxyVisit, request: HttpRequest, entryPoint: string, matching: readonly Router[]): void {
+    noteUnknown(visit, unknownStaticOptions(this.setup, entryPoint));
+    noteUnknown(visit, this.http.unread.values());
+    if (request.tls) noteUnknown(visit, unknownOptions('tls.options', 'default', this.http.defaultTls));
+    for (const { name, entryPoints, rule } of this.tcp.routers) {
+      const mayMatch = matchesAnyHost.test(rule) || rule.includes(askedHost(request));
+      if (mayMatch && entryPoints.includes(entryPoint)) visit.unknown.add(`tcp.routers.${withoutProvider(name)}`);
+    }
+
+    const [router] = matching;
+    if (!router) {
+      visit.end = 'no route';
+      return;
+    }
+
+    visit.route = identityOf(router);
+    visit.tied = matching.filter((other) => other !== router && other.priority === router.priority).map(identityOf);
+    noteUnknown(visit, unknownOptions('routers', router.id, router.options));
+    if (clientMatcher.test(router.rule)) visit.unknown.add('ClientIP');
+  }
+
+  #ofFiles(protocol: Protocol): ProxyRoute[] {
+    return [...this.#copies[protocol]].flatMap(([id, [router]]) =>
+      router?.file ? this.#route(protocol, id, router.file) : [],
+    );
+  }
+
+  #ofLabels(service: Labelled): ProxyRoute[] {
+    const declared = new Map<string, readonly [protocol: Protocol, id: string, label: string]>();
+    for (const [label, value] of Object.entries(service.labels)) {
+      if (label.toLowerCase() === 'traefik.enable' && !/^(?:1|t|true)$/i.test(value)) return [];
+
+      const [, kind, name, isRule] = routerLabel.exec(label) ?? [];
+      const protocol = kind?.toLowerCase() as Protocol | undefined;
+      const key = `${protocol} ${name}`;
+      if (protocol && (isRule || !declared.has(key))) declared.set(key, [protocol, `${name}@${this.#provider}`, label]);
+    }
+
+    if (declared.size === 0) return this.#ofDefaultRule(service);
+    return [...declared.values()].map(([protocol, id, label]) => this.#route(protocol, id, label, service.name));
+  }
+
+  /**
+   * Returns the route that Traefik makes for a service without router labels. Nobody wants that route if the labels
+   * only hold middlewares or a service for other routers, or if they are Traefik's own.
+   */
+  #ofDefaultRule({ name, labels }: Labelled): ProxyRoute[] {
+    const keys = Object.keys(labels);
+    const label = keys.find((key) => exposingLabel.test(key));
+    if (!label || keys.some((key) => middlewareLabel.test(key)) || this.#isTraefik(name)) return [];
+
+    const id = `${normalizeTraefikName(name)}@${this.#provider}`;
+    const [router] = this.#copies.http.get(id) ?? [];
+    const isWanted = router
+      ? !this.http.routers.some((other) => other.service === router.service && other.owner !== name)
+      : this.setup.options.has(`providers.${this.#provider}.defaultrule`);
+    return isWanted ? [this.#route('http', id, label, name)] : [];
+  }
+
+  #isTraefik(service: string): boolean {
+    const store = this.neighbours.swarm('a manager');
+    return store?.named('service', service)?.Spec.TaskTemplate.ContainerSpec?.Image === this.setup.image;
+  }
+
+  #route(protocol: Protocol, id: string, declaredAt: string, owner?: string): ProxyRoute {
+    const details = this.#detailsOf(this[protocol], id, owner);
+    return { id: protocol === 'tcp' ? `tcp ${id}` : id, name: withoutProvider(id), declaredAt, owner, ...details };
+  }
+
+  #detailsOf(routes: Routes, id: string, owner: string | undefined): Details {
+    const copies = this.#copies[routes.protocol].get(id) ?? [];
+    if (owner && (copies.length === 0 || routes.skipped.has(owner))) return this.#whyMissing(routes, id, owner);
+
+    const errors = copies.map((copy) => this.#errorOf(copy, routes));
+    const served = copies.filter((_, at) => errors[at] === undefined);
+    const [router] = served;
+    const rule = `routers.${withoutProvider(id)}.rule`;
+    const [error = ''] = errors;
+    if (!router) return error.includes(hiddenValue) ? { ...nothing, unknown: [rule] } : droppedFor(error);
+
+    if (routes.protocol === 'tcp')
+      return { ...this.#targetOf(router, routes, owner), requests: [], unknown: [`tcp.${rule}`] };
+
+    const requests = this.#requestsFor(router, served);
+    const target = this.#targetOf(router, routes, owner);
+    const redirected = served.map((copy) => this.#afterRedirect(copy, requests, target));
+    const [meant] = redirected.includes(target) ? [target] : redirected;
+    return { ...nothing, ...meant, requests, unknown: requests.length > 0 ? undefined : [rule] };
+  }
+
+  #whyMissing(routes: Routes, id: string, owner: string): Details {
+    const unread = routes.unread.get(this.#provider);
+    const conflict = routes.complaints.find(({ routerName }) => routerName === withoutProvider(id))?.message;
+    let dropped: DroppedRoute | undefined = routes.skipped.get(owner);
+    if (conflict) dropped ??= { reason: 'error', error: conflict };
+    if (!unread) dropped ??= routes.swarmFault;
+
+    const unknown = dropped ? undefined : [unread ?? `routers.${withoutProvider(id)}`];
+    return { ...nothing, intended: [owner], dropped, unknown };
+  }
+
+  #errorOf(router: Router, routes: Routes): string | undefined {
+    if (!router.entryPoints.some((name) => this.setup.entryPoints.has(name)))
+      return `entry point "${router.entryPoints[0]}" doesn't exist`;
+
+    const conflictOf = (error: string) =>
+      routes.complaints.find(({ serviceName, middlewareName }) => error.includes(`"${serviceName ?? middlewareName}@`));
+    const error = routerError(router, routes, this.process, this.setup);
+    const conflict = error && conflictOf(error);
+    return conflict ? `${error} (${conflict.message})` : error;
+  }
+
+  #requestsFor({ rule, fits }: Router, copies: readonly Router[]): RouteRequest[] {
+    if (typeof fits === 'string' || clientMatcher.test(rule)) return [];
+
+    const listeners = copies.flatMap(({ entryPoints, tls }) =>
+      entryPoints.flatMap((name): Listener[] => {
+        const port = this.setup.entryPoints.get(name);
+        return port ? [{ port, isTls: tls }] : [];
+      }),
+    );
+    // Clients speak TLS to port 443 and plain HTTP to port 80, whatever the router expects.
+    const usable = listeners.filter(({ port, isTls }) => port !== (isTls ? 80 : 443));
+    const asked = usable.length > 0 ? usable : listeners.map(({ port, isTls }) => ({ port, isTls: !isTls }));
+    return partsOfRule(rule).requests(asked, fits);
+  }
+
+  /** Returns the servers of a router, and the swarm services that it is meant to reach. */
+  #targetOf(router: Router, routes: Routes, owner: string | undefined): Details {
+    const members = membersOf(router.service, routes).filter(({ weight }) => weight > 0);
+    const services = [router.service, ...members.map(({ name }) => name)].flatMap(
+      (name) => routes.services.get(name) ?? [],
+    );
+    const servers = services.flatMap((service) =>
+      service.urls.flatMap((url): Backend | [] => backendAt(url, service) ?? []),
+    );
+
+    const owners = services.flatMap((service) => service.owners ?? []);
+    if (owners.length === 0) return { ...nothing, servers };
+    const isOwn = owner !== undefined && members.length === 0 && owners.includes(owner);
+    return { ...nothing, servers, intended: isOwn ? [owner] : owners };
+  }
+
+  /**
+   * Returns what remains of a router's target if it redirects. Its servers then get no requests. A redirect to HTTPS
+   * for a named host is still meant to end at the same service.
+   */
+  #afterRedirect(router: Router, requests: readonly RouteRequest[], target: Details): Details {
+    const urls = requests.map(({ isTls, host, path }) => `${isTls ? 'https' : 'http'}://${host}${path}`);
+    for (const name of expandChains(this.http, router.middlewares)) {
+      const options = this.http.middlewares.get(name);
+      const pattern = options?.get('redirectregex.regex');
+      if (pattern !== undefined && urls.every((url) => goRegex(pattern)?.test(url) !== false)) return nothing;
+      if (router.tls || options?.get('redirectscheme.scheme') !== 'https') continue;
+
+      const own = this.process.sandbox?.endpoints.map(({ address }) => stripPrefixLength(address));
+      const isForOthers = target.servers.some(({ host }) => own?.includes(host)) || !hostMatcher.test(router.rule);
+      return isForOthers ? nothing : { ...target, servers: [] };
+    }
+    return target;
+  }
+}

@@ -1,0 +1,67 @@
+// The members and servers of Traefik's services, and their health checks.
+import type { Backend, ProxyVisit } from '../../../../simulation/daemon/proxy-routes';
+import { recordCall } from '../../../../simulation/daemon/proxy-routes';
+import type { Process } from '../../../../simulation/unix';
+import { hostAddresses } from '../../../../simulation/unix';
+import { parseUrl } from '../../../../simulation/unix/programs/http/http-client';
+import { healthCheckRequest } from '../../common/site';
+import { noteUnknown } from '../trial/visits';
+import { unknownOptions } from './known';
+import type { Routes, Service } from './routes';
+import { withProviderSuffix } from './routes';
+
+const memberName = /^weighted\.services\.\d+\.name$/;
+
+/** Returns the members of a weighted service. Other services have none. */
+export function membersOf(service: string, { services }: Routes) {
+  const options = services.get(service)?.options ?? new Map<string, string>();
+  return [...options]
+    .filter(([key]) => memberName.test(key))
+    .map(([key, name]) => ({
+      name: withProviderSuffix(name, service),
+      weight: Number(options.get(key.replace(/name$/, 'weight')) ?? 1),
+    }));
+}
+
+/** Records that a trial request has got to a service, and to the `chosen` member if the service is weighted. */
+export function noteService(visit: ProxyVisit, routes: Routes, wanted: string, chosen: string): void {
+  // This holds until the request is forwarded.
+  visit.end = 'no server';
+
+  for (const name of new Set([wanted, chosen || wanted])) {
+    const options = routes.services.get(name)?.options;
+    noteUnknown(visit, options ? unknownOptions('services', name, options) : [name]);
+  }
+  if (membersOf(chosen, routes).length > 0) visit.unknown.add(chosen);
+}
+
+/** Describes the server at a URL, or at the `HOST:PORT` of a TCP service. */
+export function backendAt(url: string, service?: Service): (Backend & { port: number; authority: string }) | undefined {
+  const target = parseUrl(url.replace(/^h2c:/, 'http:'));
+  if (!target) return undefined;
+
+  const { host, port, authority } = target;
+  const protocol = (['http', 'https', 'h2c'] as const).find((scheme) => url.startsWith(`${scheme}://`)) ?? 'tcp';
+  const trouble = service?.hosts?.find(({ address }) => address === host)?.risk;
+  return { host, port, authority, protocol, trouble, ...(service?.file && { declaredAt: service.file }) };
+}
+
+/** Runs a service's health check on one server, on demand. */
+export function passesHealthCheck(process: Process, service: Service, url: string, visit?: ProxyVisit): boolean {
+  const setting = (name: string) => service.options.get(`loadbalancer.healthcheck.${name}`);
+  const path = setting('path')?.replace(/^\/?/, '/');
+  const target = backendAt(url, service);
+  if (path === undefined || !target) return true;
+
+  const server = { ...target, port: Number(setting('port') ?? target.port) };
+  const [address] = hostAddresses(process, server.host);
+  const request = healthCheckRequest(path, setting('hostname') ?? server.authority);
+  const outcome = recordCall(visit, { purpose: 'health', server, address, path }, (to) =>
+    process.http(to, server.port, request),
+  );
+  if (outcome.kind !== 'answer') return false;
+
+  if (outcome.headers.location) visit?.unknown.add('loadbalancer.healthcheck.followredirects');
+  const wanted = Number(setting('status'));
+  return wanted && !outcome.assumed ? outcome.status === wanted : outcome.status < 400;
+}
