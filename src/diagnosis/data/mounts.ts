@@ -15,7 +15,9 @@ export type DataPlace = 'node' | 'shared' | 'disposable' | 'unknown';
 /** Returns the place of a mount's data. `volumes` are those of a manager, which show an external volume's driver. */
 export function dataPlaceOf(mount: Mount, container: ContainerSpec, volumes?: readonly VolumeSummary[]): DataPlace {
   const { Type = 'bind', Source = '', Target = '' } = mount;
-  if (mount.ReadOnly || isPerTask(mount) || holdsCacheOrLogs(mount, container)) return 'disposable';
+  // A source that is named after the task or the node is meant to change when the task moves.
+  if (isPerTask(mount) || Source.includes('.Node.')) return 'disposable';
+  if (mount.ReadOnly || holdsCacheOrLogs(mount, container)) return 'disposable';
 
   switch (Type) {
     case 'bind':
@@ -34,7 +36,7 @@ export const isPerSlot = ({ Source = '' }: Pick<Mount, 'Source'>): boolean => So
 
 const taskTemplate = /\.Task\.(?:ID|Name)/;
 
-/** True if each task gets a new volume, which shows that the data isn't meant to last. */
+/** True if each task gets a new volume. */
 export const isPerTask = ({ Source = '' }: Mount): boolean => taskTemplate.test(Source);
 
 /** Matches settings and scripts, which programs only read, even from a writable mount. */

@@ -17,6 +17,7 @@ import type { MissingInputs } from '../fitting/complete-stack';
 import { hasMissingInputs, missingText } from '../fitting/complete-stack';
 import { fittingCluster, foldersOf } from '../fitting/fitting-cluster';
 import { neighbourCommand, neighbourService } from '../fitting/neighbours';
+import { withExpandedPaths } from '../fitting/path-templates';
 import { neighboursOf } from '../plan/plan';
 import type { ChaosOptions, ChaosReport } from './chaos';
 import { runChaos } from './chaos';
@@ -56,14 +57,15 @@ export async function tryChaos(subject: ChaosTarget, options: ChaosOptions): Pro
   if (missing && hasMissingInputs(missing)) throw new Error(missingText(missing));
   const refusal = stack && beforeDeploy(stack.loaded).refusal;
   if (refusal !== undefined) throw new Error(refusal);
-  const files: MountedFiles = stack ? mountedFiles(stack.loaded.config, subject.disk) : new Map();
-  const fitting = subject.cluster || !stack ? undefined : fittingCluster(stack.loaded.config, files);
+  const config = stack && withExpandedPaths({ stack: stack.name, loaded: stack.loaded }).loaded.config;
+  const files: MountedFiles = config ? mountedFiles(config, subject.disk) : new Map();
+  const fitting = subject.cluster || !config ? undefined : fittingCluster(config, files);
   const neighbours =
     fitting && stack
       ? await neighboursOf({ ...stack, stack: stack.name, host, profile, images, signal: options.signal })
       : [];
   const cluster = subject.cluster ?? { ...fitting?.view, services: neighbours.map(neighbourService) };
-  const folders = stack ? foldersOf(stack.loaded.config).filter((folder) => !files.has(folder)) : [];
+  const folders = config ? foldersOf(config).filter((folder) => !files.has(folder)) : [];
   const machines = machinesOf(cluster, { folders, ...(fitting && { plugins: fitting.plugins }) });
   const trial = await TrialCluster.open({
     host,

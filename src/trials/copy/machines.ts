@@ -1,27 +1,31 @@
 import type { Node } from '../../api';
 import { architectureOf } from '../../api';
+import { byID } from '../../diagnosis/observation';
 import type { NodeConfig } from '../../simulation/engine/config';
+import { normalizePath } from '../../simulation/unix/files/file-system';
 import type { ClusterView } from '../../stack/checks';
+import { needsNodeID, pathOfSlot, pathOnNode } from '../fitting/path-templates';
 import type { TrialCluster } from './trial-cluster';
-
-/** Matches the template for the node's hostname in a mount path. */
-export const hostnameTemplate = /\{\{\s*\.Node\.Hostname\s*\}\}/g;
 
 /**
  * Returns a trial's machines for a described cluster: managers before workers, and down nodes last in each group. A
  * swarm keeps the old node of a rejoined machine, so only the first node gets a duplicated name or address.
  */
 export function machinesOf(
-  { nodes = [], tasks = [] }: ClusterView,
+  { nodes = [], tasks = [], services }: ClusterView,
   more: Pick<NodeConfig, 'folders' | 'plugins' | 'cpus' | 'memoryBytes'> = {},
 ): { nodes: NodeConfig[]; managers: number } | undefined {
   if (nodes.length === 0) return undefined;
   const rank = ({ Spec, Status }: Node) => (Spec.Role === 'manager' ? 0 : 2) + (Status?.State === 'down' ? 1 : 0);
   // A running task proves that its node has the folders that it mounts.
   const mounted = new Map(nodes.map(({ ID }) => [ID, new Set(more.folders)]));
-  for (const { NodeID = '', Spec, Status } of tasks)
-    for (const { Type, Source } of Status.State === 'running' ? (Spec.ContainerSpec?.Mounts ?? []) : [])
-      if (Type === 'bind' && Source) mounted.get(NodeID)?.add(Source);
+  for (const { NodeID = '', ServiceID, Slot, Spec, Status } of tasks) {
+    for (const { Type, Source } of Status.State === 'running' ? (Spec.ContainerSpec?.Mounts ?? []) : []) {
+      if (Type !== 'bind' || !Source) continue;
+      const service = byID(services, ServiceID)?.Spec;
+      mounted.get(NodeID)?.add(pathOfSlot(Source, service?.Name ?? '', service?.Labels, Slot));
+    }
+  }
   const taken = new Set<string>();
   const take = (text: string | undefined): string | undefined => {
     if (text === undefined || taken.has(text)) return undefined;
@@ -40,7 +44,7 @@ export function machinesOf(
         const hostname = Description?.Hostname ?? ID;
         const address = take(addressOf(node));
         const name = take(hostname) ?? `${hostname}-${ID.slice(0, 5)}`;
-        const folders = [...mounted.get(ID)!].map((folder) => folder.replace(hostnameTemplate, name));
+        const folders = [...mounted.get(ID)!].map((folder) => normalizePath(pathOnNode(folder, node, name)));
         // Recognize installed plugins by their tag, which built-in drivers lack.
         const plugins = Description?.Engine?.Plugins?.filter(
           ({ Type, Name }) => Name?.includes(':') || (Type === 'Volume' && Name !== 'local'),
@@ -50,8 +54,9 @@ export function machinesOf(
           ...(folders.length > 0 && { folders }),
           ...(plugins?.length ? { plugins } : {}),
           name,
-          // Don't copy a node ID that is just the hostname, as in a hand-written cluster description.
-          ...(ID === hostname ? {} : { nodeID: ID }),
+          // Don't copy a node ID that is just the hostname, as in a hand-written cluster description, unless an
+          // assumed folder is named after it.
+          ...(ID === hostname && !more.folders?.some(needsNodeID) ? {} : { nodeID: ID }),
           ...(address ? { address } : {}),
           ...(architecture ? { architecture } : {}),
           ...(NanoCPUs ? { cpus: NanoCPUs / 1e9 } : {}),

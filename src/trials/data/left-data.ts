@@ -22,6 +22,8 @@ export interface LeftData<Text = Message> {
   readonly service: string;
   /** The name of the volume, or the path of the folder. */
   readonly volume: string;
+  /** The place of the data. An anonymous volume is deleted with its task. */
+  readonly storage: StoredData['place'] | 'anonymous';
   /** False if the outcome depends on the scheduler's choice, or on something that the swarm doesn't show. */
   readonly isCertain: boolean;
   /**
@@ -199,6 +201,7 @@ function leftData(service: string, data: StoredData, separation: Separation, lev
   return {
     service,
     volume: data.name,
+    storage: data.mount.Source ? data.place : 'anonymous',
     isCertain: level !== 'doubt' && !['may-move', 'forgotten', 'split'].includes(separation.kind),
     level,
     message: separationMessage(service, data, separation),

@@ -5,8 +5,10 @@ import type { Matrix } from '../../diagnosis/probe/probe';
 import type { BalancerOutcome } from '../../diagnosis/probe/script';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { unlessShared } from '../data/words';
 import type { Report } from './report';
 import type { PowerLoss } from './what-if';
+import type { Downtime } from './what-if-clients';
 
 export interface TableCell {
   readonly lines: readonly Message[];
@@ -49,21 +51,41 @@ function lossTable(losses: readonly PowerLoss[]): Table {
   return {
     title: say('If a node loses power'),
     header: [say('Node'), say('Quorum'), say('Goes down'), say('Finds no place'), say('Data stays behind')],
-    rows: losses.map(({ node, quorumHolds, down, noPlace, dataLeft }) => [
+    rows: losses.map(({ node, quorumHolds, down, clients = [], noPlace, dataLeft }) => [
       plain(verbatim(node)),
       quorumHolds ? plain(say('holds')) : bad([say('is lost')]),
-      bad(
-        down.map(({ service, seconds }) =>
-          seconds === null ? say('{0} until the node is back', service) : say('{0} for {1} s', service, seconds),
-        ),
-      ),
+      bad([...down.map(downLine), ...clients.map(clientLine)]),
       bad(
         quorumHolds ? noPlace.map(({ service, reason }) => say('{0}: {1}', service, [reason])) : [say('no task moves')],
       ),
-      bad(dataLeft.map(({ service, sources }) => say('{0}: {1}', service, sources.join(', ')))),
+      bad(dataLeft.map(dataLine)),
     ]),
-    legend: say('Simulated on a copy. A service is down while none of its tasks runs.'),
+    legend: say(
+      'Simulated on a copy. A service is down while none of its tasks runs. A client that loses its server may go down too.',
+    ),
   };
+}
+
+function withDuration(name: string, { seconds, neverReturns }: Downtime): Message {
+  if (neverReturns) return say('{0} until you restart it', name);
+  return seconds === null ? say('{0} until the node is back', name) : say('{0} for {1} s', name, seconds);
+}
+
+function downLine(downtime: Downtime): Message {
+  const { service, needs } = downtime;
+  if (!needs) return withDuration(service, downtime);
+  return say('{0} goes down, and lacks {1}', service, [withDuration(needs.join(', '), downtime)]);
+}
+
+const clientLine = (client: Downtime): Message =>
+  say('{0} loses {1}', client.service, [withDuration(client.needs?.join(', ') ?? '', client)]);
+
+function dataLine({ service, sources, lost, mayBeShared }: PowerLoss['dataLeft'][number]): Message {
+  const parts = sources.map((source) => {
+    if (lost?.includes(source)) return say('{0} is lost (no named volume)', source);
+    return mayBeShared?.includes(source) ? unlessShared(verbatim(source)) : verbatim(source);
+  });
+  return say('{0}: {1}', service, parts);
 }
 
 const marks: Readonly<Record<Cell, string>> = { ok: '✓✓✓', large: '✓✓✗', small: '✓✗?', name: '✗??', unknown: '???' };

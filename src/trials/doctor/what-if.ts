@@ -1,32 +1,46 @@
-import type { Node, Task } from '../../api';
-import { readObservation, stateOf } from '../../diagnosis';
-import { minute } from '../../diagnosis/ends';
+import type { Node, Service, Task } from '../../api';
 import { hostnameOf, shortList } from '../../diagnosis/finding';
-import { byID, isDown, isGlobal, isJob, isRunning, tasksByService } from '../../diagnosis/observation';
-import { lastingTime } from '../../diagnosis/state';
+import { byID, isDown, isGlobal, isJob, isRunning } from '../../diagnosis/observation';
+import { isLive } from '../../diagnosis/slots';
 import { groupBy } from '../../formats/collections';
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
 import type { ClusterView } from '../../stack/checks';
-import { storedDataOf } from '../../stack/data/stored-data';
+import { tryChange } from '../change/try-change';
+import { tryAll, whenListening } from '../connections/try-all';
 import type { SwarmCopyOptions } from '../copy/copy-swarm';
 import { copySwarm } from '../copy/copy-swarm';
+import { statesOf } from '../copy/sick-services';
 import { TrialCluster } from '../copy/trial-cluster';
+import type { LeftData, Succession } from '../data/left-data';
+import { dataLeftBehind } from '../data/left-data';
 import { quorumOf } from '../forecast/quorum';
+import { outagesOf } from '../plan/verdict';
 import { stackServiceFilter } from './report';
+import type { Downtime } from './what-if-clients';
+import { withClients } from './what-if-clients';
 
 /** The effects of one node's power loss. */
 export interface PowerLoss {
   readonly node: string;
   readonly quorumHolds: boolean;
-  /** Services that are left without a running task. `seconds` is null when they stay down until the node is back. */
-  readonly down: readonly { readonly service: string; readonly seconds: number | null }[];
+  /** The services that are left without a running task. */
+  readonly down: readonly Downtime[];
+  /** The services that keep a task, but lose a server that they need. Absent if there are none. */
+  readonly clients?: readonly Downtime[];
   /** The services whose lost tasks start on no other node. */
   readonly noPlace: readonly { readonly service: string; readonly reason: Message }[];
   /** Local volumes and folders that the lost tasks write to. */
-  readonly dataLeft: readonly { readonly service: string; readonly sources: readonly string[] }[];
+  readonly dataLeft: readonly {
+    readonly service: string;
+    readonly sources: readonly string[];
+    /** The sources that are anonymous volumes, and so are deleted. */
+    readonly lost?: readonly string[];
+    /** The sources whose storage is unknown. */
+    readonly mayBeShared?: readonly string[];
+  }[];
 }
 
 export interface WhatIf {
@@ -46,51 +60,53 @@ export async function whatIf({ state, stack, progress, ...options }: WhatIfOptio
   const { cluster, host, signal } = options;
   progress?.(say('Copying the swarm'));
   const { lines, doubts } = state ? { lines: state, doubts: [] } : await copySwarm(options);
+  const onCopy = async <T>(ask: (trial: TrialCluster) => Promise<T>): Promise<T> => {
+    const trial = await TrialCluster.open({ host, state: lines });
+    return ask(trial).finally(() => trial.close());
+  };
+
+  // Try all services, because one of the stack may need one of another stack. Only the report is limited to the stack.
+  const selected = cluster.services?.filter(stackServiceFilter(stack) ?? (() => true)) ?? [];
+  const names = new Set(selected.map(({ Spec }) => Spec.Name));
+  const isShown = ({ service }: { readonly service: string }) => names.has(service);
+  const { copied, connections } = await onCopy(async (trial) => ({
+    copied: new Set(trial.all('task').flatMap(({ ID, Status }) => (Status.State === 'running' ? ID : []))),
+    connections: await tryAll(await whenListening(trial), () => true),
+  }));
+
   const nodes = (cluster.nodes ?? [])
     .filter((node) => !isDown(node))
     .sort((a, b) => compareNatural(hostnameOf(a), hostnameOf(b)));
-  const counts = stackServiceFilter(stack) ?? (() => true);
-  const counted = (cluster.tasks ?? []).filter((task) => {
-    const service = byID(cluster.services, task.ServiceID);
-    return service && isRunning(task) && counts(service) && !isJob(service);
-  });
-  const byNode = groupBy(counted, ({ NodeID }) => NodeID);
+  const tasksByNode = groupBy(cluster.tasks?.filter(isRunning) ?? [], ({ NodeID }) => NodeID);
   const losses: PowerLoss[] = [];
   const uncopied: string[] = [];
   for (const node of nodes) {
     signal?.throwIfAborted();
     progress?.(say('Powering off {0} in the copy ({1} of {2})', hostnameOf(node), losses.length + 1, nodes.length));
-    const lost = groupBy(byNode.get(node.ID) ?? [], ({ ServiceID }) => byID(cluster.services, ServiceID)!.Spec.Name);
-    const names = [...lost.keys()].sort(compareNatural);
-    const trial = await TrialCluster.open({ host, state: lines });
-    try {
-      const isCopied = (name: string) =>
-        lost.get(name)!.every(({ ID }) => trial.swarm.store.get('task', ID)?.Status.State === 'running');
-      uncopied.push(...names.filter((name) => !isCopied(name)));
-      // Count the managers in the original swarm, where a ready manager may be unreachable.
-      const quorumHolds = quorumOf(cluster.nodes ?? [], (other) => other === node).spare >= 0;
-      const dataLeft = names
-        .map((service) => ({ service, sources: dataOf(lost.get(service)![0]!, cluster) }))
-        .filter(({ sources }) => sources.length > 0);
-      losses.push({
-        node: hostnameOf(node),
-        quorumHolds,
-        ...(await powerOff(
-          trial,
-          node,
-          names.filter(isCopied),
-          quorumHolds,
-          state ? undefined : (name) => localImageOf(lost.get(name)![0]!, cluster),
-        )),
-        dataLeft,
-      });
-    } finally {
-      await trial.close();
-    }
+
+    // Count the managers in the original swarm, where a ready manager may be unreachable.
+    const quorumHolds = quorumOf(cluster.nodes ?? [], (other) => other === node).spare >= 0;
+    const hit = servicesHit(tasksByNode.get(node.ID) ?? [], cluster);
+    const movable = hit.filter(({ before }) => quorumHolds && !isGlobal(before));
+    const tried = movable.filter(({ stopped }) => stopped.every(({ ID }) => copied.has(ID)));
+    uncopied.push(...movable.filter((one) => !tried.includes(one) && names.has(one.name)).map(({ name }) => name));
+
+    const moves = tried.length > 0 ? await onCopy((trial) => powerOff(trial, node, tried, options, !state)) : undefined;
+    const fixed = hit.filter((one) => !movable.includes(one) && one.kept.length === 0).map(downWithNode);
+    const { down, clients } = withClients([...fixed, ...(moves?.down ?? [])], connections);
+    losses.push({
+      node: hostnameOf(node),
+      quorumHolds,
+      down: down.filter(isShown),
+      ...(clients.some(isShown) && { clients: clients.filter(isShown) }),
+      noPlace: moves?.noPlace.filter(isShown) ?? [],
+      dataLeft: dataOf(hit, cluster).filter(isShown),
+    });
   }
+
   const unchecked = [
     say(
-      "Real times of pulls and starts, services that need one that is down, and clients of the node's own address. Drain a node before you reboot it.",
+      "Real times of pulls and starts, connections that no spec declares, and clients of the node's own address. Drain a node before you reboot it.",
     ),
   ];
   if (uncopied.length > 0)
@@ -101,93 +117,76 @@ export async function whatIf({ state, stack, progress, ...options }: WhatIfOptio
       ),
     );
   if (doubts.length > 0) unchecked.push(say("Objects that couldn't be copied: {0}", shownText(shortList(doubts, 3))));
-  if (!state && counted.some(({ Spec }) => Spec.ContainerSpec?.Mounts?.length))
+  if (!state && selected.some(({ Spec }) => Spec.TaskTemplate.ContainerSpec?.Mounts?.length))
     unchecked.push(
       say('Mounted folders on the other nodes, and shared storage behind them. Run "findmnt -T PATH" there.'),
     );
   return { losses, unchecked };
 }
 
-/** The scheduler avoids a node after five failures, so a slot gets more tries than that. */
-const maxTries = 12;
+/** A service at the moment of the power loss, when no task has taken the place of the lost ones yet. */
+type HitService = Succession & { readonly before: Service };
 
+function servicesHit(lost: readonly Task[], cluster: ClusterView): HitService[] {
+  const byService = groupBy(cluster.tasks ?? [], ({ ServiceID }) => ServiceID);
+  const hit = [...groupBy(lost, ({ ServiceID }) => ServiceID)].flatMap(([id, stopped]) => {
+    const before = byID(cluster.services, id);
+    if (!before || isJob(before)) return [];
+
+    const tasks = byService.get(before.ID) ?? [];
+    const kept = tasks.filter((task) => isRunning(task) && task.NodeID !== stopped[0]?.NodeID);
+    return { name: before.Spec.Name, before, wanted: before.Spec, stopped, kept, started: [], isReplaced: false };
+  });
+  return hit.sort((a, b) => compareNatural(a.name, b.name));
+}
+
+/** Returns the outage of a service whose tasks can't move: it is global, or the managers have no quorum. */
+function downWithNode({ name, wanted }: HitService): Downtime {
+  const neverReturns = wanted.TaskTemplate.RestartPolicy?.Condition === 'none';
+  return { service: name, seconds: null, ...(neverReturns && { neverReturns }) };
+}
+
+/** Tries the power loss. `isReal` is false for a simulation's copy, which has all nodes' images and folders. */
 async function powerOff(
   trial: TrialCluster,
   node: Node,
-  names: readonly string[],
-  quorumHolds: boolean,
-  /**
-   * Returns an image that may exist only on the lost node. Absent for a simulation's copy, which has all nodes' images
-   * and folders.
-   */
-  localImage: ((service: string) => string | undefined) | undefined,
+  services: readonly HitService[],
+  { cluster, signal }: SwarmCopyOptions,
+  isReal: boolean,
 ): Promise<Pick<PowerLoss, 'down' | 'noPlace'>> {
-  const { store } = trial.swarm;
-  const tasksOf = (id: string) => [...store.tasksOfService(id).values()];
-  const survivors = (id: string) => tasksOf(id).filter((task) => isRunning(task) && task.NodeID !== node.ID);
-  const services = names.map((name) => {
-    const service = store.named('service', name)!;
-    const { ID: id } = service;
-    return {
-      name,
-      id,
-      moves: !isGlobal(service),
-      had: tasksOf(id).filter(isRunning).length,
-      kept: survivors(id).length,
-      tries: 0,
-    };
-  });
-  const short = () => services.filter(({ id, moves, had }) => moves && survivors(id).length < had);
-  const began = trial.clock;
-  if (quorumHolds && short().length > 0) {
-    const watched = new Map(services.map((service) => [service.id, service]));
-    trial.observe(['task'], (changes) => {
-      for (const change of changes) {
-        const service =
-          change.kind === 'task' && change.action === 'create' && watched.get(change.object.ServiceID ?? '');
-        if (service) service.tries++;
-      }
-    });
+  const byName = new Map(services.map((service) => [service.name, service]));
+  const make = async () => {
     await trial.client.lab.power(node.ID, 'off');
-    const isOver = () => short().every(({ tries, had, kept }) => tries > maxTries * (had - kept));
-    const isStuck = ({ Status, DesiredState }: Task) =>
-      DesiredState === 'shutdown' ||
-      Status.State === 'new' ||
-      Status.State === 'running' ||
-      (Status.State === 'pending' && Boolean(Status.Err));
-    const hasEnded = () =>
-      store.get('node', node.ID)?.Status.State === 'down' &&
-      (isOver() || short().every(({ id }) => tasksOf(id).every(isStuck)));
-    // The final state has to be stable: a new task may still fail, and a pending task may still be scheduled.
-    const left = () => Math.max(0, began + 15 * minute - trial.clock);
-    while (await trial.pass(left(), hasEnded)) if (!(await trial.pass(lastingTime, () => !hasEnded()))) break;
+    return {};
+  };
+  const part = { services: new Set(byName.keys()), make };
+  const { plan } = (await tryChange(trial, { cluster, signal, skipsConnections: true }, [part]))[0]!;
+  signal?.throwIfAborted();
+
+  const outages = new Map(outagesOf(plan).map(({ service, milliseconds }) => [service, milliseconds]));
+  const down: Downtime[] = [];
+  const noPlace: PowerLoss['noPlace'][number][] = [];
+  for (const { service, state } of await statesOf(trial, (name) => byName.has(name))) {
+    const { name, stopped, kept } = byName.get(service.Spec.Name)!;
+    const live = [...trial.swarm.store.tasksOfService(service.ID).values()].filter(isLive);
+    const neverReturns = !live.some(({ Slot }) => stopped.some((task) => task.Slot === Slot));
+
+    const milliseconds = outages.get(name);
+    const seconds = milliseconds === undefined ? null : Math.ceil(milliseconds / 1_000);
+    if (kept.length === 0) down.push({ service: name, seconds, ...(neverReturns && { neverReturns }) });
+
+    const isShort = state.kind === 'sick' || live.filter(isRunning).length < stopped.length + kept.length;
+    const finding = isShort ? state.findings.find(({ severity }) => severity !== 'note') : undefined;
+    const mayLackImage = isReal && (!finding || finding.code === 'image-missing');
+    const image = mayLackImage && localImageOf(stopped[0]!, cluster);
+
+    const report = (reason: Message) => noPlace.push({ service: name, reason });
+    if (neverReturns) report(say('its restart policy allows no new task'));
+    else if (image) report(say('{0} has no digest, and may exist only on this node', image));
+    else if (isReal && finding?.code === 'bind-path-missing')
+      report(say('unless another node has its folders (not checked)'));
+    else if (isShort) report(finding?.reason ?? say('still starting at the end of the trial'));
   }
-  const down = services
-    .filter(({ kept }) => kept === 0)
-    .map(({ name, id }) => {
-      const back = Math.min(...survivors(id).map(({ Status }) => Date.parse(Status.Timestamp)));
-      return { service: name, seconds: Number.isFinite(back) ? Math.ceil((back - began) / 1_000) : null };
-    });
-  const moved = services.filter(({ moves }) => moves);
-  if (!quorumHolds || moved.length === 0) return { down, noPlace: [] };
-  const leader = store.get('node', trial.swarm.raft.leader ?? '')?.Description?.Hostname ?? '';
-  const after = await readObservation(trial.clientOf(leader), { gossip: false, counts: () => false });
-  const isShort = new Set(short());
-  const noPlace = moved.flatMap((entry) => {
-    const { name, id } = entry;
-    const service = byID(after.services, id);
-    const state = service && stateOf(service, tasksByService(after).get(id) ?? [], after);
-    const finding =
-      isShort.has(entry) || state?.kind === 'sick'
-        ? state?.findings.find(({ severity }) => severity !== 'note')
-        : undefined;
-    const image = !finding || finding.code === 'image-missing' ? localImage?.(name) : undefined;
-    if (image) return { service: name, reason: say('{0} has no digest, and may exist only on this node', image) };
-    if (finding?.code === 'bind-path-missing' && localImage)
-      return { service: name, reason: say('unless another node has its folders (not checked)') };
-    if (finding) return { service: name, reason: finding.reason };
-    return isShort.has(entry) ? { service: name, reason: say('still starting after 15 minutes') } : [];
-  });
   return { down, noPlace };
 }
 
@@ -199,9 +198,23 @@ function localImageOf({ Spec, NodeID }: Task, { tasks = [] }: ClusterView): stri
   return image.includes('@') || tasks.some(hasRun) ? undefined : image;
 }
 
-function dataOf({ Spec, ServiceID }: Task, cluster: ClusterView): string[] {
-  if (isGlobal(byID(cluster.services, ServiceID)!)) return [];
-  return storedDataOf(Spec.ContainerSpec, cluster.volumes).flatMap(({ name, place }) =>
-    place === 'shared' ? [] : name,
+/** A global service isn't listed, because it is meant to have data on each node. */
+function dataOf(hit: readonly HitService[], cluster: ClusterView): PowerLoss['dataLeft'] {
+  const left = dataLeftBehind(
+    { cluster },
+    hit.filter(({ before }) => !isGlobal(before)),
   );
+
+  return [...groupBy(left, ({ service }) => service)].map(([service, all]) => {
+    const sourcesIn = (wanted: LeftData['storage']) =>
+      all.filter(({ storage }) => storage === wanted).map(({ volume }) => volume);
+    const lost = sourcesIn('anonymous');
+    const mayBeShared = sourcesIn('unknown');
+    return {
+      service,
+      sources: all.map(({ volume }) => volume),
+      ...(lost.length > 0 && { lost }),
+      ...(mayBeShared.length > 0 && { mayBeShared }),
+    };
+  });
 }

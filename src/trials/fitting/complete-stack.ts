@@ -60,6 +60,8 @@ export interface CompletionOptions {
   readonly fillsAll?: boolean;
   /** If true, reads the `.env` file beside the first stack file before falling back to example values. */
   readonly readsDotEnv?: boolean;
+  /** Example values to use in place of the usual ones, by variable. */
+  readonly exampleValues?: ReadonlyMap<string, string>;
 }
 
 /**
@@ -69,7 +71,7 @@ export interface CompletionOptions {
 export async function completeStack(
   names: readonly string[],
   disk: StackFiles,
-  { fillsGaps, fillsAll = false, readsDotEnv = fillsGaps }: CompletionOptions,
+  { fillsGaps, fillsAll = false, readsDotEnv = fillsGaps, exampleValues }: CompletionOptions,
 ): Promise<CompleteStack> {
   const from: StackFiles = { ...disk, documents: new Map() };
   const assumed: string[] = [];
@@ -86,7 +88,10 @@ export async function completeStack(
       assumed.push('set -a; . ./.env; set +a');
     }
   }
-  const open = openVariables(files, lookupIn(env));
+  const open = openVariables(files, lookupIn(env)).map((variable) => ({
+    ...variable,
+    example: exampleValues?.get(variable.name) ?? variable.example,
+  }));
   const filled = open.filter(({ isRequired }) => (isRequired ? fillsAll : fillsGaps));
   env = { ...env, ...Object.fromEntries(filled.map(({ name, example }) => [name, example])) };
   for (const { name, example } of filled) assumed.push(`export ${name}=${example}`);

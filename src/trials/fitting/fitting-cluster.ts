@@ -4,10 +4,10 @@ import { quoteIfNeeded } from '../../formats/words';
 import type { ClusterView } from '../../stack/checks';
 import type { ComposeConfig } from '../../stack/compose/types';
 import { defaultNetwork, joinedNetworks } from '../../stack/convert/objects';
-import { hostnameTemplate } from '../copy/machines';
 import type { Reserved } from './demands';
 import { demandsOf, pluginsOf, reservedBy } from './demands';
 import { commandsFor, machinesFor, machineToNode } from './machines';
+import { pathOnAnyNode } from './path-templates';
 
 /** A cluster on which a stack can run, with the prerequisites that the stack's files don't create. */
 export interface FittingCluster {
@@ -63,9 +63,7 @@ export function fittingCluster(
     if (files.has(path)) assumed.push(`tar c ${quoteIfNeeded(path)} | ssh NODE tar x -C /  # to each node`);
     else
       assumed.push(
-        onEach(
-          `${isFile.test(path) ? 'install -D /dev/null' : 'mkdir -p'} ${quoteIfNeeded(path.replace(hostnameTemplate, 'NODE'))}`,
-        ),
+        onEach(`${isFile.test(path) ? 'install -D /dev/null' : 'mkdir -p'} ${quoteIfNeeded(pathOnAnyNode(path))}`),
       );
   }
   assumed.push(...sharesOf(config));

@@ -25,7 +25,7 @@ export interface Addition {
 export async function missingPrerequisites(
   client: EngineClient,
   config: ComposeConfig,
-  stack: string,
+  ...stacks: string[]
 ): Promise<Addition[]> {
   const [networks, secrets, configs, nodes, services, tasks] = await Promise.all([
     client.networks.list(),
@@ -37,7 +37,9 @@ export async function missingPrerequisites(
   ]);
   const { view } = fittingCluster(config);
   const Data = toBase64(new TextEncoder().encode(`${assumedText}\n`));
-  const own = new Set(services.filter(({ Spec }) => Spec.Name.startsWith(`${stack}_`)).map(({ ID }) => ID));
+  const own = new Set(
+    services.filter(({ Spec }) => stacks.some((stack) => Spec.Name.startsWith(`${stack}_`))).map(({ ID }) => ID),
+  );
   const others = tasks.filter(({ ServiceID }) => ServiceID === undefined || !own.has(ServiceID));
   return [
     ...(view.networks ?? [])

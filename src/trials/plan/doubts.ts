@@ -243,7 +243,8 @@ function* imageDoubts(options: ChangeContext, services: readonly TrialService[])
     const { name, before, starts } = service;
     const image = taggedImage(service.image);
     const answer = options.registry?.get(image);
-    const isPresent = imageOf(before?.Spec.TaskTemplate).replace(/@.*/, '') === image.replace(/@.*/, '');
+    const current = before && taggedImage(imageOf(before.Spec.TaskTemplate));
+    const isPresent = current?.replace(/@.*/, '') === image.replace(/@.*/, '');
     if (starts && answer?.kind === 'local')
       yield specificDoubt(
         'local-image',
@@ -262,7 +263,7 @@ function* imageDoubts(options: ChangeContext, services: readonly TrialService[])
         continue;
       present!.push(service);
       why ??= answer?.why;
-    } else if (!starts || imageOf(before?.Spec.TaskTemplate) === image) continue;
+    } else if (!starts || current === image) continue;
     else if (answer)
       yield specificDoubt(
         'new-image',

@@ -2,8 +2,13 @@
 import type { ContainerSpec } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import type { NodeSetting } from '../../simulation/swarm/precedent';
+import { shortName } from '../../stack/convert/namespace';
+import { imageDefinitionOf } from '../fitting/assumed-images';
 import { unknownHost } from '../fitting/neighbours';
+import { inventionBehind, unlistedProgram } from '../inventions/blame';
+import { inventionsOf } from '../inventions/inventions';
 import type { Doubt } from './doubts';
 import { specificDoubt } from './doubts';
 import type { ChangeContext, Evidence, TrialService } from './evidence';
@@ -26,14 +31,57 @@ export interface Guess {
 export const isSameGuess = (a: Guess, b: Guess): boolean =>
   a.service === b.service && a.kind === b.kind && a.waives === b.waives;
 
+type FailedService = Pick<TrialService, 'name' | 'image' | 'wanted'>;
+type End = NonNullable<Failure['end']>;
+
 /** Returns the assumption that would avoid a failure, or undefined if the failure is certain. */
 export function guessFor(
-  { name, image, wanted }: Pick<TrialService, 'name' | 'image' | 'wanted'>,
-  { reason, exitCode, output, isProven }: NonNullable<Failure['end']>,
+  service: FailedService,
+  end: End,
+  context: ChangeContext,
+  evidence: Evidence,
+): Guess | undefined {
+  if (end.isProven) return undefined;
+  return guessForGap(service, end, context, evidence) ?? guessForInvention(service, end, context);
+}
+
+/** Handles a failure that rests on a stand-in file, an example value, an assumed folder or our list of programs. */
+function guessForInvention(
+  { name, image, wanted }: FailedService,
+  end: End,
+  context: ChangeContext,
+): Guess | undefined {
+  const container = wanted.TaskTemplate.ContainerSpec ?? {};
+  const task = { container, end, image: imageDefinitionOf(image, context.images) };
+  const inventions = inventionsOf(name, container, context);
+  const waives = uncertainSettings(wanted.TaskTemplate).find(({ error }) => error?.test(end.output))?.waives;
+  // An image without a base system can't even run a health check that always passes.
+  const kind = end.reason === 'unhealthy' && task.image?.base !== 'scratch' ? 'healthy' : 'runs';
+
+  const invention = inventionBehind(task, inventions);
+  if (invention) {
+    const doubt = say('whether {0} works with the real {1}: it fails with the plan’s stand-in', name, [invention.what]);
+    return { service: name, kind, waives, doubt: specificDoubt('stand-in', name, doubt) };
+  }
+
+  // The user's own description of an image is no invention of ours.
+  const isDescribed =
+    context.loaded?.config.services[shortName(context.stack ?? '', name)]?.extras?.['x-swarmscope'] !== undefined ||
+    !sameSpec(task.image?.tools, imageDefinitionOf(image)?.tools);
+  const program = unlistedProgram(task, inventions, isDescribed);
+  if (!program) return undefined;
+
+  const doubt = say('whether {0} has the program {1}: the simulation doesn’t know it in {2}', name, program, image);
+  return { service: name, kind, doubt: specificDoubt('missing-program', name, doubt) };
+}
+
+/** Handles a failure that rests on a gap of the simulation, or on the world outside the swarm. */
+function guessForGap(
+  { name, image, wanted }: FailedService,
+  { reason, exitCode, output }: End,
   { cluster, loaded }: ChangeContext,
   evidence: Evidence,
 ): Guess | undefined {
-  if (isProven) return undefined;
   const container = wanted.TaskTemplate.ContainerSpec ?? {};
   const settings = uncertainSettings(wanted.TaskTemplate).filter((setting) => setting.error?.test(output));
   if (settings.length > 0) {
@@ -108,7 +156,7 @@ const exactCommands = /^(true|false|exit|test|\[|cat|grep|ls|stat|echo|sleep|sh|
 
 /** True if a health check's result depends on an imitated program. */
 function isImitated(container: ContainerSpec, exitCode: number | undefined, error: string): boolean {
-  // A missing program is a real failure, because the catalogue lists each image's programs.
+  // A missing program is no gap of an imitation: `unlistedProgram` judges it.
   if (exitCode === 127 || exitCode === 126 || exitCode === -1 || /: not found$|executable file not found/.test(error))
     return false;
   const test = container.Healthcheck?.Test?.slice(1).join(' ');
