@@ -96,7 +96,7 @@ async function keys(machine: ShellMachine): Promise<Result> {
 
 function result(name: string, value: number, unit: string, anchor: string, anchorValue: number | undefined): Result {
   if (anchorValue === undefined) return { name, value, unit };
-  return { name, value, unit, anchor, anchorValue, ratio: anchorValue / value };
+  return { name, value, unit, anchor, anchorValue };
 }
 
 async function realDocker(simulation: OpenSimulation): Promise<number | undefined> {

@@ -21,6 +21,7 @@ import type { ServiceCommand } from './service-state';
 import { hasService, hasSystemd, serviceNameOf, serviceStateOf } from './service-state';
 import { setProperties } from './unit-properties';
 import { failedMark, unitFileName, unitText } from './units';
+import { systemctlVerbs } from './verbs';
 
 /** Each verb's error message and exit code for a service that doesn't exist. */
 const missing: Readonly<Record<string, readonly [text: string, status: number]>> = {
@@ -117,7 +118,7 @@ export const serviceManager: Program = function* (process): Run {
   if (/^(?:reboot|poweroff|halt)$/.test(verb)) return yield* switched(process, verb === 'reboot');
   if (/^(?:suspend|hibernate|hybrid-sleep|rescue|emergency)$/.test(verb))
     throw new Error(`${verb} isn't simulated: use poweroff or reboot`);
-  if (!isService && /^(?:docker|containerd)\b/.test(verb)) {
+  if (!isService && verb !== '' && !systemctlVerbs.has(verb)) {
     stderr(`Unknown command verb ${verb}.\n`);
     return 1;
   }

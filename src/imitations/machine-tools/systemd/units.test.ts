@@ -85,3 +85,9 @@ it('logger writes to the journal and syslog, and rsync -b keeps a backup of the 
     cd /srv; echo new > a; echo old > b; rsync -ab a b; cat b b~`);
   expect(out).toBe('a b\nc\n2\nnew\nold\n');
 });
+
+it('systemctl refuses a verb that it does not know', async () => {
+  expect(await printed('systemctl restrat cron 2>&1; echo $?; systemctl restart cron; echo $?')).toBe(
+    'Unknown command verb restrat.\n1\n0\n',
+  );
+});

@@ -1,7 +1,6 @@
 import { encodePathSegment } from '../../docker/api';
 import type { Handler } from '../../docker/cli';
 import { CliError } from '../../docker/errors';
-import type { Own } from '../engine/containers';
 import { containersOfServices, isRunning } from '../engine/containers';
 import { settleAll } from '../engine/requests';
 import { withEnabled, withSelected } from '../model/select';
@@ -86,10 +85,10 @@ export const restart: Command =
 export const kill: Command =
   (session) =>
   async ({ cli, flags, operands }) => {
-    const { project, all } = await stateOf(session, operands);
+    const state = await stateOf(session, operands);
     const api = await session.api();
-    const isOurs = ({ service }: Own) => flags.is('remove-orphans') || service in project.services;
-    const containers = containersOfServices(all, operands).filter((one) => isRunning(one) && isOurs(one));
+    const all = session.removesOrphans(flags) ? await session.containers(state.name) : state.all;
+    const containers = containersOfServices(all, operands).filter(isRunning);
     if (containers.length === 0) {
       cli.error('no container to kill');
       return 0;

@@ -104,7 +104,7 @@ class Search {
     const look = function* (this: Search): Run<void> {
       if (entry.depth < this.#highest) return;
       const fits = yield* answer(test, entry);
-      if (fits && !this.#acts) this.process.stdout(`${entry.name}\n`);
+      if (fits && !this.#acts && !this.#over) this.process.stdout(`${entry.name}\n`);
     };
     this.#pruned = false;
     if (!this.#inside) yield* look.call(this);
@@ -192,7 +192,8 @@ class Search {
       this.#nameTest(word, value) ??
       this.#metadataTest(word, value) ??
       this.#action(word, value);
-    if (test) return test;
+    // Nothing in the expression runs after `-quit`.
+    if (test) return (entry) => !this.#over && test(entry);
     throw new FindError(/^-/.test(word) ? `unknown predicate \`${word}'` : `paths must precede expression: \`${word}'`);
   }
 
@@ -347,11 +348,11 @@ class Search {
           return true;
         };
       case '-quit':
-        return acts(() => {
+        return () => {
           this.#over = true;
           this.#pruned = true;
           return true;
-        });
+        };
       case '-print':
         return says(({ name }) => `${name}\n`);
       case '-print0':
