@@ -31,18 +31,12 @@ export async function runToEnd(
   const services = [...names].flatMap((name) => store.named('service', name) ?? []);
   const longest = services.reduce((most, service) => Math.max(most, updateTime(service, nodes)), 0);
 
-  const isStuck = (service: StoredService): boolean => {
-    const { mostTasks, isRejected, isPending, changedAt } = recorder.progressOf(service.ID);
-    const elapsed = trial.now - recorder.began;
-    if (isRejected || (elapsed > crashLoop.after && mostTasks > crashLoop.tasks)) return true;
-    return isPending && elapsed - changedAt > updateTime(service, nodes);
-  };
   let stuck = new Set<string>();
   let nextCheck = recorder.began + stuckCheckInterval;
   const isAwaited = (name: string): boolean => {
     if (trial.now >= nextCheck) {
       nextCheck = trial.now + stuckCheckInterval;
-      stuck = new Set(services.filter(isStuck).map(({ Spec }) => Spec.Name));
+      stuck = stuckServices(trial, recorder, services);
     }
     return names.has(name) && !stuck.has(name);
   };
@@ -61,6 +55,27 @@ export async function runToEnd(
   await trial.pass(changeTimeout, () => leaving.every(({ ID }) => store.get('task', ID)?.Status.State !== 'running'));
 
   return stuck.size === 0 ? settledAt : undefined;
+}
+
+function stuckServices(
+  trial: TrialCluster,
+  recorder: RolloutRecorder,
+  services: readonly StoredService[],
+): Set<string> {
+  const elapsed = trial.now - recorder.began;
+  const nodes = trial.all('node').length;
+  const failing: string[] = [];
+  const unplaced: string[] = [];
+
+  for (const service of services) {
+    const { mostTasks, isRejected, isPending, changedAt } = recorder.progressOf(service.ID);
+    if (isRejected || (elapsed > crashLoop.after && mostTasks > crashLoop.tasks)) failing.push(service.Spec.Name);
+    else if (isPending && elapsed - changedAt > updateTime(service, nodes)) unplaced.push(service.Spec.Name);
+  }
+
+  // A pending task may still get the room of a job or of a stopping task. Waiting for that costs nothing, unless another
+  // service keeps making tasks.
+  return new Set(failing.length > 0 ? [...failing, ...unplaced] : []);
 }
 
 /** Resending the same spec clears the status of a running update, but the update continues (ORCH-83). */

@@ -59,7 +59,7 @@ export async function tryChange(
 
   const old = baselineOf(trial);
   const oldNames = knownNames(trial, reachable);
-  const objectsAfter = await watchObjects(trial);
+  const objectsAfter = await watchObjects(trial, parts);
   const listed = parts.filter(({ isBackground }) => !isBackground);
   const inScope = new Set(listed.flatMap(({ services }) => [...services]));
   const scope = ({ Spec }: Service) => inScope.has(Spec.Name);
@@ -123,16 +123,19 @@ export async function tryChange(
   );
 }
 
-/** Notes which part writes each object, so that one comparison of all objects serves every part. */
-async function watchObjects(trial: TrialCluster) {
+/** Notes which part owns each object or writes it first, so that one comparison of all objects serves every part. */
+async function watchObjects(trial: TrialCluster, parts: readonly ChangePart[]) {
   const old = await objectsOf(trial.client);
   const writers = new Map<string, ChangePart>();
+  for (const part of parts) for (const name of part.services) writers.set(`service ${name}`, part);
   let writer: ChangePart | undefined;
 
   for (const kind of ['network', 'secret', 'config', 'service'] as const)
     trial.observe([kind], (changes) => {
-      for (const change of changes)
-        if (writer && change.kind === kind) writers.set(`${kind} ${change.object.Spec.Name}`, writer);
+      for (const change of changes) {
+        const key = change.kind === kind && `${kind} ${change.object.Spec.Name}`;
+        if (writer && key && !writers.has(key)) writers.set(key, writer);
+      }
     });
 
   return {

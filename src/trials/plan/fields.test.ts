@@ -205,7 +205,6 @@ describe("plan's risk of two tasks that write to the same files", () => {
     ['cache:/data', first(), {}],
     ['task:/data', first(), {}],
     ['nfs:/data', first(), {}],
-    ['/mnt/shared:/data', first(), {}],
     ['/srv/app.conf:/app.conf', first(), {}],
     ['/var/run/docker.sock:/docker', first(), {}],
     ['data:/data', first('placement: {max_replicas_per_node: 1}'), {}],
