@@ -1,6 +1,7 @@
 import '../imitations/guests/install';
 import fs from 'node:fs';
 import path from 'node:path';
+import type { ProfileName } from '../api';
 import { disk } from '../client/user-files/node/disk';
 import { decodeTextFile, isUtf16, utf16WithoutBomError } from '../formats/text';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
@@ -12,10 +13,12 @@ import type { ScenarioResult } from '../trials/scenario/report';
 import { junitReport, textReport } from '../trials/scenario/report';
 import type { RunOptions } from '../trials/scenario/run-scenario';
 import { runTest } from '../trials/scenario/run-scenario';
+import { engineOf } from './arguments';
 import { printHelp } from './options/help';
 import { readCommandLine } from './options/read';
+import { readFileUpTo } from './read-limited';
 import { clusterOf } from './real-swarm';
-import { readImagesFile, variablesOf } from './stack-files';
+import { readImagesFile, stackFiles, variablesOf } from './stack-files';
 import { tryLesson } from './try-lesson';
 import { fileErrorText, isUsageError, printError, UsageError } from './usage';
 
@@ -33,6 +36,7 @@ export async function test(args: readonly string[]): Promise<number> {
   const reporter = reporters[values.reporter ?? values.format];
   if (positionals.length === 0)
     throw new UsageError("give at least one scenario: 'swarmscope test shop.swarmtest.yml'");
+  const engine = engineOf(values);
   useShellLibrary();
   let swarm: ClusterView | undefined;
   let images: string | undefined;
@@ -47,7 +51,7 @@ export async function test(args: readonly string[]): Promise<number> {
     return 2;
   }
   const results: ScenarioResult[] = [];
-  for (const file of positionals) results.push(await runFile(file, only, env, { swarm, images }));
+  for (const file of positionals) results.push(await runFile(file, only, env, { swarm, images, engine }));
   if (output === undefined) process.stdout.write(reporter(results));
   else {
     fs.writeFileSync(output, reporter(results));
@@ -61,11 +65,11 @@ async function runFile(
   file: string,
   only: string,
   env: Record<string, string>,
-  given: Pick<RunOptions, 'swarm' | 'images'>,
+  { engine, ...given }: Pick<RunOptions, 'swarm' | 'images'> & { readonly engine?: ProfileName },
 ): Promise<ScenarioResult> {
   let text: string;
   try {
-    text = decodeTextFile(fs.readFileSync(file));
+    text = decodeTextFile(readFileUpTo(file));
   } catch (error) {
     return { file, tests: [], problems: [{ line: 1, column: 1, message: fileErrorText(file, error) }] };
   }
@@ -82,11 +86,16 @@ async function runFile(
   const files = {
     folder: path.dirname(path.resolve(file)),
     env,
-    read: (name: string): Promise<Uint8Array> => fs.promises.readFile(name),
+    read: stackFiles.read,
   };
   const results: ScenarioResult['tests'][number][] = [];
   for (const selected of tests.filter((test) => test.name.includes(only))) {
-    const { name, took, failure } = await runTest(cluster, selected, { host: nodeTimers, files, disk, ...given });
+    const { name, took, failure } = await runTest({ ...cluster, profile: engine ?? cluster.profile }, selected, {
+      host: nodeTimers,
+      files,
+      disk,
+      ...given,
+    });
     results.push({
       name,
       ...at(selected.place),

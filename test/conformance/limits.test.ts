@@ -82,7 +82,7 @@ it('check accepts a YAML file with up to 400,000 values, and refuses a larger on
     return (await served.run(process.execPath, ['--max-old-space-size=1024', program, 'check', file])).out;
   };
   expect(await check(399_000)).toContain('0 errors');
-  expect(await check(401_000)).toMatch(/excessive aliasing.*\n1 error,/);
+  expect(await check(401_000)).toMatch(/more than 400,000 keys and values.*\n1 error,/);
 });
 
 it("a bind mount of the user's folder is refused above 5,000 entries or 16 MB", async () => {

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import type { Diagnostic, Fix, Message } from '../../stack/checks';
+import type { Diagnostic, Message } from '../../stack/checks';
 import { checkStacksInSteps, formatMessage, groupDiagnostics, readContents } from '../../stack/checks';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
@@ -30,12 +30,12 @@ export function say(message: Message): string {
   return formatMessage(message, t);
 }
 
-/** A diagnostic's quick fixes, with the range in which they are offered. */
+/** A finding, with the range in which its quick fixes are offered. */
 export interface FixOffer {
   readonly diagnostic: vscode.Diagnostic;
   /** The diagnostic's own range, or the range of a duplicate finding that was merged into the diagnostic. */
   readonly range: vscode.Range;
-  readonly fixes: readonly Fix[];
+  readonly finding: Diagnostic;
 }
 
 /** Checks open stack files as the user types, and reports what a swarm would refuse or ignore. */
@@ -161,10 +161,10 @@ export class StackDiagnostics implements vscode.Disposable {
     const shown = found.filter(({ file, isGeneral }) => file === document.uri.toString() && !(isDoubled && isGeneral));
     const offers = groupDiagnostics(shown).flatMap((merged) => {
       const diagnostic = this.#toEditor(document, merged);
-      return [merged, ...merged.repeats].map(({ range, fixes }) => ({
+      return [merged, ...merged.repeats].map((finding) => ({
         diagnostic,
-        range: rangeOf(document, range),
-        fixes,
+        range: rangeOf(document, finding.range),
+        finding,
       }));
     });
     this.#offers.set(document.uri.toString(), { version: document.version, offers });

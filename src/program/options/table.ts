@@ -182,7 +182,7 @@ export const commands = {
       output: { ...shared.output, text: 'File for the report; the terminal shows the text' },
       only: { value: 'TEXT', text: 'Run only tests with this text in their name; lessons run whole' },
       ...shared.targetSwarm,
-      engine: shared.engine,
+      engine: { ...shared.engine, text: "Docker's version, such as 29 (default: that of the scenario)" },
       variables: shared.variables,
       images: shared.images,
     },

@@ -10,7 +10,6 @@ import type { Diagnostic } from './diagnostic';
 import { checkDiscovery } from './discovery/check';
 import { StackNames } from './discovery/names';
 import { Neighbours } from './discovery/neighbours';
-import { silencedIn } from './grouping';
 import { Report } from './report';
 import { dependsOnUnreadEntries } from './rules/compose-only';
 import { checkConstraints, checkPreferences } from './rules/constraints';
@@ -48,6 +47,7 @@ import { checkUpdates } from './rules/updates';
 import { checkVariables } from './rules/variables';
 import { checkVolumes } from './rules/volumes';
 import { checkWatchers } from './rules/watchers';
+import { silencerOf } from './silencing';
 import { StackView } from './stack-view';
 
 export interface StackToCheck {
@@ -67,6 +67,8 @@ export interface CheckOptions {
   /** The target engine. Defaults to the newest engine among the cluster's nodes. */
   readonly engine?: ProfileName;
   readonly ignore?: readonly string[];
+  /** The absolute paths of the missing files that `.gitignore` covers. */
+  readonly gitIgnored?: ReadonlySet<string>;
 }
 
 /**
@@ -82,10 +84,11 @@ type Rule = (view: StackView, report: Report) => void;
 /** Runs `checkStacks` as a generator that yields after each rule, so that the editor stays responsive. */
 export function* checkStacksInSteps(
   stacks: readonly StackToCheck[],
-  { cluster, contents = new Map(), engine = newestProfileOf(cluster), ignore = [] }: CheckOptions = {},
+  { cluster, contents = new Map(), engine = newestProfileOf(cluster), ignore = [], gitIgnored }: CheckOptions = {},
 ): Generator<void, Diagnostic[]> {
   const views = stacks.map(({ stack, name }) => new StackView(stack, name));
   const neighbours = new Neighbours(views, cluster);
+  const ignored = new Set(ignore.flatMap((code) => causeCodesFor('check', code)));
   const found: Diagnostic[] = [];
   for (const [index, view] of views.entries()) {
     if (view.loaded.sources.length === 0) continue;
@@ -93,7 +96,7 @@ export function* checkStacksInSteps(
     const hasStrayCharacters = checkStrayCharacters(view, report);
     if (!hasStrayCharacters) checkRefusals(view, report);
     // An ignore comment can't silence the findings reported up to here, because Docker refuses such a file.
-    const refusals = report.found.length;
+    const refusals = report.found.map((finding) => ({ ...finding, isRefusal: true }));
     // The rules skip a file with syntax errors, because a partly parsed file would mislead them.
     const isReadable = !hasStrayCharacters && view.loaded.problems.every(({ kind }) => kind !== 'syntax');
     const names = new StackNames(view);
@@ -125,7 +128,7 @@ export function* checkStacksInSteps(
       () => checkWatchers(view, report, cluster),
       () => checkOldClients(view, report, profiles[engine]),
       checkEnvironment,
-      () => checkFiles(view, report, contents),
+      () => checkFiles(view, report, contents, gitIgnored),
       checkFileModes,
       // Health commands are checked per file, because merging joins their lists, which `checkMerge` reports.
       ...view.layers.map((layer) => () => checkHealthCommands(layer, report)),
@@ -148,15 +151,13 @@ export function* checkStacksInSteps(
       rule(view, report);
       yield;
     }
-    const silenced = new Map(
-      view.loaded.sources.map(({ name, document }) => [
-        name,
-        [...ignore, ...silencedIn(document.text)].flatMap((code) => causeCodesFor('check', code)),
-      ]),
-    );
+
+    const silencers = new Map<string, (finding: Diagnostic) => boolean>();
+    for (const { name, document } of isReadable ? view.loaded.sources : [])
+      silencers.set(name, yield* silencerOf(document.text));
     const isShown = (finding: Diagnostic) =>
-      !silenced.get(finding.file)!.includes(finding.code) && !dependsOnUnreadEntries(view, finding);
-    const shown = report.found.filter((finding, at) => at < refusals || isShown(finding));
+      !ignored.has(finding.code) && !silencers.get(finding.file)?.(finding) && !dependsOnUnreadEntries(view, finding);
+    const shown = [...refusals, ...report.found.slice(refusals.length).filter(isShown)];
     found.push(...sorted(view, shown));
   }
   // Removes duplicates: an anchor repeats a mistake in several services, and a base file in several stacks.

@@ -3,12 +3,6 @@ import type { Diagnostic, Fix } from './diagnostic';
 import { english, say } from './diagnostic';
 import type { PageCode } from './pages';
 
-/** Returns the codes that comments such as `# swarmscope-ignore local-data, ignored-key` silence in a file. */
-export const silencedIn = (text: string): string[] =>
-  [...text.matchAll(/(?<!\S)#[ \t]*swarmscope-ignore:?([ \t][\w \t,-]+)/gi)].flatMap(([, codes]) =>
-    codes!.toLowerCase().split(/[\s,]+/),
-  );
-
 /** A diagnostic that stands for all findings with the same cause. */
 export interface MergedDiagnostic extends Diagnostic {
   readonly repeats: readonly Diagnostic[];

@@ -1,15 +1,14 @@
 import type { Alias, Entry, Mapping, Node, Scalar } from './nodes';
 import { resolvePlain } from './scalars';
+import { maxValues, tooManyValues } from './size';
 import type { SyntaxProblem } from './syntax-problems';
 import type { YamlValue } from './values';
 import { newMap } from './values';
 
-/**
- * The most nodes that a document may expand to through aliases. Like Go's parser, this refuses small files that expand
- * hugely.
- */
-const LIMIT = 400_000;
-export const tooLarge = 'yaml: document contains excessive aliasing';
+/** Go's parser refuses a small file that expands hugely with these words. */
+const excessiveAliasing = 'yaml: document contains excessive aliasing';
+/** Go's parser lists each pair of equal keys, so the list grows with the square of their number. */
+const maxDuplicates = 1_000;
 
 export interface Duplicate {
   readonly name: string;
@@ -36,9 +35,14 @@ export class YamlEvaluator {
     this.value = root === null ? undefined : this.#read(root);
   }
 
+  get isTooLarge(): boolean {
+    return this.#steps > maxValues;
+  }
+
   #read(node: Node | null): YamlValue {
-    if (++this.#steps > LIMIT) {
-      if (this.#steps === LIMIT + 1) this.#report(tooLarge, node);
+    if (++this.#steps > maxValues) {
+      const message = this.targets.size > 0 ? excessiveAliasing : tooManyValues;
+      if (this.#steps === maxValues + 1 && this.#silenced === 0) this.faults.push({ message, kind: 'syntax', node });
       return null;
     }
     if (node === null) return null;
@@ -111,7 +115,8 @@ export class YamlEvaluator {
       for (const [index, first] of same.entries()) {
         for (const later of same.slice(index + 1)) {
           found = true;
-          if (this.#silenced === 0) this.duplicates.push({ name, first, later });
+          if (this.#silenced > 0 || this.duplicates.length === maxDuplicates) return true;
+          this.duplicates.push({ name, first, later });
         }
       }
     }
@@ -151,8 +156,8 @@ export class YamlEvaluator {
   }
 
   #report(message: string, node: Node | null, kind: SyntaxProblem['kind'] = 'syntax'): void {
-    // Nothing is read past the alias limit, so errors about later keys would be false.
-    if (this.#steps > LIMIT && message !== tooLarge) return;
+    // Nothing is read past the limit, so errors about later keys would be false.
+    if (this.isTooLarge) return;
     if (this.#silenced === 0) this.faults.push({ message, kind, node });
   }
 }

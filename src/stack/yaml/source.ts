@@ -2,9 +2,10 @@ import { LineCounter } from 'yaml';
 import { runToCompletion } from '../../formats/steps';
 import { characterProblem } from './characters';
 import type { Duplicate, EvaluationProblem } from './evaluator';
-import { isMergeKey, tooLarge, YamlEvaluator } from './evaluator';
+import { isMergeKey, YamlEvaluator } from './evaluator';
 import type { Entry, Mapping, Node } from './nodes';
 import { readQuickly } from './quick';
+import { sizeProblem } from './size';
 import type { SyntaxProblem } from './syntax-problems';
 import { syntaxProblem } from './syntax-problems';
 import type { Parsed } from './thorough';
@@ -50,14 +51,22 @@ export class SourceDocument {
   constructor(
     readonly text: string,
     parsed?: Parsed,
+    tooLarge = parsed ? undefined : runToCompletion(sizeProblem(text)),
   ) {
+    if (tooLarge) {
+      this.#root = null;
+      this.#thorough = this;
+      this.#evaluator = new YamlEvaluator(null);
+      this.problems = [tooLarge];
+      return;
+    }
+
     const character = characterProblem(text);
     const quick = parsed || character ? undefined : readQuickly(text);
     if (quick) {
       const evaluator = new YamlEvaluator(quick.root);
-      // Excessive aliasing is reported at once, since the slow parser would take many seconds to confirm it.
-      const { faults, duplicates } = evaluator;
-      const isTooLarge = faults[0]?.message === tooLarge && faults.every(({ node }) => node?.range);
+      // Too many values are reported at once, since the slow parser would take many seconds to confirm them.
+      const { faults, duplicates, isTooLarge } = evaluator;
       if (duplicates.length === 0 && (faults.length === 0 || isTooLarge)) {
         this.#root = quick.root;
         this.#evaluator = evaluator;
@@ -78,23 +87,28 @@ export class SourceDocument {
 
   /** Parses a text as a generator that yields regularly, so that the editor stays responsive. */
   static *parseInSteps(text: string): Generator<void, SourceDocument> {
+    const tooLarge = yield* sizeProblem(text);
+    if (tooLarge) return new SourceDocument(text, undefined, tooLarge);
+
     return new SourceDocument(text, yield* parseThoroughly(text));
   }
 
   /** Returns the line and column of an offset, both counted from 1. */
   position(offset: number): { line: number; column: number } {
-    const { line, col } = this.#lines().linePos(Math.min(offset, this.text.length));
+    const { line, col } = this.#linesUpTo(offset).linePos(Math.min(offset, this.text.length));
     return { line: Math.max(1, line), column: Math.max(1, col) };
   }
 
-  #counter: LineCounter | undefined;
+  readonly #counter = new LineCounter();
+  /** Finds the next line end that isn't counted yet. Undefined once all are counted. */
+  #lineEnd: RegExp | undefined = /\n|\r(?!\n)/g;
 
-  #lines(): LineCounter {
-    if (!this.#counter) {
-      this.#counter = new LineCounter();
-      this.#counter.addNewLine(0);
-      const ends = /\n|\r(?!\n)/g;
-      while (ends.test(this.text)) this.#counter.addNewLine(ends.lastIndex);
+  /** Counts lines only as far as needed, because a refused file may have hundreds of millions. */
+  #linesUpTo(offset: number): LineCounter {
+    if (this.#counter.lineStarts.length === 0) this.#counter.addNewLine(0);
+    while (this.#lineEnd && this.#lineEnd.lastIndex <= offset) {
+      if (this.#lineEnd.test(this.text)) this.#counter.addNewLine(this.#lineEnd.lastIndex);
+      else this.#lineEnd = undefined;
     }
     return this.#counter;
   }

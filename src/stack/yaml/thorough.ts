@@ -1,5 +1,6 @@
 import type { Document, Pair, YAMLError, Node as YamlNode } from 'yaml';
 import { Composer, isAlias, isMap, isScalar, isSeq, Lexer, Parser, YAMLParseError } from 'yaml';
+import { isMark } from './lexemes';
 import type { Node } from './nodes';
 
 export interface Parsed {
@@ -98,9 +99,6 @@ function* parseWith(lexer: Lexer, text: string): Generator<void, Parsed> {
 
 /** The placeholder for a byte-order mark inside a text. YAML excludes this character, so it can't occur otherwise. */
 const innerMark = '\ufffe';
-
-/** Returns true for the lexer's control tokens, which consume no text: document start, flow end and scalar start. */
-const isMark = (lexeme: string) => lexeme === '\x02' || lexeme === '\x18' || lexeme === '\x1f';
 
 function nodeOf(node: YamlNode): Node {
   const [start, end] = node.range ?? [0, 0];

@@ -79,7 +79,12 @@ const missingFiles = (names: readonly string[]) =>
   say('{0} files don’t exist here. Create them before you deploy the stack: {1}.', names.length, names.join(', '));
 
 /** Reports missing, empty or invalid files that would stop a deployment. */
-export function checkFiles(view: StackView, report: Report, contents: FileContents): void {
+export function checkFiles(
+  view: StackView,
+  report: Report,
+  contents: FileContents,
+  gitIgnored?: ReadonlySet<string>,
+): void {
   for (const referenced of filesOf(view.loaded)) {
     const data = contents.get(referenced.file);
     const isEnvironment = referenced.path[0] === 'services';
@@ -88,7 +93,9 @@ export function checkFiles(view: StackView, report: Report, contents: FileConten
     const name = referenced.name ?? String(view.at(path) ?? referenced.file);
     if (data === null) {
       const message = say('The file "{0}" doesn’t exist here. Create it before you deploy the stack.', name);
-      report.add(view, path, 'warning', 'missing-file', message, { group: { key: '', name, sum: missingFiles } });
+      // A file that git ignores is meant to be absent from a checkout.
+      const severity = gitIgnored?.has(referenced.file) ? 'information' : 'warning';
+      report.add(view, path, severity, 'missing-file', message, { group: { key: '', name, sum: missingFiles } });
     } else if (data === '' && !isEnvironment) {
       const message = say('The file "{0}" is empty, and the engine refuses empty secrets and configs.', name);
       report.add(view, path, 'error', 'missing-file', message);

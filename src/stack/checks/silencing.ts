@@ -1,0 +1,98 @@
+// The comments that silence findings: `# swarmscope-ignore CODE` for a file, `# swarmscope-ignore-line CODE` for a line.
+import { causeCodesFor } from '../../diagnosis/causes';
+import { isScalarLexeme, lexemesOf } from '../yaml/lexemes';
+import type { Diagnostic, Fix, TextEdit, TextRange } from './diagnostic';
+import { say } from './diagnostic';
+
+const fileComment = /(?<!\S)#[ \t]*swarmscope-ignore:?([ \t][\w \t,-]+)/gi;
+const lineComment = /(?<!\S)#[ \t]*swarmscope-ignore-line:?([ \t][\w \t,-]+)/gi;
+const betweenCodes = /[\s,]+/;
+const lineBreak = /\r\n?|\n/;
+const indentation = /^ */;
+
+function codesIn(text: string, comment: RegExp): string[] {
+  return [...text.matchAll(comment)]
+    .flatMap(([, codes = '']) => codes.toLowerCase().split(betweenCodes))
+    .flatMap((code) => causeCodesFor('check', code));
+}
+
+/** A line of YAML. A text that begins on it belongs to it, however many lines that text has. */
+export interface Line extends TextRange {
+  /** Its own comment, and the comments on the lines directly above it. */
+  readonly comments: string;
+}
+
+/** Returns the lines that have more than a comment. Yields regularly. */
+export function* linesOf(text: string): Generator<void, Line[]> {
+  const lines: Line[] = [];
+  let start = 0;
+  let comments = '';
+  let has: 'nothing' | 'comment' | 'content' | 'block header' = 'nothing';
+
+  for (const lexeme of lexemesOf(`${text}\n`)) {
+    // The lexeme of a block scalar includes its last line break.
+    const endsLine: boolean = has === 'block header' ? isScalarLexeme(lexeme) : lexeme.type === 'newline';
+    if (endsLine) {
+      if (has === 'content' || has === 'block header') lines.push({ start, end: lexeme.end, comments });
+      if (has !== 'comment') comments = '';
+      start = lexeme.end;
+      has = 'nothing';
+      if (lines.length % 200 === 0) yield;
+    } else if (lexeme.type === 'comment') {
+      comments += `${text.slice(lexeme.start, lexeme.end)}\n`;
+      if (has === 'nothing') has = 'comment';
+    } else if (lexeme.type === 'block-scalar-header') has = 'block header';
+    else if (has === 'nothing' && lexeme.type !== 'space' && lexeme.type !== 'byte-order-mark') has = 'content';
+  }
+  return lines;
+}
+
+type Finding = Pick<Diagnostic, 'code' | 'range'>;
+
+const startsOn = ({ start, end }: TextRange, { range }: Finding): boolean => start <= range.start && range.start < end;
+
+/** Returns a test of whether a file's comments silence a finding in that file. Yields regularly. */
+export function* silencerOf(text: string): Generator<void, (finding: Finding) => boolean> {
+  const everywhere = new Set(codesIn(text, fileComment));
+  const lines = text.search(lineComment) < 0 ? [] : yield* linesOf(text);
+  const marked = lines
+    .filter(({ comments }) => comments)
+    .map((line) => ({ ...line, codes: codesIn(line.comments, lineComment) }));
+
+  return (finding) =>
+    everywhere.has(finding.code) || marked.some((line) => startsOn(line, finding) && line.codes.includes(finding.code));
+}
+
+/** Returns the fixes that silence a finding: first for its line, then for its file. */
+export function silencingFixes(text: string, lines: readonly Line[], finding: Finding): Fix[] {
+  const { code } = finding;
+  const line = lines.find((candidate) => startsOn(candidate, finding));
+  const [first] = lines;
+  if (!line || !first) return [];
+
+  return [
+    {
+      title: say('Ignore "{0}" on this line', code),
+      edits: [commentOn(text, line, `# swarmscope-ignore-line ${code}`)],
+    },
+    {
+      title: say('Ignore "{0}" in this file', code),
+      edits: [commentAbove(text, first, `# swarmscope-ignore ${code}`)],
+    },
+  ];
+}
+
+function commentOn(text: string, line: Line, comment: string): TextEdit {
+  const written = text.slice(line.start, line.end).trimEnd();
+  // Inside a text of several lines, a comment would become a part of the value.
+  if (lineBreak.test(written)) return commentAbove(text, line, comment);
+
+  const end = line.start + written.length;
+  return { start: end, end, text: ` ${comment}` };
+}
+
+function commentAbove(text: string, { start, end }: Line, comment: string): TextEdit {
+  const [indent = ''] = indentation.exec(text.slice(start, end)) ?? [];
+  const [newline = '\n'] = lineBreak.exec(text) ?? [];
+  return { start, end: start, text: indent + comment + newline };
+}

@@ -1,0 +1,47 @@
+import type { Lexeme } from './lexemes';
+import { isScalarLexeme, lexemesOf } from './lexemes';
+import type { SyntaxProblem } from './syntax-problems';
+
+/** The most keys and values that a file may have, also after its aliases are expanded. */
+export const maxValues = 400_000;
+export const tooManyValues = 'the file has more than 400,000 keys and values, which is the limit. Split it';
+
+/** Blank lines and comments are no values, but the parsers need memory for them too. */
+const maxLines = 2_000_000;
+const tooManyLines = 'the file has more than 2 million lines outside its values, which is the limit';
+
+type Types = ReadonlySet<Lexeme['type']>;
+const valueStarts: Types = new Set(['alias', 'flow-seq-start', 'flow-map-start']);
+/** Each of these belongs to a value of its own, even if that value is empty. */
+const separators: Types = new Set(['comma', 'seq-item-ind', 'map-value-ind', 'explicit-key-ind']);
+
+/**
+ * Finds the place at which a text is surely too large, before a parser fills the memory with it. The evaluator counts
+ * exactly, later. Yields regularly.
+ */
+export function* sizeProblem(text: string): Generator<void, SyntaxProblem | undefined> {
+  // Any parser copes with a shorter text.
+  if (text.length < 2 * maxValues) return undefined;
+
+  const counts = new Map<string | null, number>();
+  let steps = 0;
+  for (const lexeme of lexemesOf(text)) {
+    if (++steps % 2_000 === 0) yield;
+
+    const kind = kindOf(lexeme);
+    if (kind === 'space' || kind === 'comment') continue;
+
+    const count = (counts.get(kind) ?? 0) + 1;
+    counts.set(kind, count);
+    if (kind === 'newline' && count > maxLines) return problemAt(lexeme, tooManyLines);
+    if (kind !== 'newline' && count > maxValues) return problemAt(lexeme, tooManyValues);
+  }
+  return undefined;
+}
+
+function kindOf(lexeme: Lexeme): string | null {
+  if (isScalarLexeme(lexeme) || valueStarts.has(lexeme.type)) return 'value';
+  return separators.has(lexeme.type) ? 'separator' : lexeme.type;
+}
+
+const problemAt = ({ start, end }: Lexeme, message: string): SyntaxProblem => ({ message, kind: 'syntax', start, end });
