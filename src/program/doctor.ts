@@ -15,10 +15,11 @@ import { readCluster } from '../stack/snapshot/read-swarm';
 import { connectionsIn, fullReport, readForReport } from '../trials/doctor/examine';
 import { reportData, reportMarkdown, reportText } from '../trials/doctor/formats';
 import type { Report } from '../trials/doctor/report';
-import { reportOfSnapshot, withFailure, withProbe, withWhatIf } from '../trials/doctor/report';
+import { reportOfSnapshot, withFailure, withoutIgnored, withProbe, withWhatIf } from '../trials/doctor/report';
 import { whatIf } from '../trials/doctor/what-if';
 import { parseDurationOption } from './arguments';
 import { waitWithProgress } from './doctor-wait';
+import { readIgnoredCodes } from './explain/codes';
 import { printHelp } from './options/help';
 import type { OptionValues } from './options/read';
 import { readCommandLine } from './options/read';
@@ -38,6 +39,7 @@ export async function doctor(args: readonly string[]): Promise<number> {
   if (values.help) return printHelp('doctor');
 
   const print = printers[values.format];
+  const ignored = readIgnoredCodes(values.ignore);
   const image = values['probe-image'];
   if (positionals.length > 1) throw new UsageError('give one stack at most');
   if (!values.probe && (values.network ?? image) !== undefined)
@@ -64,8 +66,11 @@ export async function doctor(args: readonly string[]): Promise<number> {
     const work = values.wait
       ? waitWithProgress(values, stack!, { timeout, minUptime, gracePeriod })
       : examine(values, stack);
-    const report = await work.finally(() => showProgress());
-    if (!report) return 130;
+    const whole = await work.finally(() => showProgress());
+    if (!whole) return 130;
+
+    // A wait ends at its first error, so without that error nothing shows that the other services are well.
+    const report = withoutIgnored(whole, ignored, { keepsErrors: values.wait });
     process.stdout.write(print(report));
     if (report.findings.some(({ severity }) => severity === 'error')) return 1;
     return report.examined || values.wait ? 0 : 2;

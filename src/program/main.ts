@@ -13,6 +13,7 @@ const commands: ReadonlyMap<string, () => Promise<Command>> = new Map([
   ['restore', async () => (await import('./sh')).restore],
   ['lab', async () => (await import('./lab')).lab],
   ['check', async () => (await import('./check')).check],
+  ['init', async () => (await import('./check')).init],
   ['doctor', async () => (await import('./simulations')).doctor],
   ['diff', async () => (await import('./swarms')).diff],
   ['export', async () => (await import('./swarms')).exportCommand],

@@ -54,6 +54,7 @@ async function endpointOf({ context, host }: SwarmLocation): Promise<EngineEndpo
   if (host !== undefined) {
     // Use the TLS certificates from the environment, as `docker --host` does.
     const [named] = await listDockerContexts({ env: { ...process.env, DOCKER_HOST: host } });
+    if (host === '') warnOfEmptyHost(named!.endpoint);
     return named!.endpoint;
   }
   const contexts = await listDockerContexts();

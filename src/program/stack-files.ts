@@ -6,6 +6,9 @@ import { readCluster } from '../stack/checks/cluster/read-cluster';
 import { parseDotEnv } from '../stack/compose/dotenv';
 import { lookupIn } from '../stack/compose/template';
 import type { StackFiles } from '../stack/deploy/read';
+import { maxMegabytes, readFileUpTo } from './read-limited';
+import { runToCompletion } from '../formats/steps';
+import { sizeProblem } from '../stack/yaml/size';
 import { fileErrorText, printError } from './usage';
 
 export const environment = (): Record<string, string> =>
@@ -45,8 +48,6 @@ export function withProjectVariables(
   return { ...own, ...given };
 }
 
-const maxMegabytes = 256;
-
 /**
  * Reads a stream to its end. Throws as soon as it exceeds the file size limit, since a pipe's size isn't known in
  * advance.
@@ -56,7 +57,7 @@ async function readLimited(stream: AsyncIterable<Uint8Array>, subject: string): 
   let size = 0;
   for await (const chunk of stream) {
     size += chunk.length;
-    if (size > maxMegabytes * 2 ** 20) throw new Error(`${subject} is larger than the limit of ${maxMegabytes} MB`);
+    if (size > maxMegabytes.file * 2 ** 20) throw new Error(`${subject} is larger than the limit of ${maxMegabytes.file} MB`);
     chunks.push(chunk);
   }
   return Buffer.concat(chunks);
@@ -75,7 +76,7 @@ export const stackFiles = {
 };
 
 function readEnvFile(file: string, known = environment()): Readonly<Record<string, string>> {
-  const text = readTextFile(file);
+  const text = readTextFile(file, maxMegabytes.variables);
   try {
     return parseDotEnv(text, lookupIn(known), (name, message) =>
       printError(
@@ -91,6 +92,9 @@ function readEnvFile(file: string, known = environment()): Readonly<Record<strin
 export function readImagesFile(file: string): string {
   const text = readTextFile(file);
   try {
+    const tooLarge = runToCompletion(sizeProblem(text));
+    if (tooLarge) throw new Error(tooLarge.message);
+
     readImages(text);
   } catch (error) {
     throw new Error(`${file}: ${(error as Error).message}`);
@@ -98,9 +102,9 @@ export function readImagesFile(file: string): string {
   return text;
 }
 
-function readTextFile(file: string): string {
+function readTextFile(file: string, megabytes?: number): string {
   try {
-    return decodeStrictText(readFileSync(file));
+    return decodeStrictText(readFileUpTo(file, megabytes));
   } catch (error) {
     throw new Error(fileErrorText(file, error));
   }

@@ -299,7 +299,7 @@ export const commands = {
       yes: { short: 'y', text: 'Start the probe without asking' },
     },
     notes: [
-      "The exit status is 0 without errors, 1 with errors, and 2 if the swarm can't be read or the snapshot or stack can't be found. With --wait, a paused or rolled back update and the timeout are errors. The label swarmscope.one-shot=true or =false says whether the wait lasts until a service has completed.",
+      "The exit status is 0 without errors, 1 with errors, and 2 if the swarm can't be read or the snapshot or stack can't be found. With --wait, a paused or rolled back update and the timeout are errors, and --ignore leaves out no error. The label swarmscope.one-shot=true or =false says whether the wait lasts until a service has completed.",
     ],
   },
 

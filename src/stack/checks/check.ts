@@ -28,7 +28,7 @@ import { checkLocalImages } from './rules/local-image';
 import { checkLocalhostProbes } from './rules/localhost-probe';
 import { checkMerge } from './rules/merge';
 import { checkMovedData } from './rules/moved-data';
-import { checkNameServers, checkNames, checkObjectNames, checkSharedNames } from './rules/names';
+import { checkNameServers, checkNames, checkObjectNames } from './rules/names';
 import { checkNetworkDrivers } from './rules/networks';
 import { checkObjects } from './rules/objects';
 import { checkOldClients } from './rules/old-clients';
@@ -40,6 +40,8 @@ import { checkAllowLists, checkProxyNetworks, checkUpstreams } from './rules/pro
 import { checkRabbitHostnames } from './rules/rabbit-hostname';
 import { checkReferences } from './rules/references';
 import { checkRefusals } from './rules/refusals';
+import { checkSharedNames } from './rules/shared-names';
+import { combinedConfig } from '../project/together';
 import { checkSharedUpstreams } from './rules/shared-upstream';
 import { checkStrayCharacters } from './rules/stray-characters';
 import { checkSubnets } from './rules/subnets';
@@ -58,6 +60,8 @@ export interface StackToCheck {
   readonly dotEnv?: DotEnv;
   /** True if the user named only the override file, and `baseFileOf` found its base. */
   readonly isBaseAssumed?: boolean;
+  /** True for a stack that isn't checked itself, and only tells the others what runs beside them. */
+  readonly isNeighbour?: boolean;
 }
 
 export interface CheckOptions {
@@ -67,6 +71,8 @@ export interface CheckOptions {
   /** The target engine. Defaults to the newest engine among the cluster's nodes. */
   readonly engine?: ProfileName;
   readonly ignore?: readonly string[];
+  /** True if all the stacks will be deployed, so that one may create an external object of another. */
+  readonly isProject?: boolean;
   /** The absolute paths of the missing files that `.gitignore` covers. */
   readonly gitIgnored?: ReadonlySet<string>;
 }
@@ -84,14 +90,16 @@ type Rule = (view: StackView, report: Report) => void;
 /** Runs `checkStacks` as a generator that yields after each rule, so that the editor stays responsive. */
 export function* checkStacksInSteps(
   stacks: readonly StackToCheck[],
-  { cluster, contents = new Map(), engine = newestProfileOf(cluster), ignore = [], gitIgnored }: CheckOptions = {},
+  { cluster, contents = new Map(), engine = newestProfileOf(cluster), ignore = [], isProject, gitIgnored }: CheckOptions = {},
 ): Generator<void, Diagnostic[]> {
   const views = stacks.map(({ stack, name }) => new StackView(stack, name));
   const neighbours = new Neighbours(views, cluster);
+  const named = stacks.map(({ stack, name = '' }) => ({ stack: name, loaded: stack }));
+  const project = isProject && stacks.length > 1 ? combinedConfig(named) : undefined;
   const ignored = new Set(ignore.flatMap((code) => causeCodesFor('check', code)));
   const found: Diagnostic[] = [];
   for (const [index, view] of views.entries()) {
-    if (view.loaded.sources.length === 0) continue;
+    if (view.loaded.sources.length === 0 || stacks[index]?.isNeighbour) continue;
     const report = new Report();
     const hasStrayCharacters = checkStrayCharacters(view, report);
     if (!hasStrayCharacters) checkRefusals(view, report);
@@ -134,7 +142,7 @@ export function* checkStacksInSteps(
       ...view.layers.map((layer) => () => checkHealthCommands(layer, report)),
       () => checkLocalhostProbes(view, report, profiles[engine], contents),
       () => checkHealth(view, report, names),
-      () => checkObjects(view, report, cluster, contents),
+      () => checkObjects(view, report, cluster, contents, project),
       () => checkDiscovery(view, report, names, neighbours),
       checkNetworkLabels,
       () => checkLabelPlaces(view, report, neighbours),
@@ -143,7 +151,7 @@ export function* checkStacksInSteps(
       () => checkUpstreams(view, report, names, contents),
       () => checkSharedUpstreams(view, report, contents),
       () => checkAllowLists(view, report, neighbours, contents),
-      () => checkSharedNames(view, report, neighbours),
+      () => checkSharedNames(view, report, neighbours, contents),
       // The engine check runs last, because it skips mistakes that other rules reported.
       () => checkEngine(view, report, engine),
     ];
@@ -160,7 +168,11 @@ export function* checkStacksInSteps(
     const shown = [...refusals, ...report.found.slice(refusals.length).filter(isShown)];
     found.push(...sorted(view, shown));
   }
-  // Removes duplicates: an anchor repeats a mistake in several services, and a base file in several stacks.
+  return distinctFindings(found);
+}
+
+/** Removes duplicates: an anchor repeats a mistake in several services, and a base file in several stacks. */
+export function distinctFindings(found: readonly Diagnostic[]): Diagnostic[] {
   const keyOf = ({ file, range, code, message }: Diagnostic) => JSON.stringify([file, range, code, message]);
   return [...new Map(found.map((finding) => [keyOf(finding), finding])).values()];
 }

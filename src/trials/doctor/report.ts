@@ -1,6 +1,7 @@
 import type { Service } from '../../api';
-import type { Diagnosis, Observation } from '../../diagnosis';
-import { causeOf } from '../../diagnosis/causes';
+import { runningTextsOn, usesName } from '../../stack/checks/discovery/name-users';
+import type { Diagnosis, Finding, Observation } from '../../diagnosis';
+import { causeCodesFor, causeOf } from '../../diagnosis/causes';
 import { diagnose, mergeByCause } from '../../diagnosis/diagnose';
 import { bySeverity, shortList, theSwarm, verbatim } from '../../diagnosis/finding';
 import { stackOf } from '../../diagnosis/observation';
@@ -56,7 +57,7 @@ export function reportOf(
     throw new Error(`the swarm has no stack ${stack}${stacks && `. It has ${stacks}`}`);
   }
   const diagnosis = diagnose(swarm, stackServiceFilter(stack));
-  let findings = [...diagnosis.findings, ...movedFromData(swarm, services ?? [])];
+  let findings = [...diagnosis.findings.map((finding) => asNoteIfUnused(finding, swarm, tried)), ...movedFromData(swarm, services ?? [])];
   const unchecked = [...diagnosis.unchecked, ...(failure ? [failure] : uncheckedConnections(tried))];
   let risks: Risk[] = [];
   try {
@@ -83,6 +84,27 @@ export function reportOf(
     unchecked,
     examined,
   };
+}
+
+/** Turns an ambiguous name into a note if no service on its network uses it. */
+function asNoteIfUnused(finding: Finding, swarm: ExaminedSwarm, tried: readonly TriedConnection[]): Finding {
+  const { code, host, subject } = finding;
+  if (code !== 'ambiguous-name' || host === undefined) return finding;
+
+  const isUsed =
+    tried.some((connection) => connection.code === code && connection.host === host) ||
+    usesName(runningTextsOn(swarm, subject.name), host, subject.name);
+  return isUsed ? finding : { ...finding, severity: 'note' };
+}
+
+/** Leaves out the findings with these codes, in any tool's spelling, and says how many they were. */
+export function withoutIgnored(report: Report, spellings: readonly string[], { keepsErrors = false } = {}): Report {
+  const codes = new Set(spellings.flatMap((code) => [...causeCodesFor('doctor', code), ...causeCodesFor('check', code)]));
+  const findings = report.findings.filter(({ code, severity }) => !codes.has(code) || (keepsErrors && severity === 'error'));
+
+  const count = report.findings.length - findings.length;
+  if (count === 0) return report;
+  return { ...report, findings, unchecked: [...report.unchecked, say('Findings that --ignore leaves out: {0}.', count)] };
 }
 
 /** Builds the doctor's report for a file from `swarmscope snapshot`. */

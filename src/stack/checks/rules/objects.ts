@@ -1,5 +1,5 @@
 import { fromBase64 } from '../../../simulation/runtime/base64';
-import type { ComposeFileObject } from '../../compose/types';
+import type { ComposeConfig, ComposeFileObject } from '../../compose/types';
 import { joinedNetworks } from '../../convert/objects';
 import { fingerprint } from '../../snapshot/fingerprint';
 import type { ClusterView } from '../cluster/cluster-view';
@@ -8,14 +8,18 @@ import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import type { FileContents } from './files';
 
-/** Reports external objects that the cluster lacks, and existing secrets and configs that can't be changed. */
+/**
+ * Reports external objects that the cluster lacks, and existing secrets and configs that can't be changed. `project`
+ * has the objects of all stacks that are deployed with this one, by their full names.
+ */
 export function checkObjects(
   view: StackView,
   report: Report,
   cluster: ClusterView | undefined,
   contents: FileContents,
+  project?: ComposeConfig,
 ): void {
-  if (cluster?.networks) checkNetworks(view, report, cluster);
+  if (cluster?.networks) checkNetworks(view, report, cluster, project);
   for (const kind of ['secrets', 'configs'] as const) {
     const existing = cluster?.[kind];
     if (!existing) continue;
@@ -25,7 +29,7 @@ export function checkObjects(
       const found = existing.find(({ Spec }) =>
         name === undefined ? Spec.Name.endsWith(`_${key}`) : Spec.Name === name,
       );
-      if (object.external && !found && name !== undefined) {
+      if (object.external && !found && name !== undefined && !isCreated(project?.[kind][name])) {
         const message =
           kind === 'secrets'
             ? say('The swarm has no secret "{0}". Create it before you deploy the stack.', name)
@@ -41,13 +45,15 @@ export function checkObjects(
   }
 }
 
-function checkNetworks(view: StackView, report: Report, cluster: ClusterView): void {
+const isCreated = (object?: { readonly external?: boolean }): boolean => object !== undefined && !object.external;
+
+function checkNetworks(view: StackView, report: Report, cluster: ClusterView, project?: ComposeConfig): void {
   for (const key of joinedNetworks(view.config)) {
     if (!view.config.networks[key]?.external) continue;
     const name = view.networkName(key)!;
     if (['bridge', 'host', 'none', 'default'].includes(name)) continue;
     const found = cluster.networks!.find((network) => network.Name === name);
-    if (found?.Scope === 'swarm') continue;
+    if (found?.Scope === 'swarm' || (!found && isCreated(project?.networks[name]))) continue;
     const message = found
       ? say(
           'The network "{0}" exists on one node only. Create one for the whole swarm: docker network create -d overlay.',

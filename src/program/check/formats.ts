@@ -1,8 +1,8 @@
-import { escapeCiCommands, oneLine } from '../formats/one-line';
-import type { Diagnostic, Fix } from '../stack/checks';
-import { english, groupDiagnostics, pages, pageText } from '../stack/checks';
-import { redactedFix } from '../stack/checks/redacted-fix';
-import type { SourceDocument } from '../stack/yaml/source';
+import { escapeCiCommands, oneLine } from '../../formats/one-line';
+import type { Diagnostic, Fix } from '../../stack/checks';
+import { english, groupDiagnostics, pages, pageText } from '../../stack/checks';
+import { redactedFix } from '../../stack/checks/redacted-fix';
+import type { SourceDocument } from '../../stack/yaml/source';
 
 type Documents = ReadonlyMap<string, SourceDocument>;
 type Format = (found: readonly Diagnostic[], files: Documents, hidesNotes?: boolean) => string;

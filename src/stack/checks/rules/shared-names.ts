@@ -1,0 +1,97 @@
+import type { Message } from '../diagnostic';
+import { say } from '../diagnostic';
+import { runningTextsOn, stackTextsOn, usesName } from '../discovery/name-users';
+import type { Neighbours } from '../discovery/neighbours';
+import { ownServices } from '../discovery/neighbours';
+import type { Details, Report } from '../report';
+import type { StackView } from '../stack-view';
+import type { FileContents } from './files';
+
+interface SharedName extends Details {
+  readonly host: string;
+  readonly path: readonly string[];
+  readonly message: Message;
+}
+
+/**
+ * Reports names that two services have on the same network, which resolve to both (DISC-57). It is only a note while
+ * no service on that network uses the name.
+ */
+export function checkSharedNames(view: StackView, report: Report, neighbours: Neighbours, contents: FileContents): void {
+  for (const [name, service] of view.services) {
+    for (const network of view.networksOf(service)) {
+      const aliases = service.networks?.[network]?.aliases ?? [];
+      const isUsed = ({ host }: SharedName) => isUsedOn(view, network, host, neighbours, contents);
+      const add = (shared: SharedName) =>
+        report.add(view, shared.path, isUsed(shared) ? 'warning' : 'information', 'shared-name', shared.message, shared);
+
+      for (const shared of aliases.flatMap((alias) => sharedInStack(view, name, network, alias))) add(shared);
+
+      const outside = sharedWithNeighbours(view, name, network, aliases, neighbours);
+      const worst = outside.find(isUsed) ?? outside[0];
+      if (worst) add(worst);
+    }
+  }
+}
+
+function sharedInStack(view: StackView, name: string, network: string, alias: string): SharedName[] {
+  const other = view.services.find(([key, service]) => {
+    return key !== name && key.toLowerCase() === alias.toLowerCase() && view.networksOf(service).includes(network);
+  });
+  if (!other) return [];
+
+  const message = say('A service on "{1}" also has the name "{0}". Requests for it reach one or the other.', alias, network);
+  const related = [{ path: ['services', other[0]], message: say('"{0}" is here', other[0]) }];
+  return [{ host: alias, path: ['services', name, 'networks', network, 'aliases'], message, related }];
+}
+
+function sharedWithNeighbours(view: StackView, name: string, network: string, aliases: readonly string[], neighbours: Neighbours): SharedName[] {
+  const declared = view.config.networks[network];
+  const real = view.networkName(network);
+  if (real === undefined || (!declared?.external && !declared?.name)) return [];
+
+  const others = neighbours.on(real, view);
+  return [name, ...aliases].flatMap((dnsName) => {
+    const host = dnsName.toLowerCase();
+    const other = others.find(({ names }) => names.includes(host));
+    if (!other) return [];
+
+    const message = say(
+      'On the network "{0}", a service of "{2}" also has the name "{1}". Requests for "{1}" reach one or the other.',
+      real,
+      host,
+      other.from,
+    );
+    return [{ host, path: ['services', name], message, key: true }];
+  });
+}
+
+/** Whether each stack uses a name on a network. Many stacks on a proxy's network ask the same question. */
+const answers = new WeakMap<StackView, Map<string, boolean>>();
+
+function stackUses(view: StackView, network: string, host: string, contents: FileContents): boolean {
+  const known = answers.get(view) ?? new Map<string, boolean>();
+  const question = `${network} ${host}`;
+  const answer = known.get(question) ?? usesName(stackTextsOn(view, network, contents), host, view.networkName(network) ?? network);
+
+  answers.set(view, known.set(question, answer));
+  return answer;
+}
+
+function isUsedOn(view: StackView, network: string, host: string, neighbours: Neighbours, contents: FileContents): boolean {
+  if (stackUses(view, network, host, contents)) return true;
+
+  const real = view.networkName(network);
+  if (real === undefined) return false;
+
+  for (const other of neighbours.stacksBeside(view)) {
+    const key = ['default', ...Object.keys(other.config.networks)].find((key) => other.networkName(key) === real);
+    if (key !== undefined && stackUses(other, key, host, contents)) return true;
+  }
+
+  // The file replaces the stack's own running services.
+  const { cluster } = neighbours;
+  const own = ownServices(view, cluster);
+  const services = cluster?.services?.filter((service) => !own.has(service));
+  return usesName(runningTextsOn({ ...cluster, services }, real), host, real);
+}
