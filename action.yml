@@ -2,9 +2,23 @@ name: Swarmscope check
 description: Says what a Docker swarm would make of your stack files, and writes it down as SARIF.
 branding: { icon: check-circle, color: blue }
 inputs:
+  command:
+    description: check finds mistakes in the files, and plan tries their deployment on a simulated swarm
+    default: check
   files:
-    description: Stack files, one or a pattern such as deploy/**/*.yml on each line
-    required: true
+    description: >-
+      Stack files, folders or patterns such as deploy/**/*.yml, one on each line. By default, the stacks of
+      swarmscope.yml, or all stacks of the repository. For plan, several files make one stack
+    default: ""
+  stack:
+    description: The name of the stack
+    default: ""
+  fail-on:
+    description: What fails the job. For check, error (the default) or warning. For plan, failure (the default), harm or doubt
+    default: ""
+  accept:
+    description: The objections of plan to accept, one CODE or CODE:SERVICE on each line
+    default: ""
   cluster:
     description: A description of the cluster that they are for
     default: ""
@@ -12,7 +26,7 @@ inputs:
     description: A file with variables for the stack files
     default: ""
   sarif:
-    description: The file to write for code scanning
+    description: The file that check writes for code scanning
     default: swarmscope.sarif
 runs:
   using: composite
@@ -43,6 +57,10 @@ runs:
       env:
         NODE_BIN: ${{ steps.install.outputs.bin }}
         FILES: ${{ inputs.files }}
+        COMMAND: ${{ inputs.command }}
+        STACK: ${{ inputs.stack }}
+        FAIL_ON: ${{ inputs.fail-on }}
+        ACCEPT: ${{ inputs.accept }}
         CLUSTER: ${{ inputs.cluster }}
         VARIABLES: ${{ inputs.variables }}
         SARIF: ${{ inputs.sarif }}
@@ -52,7 +70,7 @@ runs:
         files=()
         while IFS=$' \t' read -r pattern; do
           if [ -z "$pattern" ]; then continue; fi
-          if [ -f "$pattern" ]; then files+=("$pattern"); continue; fi
+          if [ -e "$pattern" ]; then files+=("$pattern"); continue; fi
           if [[ $pattern == *'**'* ]] && ! shopt -s globstar; then
             echo "::error::$pattern needs bash 4 or newer. Give a pattern for each folder instead."
             exit 2
@@ -70,7 +88,23 @@ runs:
         options=()
         if [ -n "$CLUSTER" ]; then options+=(--cluster "$CLUSTER"); fi
         if [ -n "$VARIABLES" ]; then options+=(--variables "$VARIABLES"); fi
+        if [ -n "$STACK" ]; then options+=(--stack "$STACK"); fi
+        if [ -n "$FAIL_ON" ]; then options+=(--fail-on "$FAIL_ON"); fi
+        while IFS=$' \t' read -r objection; do
+          if [ -n "$objection" ]; then options+=(--accept "$objection"); fi
+        done <<<"${ACCEPT//$'\r'/}"
         status=0
-        swarmscope check "${options[@]}" --format sarif -- "${files[@]}" >"$SARIF" || status=$?
-        swarmscope check "${options[@]}" -- "${files[@]}" || true
+        case "${COMMAND:-check}" in
+          check)
+            swarmscope check "${options[@]}" --format sarif -- "${files[@]}" >"$SARIF" || status=$?
+            swarmscope check "${options[@]}" -- "${files[@]}" || true
+            ;;
+          plan)
+            swarmscope plan "${options[@]}" --format markdown -- "${files[@]}" | tee -a "$GITHUB_STEP_SUMMARY" || status=$?
+            ;;
+          *)
+            echo "::error::The input command must be check or plan."
+            status=125
+            ;;
+        esac
         exit $status

@@ -123,16 +123,19 @@ const tests = {
     const blocks = [...fs.readFileSync(path.join(root, 'docs/ci.md'), 'utf8').matchAll(/```yaml\n(.*?)```/gs)];
     const recipes = blocks.map(([, text]) => parse(text));
     const job = (name) => recipes.find(({ jobs }) => jobs?.[name]).jobs[name];
+    const [, push] = /```sh\n(.*?)```/s.exec(fs.readFileSync(path.join(root, 'docs/ci.md'), 'utf8'));
     const steps = [
       ...job('plan').steps.map(({ run }) => run),
       ...job('drift').steps.map(({ run }) => run),
-      ...[...job('snapshot').steps, ...job('review').steps].map(({ run }) => run),
+      // A local repository stands in for the one to which the manager pushes.
+      `git init -q --bare pushed; (${push.replace(/git@\S+/, '"$HOME/pushed"')}); git clone -q -b main pushed snapshot`,
+      ...job('review').steps.map(({ run }) => run),
       ...recipes.find(({ plan }) => plan).plan.script,
     ];
-    // Runs only the steps that call swarmscope. The others install it, connect to the manager or send notifications,
-    // and need a CI server.
-    const own = steps.filter((run) => run?.includes('swarmscope '));
-    assert.equal(own.length, 7);
+    // Runs only the steps that call swarmscope or git. The others install it, connect to the manager or send
+    // notifications, and need a CI server.
+    const own = steps.filter((run) => /swarmscope |git -C/.test(run ?? ''));
+    assert.equal(own.length, 8);
     const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'ci-'));
     const lines = own.map((run) =>
       run.replace(/\$\{\{ secrets\.PROD \}\}|unix:\/\/\/var\/run\/docker\.sock/g, '$PROD'),

@@ -1,10 +1,12 @@
 import { EngineClient } from '../client/engine-client';
 import { listDockerContexts } from '../client/node/docker-contexts';
 import type { EngineEndpoint } from '../client/node/endpoint';
+import { redactedHost } from '../client/node/endpoint';
 import { realTransport } from '../client/node/real-transport';
 import { ReadOnlyTransport } from '../client/read-only-transport';
 import type { ClusterView } from '../stack/checks';
 import { readCluster } from '../stack/snapshot/read-swarm';
+import { warnOfEmptyHost } from './empty-host';
 import { readClusterFile } from './stack-files';
 import { UsageError } from './usage';
 
@@ -49,17 +51,27 @@ export async function withWritableSwarm<T>(
   }
 }
 
-async function endpointOf({ context, host }: SwarmLocation): Promise<EngineEndpoint> {
+/** Returns the engine that a command's options select. Throws if there is no such context. */
+export async function endpointOf({ context, host }: SwarmLocation): Promise<EngineEndpoint> {
   if (context !== undefined && host !== undefined) throw new UsageError('give either --context or --host');
   if (host !== undefined) {
     // Use the TLS certificates from the environment, as `docker --host` does.
     const [named] = await listDockerContexts({ env: { ...process.env, DOCKER_HOST: host } });
-    if (host === '') warnOfEmptyHost(named!.endpoint);
+    warnOfEmptyHost(host, named!.endpoint.host);
     return named!.endpoint;
   }
   const contexts = await listDockerContexts();
   const found = contexts.find(({ name, current }) => (context === undefined ? current : name === context));
   if (found) return found.endpoint;
+
+  const usual = contexts.find(({ current }) => current);
+  if (context?.trim() === '' && usual) {
+    const engine = `${usual.name} (${redactedHost(usual.endpoint.host)})`;
+    throw new Error(
+      `--context is empty, as from a missing CI secret, so no engine is used. The current context is ${engine}`,
+    );
+  }
+
   const wanted = context ?? process.env.DOCKER_CONTEXT ?? 'of the docker command';
   throw new Error(`context ${wanted} not found. Available contexts: ${contexts.map(({ name }) => name).join(', ')}`);
 }

@@ -1,4 +1,5 @@
-import { createReadStream, readFileSync } from 'node:fs';
+import { createReadStream } from 'node:fs';
+import { runToCompletion } from '../formats/steps';
 import { decodeStrictText } from '../formats/text';
 import { parseCatalogue as readImages } from '../simulation/daemon/images/catalogue-file';
 import type { ClusterView } from '../stack/checks';
@@ -6,9 +7,8 @@ import { readCluster } from '../stack/checks/cluster/read-cluster';
 import { parseDotEnv } from '../stack/compose/dotenv';
 import { lookupIn } from '../stack/compose/template';
 import type { StackFiles } from '../stack/deploy/read';
-import { maxMegabytes, readFileUpTo } from './read-limited';
-import { runToCompletion } from '../formats/steps';
 import { sizeProblem } from '../stack/yaml/size';
+import { maxMegabytes, readFileUpTo } from './read-limited';
 import { fileErrorText, printError } from './usage';
 
 export const environment = (): Record<string, string> =>
@@ -57,7 +57,8 @@ async function readLimited(stream: AsyncIterable<Uint8Array>, subject: string): 
   let size = 0;
   for await (const chunk of stream) {
     size += chunk.length;
-    if (size > maxMegabytes.file * 2 ** 20) throw new Error(`${subject} is larger than the limit of ${maxMegabytes.file} MB`);
+    if (size > maxMegabytes.file * 2 ** 20)
+      throw new Error(`${subject} is larger than the limit of ${maxMegabytes.file} MB`);
     chunks.push(chunk);
   }
   return Buffer.concat(chunks);

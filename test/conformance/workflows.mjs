@@ -14,8 +14,7 @@ if (!actionlint) {
 }
 
 const read = (file) => fs.readFileSync(path.join(root, file), 'utf8');
-// One recipe uses a self-hosted runner, whose label actionlint can't know.
-const args = ['-no-color', '-ignore', 'label "swarm-manager" is unknown', '-'];
+const args = ['-no-color', '-'];
 const lint = (input) => spawnSync(actionlint, args, { input, encoding: 'utf8' });
 const recipes = [...read('docs/ci.md').matchAll(/```yaml\n(.*?)```/gs)].map(([, text]) => text);
 const workflows = [

@@ -3,10 +3,10 @@ import os from 'node:os';
 import path from 'node:path';
 import { Readable } from 'node:stream';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { check } from './command';
 import { plan } from '../plan';
 import { catchOutput } from '../testing/testbed';
 import { UsageError } from '../usage';
+import { check } from './command';
 
 const faulty = 'services:\n  web:\n    image: nginx\n    ports: ["80:80"]\n    deploy: {endpoint_mode: dnsrr}\n';
 

@@ -1,5 +1,5 @@
 import { escapeCiCommands } from '../../formats/one-line';
-import type { ClusterView, Diagnostic, StackToCheck } from '../../stack/checks';
+import type { Diagnostic, StackToCheck } from '../../stack/checks';
 import { checkStacks, readContents } from '../../stack/checks';
 import type { CheckOptions } from '../../stack/checks/check';
 import { distinctFindings } from '../../stack/checks/check';
@@ -66,7 +66,11 @@ export async function check(args: readonly string[]): Promise<number> {
   return found.some(({ severity }) => severity === 'error' || severity === values['fail-on']) ? 1 : 0;
 }
 
-async function loadSelection({ stacks, neighbours }: Selection, loader: StackLoader, onError: (error: unknown) => void): Promise<StackToCheck[]> {
+async function loadSelection(
+  { stacks, neighbours }: Selection,
+  loader: StackLoader,
+  onError: (error: unknown) => void,
+): Promise<StackToCheck[]> {
   const loaded: StackToCheck[] = [];
   for (const stack of stacks) await loader.load(stack).then((found) => loaded.push(found), onError);
 
@@ -79,7 +83,11 @@ async function loadSelection({ stacks, neighbours }: Selection, loader: StackLoa
 }
 
 /** Checks loaded stacks with the settings of their project, which the options override. */
-async function checkSelection({ project, isFolder }: Selection, stacks: readonly StackToCheck[], { cluster, engine, ignore = [] }: CheckOptions): Promise<Diagnostic[]> {
+async function checkSelection(
+  { project, isFolder }: Selection,
+  stacks: readonly StackToCheck[],
+  { cluster, engine, ignore = [] }: CheckOptions,
+): Promise<Diagnostic[]> {
   const contents = new Map<string, string | null>();
   for (const { stack } of stacks)
     for (const [file, data] of await readContents(stack, stackFiles.read)) contents.set(file, data);
@@ -97,6 +105,7 @@ async function checkSelection({ project, isFolder }: Selection, stacks: readonly
 
 async function missingAndIgnored(contents: FileContents, root: string): Promise<Set<string>> {
   const files = new Set<string>();
-  for (const [file, data] of contents) if (data === null && (await isIgnoredByGit(root, file, projectDisk))) files.add(file);
+  for (const [file, data] of contents)
+    if (data === null && (await isIgnoredByGit(root, file, projectDisk))) files.add(file);
   return files;
 }

@@ -2,8 +2,8 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, afterEach, expect, it, vi } from 'vitest';
-import { check } from './command';
 import { catchOutput } from '../testing/testbed';
+import { check } from './command';
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'fixes-'));
 afterAll(() => fs.rmSync(folder, { recursive: true }));

@@ -27,7 +27,11 @@ export interface Selection {
 }
 
 /** Selects the stacks. A folder without a stack, or a project file with a mistake, goes to `onError`. */
-export async function selectStacks(values: OptionValues<'check'>, positionals: readonly string[], onError: (error: unknown) => void): Promise<Selection[]> {
+export async function selectStacks(
+  values: OptionValues<'check'>,
+  positionals: readonly string[],
+  onError: (error: unknown) => void,
+): Promise<Selection[]> {
   const parts = values['compose-file'] ?? [];
   const { files, stack } = stackArguments(values, positionals);
   const names = files.length === 0 ? ['.'] : [...new Set(files.slice(parts.length))];
@@ -37,7 +41,10 @@ export async function selectStacks(values: OptionValues<'check'>, positionals: r
     onError(error);
     return [];
   };
-  const selections = await selectFiles(groups.filter((group) => group.length > 0), stack).catch(orNone);
+  const selections = await selectFiles(
+    groups.filter((group) => group.length > 0),
+    stack,
+  ).catch(orNone);
   const folders: Selection[] = [];
   for (const folder of names.filter(isFolder)) folders.push(...(await selectFolder(folder, stack).catch(orNone)));
   return [...selections, ...folders];
@@ -60,7 +67,12 @@ async function selectFolder(folder: string, name: string | undefined): Promise<S
   const summary = foundText(project) + (variants.length > 0 ? 'Each variant is checked separately.\n' : '');
   return [
     { ...select(project.stacks, project.neighbours), summary },
-    ...variants.map((variant) => select([variant], all.filter((stack) => stack.name !== variant.name))),
+    ...variants.map((variant) =>
+      select(
+        [variant],
+        all.filter((stack) => stack.name !== variant.name),
+      ),
+    ),
   ];
 }
 

@@ -135,7 +135,9 @@ export const commands = {
     synopsis: '[FOLDER]',
     takes: 'folder',
     options: {},
-    notes: ['It searches FOLDER, or the current folder, for stack files. It never overwrites a swarmscope.yml.'],
+    notes: [
+      'It searches FOLDER, or the current folder, for stack files. It never overwrites a swarmscope.yml. The exit status is 1 if that file exists, and 2 if there is no stack.',
+    ],
   },
 
   check: {

@@ -4,6 +4,7 @@ import { causeCodesFor } from '../../diagnosis/causes';
 import { runToCompletion } from '../../formats/steps';
 import type { DotEnv } from '../compose/dotenv';
 import type { LoadedStack } from '../compose/load';
+import { combinedConfig } from '../project/together';
 import { reportBaseFile } from './base-file';
 import type { ClusterView } from './cluster/cluster-view';
 import type { Diagnostic } from './diagnostic';
@@ -41,7 +42,6 @@ import { checkRabbitHostnames } from './rules/rabbit-hostname';
 import { checkReferences } from './rules/references';
 import { checkRefusals } from './rules/refusals';
 import { checkSharedNames } from './rules/shared-names';
-import { combinedConfig } from '../project/together';
 import { checkSharedUpstreams } from './rules/shared-upstream';
 import { checkStrayCharacters } from './rules/stray-characters';
 import { checkSubnets } from './rules/subnets';
@@ -90,7 +90,14 @@ type Rule = (view: StackView, report: Report) => void;
 /** Runs `checkStacks` as a generator that yields after each rule, so that the editor stays responsive. */
 export function* checkStacksInSteps(
   stacks: readonly StackToCheck[],
-  { cluster, contents = new Map(), engine = newestProfileOf(cluster), ignore = [], isProject, gitIgnored }: CheckOptions = {},
+  {
+    cluster,
+    contents = new Map(),
+    engine = newestProfileOf(cluster),
+    ignore = [],
+    isProject,
+    gitIgnored,
+  }: CheckOptions = {},
 ): Generator<void, Diagnostic[]> {
   const views = stacks.map(({ stack, name }) => new StackView(stack, name));
   const neighbours = new Neighbours(views, cluster);

@@ -1,5 +1,4 @@
 import type { Service } from '../../api';
-import { runningTextsOn, usesName } from '../../stack/checks/discovery/name-users';
 import type { Diagnosis, Finding, Observation } from '../../diagnosis';
 import { causeCodesFor, causeOf } from '../../diagnosis/causes';
 import { diagnose, mergeByCause } from '../../diagnosis/diagnose';
@@ -12,6 +11,7 @@ import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { ClusterView } from '../../stack/checks';
+import { runningTextsOn, usesName } from '../../stack/checks/discovery/name-users';
 import type { TriedConnection } from '../connections/connection';
 import { uncheckedConnections, withBrokenConnections, withoutConnectionRisks } from './broken';
 import { movedFromData } from './moved';
@@ -57,7 +57,10 @@ export function reportOf(
     throw new Error(`the swarm has no stack ${stack}${stacks && `. It has ${stacks}`}`);
   }
   const diagnosis = diagnose(swarm, stackServiceFilter(stack));
-  let findings = [...diagnosis.findings.map((finding) => asNoteIfUnused(finding, swarm, tried)), ...movedFromData(swarm, services ?? [])];
+  let findings = [
+    ...diagnosis.findings.map((finding) => asNoteIfUnused(finding, swarm, tried)),
+    ...movedFromData(swarm, services ?? []),
+  ];
   const unchecked = [...diagnosis.unchecked, ...(failure ? [failure] : uncheckedConnections(tried))];
   let risks: Risk[] = [];
   try {
@@ -99,12 +102,20 @@ function asNoteIfUnused(finding: Finding, swarm: ExaminedSwarm, tried: readonly 
 
 /** Leaves out the findings with these codes, in any tool's spelling, and says how many they were. */
 export function withoutIgnored(report: Report, spellings: readonly string[], { keepsErrors = false } = {}): Report {
-  const codes = new Set(spellings.flatMap((code) => [...causeCodesFor('doctor', code), ...causeCodesFor('check', code)]));
-  const findings = report.findings.filter(({ code, severity }) => !codes.has(code) || (keepsErrors && severity === 'error'));
+  const codes = new Set(
+    spellings.flatMap((code) => [...causeCodesFor('doctor', code), ...causeCodesFor('check', code)]),
+  );
+  const findings = report.findings.filter(
+    ({ code, severity }) => !codes.has(code) || (keepsErrors && severity === 'error'),
+  );
 
   const count = report.findings.length - findings.length;
   if (count === 0) return report;
-  return { ...report, findings, unchecked: [...report.unchecked, say('Findings that --ignore leaves out: {0}.', count)] };
+  return {
+    ...report,
+    findings,
+    unchecked: [...report.unchecked, say('Findings that --ignore leaves out: {0}.', count)],
+  };
 }
 
 /** Builds the doctor's report for a file from `swarmscope snapshot`. */

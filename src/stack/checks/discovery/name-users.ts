@@ -12,7 +12,14 @@ import { referencesIn } from './references';
 import type { Place, ServiceText } from './texts';
 import { serviceTexts } from './texts';
 
-const textOf = (place: Place, key: string, text: string): ServiceText => ({ place, key, text, before: '', path: [], offset: 0 });
+const textOf = (place: Place, key: string, text: string): ServiceText => ({
+  place,
+  key,
+  text,
+  before: '',
+  path: [],
+  offset: 0,
+});
 
 const decoded = (data: string | null | undefined): string => decodeUtf8File(fromBase64(data ?? ''));
 
@@ -41,7 +48,9 @@ export function stackTextsOn(view: StackView, key: string, contents: FileContent
     .filter(([, service]) => view.networksOf(service).includes(key))
     .flatMap(([name, service]) => [
       ...serviceTexts(view, name),
-      ...(service.env_file ?? []).flatMap((file) => settingsIn(decoded(contents.get(toAbsolutePath(view.loaded.folder, file))))),
+      ...(service.env_file ?? []).flatMap((file) =>
+        settingsIn(decoded(contents.get(toAbsolutePath(view.loaded.folder, file)))),
+      ),
       ...textsOfFile(settingFiles(view, service, contents)),
     ]);
 }

@@ -17,13 +17,25 @@ interface SharedName extends Details {
  * Reports names that two services have on the same network, which resolve to both (DISC-57). It is only a note while
  * no service on that network uses the name.
  */
-export function checkSharedNames(view: StackView, report: Report, neighbours: Neighbours, contents: FileContents): void {
+export function checkSharedNames(
+  view: StackView,
+  report: Report,
+  neighbours: Neighbours,
+  contents: FileContents,
+): void {
   for (const [name, service] of view.services) {
     for (const network of view.networksOf(service)) {
       const aliases = service.networks?.[network]?.aliases ?? [];
       const isUsed = ({ host }: SharedName) => isUsedOn(view, network, host, neighbours, contents);
       const add = (shared: SharedName) =>
-        report.add(view, shared.path, isUsed(shared) ? 'warning' : 'information', 'shared-name', shared.message, shared);
+        report.add(
+          view,
+          shared.path,
+          isUsed(shared) ? 'warning' : 'information',
+          'shared-name',
+          shared.message,
+          shared,
+        );
 
       for (const shared of aliases.flatMap((alias) => sharedInStack(view, name, network, alias))) add(shared);
 
@@ -40,12 +52,22 @@ function sharedInStack(view: StackView, name: string, network: string, alias: st
   });
   if (!other) return [];
 
-  const message = say('A service on "{1}" also has the name "{0}". Requests for it reach one or the other.', alias, network);
+  const message = say(
+    'A service on "{1}" also has the name "{0}". Requests for it reach one or the other.',
+    alias,
+    network,
+  );
   const related = [{ path: ['services', other[0]], message: say('"{0}" is here', other[0]) }];
   return [{ host: alias, path: ['services', name, 'networks', network, 'aliases'], message, related }];
 }
 
-function sharedWithNeighbours(view: StackView, name: string, network: string, aliases: readonly string[], neighbours: Neighbours): SharedName[] {
+function sharedWithNeighbours(
+  view: StackView,
+  name: string,
+  network: string,
+  aliases: readonly string[],
+  neighbours: Neighbours,
+): SharedName[] {
   const declared = view.config.networks[network];
   const real = view.networkName(network);
   if (real === undefined || (!declared?.external && !declared?.name)) return [];
@@ -72,13 +94,20 @@ const answers = new WeakMap<StackView, Map<string, boolean>>();
 function stackUses(view: StackView, network: string, host: string, contents: FileContents): boolean {
   const known = answers.get(view) ?? new Map<string, boolean>();
   const question = `${network} ${host}`;
-  const answer = known.get(question) ?? usesName(stackTextsOn(view, network, contents), host, view.networkName(network) ?? network);
+  const answer =
+    known.get(question) ?? usesName(stackTextsOn(view, network, contents), host, view.networkName(network) ?? network);
 
   answers.set(view, known.set(question, answer));
   return answer;
 }
 
-function isUsedOn(view: StackView, network: string, host: string, neighbours: Neighbours, contents: FileContents): boolean {
+function isUsedOn(
+  view: StackView,
+  network: string,
+  host: string,
+  neighbours: Neighbours,
+  contents: FileContents,
+): boolean {
   if (stackUses(view, network, host, contents)) return true;
 
   const real = view.networkName(network);
