@@ -1,38 +1,8 @@
 import { statSync } from 'node:fs';
-import type { ParseArgsConfig } from 'node:util';
-import { parseArgs } from 'node:util';
 import type { ProfileName } from '../api';
-import { profileFor, profileNames } from '../api';
+import { profileFor } from '../api';
 import { parseDuration } from '../formats/duration';
-import { formatChoices } from './options/words';
 import { UsageError } from './usage';
-
-export { formatChoices };
-
-/** Parses a command's options and positional arguments. Throws UsageError. */
-export function readArguments<const Options extends NonNullable<ParseArgsConfig['options']>>(
-  args: readonly string[],
-  options: Options,
-  allowPositionals = true,
-) {
-  try {
-    return parseArgs({ args: [...args], allowPositionals, options });
-  } catch (error) {
-    throw new UsageError((error as Error).message);
-  }
-}
-
-/** Returns an option's value if it is one of `words`, and otherwise throws UsageError. */
-export function oneOf<const Word extends string>(text: string, option: string, words: readonly Word[]): Word {
-  const word = words.find((candidate) => candidate === text);
-  if (word !== undefined) return word;
-  throw new UsageError(`${option} must be ${formatChoices(words)}, not '${text}'`);
-}
-
-/** Parses `--profile`, the simulated engine's version. Throws UsageError. */
-export function readProfile(text: string): ProfileName {
-  return oneOf(text, '--profile', profileNames);
-}
 
 const dockerVersion = /^v?(\d+(?:\.\d+)*)$/;
 

@@ -14,6 +14,8 @@ const commands: ReadonlyMap<string, () => Promise<Command>> = new Map([
   ['lab', async () => (await import('./lab')).lab],
   ['check', async () => (await import('./check')).check],
   ['init', async () => (await import('./check')).init],
+  ['explain', async () => (await import('./explain')).explain],
+  ['completion', async () => (await import('./explain')).completion],
   ['doctor', async () => (await import('./simulations')).doctor],
   ['diff', async () => (await import('./swarms')).diff],
   ['export', async () => (await import('./swarms')).exportCommand],

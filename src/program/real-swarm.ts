@@ -6,16 +6,8 @@ import { realTransport } from '../client/node/real-transport';
 import { ReadOnlyTransport } from '../client/read-only-transport';
 import type { ClusterView } from '../stack/checks';
 import { readCluster } from '../stack/snapshot/read-swarm';
-import { warnOfEmptyHost } from './empty-host';
 import { readClusterFile } from './stack-files';
-import { UsageError } from './usage';
-
-export const swarmOptions = {
-  context: { type: 'string' },
-  host: { type: 'string' },
-} as const;
-
-export const clusterOptions = { cluster: { type: 'string' }, ...swarmOptions } as const;
+import { printError, UsageError } from './usage';
 
 export interface SwarmLocation {
   readonly context?: string;
@@ -51,13 +43,21 @@ export async function withWritableSwarm<T>(
   }
 }
 
+let hasWarned = false;
+
+/** Says which engine stands in for an empty `--host`. A command may connect several times, and says it once. */
+function warnOfEmptyHost({ host }: EngineEndpoint): void {
+  if (!hasWarned) printError(`--host is empty, as from a missing CI secret, so the engine at ${host} is used instead`);
+  hasWarned = true;
+}
+
 /** Returns the engine that a command's options select. Throws if there is no such context. */
 export async function endpointOf({ context, host }: SwarmLocation): Promise<EngineEndpoint> {
   if (context !== undefined && host !== undefined) throw new UsageError('give either --context or --host');
   if (host !== undefined) {
     // Use the TLS certificates from the environment, as `docker --host` does.
     const [named] = await listDockerContexts({ env: { ...process.env, DOCKER_HOST: host } });
-    warnOfEmptyHost(host, named!.endpoint.host);
+    if (host === '') warnOfEmptyHost(named!.endpoint);
     return named!.endpoint;
   }
   const contexts = await listDockerContexts();

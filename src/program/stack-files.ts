@@ -17,21 +17,14 @@ export const environment = (): Record<string, string> =>
 /** Caches the standard input, which can be read only once. */
 let input: Promise<Uint8Array> | undefined;
 
-/** The `--variables` option of all commands that read stack files. `--env-file` is its former name. */
-export const variablesOptions = {
-  variables: { type: 'string' },
-  'env-file': { type: 'string' },
-} as const;
-
 /**
  * Returns the variables for stack files: the `--variables` file, overridden by the environment. Throws if the file
  * can't be read.
  */
-export function variablesOf(
-  options: {
-    readonly [Name in keyof typeof variablesOptions]?: string;
-  },
-): Record<string, string> {
+export function variablesOf(options: {
+  readonly variables?: string;
+  readonly 'env-file'?: string;
+}): Record<string, string> {
   if (options['env-file'] !== undefined)
     printError('use --variables instead of --env-file: Node reads that option too, and obeys NODE_OPTIONS in the file');
   const file = options.variables ?? options['env-file'];

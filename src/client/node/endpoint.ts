@@ -90,7 +90,7 @@ export function parseHost({ host: text, tls }: EngineEndpoint): ParsedHost {
 }
 
 /** Fills in Docker's defaults for the omitted parts of an address. */
-export function withHostDefaults(host: string): string {
+function withHostDefaults(host: string): string {
   if (host === 'unix://') return 'unix:///var/run/docker.sock';
   if (host === 'npipe://') return 'npipe:////./pipe/docker_engine';
   if (/^[^/:]*:\d+(?:\/|$)/.test(host)) return withHostDefaults(`tcp://${host}`);

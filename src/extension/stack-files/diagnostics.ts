@@ -11,6 +11,7 @@ import type { StackDocuments } from './documents';
 import { FileWatch } from './file-watch';
 import { severityOf } from './model/severity';
 import { pageLink } from './pages';
+import { projectNodes } from './project-nodes';
 
 /** The debounce delays before a file is checked, after a keystroke and after a cluster change, in milliseconds. */
 const typingDelay = 250;
@@ -140,15 +141,19 @@ export class StackDiagnostics implements vscode.Disposable {
     const stack = (await this.#documents.withBase(document, alone, read)) ?? alone;
     const dotEnv = await dotEnvBeside(document, read);
     const name = this.#documents.names.known(document.uri);
-    const cluster = setting('stackFiles.compareWithCluster', document)
+    const project = await this.#documents.projects.of(document.uri);
+    const active = setting('stackFiles.compareWithCluster', document)
       ? await activeClusterView(this.#app, stack)
       : undefined;
+    // A real swarm says more than the project's description, and that says more than the simulation.
+    const nodes = active && !this.#app.model.simulated ? undefined : await projectNodes(project, read);
+    const cluster = nodes ? { ...active, nodes } : active;
     const contents = await readContents(stack, read);
     const found = await inSlices(
       checkStacksInSteps([{ stack, name, isBaseAssumed: stack !== alone, ...(dotEnv && { dotEnv }) }], {
         cluster,
         contents,
-        ignore: setting('stackFiles.ignore', document),
+        ignore: [...setting('stackFiles.ignore', document), ...(project?.ignore ?? [])],
       }),
       isWanted,
     );

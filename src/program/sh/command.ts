@@ -17,7 +17,6 @@ import { engineAt } from '../../terminal/shell/engines';
 import type { ShellMachine } from '../../terminal/shell/machine';
 import { hostPrograms } from '../../terminal/shell/programs';
 import { startShell } from '../../terminal/shell/shell';
-import { warnOfEmptyHost } from '../empty-host';
 import { printHelp } from '../options/help';
 import { checkWritable } from '../write-files';
 import { openConnectedBackend, openSimulatedBackend, openThreadedBackend } from './backend';
@@ -82,7 +81,6 @@ export async function sh(args: readonly string[], place: ShellIo = here): Promis
   const given = readShellOptions(args);
   if (!given) return printHelp('sh');
 
-  if (given.host !== undefined) warnOfEmptyHost(given.host);
   useShellLibrary();
   const piped = pipedScript(given.argv, place.cwd);
   if (given.writesFiles) checkWritable(place.cwd);

@@ -18,6 +18,7 @@ import { movedFromData } from './moved';
 import { withMutualWaits } from './mutual-wait';
 import type { Risk } from './risks';
 import { runningSpecRisks, runningStacks, withRisks } from './risks';
+import { splitDatabases } from './split-data';
 import type { PowerLoss, WhatIf } from './what-if';
 
 export interface Report extends Diagnosis {
@@ -60,6 +61,7 @@ export function reportOf(
   let findings = [
     ...diagnosis.findings.map((finding) => asNoteIfUnused(finding, swarm, tried)),
     ...movedFromData(swarm, services ?? []),
+    ...splitDatabases(swarm, services ?? []),
   ];
   const unchecked = [...diagnosis.unchecked, ...(failure ? [failure] : uncheckedConnections(tried))];
   let risks: Risk[] = [];

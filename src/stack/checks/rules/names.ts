@@ -1,7 +1,6 @@
 import { isValid } from 'ipaddr.js';
 import { unsetText } from '../../compose/interpolate';
 import { say } from '../diagnostic';
-import type { Neighbours } from '../discovery/neighbours';
 import { serviceTexts } from '../discovery/texts';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
@@ -75,45 +74,4 @@ export function checkNameServers(view: StackView, report: Report): void {
     );
     report.add(view, ['services', name, 'dns'], 'error', 'bad-name-server', message);
   }
-}
-
-/** Reports names that two services have on the same network, which resolve to both (DISC-57). */
-export function checkSharedNames(view: StackView, report: Report, neighbours: Neighbours): void {
-  for (const [name, service] of view.services) {
-    for (const network of view.networksOf(service)) {
-      const aliases = service.networks?.[network]?.aliases ?? [];
-      for (const alias of aliases) checkAlias(view, report, name, network, alias);
-      const declared = view.config.networks[network];
-      if (!declared?.external && !declared?.name) continue;
-      const real = view.networkName(network)!;
-      const own = [name, ...aliases].map((dnsName) => dnsName.toLowerCase());
-      for (const other of neighbours.on(real, view)) {
-        const shared = own.find((dnsName) => other.names.includes(dnsName));
-        if (shared === undefined) continue;
-        const message = say(
-          'On the network "{0}", a service of "{2}" also has the name "{1}". Requests for "{1}" reach one or the other.',
-          real,
-          shared,
-          other.from,
-        );
-        report.add(view, ['services', name], 'warning', 'shared-name', message, { key: true, host: shared });
-        break;
-      }
-    }
-  }
-}
-
-function checkAlias(view: StackView, report: Report, name: string, network: string, alias: string): void {
-  const other = view.services.find(([key, service]) => {
-    return key !== name && key.toLowerCase() === alias.toLowerCase() && view.networksOf(service).includes(network);
-  });
-  if (!other) return;
-  const path = ['services', name, 'networks', network, 'aliases'];
-  const message = say(
-    'A service on "{1}" also has the name "{0}". Requests for it reach one or the other.',
-    alias,
-    network,
-  );
-  const related = [{ path: ['services', other[0]], message: say('"{0}" is here', other[0]) }];
-  report.add(view, path, 'warning', 'shared-name', message, { related, host: alias });
 }

@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest';
+import { SourceDocument } from './source';
+
+it.each([
+  ['values', '- a\n'.repeat(500_000)],
+  ['empty values after a mistake', `a: b: c\n${'-\n'.repeat(500_000)}`],
+])('a file with too many %s is refused before it is parsed', (_, text) => {
+  const { value, problems } = new SourceDocument(text);
+  expect([value === undefined, problems[0]?.message]).toEqual([true, expect.stringContaining('more than 400,000')]);
+});
+
+it('the words of a long text are no values', () => {
+  expect(new SourceDocument(`a: |\n  ${'[b], '.repeat(500_000)}\n`).problems).toEqual([]);
+});
+
+it('the list of equal keys has an end', () => {
+  expect(new SourceDocument('a: 1\n'.repeat(200)).problems).toHaveLength(1_000);
+});
