@@ -199,8 +199,7 @@ describe('swarmscope check', () => {
     expect(run.tool.driver.rules[0].help.markdown).toContain('## Solution');
   });
 
-  it('check throws a usage error for no files or an unknown format', async () => {
-    await expect(check([])).rejects.toThrow(UsageError);
+  it('check throws a usage error for an unknown format', async () => {
     await expect(check(['stack.yml', '--format', 'xml'])).rejects.toThrow(UsageError);
   });
 

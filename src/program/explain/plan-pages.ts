@@ -87,4 +87,29 @@ export const planPages: Readonly<Record<string, ShortPage>> = {
     what: 'The proxy lists the tasks only from time to time, and sends requests to their old addresses meanwhile.',
     fix: 'Update with the order start-first, and let the proxy use the virtual IP.',
   },
+  programs: {
+    title: 'The plan doesn’t run your programs',
+    what: 'The copy takes it for granted that the program of a new task starts and keeps running.',
+    fix: 'Deploy, and let "swarmscope doctor --wait" watch the new tasks.',
+  },
+  'new-images': {
+    title: 'No registry was asked about the new images',
+    what: 'A plan without a running swarm assumes that the images exist.',
+    fix: 'Plan with --context or --host.',
+  },
+  'moved-tags': {
+    title: 'A tag may point to a newer image',
+    what: 'A deployment resolves tags again, and replaces the tasks if a tag has moved.',
+    fix: 'Plan with --context or --host, or name each image with its digest.',
+  },
+  contents: {
+    title: 'The contents of a secret or config can’t be compared',
+    what: 'The object exists, but its contents are unknown. Docker refuses the deployment if its file has changed.',
+    fix: 'Give the object a new name whenever its file changes.',
+  },
+  'hidden-values': {
+    title: 'The snapshot hides a value',
+    what: 'A snapshot leaves out values that may be credentials, so the plan can’t tell whether they change.',
+    fix: 'Plan with --context or --host.',
+  },
 };

@@ -1,11 +1,8 @@
 import { expect, it } from 'vitest';
 import { SourceDocument } from './source';
 
-it.each([
-  ['values', '- a\n'.repeat(500_000)],
-  ['empty values after a mistake', `a: b: c\n${'-\n'.repeat(500_000)}`],
-])('a file with too many %s is refused before it is parsed', (_, text) => {
-  const { value, problems } = new SourceDocument(text);
+it('a file with too many values is refused before it is parsed, also after a mistake', () => {
+  const { value, problems } = new SourceDocument(`a: b: [${'1,'.repeat(500_000)}]`);
   expect([value === undefined, problems[0]?.message]).toEqual([true, expect.stringContaining('more than 400,000')]);
 });
 

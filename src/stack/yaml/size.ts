@@ -20,8 +20,7 @@ const separators: Types = new Set(['comma', 'seq-item-ind', 'map-value-ind', 'ex
  * exactly, later. Yields regularly.
  */
 export function* sizeProblem(text: string): Generator<void, SyntaxProblem | undefined> {
-  // Any parser copes with a shorter text.
-  if (text.length < 2 * maxValues) return undefined;
+  if (!hasManySigns(text)) return undefined;
 
   const counts = new Map<string | null, number>();
   let steps = 0;
@@ -37,6 +36,15 @@ export function* sizeProblem(text: string): Generator<void, SyntaxProblem | unde
     if (kind !== 'newline' && count > maxValues) return problemAt(lexeme, tooManyValues);
   }
   return undefined;
+}
+
+/** A quick test that spares most large files the slow lexer: a parser's memory grows with the number of YAML's signs. */
+function hasManySigns(text: string): boolean {
+  if (text.length <= maxValues) return false;
+
+  const sign = /[\r\n,:?[\]{}"'&*!|>-]/g;
+  for (let count = 0; count <= maxValues; count++) if (!sign.test(text)) return false;
+  return true;
 }
 
 function kindOf(lexeme: Lexeme): string | null {
