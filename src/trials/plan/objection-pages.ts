@@ -78,8 +78,20 @@ export const objectionPages: Readonly<Record<string, ObjectionPage>> = {
   program: {
     level: 'doubt',
     title: 'The imitation of a program fails',
-    what: 'A program ends in the copy, because of something that the simulation lacks or has invented.',
+    what: 'A program ends in the copy, because of something that the simulation lacks.',
     fix: 'Deploy, and let "swarmscope doctor --wait" watch the new tasks.',
+  },
+  'stand-in': {
+    level: 'doubt',
+    title: 'A task fails with an invented input',
+    what: 'A task fails in the copy, but with a file, folder or value that the plan has invented.',
+    fix: 'Give the real value with --variables, or plan against the swarm.',
+  },
+  'missing-program': {
+    level: 'doubt',
+    title: 'An image may lack a program',
+    what: 'A task misses a program in the copy, but the real container may have it.',
+    fix: 'Describe the image with "tools".',
   },
   'health-check': {
     level: 'doubt',

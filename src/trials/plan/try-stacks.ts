@@ -25,6 +25,7 @@ import { hasMissingInputs, missingText } from '../fitting/complete-stack';
 import { defaultMachineSize, fittingCluster, foldersOf } from '../fitting/fitting-cluster';
 import type { Neighbour } from '../fitting/neighbours';
 import { neighbourCommand, neighbourService } from '../fitting/neighbours';
+import { withExpandedPaths } from '../fitting/path-templates';
 import { shownRefusal, withFileValues } from './credentials';
 import { deploy } from './deployment';
 import type { Doubt } from './doubts';
@@ -83,7 +84,7 @@ async function deployTogether(
   if (!shared) return [];
 
   const { host, seed, profile, images, state, signal } = shared;
-  const config = combinedConfig(stacks);
+  const config = combinedConfig(stacks.map(withExpandedPaths));
   const files = mountedFiles(config, shared.disk);
   const fitting = shared.cluster ? undefined : fittingCluster(config, files);
   const assumed = [...(fitting?.assumed ?? []), ...neighbours.map(neighbourCommand)];
