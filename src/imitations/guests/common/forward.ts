@@ -1,9 +1,10 @@
 import type { HttpReply } from '../../../simulation/daemon/guest';
+import type { Backend, ProxyVisit } from '../../../simulation/daemon/proxy-routes';
+import { recordCall } from '../../../simulation/daemon/proxy-routes';
 import type { HttpOutcome, HttpRequest } from '../../../simulation/unix';
 
 /** An upstream server of a proxy: its host name in the configuration, its address and its port. */
-interface Place {
-  readonly host: string;
+interface Place extends Backend {
   readonly address: string;
   readonly port: number;
 }
@@ -24,12 +25,18 @@ export function forwardToUpstreams<Server extends Place>(
   request: HttpRequest,
   failure: HttpReply,
   finish = (reply: HttpReply, _: Server): HttpReply => ({ ...reply, headers: passedHeaders(reply.headers ?? {}) }),
+  visit?: ProxyVisit,
 ): HttpReply {
+  if (visit) visit.end = 'no server';
+
   const hops: string[] = [];
   for (const place of places) {
     const { address, port, host } = place;
     hops.push(`${proxy} on ${process.hostname}: passes it on to ${host} at ${address}`);
-    const outcome = process.http(address, port, { ...request, isConfigured: true, isPlain: undefined, tls: undefined });
+    const isPlain = visit && place.protocol === 'http';
+    const outcome = recordCall(visit, { purpose: 'forward', server: place, address, path: request.path }, () =>
+      process.http(address, port, { ...request, isConfigured: true, isPlain, tls: undefined }),
+    );
     hops.push(...outcome.hops);
     if (outcome.kind === 'answer') {
       const { status, headers, spellings, body, raw } = outcome;

@@ -1,8 +1,9 @@
 import type { Container } from '../../../../simulation/daemon/containers/container';
 import type { Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { Backend, HttpReply, Server } from '../../../../simulation/daemon/guest';
+import type { ProxyRoute, ProxyVisit } from '../../../../simulation/daemon/proxy-routes';
+import { beginVisit } from '../../../../simulation/daemon/proxy-routes';
 import { millisecond } from '../../../../simulation/runtime';
-import { fromBase64 } from '../../../../simulation/runtime/base64';
 import { hashText } from '../../../../simulation/runtime/hash';
 import type { HttpRequest, Process, Program } from '../../../../simulation/unix';
 import { hostAddresses, httpRequest } from '../../../../simulation/unix';
@@ -16,15 +17,27 @@ import { goResponse, parsePath, withoutHandshake } from '../../common/http';
 import { WeightedRoundRobin } from '../../common/round-robin';
 import { askedHost, askedPath, headersOfFile, joinWithin, mediaTypeOfFile } from '../../common/site';
 import { KeepAlive } from '../../common/upstreams';
-import type { CaddySite, Directive } from './caddyfile';
-import { parseSiteAddress, readCaddyfiles, unknownDirective } from './caddyfile';
-import { caddyfileOf } from './labels';
+import { healthyServers, noteEnd, noteUnknown } from '../trial/visits';
+import type { Caddyfile, CaddySite, Directive } from './caddyfile';
+import { globalOptionsOf, readCaddyfiles, unknownDirective } from './caddyfile';
+import { enterBlock, hasUnknownTls, unknownGlobalOptions } from './known';
+import { collectedCaddyfiles, hasOtherIngress, lacksSwarmAccess, readsLabels, unknownLabelSettings } from './labels';
+import { caddyRoutes } from './listing';
 import { matchesSiteHost, matchesWildcards, matchingDirectives, reachedDirectives, withMatchers } from './matchers';
+import { askForLogin, dynamicUpstreams, passesActiveCheck, upstreamAt } from './upstreams';
 
 /** A response. `isError` marks Caddy's own errors, which `handle_errors` may replace. */
 type Reply = HttpReply & { readonly isError?: boolean };
 /** A request. Inside `handle_errors`, `error` is the status code being handled. */
-type Asked = HttpRequest & { readonly error?: number };
+type Asked = HttpRequest & { readonly error?: number; readonly visit?: ProxyVisit | undefined };
+
+/** Caddy's settings and routes at one simulated time, which all trial requests at that time share. */
+interface Listing {
+  readonly time: number;
+  readonly sites: readonly CaddySite[];
+  readonly options: readonly Directive[];
+  readonly routes: ReturnType<typeof caddyRoutes>;
+}
 
 const own = { server: 'Caddy' };
 const ofCaddyfile = { 'content-type': 'text/caddyfile' };
@@ -134,16 +147,6 @@ function changedUri(path: string, [action, text = '', other = '']: readonly stri
   return action === 'strip_prefix' && path.startsWith(text) ? path.slice(text.length).replace(/^\/?/, '/') : path;
 }
 
-/** Resolves the upstreams of `dynamic a NAME PORT`. The name and port may also be given in a block. */
-function dynamicUpstreams(process: Process, { words, block }: Directive): readonly string[] {
-  if (words[0] !== 'dynamic' || words[1] !== 'a') return [];
-  const given = (name: string) => block.find((one) => one.words[0] === name)?.words[1];
-  const [, , name = given('name') ?? '', port = given('port') ?? 80] = words;
-  return hostAddresses(process, name)
-    .toSorted()
-    .map((address) => `${address}:${port}`);
-}
-
 /**
  * Removes the response headers named by lines such as `-Server` and `-X-*`. Caddy's own errors keep all their headers.
  */
@@ -158,7 +161,9 @@ function withoutHeaders(reply: Reply, fields: readonly (readonly string[])[]): R
 const fieldsOf = (request: HttpRequest, block: readonly Directive[]): (readonly string[])[] =>
   matchingDirectives(request, block, 'header').flatMap(({ rest, lines }) => [rest, ...lines.map(({ words }) => words)]);
 
-const readsLabels = ({ argv }: Process): boolean => argv.includes('docker-proxy');
+const loopbackBind = /^bind(?: (?:127\.\S+|localhost|\[?::1\]?))+$/;
+const isOnLoopback = ({ directives }: CaddySite): boolean =>
+  directives.some(({ words }) => words[0] === 'bind' && loopbackBind.test(words.join(' ')));
 
 /** Returns true if the simulation can read this Caddy's configuration, from a Caddyfile or from labels. */
 export const hasCaddyfile = (process: Process): boolean => readsLabels(process) || settingsOf(process) !== undefined;
@@ -177,6 +182,7 @@ export class Caddy implements Server {
   #kept: KeepAlive | undefined;
   /** The Caddyfile text that was loaded last. */
   #text: string | undefined;
+  #listing: Listing | undefined;
 
   constructor(
     private readonly process: Process,
@@ -191,46 +197,73 @@ export class Caddy implements Server {
     return signal === 10;
   }
 
-  get #sites(): readonly CaddySite[] {
+  get #caddyfiles(): readonly Caddyfile[] {
     const { process, neighbours } = this;
+    if (readsLabels(process)) return collectedCaddyfiles(process, neighbours);
+
     if (process.argv.some((word) => /^(?:--watch|-w)$/.test(word))) this.#text = settingsOf(process);
-    // True if Caddy reaches a manager's API through another service, or is configured by a controller that does.
-    const isRemote = process.env.has('DOCKER_HOST') || process.env.get('CADDY_DOCKER_MODE') === 'server';
-    if (!readsLabels(process)) return readCaddyfiles([this.#text ?? ''], process.env);
-    const asked = isRemote ? 'a manager' : 'here';
-    const configs = [...(neighbours.swarm(asked)?.all('config') ?? [])].filter(
-      ({ Spec }) => Spec.Labels?.caddy !== undefined,
-    );
-    const labelled = caddyfileOf([...neighbours.services(asked), ...neighbours.containers()]);
-    const base = optionValue(process.argv, '--caddyfile-path') ?? process.env.get('CADDY_DOCKER_CADDYFILE_PATH');
-    const texts = [
-      (base && process.fs.read(normalizePath(base, process.cwd))) || '',
-      ...configs.map(({ Spec }) => new TextDecoder().decode(fromBase64(Spec.Data ?? ''))),
-      `:80 {\n}\n${labelled}`,
-    ];
-    return readCaddyfiles(texts, process.env);
+    const file = optionValue(process.argv, '--config') ?? usualFile;
+    return [{ text: this.#text ?? '', declaredAt: process.argv.includes('reverse-proxy') ? 'command' : file }];
+  }
+
+  get #sites(): readonly CaddySite[] {
+    const { env, sim } = this.process;
+    return this.#listing?.time === sim.now ? this.#listing.sites : readCaddyfiles(this.#caddyfiles, env);
+  }
+
+  #currentListing(): Listing {
+    const { env, sim } = this.process;
+    if (this.#listing?.time === sim.now) return this.#listing;
+
+    const files = this.#caddyfiles;
+    const sites = readCaddyfiles(files, env);
+    this.#listing = { time: sim.now, sites, options: globalOptionsOf(files, env), routes: caddyRoutes(sites) };
+    return this.#listing;
   }
 
   listens(port: number, client = '127.0.0.1'): boolean {
     if (port === adminPort) return client === '127.0.0.1';
-    const all = this.#sites.flatMap(({ addresses }) => addresses);
-    return all.some((one) => one.port === port || (one.isSecure && port === 80));
+    const open = this.#sites.filter((site) => client.startsWith('127.') || !isOnLoopback(site));
+    return open.some(({ addresses }) => addresses.some((one) => one.port === port || (one.isSecure && port === 80)));
   }
 
   backends(): readonly Backend[] {
-    const declaredAt = optionValue(this.process.argv, '--config') ?? usualFile;
-    const placesIn = ({ words: [name = '', ...rest], block }: Directive): readonly string[] =>
-      /^(?:reverse_proxy|php_fastcgi|forward_auth|to)$/.test(name)
-        ? [...rest, ...block.flatMap(placesIn)]
-        : block.flatMap(placesIn);
-    const places = readsLabels(this.process)
-      ? []
-      : this.#sites.flatMap(({ directives }) => directives.flatMap(placesIn));
-    // Skips matchers, sockets, placeholders and port ranges, which don't name a single server.
-    return places
-      .filter((place) => /^(?:https?:\/\/)?[\w.-]+(?::\d+)?$/.test(place))
-      .map(parseSiteAddress)
-      .map(({ scheme, host, port }) => ({ host, port: Number(port ?? (scheme === 'https' ? 443 : 80)), declaredAt }));
+    return readsLabels(this.process) ? [] : this.routes().flatMap(({ servers }) => servers);
+  }
+
+  routes(): readonly ProxyRoute[] {
+    const { process, neighbours } = this;
+    this.#listing = undefined;
+    const { routes, options } = this.#currentListing();
+
+    // With other default ports, the simulation doesn't know where the sites listen.
+    const unknown = unknownGlobalOptions(options).filter((name) => name.endsWith('_port'));
+    if (unknown.length > 0) return [...routes.values()].map((route) => ({ ...route, requests: [], unknown }));
+    if (!readsLabels(process) || !lacksSwarmAccess(process, neighbours)) return [...routes.values()];
+
+    const all = caddyRoutes(readCaddyfiles(collectedCaddyfiles(process, neighbours, true), process.env));
+    return [...all.values()].map((route) =>
+      route.owner ? { ...route, requests: [], dropped: { reason: 'no access' } } : route,
+    );
+  }
+
+  /** Starts the record of a trial request, with the unknown settings that apply to all sites. */
+  #beginVisit(): ProxyVisit | undefined {
+    const { process } = this;
+    const visit = beginVisit(process);
+    if (!visit) return undefined;
+
+    noteUnknown(visit, unknownGlobalOptions(this.#currentListing().options));
+    if (readsLabels(process)) noteUnknown(visit, unknownLabelSettings(process));
+    return visit;
+  }
+
+  /** Records the `reverse_proxy` that takes a trial request. `lines` is its block. */
+  #noteRoute(visit: ProxyVisit, lines: readonly Directive[]): void {
+    const route = this.#currentListing().routes.get(lines);
+    visit.route = route;
+    if (route?.intended?.some((service) => hasOtherIngress(this.process, this.neighbours, service)))
+      visit.unknown.add('CADDY_INGRESS_NETWORKS');
   }
 
   /**
@@ -259,6 +292,7 @@ export class Caddy implements Server {
       return { status: 200, body: '' };
     }
     if (port === adminPort) return { status: 200, headers: { 'content-type': 'application/json' }, body: '{}\n' };
+    const visit = this.#beginVisit();
     const sites = this.#sites;
     const all = sites.flatMap(({ addresses }) => addresses);
     const text = this.#text ?? '';
@@ -271,10 +305,14 @@ export class Caddy implements Server {
     // When Caddy is configured by labels, a base Caddyfile that isn't read here may define more host names.
     const knowsAll = isSure && !addsNames.test(text) && !readsLabels(this.process);
     if (knowsAll && tls && !all.some(certifies)) return withoutHandshake('internal error');
-    return { ...this.#page(sites, port, request), tls: tls?.hasHttp2 && !lacksHttp2.test(text) ? 'h2' : undefined };
+    return {
+      ...this.#page(sites, port, { ...request, visit }),
+      tls: tls?.hasHttp2 && !lacksHttp2.test(text) ? 'h2' : undefined,
+    };
   }
 
-  #page(sites: readonly CaddySite[], port: number, request: HttpRequest): HttpReply {
+  #page(sites: readonly CaddySite[], port: number, request: Asked): HttpReply {
+    const { visit } = request;
     const host = askedHost(request);
     const places = sites
       .flatMap(({ addresses, directives }) => addresses.map((address) => ({ ...address, directives })))
@@ -290,8 +328,12 @@ export class Caddy implements Server {
       ...request,
       headers: { ...request.headers, 'x-forwarded-proto': site?.isSecure ? 'https' : 'http' },
     };
-    const { isError, ...reply }: Reply = (site && this.#serve(site.directives, asked)) ?? goResponse(200, '', own);
-    if (!site || !isError) return reply;
+    if (visit && site && hasUnknownTls(site, site.directives, this.#currentListing().options)) visit.unknown.add('tls');
+
+    const served = site && this.#serve(site.directives, asked);
+    if (!served) noteEnd(visit, 'no route');
+    const { isError, ...reply }: Reply = served ?? goResponse(200, '', own);
+    if (!site || !isError || visit?.route) return reply;
     const handler = site.directives.find(
       ({ words: [name, ...codes] }) =>
         name === 'handle_errors' &&
@@ -304,7 +346,8 @@ export class Caddy implements Server {
   }
 
   #serve(block: readonly Directive[], request: Asked, above = '/srv', isRoute = false): Reply | undefined {
-    const reply = this.#act(block, request, above, isRoute);
+    const acting = request.visit ? enterBlock(request.visit, block, request) : block;
+    const reply = this.#act(acting, request, above, isRoute);
     return reply && withoutHeaders(reply, fieldsOf(request, block));
   }
 
@@ -313,6 +356,7 @@ export class Caddy implements Server {
    * first response wins.
    */
   #act(block: readonly Directive[], given: Asked, above: string, isRoute: boolean): Reply | undefined {
+    const { visit } = given;
     let request = given;
     const reached = () => (isRoute ? reachedDirectives(block, request) : block);
     const all = (...names: readonly string[]) => matchingDirectives(request, reached(), ...names);
@@ -338,6 +382,8 @@ export class Caddy implements Server {
         request = { ...request, path };
       }
     for (const { words } of reached().filter((one) => one.words[0] === 'try_files')) {
+      // The real container may have other files.
+      visit?.unknown.add('try_files');
       const { fs } = this.process;
       const isThere = (path: string) =>
         fs.exists(joinWithin(root, path)) && fs.isFolder(joinWithin(root, path)) === path.endsWith('/');
@@ -349,6 +395,8 @@ export class Caddy implements Server {
       if (found) request = { ...request, path: rewritten(request.path, found.replace(/^\/?/, '/')) };
     }
     for (const { rest, lines } of all('basic_auth', 'basicauth')) {
+      visit?.guards.add('login');
+      if (visit && !request.isProbe) continue;
       // In Caddy 1, the plain password follows the user name.
       const isOld = rest.length === 2 && !/^(?:argon2id|[bs]crypt)$/.test(rest[0]!);
       const users = isOld
@@ -357,6 +405,8 @@ export class Caddy implements Server {
       if (!isLoggedIn(users, request.headers.authorization))
         return reply(401, { 'www-authenticate': `Basic realm="${(!isOld && rest[1]) || 'restricted'}"` });
     }
+    if (visit)
+      for (const { rest, lines } of all('forward_auth')) askForLogin(this.process, visit, rest[0] ?? '', lines);
     const fields = all('request_header').map(({ rest }) => rest);
     request = { ...request, headers: changedHeaders(request.headers, fields, fill) };
     const [inner] = all('handle', 'handle_path', 'route');
@@ -387,11 +437,15 @@ export class Caddy implements Server {
     }
     const [proxy] = all('reverse_proxy', 'proxy');
     if (proxy) {
+      if (visit) this.#noteRoute(visit, proxy.lines);
       const more = proxy.lines.flatMap(({ words }) => (words[0] === 'to' ? words.slice(1) : []));
       const found = proxy.lines.flatMap((line) => dynamicUpstreams(this.process, line));
       return this.#pass(found.length > 0 ? found : [...proxy.rest, ...more], proxy.lines, request, set);
     }
     if (all('file_server', 'root').length === 0) return undefined;
+    // Only Caddy 1 serves files without `file_server`.
+    if (all('file_server').length === 0) visit?.unknown.add('root');
+    noteEnd(visit, 'file');
     const ownRoot = all('file_server')[0]?.lines.find(({ words }) => words[0] === 'root')?.words[1];
     return this.#file(ownRoot ?? root, request, reply);
   }
@@ -399,18 +453,23 @@ export class Caddy implements Server {
   #pass(
     upstreams: readonly string[],
     lines: readonly Directive[],
-    request: HttpRequest,
+    { visit, ...request }: Asked,
     set: Readonly<Record<string, string>>,
   ): Reply {
     const goesOn = lines.some(({ words }) => avoidsFailures.test(words[0] ?? ''));
-    const places = upstreams.flatMap((text) => {
-      const { scheme, host, port } = parseSiteAddress(text);
+    const resolved = upstreams.map(upstreamAt).flatMap((server) => {
+      const { host } = server;
       const [address] = /^[\d.]+$/.test(host) ? [host] : hostAddresses(this.process, host || 'localhost');
       // An upstream whose name doesn't resolve still gets its share of requests, unless Caddy is configured to skip
       // failing upstreams.
       const counts = address || (!goesOn && /^[\w.-]+$/.test(host));
-      return counts ? [{ host, address: address ?? '', port: Number(port ?? (scheme === 'https' ? 443 : 80)) }] : [];
+      return counts ? [{ ...server, address: address ?? '' }] : [];
     });
+    const places = healthyServers(
+      visit,
+      resolved,
+      (server, checks) => !checks || passesActiveCheck(this.process, lines, server, checks),
+    );
     const [, policy, ...weights] = lines.find(({ words }) => words[0] === 'lb_policy')?.words ?? [];
     const shares = places.map((_, at) => (policy === 'weighted_round_robin' ? Number(weights[at] ?? 1) : 1));
     const byClient = /^(?:client_)?ip_hash$/.test(policy ?? '') ? hashText(request.client ?? '') >>> 0 : undefined;
@@ -451,6 +510,7 @@ export class Caddy implements Server {
         spellings: undefined,
         headers: { ...changed(passedHeaders(reply.headers ?? {}), 'header_down'), via: '1.1 Caddy', ...set },
       }),
+      visit,
     );
   }
 

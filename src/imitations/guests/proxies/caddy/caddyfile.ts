@@ -4,6 +4,15 @@ export interface Directive {
   readonly block: readonly Directive[];
   /** True if the line has a block in braces, even an empty one. */
   readonly isOpen: boolean;
+  /** The Caddyfile that has the directive. Only a site's outermost directives say this. */
+  readonly origin?: Caddyfile;
+}
+
+/** A Caddyfile's text, and the file or the service's label that it comes from. */
+export interface Caddyfile {
+  readonly text: string;
+  readonly declaredAt?: string | undefined;
+  readonly owner?: string | undefined;
 }
 
 /** A site's address. An empty host matches all names. */
@@ -12,6 +21,8 @@ interface Address {
   readonly port: number;
   /** True if the site has its own certificate and port 80 redirects to it. */
   readonly isSecure: boolean;
+  /** True if Caddy 2 uses TLS here by default. The simulation imitates that only for a name on port 443. */
+  readonly mayBeSecure: boolean;
 }
 
 export interface CaddySite {
@@ -44,7 +55,8 @@ export function parseSiteAddress(text: string) {
 function addressOf(text: string): Address {
   const { scheme, host, port } = parseSiteAddress(text);
   const isPlain = scheme === 'http' || host === '' || (port !== undefined && port !== '443');
-  return { host: host.toLowerCase(), port: Number(port ?? (isPlain ? 80 : 443)), isSecure: !isPlain };
+  const mayBeSecure = scheme ? scheme === 'https' : port === '443' || (host !== '' && port !== '80');
+  return { host: host.toLowerCase(), port: Number(port ?? (isPlain ? 80 : 443)), isSecure: !isPlain, mayBeSecure };
 }
 
 /** Fills the arguments of an `import` into a snippet's `{args[0]}` placeholders, or the older `{args.0}`. */
@@ -64,28 +76,38 @@ function linesOf(text: string, env: ReadonlyMap<string, string>): Directive[] {
   return blockOf(filled.split(/\r?\n/));
 }
 
+/** Returns the global options of Caddyfiles, and the imports beside their sites, which aren't read. */
+export const globalOptionsOf = (origins: readonly Caddyfile[], env: ReadonlyMap<string, string>): Directive[] =>
+  origins
+    .flatMap(({ text }) => linesOf(text, env))
+    .flatMap((line) => {
+      if (line.words[0] === 'import') return line;
+      return line.words.length === 0 ? line.block : [];
+    });
+
 /** Parses Caddyfiles into sites. A site may import a snippet from any of the files. */
-export function readCaddyfiles(texts: readonly string[], env: ReadonlyMap<string, string>): readonly CaddySite[] {
-  const files = texts.map((text) => linesOf(text, env));
+export function readCaddyfiles(origins: readonly Caddyfile[], env: ReadonlyMap<string, string>): readonly CaddySite[] {
+  const files = origins.map(({ text }) => linesOf(text, env));
   const snippets = new Map(files.flat().map(({ words, block }) => [/^\((.*)\)$/.exec(words[0] ?? '')?.[1], block]));
   const whole = (directives: readonly Directive[], depth = 0): Directive[] =>
     directives.flatMap(({ words, block, isOpen }) =>
-      words[0] === 'import' && depth < 10
+      words[0] === 'import' && depth < 10 && snippets.has(words[1])
         ? whole(withArguments(snippets.get(words[1]) ?? [], words.slice(2)), depth + 1)
         : [{ words, block: whole(block, depth), isOpen }],
     );
   // Skips the unnamed block of global options. A file may also be a single site without braces.
-  const sites = files.flatMap((top): readonly Omit<Directive, 'isOpen'>[] => {
-    const named = top.filter(({ words }) => words.length > 0 && !words[0]!.startsWith('('));
+  const sites = origins.flatMap((origin, at) => {
+    const named = (files[at] ?? []).filter(({ words }) => words.length > 0 && !words[0]!.startsWith('('));
     const [first, ...rest] = named;
-    return first && !first.isOpen ? [{ words: first.words, block: rest }] : named;
+    const own = first && !first.isOpen ? [{ words: first.words, block: rest }] : named;
+    return own.map(({ words, block }) => ({ words, block: whole(block).map((line) => ({ ...line, origin })) }));
   });
   // Several files may add directives to the same site.
   const joined = new Map<string, readonly Directive[]>();
   for (const { words, block } of sites) joined.set(words.join(','), [...(joined.get(words.join(',')) ?? []), ...block]);
   return [...joined].map(([names, block]) => ({
     addresses: names.split(',').filter(Boolean).map(addressOf),
-    directives: whole(block),
+    directives: block,
   }));
 }
 
@@ -112,7 +134,7 @@ export function unknownDirective(file: string, text: string, env: ReadonlyMap<st
   if (lines.some((line) => isOpen(line) || /[,\\]\s*$/.test(line))) return undefined;
   const top = blockOf([...lines]);
   if (top.some(({ words }, at) => words[0] === 'import' || (at > 0 && words.length === 0))) return undefined;
-  const names = readCaddyfiles([text], env).flatMap(({ directives }) => namesIn(directives));
+  const names = readCaddyfiles([{ text }], env).flatMap(({ directives }) => namesIn(directives));
   const name = names.find((one) => /^[a-z_-]+$/.test(one) && !known.has(one));
   const number = 1 + lines.findIndex((line) => line.trim().split(/\s/)[0] === name);
   return name && `Error: adapting config using caddyfile: ${file}:${number}: unrecognized directive: ${name}\n`;

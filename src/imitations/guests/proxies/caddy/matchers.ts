@@ -6,6 +6,7 @@ import type { Directive } from './caddyfile';
 
 /** A directive that matches a request, split into its matcher, its other arguments and its block. */
 interface Meant {
+  readonly name: string;
   readonly matcher: string;
   readonly rest: readonly string[];
   readonly lines: readonly Directive[];
@@ -79,21 +80,37 @@ function fits(matcher: string, block: readonly Directive[], request: HttpRequest
   return holdAll(block.filter(({ words }) => words[0] === matcher).flatMap(conditionsOf), request);
 }
 
+/** Returns a directive's matcher, or an empty string if it has none. */
+export function matcherOf({ words: [name, matcher = '', ...rest] }: Directive): string {
+  const isValue = rest.length === 0 && (name === 'redir' || name === 'root' || name === 'rewrite');
+  return !isValue && name !== 'try_files' && /^(?:[/@]|\*$)/.test(matcher) ? matcher : '';
+}
+
+/** Returns the words of each condition that a matcher has, including those under `not`. */
+export function conditionsOfMatcher(matcher: string, block: readonly Directive[]): (readonly string[])[] {
+  if (matcher.startsWith('/')) return [['path', matcher]];
+
+  const wordsIn = (line: Directive): (readonly string[])[] =>
+    conditionsOf(line).flatMap((inner) => (inner.words[0] === 'not' ? wordsIn(inner) : [inner.words]));
+  return block.filter(({ words }) => words[0] === matcher).flatMap(wordsIn);
+}
+
 /** Returns a block's directives that have one of these names and match the request, longest path first. */
 export function matchingDirectives(
   request: HttpRequest,
   block: readonly Directive[],
   ...names: readonly string[]
 ): Meant[] {
-  const found = block.flatMap(({ words: [name = '', ...rest], block: lines }): Meant[] => {
+  const found = block.flatMap((line): Meant[] => {
+    const [name = '', ...rest] = line.words;
     if (!names.includes(name)) return [];
-    const [matcher = ''] = rest;
-    const isValue = rest.length === 1 && (name === 'redir' || name === 'root');
-    if (isValue || !/^(?:[/@]|\*$)/.test(matcher)) return [{ matcher: '', rest, lines }];
+    const lines = line.block;
+    const matcher = matcherOf(line);
+    if (matcher === '') return [{ name, matcher, rest, lines }];
     // In Caddy 1, a path matches as a prefix.
     const isOld = name === 'proxy' || (name === 'basicauth' && rest.length === 3);
     const isMeant = matcher === '*' || (isOld ? askedPath(request).startsWith(matcher) : fits(matcher, block, request));
-    return isMeant ? [{ matcher, rest: rest.slice(1), lines }] : [];
+    return isMeant ? [{ name, matcher, rest: rest.slice(1), lines }] : [];
   });
   // Directives with named matchers stay in file order.
   const rank = ({ matcher }: Meant) => (matcher.startsWith('@') ? 1 : matcher.length * 2 * Number(matcher !== '*'));

@@ -1,10 +1,15 @@
 import { arrayOrEmpty, tryParseJson } from '../../../../formats/json';
+import type { Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
+import type { ProxyRoute } from '../../../../simulation/daemon/proxy-routes';
+import { beginVisit, recordCall } from '../../../../simulation/daemon/proxy-routes';
 import { stripPrefixLength } from '../../../../simulation/network/address';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { hostAddresses, httpRequest } from '../../../../simulation/unix';
 import { json, parsePath } from '../../common/http';
+import { noteEnd, noteUnknown } from '../trial/visits';
 import { haproxyConfig, sortedByAclName } from './haproxy-cfg';
+import { flowRoute, unknownFlowSettings } from './listing';
 import type { ProxyService } from './proxy-service';
 import { matchesProxyService, ProxyRequestError, readService } from './proxy-service';
 
@@ -31,6 +36,7 @@ export class FlowProxy implements Server {
 
   constructor(
     private readonly process: Process,
+    private readonly neighbours: () => Neighbours,
     known?: unknown,
   ) {
     if (known !== undefined) {
@@ -43,6 +49,16 @@ export class FlowProxy implements Server {
 
   get state(): unknown {
     return [...this.#services.values()];
+  }
+
+  /** Lists only the routes from labels, because a copy of a swarm lacks those that someone sent to the API. */
+  routes(): readonly ProxyRoute[] {
+    this.#readListener();
+    return [...this.#services.values()].filter((service) => 'com.df.notify' in this.#labelsOf(service)).map(flowRoute);
+  }
+
+  #labelsOf({ serviceName }: ProxyService) {
+    return this.neighbours().swarm('a manager')?.named('service', serviceName)?.Spec.Labels ?? {};
   }
 
   answer(port: number, request: HttpRequest): HttpReply {
@@ -119,8 +135,16 @@ export class FlowProxy implements Server {
     const service = sortedByAclName([...this.#services.values()]).find((one) =>
       matchesProxyService(one, port, request.headers.host ?? '', path),
     );
+    const visit = beginVisit(this.process);
+    noteEnd(visit, service ? 'no server' : 'no route');
     if (!service) return { ...unavailable, hops: [`haproxy on ${me}: no rule fits ${path}, 503`] };
     const { serviceName, outboundHostname } = service;
+    if (visit) {
+      visit.route = flowRoute(service);
+      noteUnknown(visit, unknownFlowSettings(this.process, this.#labelsOf(service)));
+    }
+
+    const server = { host: outboundHostname, port: service.port };
     const hops: string[] = [];
     for (let attempt = 0; attempt <= retries; attempt++) {
       const [address] = hostAddresses(this.process, outboundHostname);
@@ -129,12 +153,14 @@ export class FlowProxy implements Server {
         break;
       }
       hops.push(`haproxy on ${me}: backend ${serviceName}-be, ${outboundHostname} is ${address}, port ${service.port}`);
-      const outcome = this.process.http(address, service.port, {
-        ...request,
-        isConfigured: true,
-        isPlain: undefined,
-        tls: undefined,
-      });
+      const outcome = recordCall(visit, { purpose: 'forward', server, address, path }, () =>
+        this.process.http(address, service.port, {
+          ...request,
+          isConfigured: true,
+          isPlain: undefined,
+          tls: undefined,
+        }),
+      );
       hops.push(...outcome.hops);
       if (outcome.kind === 'answer') {
         hops.push(`back through haproxy on ${me}: ${outcome.status}`);

@@ -1,4 +1,6 @@
 import type { Backend, HttpReply, Server } from '../../../../simulation/daemon/guest';
+import type { ProxyRoute, ProxyVisit, ServerProtocol } from '../../../../simulation/daemon/proxy-routes';
+import { beginVisit, recordCall } from '../../../../simulation/daemon/proxy-routes';
 import { timestamp } from '../../../../simulation/runtime';
 import { hashText } from '../../../../simulation/runtime/hash';
 import type { HttpRequest, Process, Program } from '../../../../simulation/unix';
@@ -10,6 +12,9 @@ import { base64, splitSetCookie } from '../../../../simulation/unix/programs/htt
 import { forwardToUpstreams } from '../../common/forward';
 import { WeightedRoundRobin } from '../../common/round-robin';
 import { askedPath, healthCheckRequest } from '../../common/site';
+import { healthyServers, noteEnd, noteUnknown } from '../trial/visits';
+import { unknownKeywords } from './known';
+import { haproxyRoutes, isBackend, loopbackAddress, routeIdentity } from './listing';
 import type { Line, Section } from './rules';
 import {
   cookiesOf,
@@ -18,16 +23,17 @@ import {
   keywordArguments,
   metricsPlaceholder,
   Passage,
+  testsOfCondition,
   unauthorized,
   withHeader,
   wordAfter,
 } from './rules';
-import { Addresses, serversOf, slotsOf } from './servers';
+import { Addresses, addressFacts, onlyLookup, serversOf, slotsOf } from './servers';
 import type { Row } from './statistics';
 import { metrics, statistics } from './statistics';
 
 /** A backend server, with the options from its own line and from `default-server`. */
-interface Checked {
+interface Checked extends Backend {
   readonly address: string;
   readonly port: number;
   readonly options: readonly string[];
@@ -169,14 +175,13 @@ export class Haproxy implements Server {
 
   #mistakes(file: string): string[] {
     const lines = (this.process.fs.read(normalizePath(file, this.process.cwd)) ?? '').split('\n');
-    const isBackend = (name = '') =>
-      this.#sections.some((one) => one.name === name && /^(?:backend|listen)$/.test(one.kind));
+    const hasBackend = (name = '') => this.#sections.some((one) => one.name === name && isBackend(one));
     // With several `-f` files, the backends may be defined in another file.
     const isAlone = !this.#hasMoreFiles;
     const found = this.#sections.filter(isProxy).flatMap(({ kind, name, lines }) =>
       lines.flatMap(({ words: [word = '', value = ''], number }) => {
         if (!keywords.test(word)) return `parsing [${file}:${number}] : unknown keyword '${word}' in '${kind}' section`;
-        const isLost = /^(?:default|use)_backend$/.test(word) && isAlone && !/[%$]/.test(value) && !isBackend(value);
+        const isLost = /^(?:default|use)_backend$/.test(word) && isAlone && !/[%$]/.test(value) && !hasBackend(value);
         return isLost ? `Proxy '${name}': unable to find required ${word}: '${value}'.` : [];
       }),
     );
@@ -191,29 +196,69 @@ export class Haproxy implements Server {
     return this.process.argv.filter((word) => word === '-f').length > 1;
   }
 
-  #listening(port: number): Section | undefined {
+  #listening(port: number, client = '127.0.0.1'): Section | undefined {
+    const isOpen = (place: string) =>
+      place.endsWith(`:${port}`) && (client.startsWith('127.') || !loopbackAddress.test(place));
     return this.#sections.find(({ lines }) =>
-      lines.some(
-        ({ words: [word, place = ''] }) => word === 'bind' && place.split(',').some((one) => one.endsWith(`:${port}`)),
-      ),
+      lines.some(({ words: [word, places = ''] }) => word === 'bind' && places.split(',').some(isOpen)),
     );
   }
 
-  listens(port: number): boolean {
+  listens(port: number, client?: string): boolean {
     this.#read(this.make?.());
-    return this.#listening(port) !== undefined;
+    return this.#listening(port, client) !== undefined;
   }
 
   backends(): readonly Backend[] {
-    // Reports no backends for a file that the image generates, because the user didn't write it.
-    const slots = this.make ? [] : this.#sections.flatMap((section) => this.#places(section, false));
-    return slots.flatMap(({ host, port, line, address, options, isTemplate }) => {
-      const isKept = address !== '' && !options.includes('resolvers');
-      const kept = isKept ? { addresses: [address], setting: 'server … resolvers docker' } : undefined;
-      const hasPort = /:\d+$/.test(line.words[isTemplate ? 3 : 2] ?? '');
-      const declaredAt = `${haproxyFile(this.process.argv)}:${line.number}`;
-      return options.includes('disabled') ? [] : [{ host, port: hasPort ? port : undefined, declaredAt, kept }];
+    return this.routes().flatMap(({ servers }) => servers);
+  }
+
+  routes(): readonly ProxyRoute[] {
+    // Reports no routes for a file that the image generates, because the user didn't write it.
+    if (this.make) return [];
+
+    return haproxyRoutes({
+      file: haproxyFile(this.process.argv),
+      env: this.process.env,
+      sections: this.#sections,
+      defaultOf: (frontend) => this.#setting(frontend, 'default_backend')?.[0] ?? frontend.name,
+      serversOf: (backend) =>
+        this.#places(backend, false)
+          .filter(({ options, line }, at, all) => !options.includes('disabled') && line !== all[at - 1]?.line)
+          .map((server) => ({ ...server, port: server.givenPort })),
     });
+  }
+
+  /** Records the unknown settings of a frontend that a trial request has got to. */
+  #noteFrontend(visit: ProxyVisit, frontend: Section): void {
+    const global = this.#sections.flatMap(({ kind, lines }) => (kind === 'global' ? lines : []));
+    noteUnknown(visit, unknownKeywords([...global, ...this.#withDefaults(frontend)]));
+    if (this.#hasMoreFiles) visit.unknown.add('-f');
+
+    // The simulation doesn't tell named sections of defaults apart.
+    const defaults = this.#sections.filter(({ kind }) => kind === 'defaults');
+    if (defaults.length > 1 && defaults.some(({ name }) => name !== '')) visit.unknown.add('defaults');
+
+    // Without HTTP mode, it depends on timing whether a rule sees the request.
+    const hasRules = () => frontend.lines.some(({ words }) => testsOfCondition(words, frontend).length > 0);
+    if (!this.#readsHttp(frontend) && hasRules()) visit.unknown.add('mode');
+  }
+
+  /** Records the backend that takes a trial request, and its unknown settings. */
+  #noteBackend(visit: ProxyVisit, frontend: Section, backend: Section): void {
+    visit.route = routeIdentity(frontend, backend);
+    noteUnknown(visit, unknownKeywords(this.#withDefaults(backend)));
+    if (this.#readsHttp(frontend) && !this.#readsHttp(backend)) visit.unknown.add('mode');
+
+    for (const server of this.#places(backend, false)) {
+      const { address, options } = server;
+      const name = wordAfter(options, 'resolvers');
+      const resolvers = this.#sections.find((section) => section.kind === 'resolvers' && section.name === name);
+      if (name) noteUnknown(visit, resolvers ? unknownKeywords(resolvers.lines) : ['resolvers']);
+      if (options.includes('ssl') && wordAfter(options, 'verify') !== 'none') visit.unknown.add('server verify');
+      // The real HAProxy may start before its server has a name.
+      if (address && onlyLookup(server)) visit.unknown.add('init-addr');
+    }
   }
 
   /**
@@ -249,14 +294,19 @@ export class Haproxy implements Server {
 
   answer(port: number, request: HttpRequest): HttpReply {
     const { env, stderr } = this.process;
-    const frontend = this.#listening(port);
+    const frontend = this.#listening(port, request.client);
     if (!frontend) return { status: 400, body: '' };
-    const passage = new Passage(request, this.#sections, env, (what) => {
+
+    const visit = beginVisit(this.process);
+    const warn = (what: string) => {
       if (!this.#told.has(what)) stderr(`[WARNING]  (1) : the simulation doesn't know '${what}': it has no effect\n`);
       this.#told.add(what);
-    });
+    };
+    const passage = new Passage(request, this.#sections, env, visit ? (what) => visit.unknown.add(what) : warn, visit);
+    if (visit) this.#noteFrontend(visit, frontend);
+
     const reply = this.#route(port, frontend, passage);
-    if (!request.isProbe) this.#note(frontend, request, passage.facts, reply);
+    if (!request.isProbe && !visit) this.#note(frontend, request, passage.facts, reply);
     // Since version 2, HAProxy writes all header names in lower case.
     const isOld = this.make !== undefined || env.get('HAPROXY_VERSION')?.startsWith('1.');
     if (isOld || !this.#readsHttp(frontend)) return reply;
@@ -300,9 +350,14 @@ export class Haproxy implements Server {
       keywordArguments(frontend, 'use_backend').find((words) => passage.holds(words, frontend)) ??
       this.#setting(frontend, 'default_backend') ??
       [];
-    const backend = this.#sections.find((one) => /^(?:backend|listen)$/.test(one.kind) && one.name === name);
+    const backend = this.#sections.find((one) => isBackend(one) && one.name === name);
     passage.facts.set('be_name', name);
-    if (!backend) return this.#readsHttp(frontend) ? unavailable : closed;
+    if (!backend) {
+      noteEnd(passage.visit, 'no route');
+      return this.#readsHttp(frontend) ? unavailable : closed;
+    }
+
+    if (passage.visit) this.#noteBackend(passage.visit, frontend, backend);
     return (backend !== frontend && this.#enter(backend, passage)) || this.#pass(frontend, backend, passage);
   }
 
@@ -323,6 +378,7 @@ export class Haproxy implements Server {
 
   /** Returns a backend's servers, each with its address (which may be empty) and its cookie value. */
   #places(backend: Section, isDynamic: boolean) {
+    const usualProtocol = this.#readsHttp(backend) ? 'http' : 'tcp';
     const slots = slotsOf(backend, (words) => this.#optionsOf(backend, words));
     return this.#addresses.of(this.process, backend.name, slots).map((server, index) => {
       const { address, line, options } = server;
@@ -331,7 +387,10 @@ export class Haproxy implements Server {
       const weight = Number(wordAfter(options, 'weight') ?? 1) || 0;
       const cookie = wordAfter(line.words, 'cookie') ?? hash;
       const id = wordAfter(line.words, 'id') ?? String(index + 1);
-      return { ...server, id, port: server.port ?? 80, cookie, weight };
+      const protocol: ServerProtocol = options.includes('ssl') ? 'https' : usualProtocol;
+      const declaredAt = `${haproxyFile(this.process.argv)}:${line.number}`;
+      const facts = { protocol, declaredAt, givenPort: server.port, ...addressFacts(server, address) };
+      return { ...server, ...facts, id, port: server.port ?? 80, cookie, weight };
     });
   }
 
@@ -339,7 +398,8 @@ export class Haproxy implements Server {
    * Runs a server's health check on demand and returns its status. A plain TCP check runs only if `isShown` or the
    * address is stale, since a request would find the failure anyway.
    */
-  #status(backend: Section, { address, port, options, isStale }: Checked, isShown = isStale): string {
+  #status(backend: Section, server: Checked, isShown: boolean, visit?: ProxyVisit): string {
+    const { address, port, options, isStale } = server;
     if (options.includes('disabled')) return 'MAINT';
     if (!address) return isStale && options.includes('check') ? 'DOWN' : 'MAINT (resolution)';
     if (!options.includes('check')) return 'no check';
@@ -350,7 +410,17 @@ export class Haproxy implements Server {
     if (!check && !isShown) return 'UP';
     const sent = this.#setting(backend, 'http-check', 'send') ?? [];
     const path = wordAfter(sent, 'uri') ?? check?.find((word) => word.startsWith('/')) ?? '/';
-    const outcome = this.process.http(address, port, healthCheckRequest(path, address));
+    // Many imitated servers know only GET, so only a trial request uses HAProxy's own method.
+    const method = wordAfter(sent, 'meth') ?? check?.find((word) => /^[A-Z]+$/.test(word)) ?? 'OPTIONS';
+    const host =
+      wordAfter(
+        sent.map((word) => word.toLowerCase()),
+        'host',
+      ) ?? address;
+    const asked = { ...healthCheckRequest(path, host), ...(visit && { method }) };
+    const outcome = recordCall(visit, { purpose: 'health', server, address, path }, () =>
+      this.process.http(address, port, asked),
+    );
     if (outcome.kind !== 'answer') return 'DOWN';
     const [kind, wanted = ''] = this.#setting(backend, 'http-check', 'expect') ?? [];
     // The check passes if the simulation doesn't know the server's pages or can't evaluate the `expect` rule.
@@ -359,15 +429,21 @@ export class Haproxy implements Server {
   }
 
   #pass(frontend: Section, backend: Section, passage: Passage): HttpReply {
-    const { request } = passage;
+    const { request, visit } = passage;
     const { client = '127.0.0.1' } = request;
     const sections = [...new Set([backend, frontend])].filter((one) => this.#readsHttp(one));
     const [cookie, ...manner] = (sections.includes(backend) && this.#setting(backend, 'cookie')) || [];
-    const places = this.#places(backend, manner.includes('dynamic')).filter(
-      // A health check that arrives at this proxy triggers no further checks.
-      (one) =>
-        request.isProbe ? one.address && !one.options.includes('disabled') : !isOut(this.#status(backend, one)),
+    const enabled = this.#places(backend, manner.includes('dynamic')).filter(
+      ({ address, options }) => address && !options.includes('disabled'),
     );
+    // A health check that arrives at this proxy triggers no further checks.
+    const places = request.isProbe
+      ? enabled
+      : healthyServers(
+          visit,
+          enabled,
+          (server, checks) => !isOut(this.#status(backend, server, server.isStale, checks)),
+        );
     const [, sent] = cookiesOf(request).find(([name]) => name === cookie) ?? [];
     const held = places.find((one) => sent && one.cookie === (manner.includes('prefix') ? sent.split('~')[0] : sent));
     const first = places.filter(({ isBackup, weight }) => !isBackup && weight > 0);
@@ -392,14 +468,15 @@ export class Haproxy implements Server {
         headers = withHeader(headers, name, client);
     }
     const failure = sections.length > 0 ? unavailable : closed;
-    return forwardToUpstreams(this.process, 'haproxy', tried, { ...request, headers }, failure, (given, server) => {
+    const finish = (given: HttpReply, server: (typeof tried)[number]): HttpReply => {
       passage.facts.set('srv_name', server.name).set('srv_id', server.id);
       const { connection: _, ...others } = given.headers ?? {};
       const passed = sections.length > 0 ? { ...given, headers: others } : given;
       const reply = sections.reduce((one, section) => passage.leave(section, one), passed);
       if (cookie === undefined || server.cookie === undefined) return reply;
       return { ...reply, headers: withCookie(reply.headers ?? {}, cookie, server.cookie, manner, server === held) };
-    });
+    };
+    return forwardToUpstreams(this.process, 'haproxy', tried, { ...request, headers }, failure, finish, visit);
   }
 
   /**

@@ -1,4 +1,5 @@
 import type { HttpReply } from '../../../../simulation/daemon/guest';
+import type { ProxyVisit } from '../../../../simulation/daemon/proxy-routes';
 import { cidrsOverlap } from '../../../../simulation/network/ipam';
 import type { HttpRequest } from '../../../../simulation/unix';
 import { isLoggedIn } from '../../../../simulation/unix/programs/accounts/passwords';
@@ -81,6 +82,38 @@ export function regexOrNoMatch(text: string): RegExp {
   }
 }
 
+const methodSuffix = /^[\w.]+?_(beg|end|reg|dom|sub|dir)\b/;
+const knownMethod = /^(?:beg|end|reg|dom|sub|dir|str|found|bool)$/;
+const comparison = /^(?:eq|ge|gt|le|lt|\d*:\d+)$/;
+const conditionTerm = /!?\s*\{[^}]*\}|(?:! )?\S+/g;
+/** Matches the samples whose values follow from a route's own request. A real client may have others for the rest. */
+const routeSample = /^(?:ssl_fc|dst_port|always_|path|url(?!_)|method)/;
+
+/** Splits an ACL test such as `hdr(host) -i example.com` or `path_beg /api` into a sample, a match method and values. */
+export function readTest([what = '', ...rest]: readonly string[]) {
+  const ending = methodSuffix.exec(what)?.[1];
+  const values = rest.filter((word, index) => !word.startsWith('-') && rest[index - 1] !== '-m');
+  return { sample: ending ? what.replace(`_${ending}`, '') : what, method: ending ?? wordAfter(rest, '-m'), values };
+}
+
+/** Returns the alternatives of the condition after `if` or `unless`, each as its ACL names and `{ ... }` tests. */
+function alternativesOf(words: readonly string[]): string[][] {
+  const at = words.findIndex((word) => word === 'if' || word === 'unless');
+  const text = at < 0 ? '' : words.slice(at + 1).join(' ');
+  return text.split(/ (?:\|\||or) /i).map((group) => group.match(conditionTerm) ?? []);
+}
+
+function testsOfTerm(term: string, { lines }: Section): (readonly string[])[] {
+  const name = term.replace(/^[!\s]+/, '');
+  const named = lines.filter(({ words }) => words[0] === 'acl' && words[1] === name).map(({ words }) => words.slice(2));
+  const own = name.startsWith('{') ? name.slice(1, -1) : (builtIn[name] ?? name.replace(/^METH_/, 'method '));
+  return named.length > 0 ? named : [own.trim().split(/\s+/)];
+}
+
+/** Returns all tests that a rule's condition refers to. */
+export const testsOfCondition = (words: readonly string[], section: Section): (readonly string[])[] =>
+  alternativesOf(words).flatMap((terms) => terms.flatMap((term) => testsOfTerm(term, section)));
+
 /**
  * A request passing through HAProxy's rules. `ignores` is called for each rule or sample fetch that isn't simulated.
  */
@@ -97,6 +130,7 @@ export class Passage {
     private readonly sections: readonly Section[],
     private readonly env: ReadonlyMap<string, string>,
     private readonly ignores: (what: string) => void,
+    readonly visit?: ProxyVisit,
   ) {}
 
   /** Evaluates a sample expression such as `req.hdr(host),lower`. */
@@ -146,14 +180,14 @@ export class Passage {
     );
   }
 
-  /**
-   * Evaluates an ACL test such as `hdr(host) -i example.com` or `path_beg /api`: a sample, a match method and values.
-   */
-  #fits([what = '', ...rest]: readonly string[]): boolean {
-    const ending = /^[\w.]+?_(beg|end|reg|dom|sub|dir)\b/.exec(what)?.[1];
-    const sign = ending ?? wordAfter(rest, '-m');
-    const value = this.#sample(ending ? what.replace(`_${ending}`, '') : what);
-    const values = rest.filter((word, index) => !word.startsWith('-') && rest[index - 1] !== '-m');
+  /** Evaluates an ACL test. */
+  #fits(test: readonly string[]): boolean {
+    const [what = '', ...rest] = test;
+    const { sample, method: sign, values } = readTest(test);
+    const value = this.#sample(sample);
+    const isExact =
+      sample !== 'src' && knownMethod.test(sign ?? 'str') && !values.some((word) => comparison.test(word));
+    if (!isExact) this.visit?.unknown.add(sample);
     if (rest.includes('-f')) this.ignores('-f');
     if (values.length === 0) return value !== '' && (sign === 'found' || value !== '0');
     const isSmall = rest.includes('-i');
@@ -174,19 +208,32 @@ export class Passage {
    * alternatives.
    */
   holds(words: readonly string[], section: Section): boolean {
-    const at = words.findIndex((word) => word === 'if' || word === 'unless');
-    if (at < 0) return true;
-    const text = words.slice(at + 1).join(' ');
-    const found = text.split(/ (?:\|\||or) /i).some((group) =>
-      (group.match(/!?\s*\{[^}]*\}|(?:! )?\S+/g) ?? []).every((one) => {
-        const name = one.replace(/^[!\s]+/, '');
-        const own = name.startsWith('{') ? name.slice(1, -1) : (builtIn[name] ?? name.replace(/^METH_/, 'method '));
-        const named = keywordArguments(section, 'acl').flatMap(([acl, ...test]) => (acl === name ? [test] : []));
-        const tests = named.length > 0 ? named : [own.trim().split(/\s+/)];
-        return tests.some((test) => this.#fits(test)) !== one.startsWith('!');
-      }),
+    const found = alternativesOf(words).some((terms) =>
+      terms.every((term) => testsOfTerm(term, section).some((test) => this.#fits(test)) !== term.startsWith('!')),
     );
-    return found === (words[at] === 'if');
+    return found !== words.includes('unless');
+  }
+
+  /** Returns true if a request rule applies. A trial request passes the rules that guard a route. */
+  #applies(words: readonly string[], section: Section): boolean {
+    const { visit } = this;
+    if (!visit) return this.holds(words, section);
+
+    const [action = ''] = words;
+    const samples = testsOfCondition(words, section).map((test) => readTest(test).sample);
+    if (action === 'auth' || (action === 'deny' && samples.includes('src'))) {
+      visit.guards.add(action === 'auth' ? 'login' : 'allow list');
+      return false;
+    }
+    if (!this.holds(words, section)) return false;
+
+    const isFinal = action === 'deny' || action === 'return' || action === 'redirect';
+    // A rule that refuses the trial's own path or method may let a real client's pass.
+    const isSure = action === 'deny' ? samples.length === 0 : samples.every((sample) => routeSample.test(sample));
+    if (!isFinal || isSure) return true;
+
+    visit.unknown.add(`http-request ${action}`);
+    return false;
   }
 
   /** Applies a header rule. Returns undefined if the rule isn't about headers. */
@@ -211,13 +258,13 @@ export class Passage {
    */
   enter(section: Section): HttpReply | undefined {
     for (const words of keywordArguments(section, 'http-request')) {
-      if (!this.holds(words, section)) continue;
+      if (!this.#applies(words, section)) continue;
       if (words[0] === 'allow') break;
       const reply = this.#apply(words, section);
       if (reply) return reply;
     }
     for (const words of this.#oldRules(section, 'req')) if (this.holds(words, section)) this.#apply(words, section);
-    const moved = keywordArguments(section, 'redirect').find((words) => this.holds(words, section));
+    const moved = keywordArguments(section, 'redirect').find((words) => this.#applies(['redirect', ...words], section));
     return moved && this.#apply(['redirect', ...moved], section);
   }
 

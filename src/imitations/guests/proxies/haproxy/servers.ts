@@ -1,9 +1,12 @@
 // The servers of HAProxy's backends, and their addresses.
 
+import { say } from '../../../../formats/message';
+import type { Backend } from '../../../../simulation/daemon/proxy-routes';
 import type { Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
 import { noteCachedAddress } from '../../common/upstreams';
 import type { Line, Section } from './rules';
+import { wordAfter } from './rules';
 
 interface Server {
   readonly name: string;
@@ -46,6 +49,31 @@ export function slotsOf(section: Section, optionsOf: (words: readonly string[]) 
   });
 }
 
+const resolversAdvice =
+  'server … resolvers docker (with a section "resolvers docker" that has "nameserver dns 127.0.0.11:53")';
+const ipAddress = /^[\d.]+$/;
+
+/**
+ * Returns when HAProxy looks up a server's name, if it starts without an address for it and has no `resolvers` to
+ * try again.
+ */
+export function onlyLookup({ host, options }: Slot): 'at the start' | 'never' | undefined {
+  const methods = wordAfter(options, 'init-addr')?.split(',') ?? [];
+  if (!methods.includes('none') || options.includes('resolvers') || ipAddress.test(host)) return undefined;
+  return methods.slice(0, methods.indexOf('none')).includes('libc') ? 'at the start' : 'never';
+}
+
+/** Says for the connection checks which address HAProxy keeps for a server, or why it has none. */
+export function addressFacts(slot: Slot, address: string): Pick<Backend, 'error' | 'fix' | 'kept'> {
+  if (slot.options.includes('resolvers')) return {};
+  if (address) return { kept: { addresses: [address], setting: resolversAdvice } };
+
+  const lookup = onlyLookup(slot);
+  const fix = say('Let HAProxy resolve the name while it runs: {0}', resolversAdvice);
+  if (lookup === 'never') return { error: `${slot.host} has no address with "init-addr none" and no resolvers`, fix };
+  return lookup ? { kept: { addresses: [], setting: resolversAdvice }, fix } : {};
+}
+
 /**
  * Caches one address per server. A server keeps the first address found; with `resolvers`, only while its name still
  * resolves to it.
@@ -58,11 +86,13 @@ export class Addresses {
    * or its name no longer resolves to it.
    */
   of(process: Process, backend: string, slots: readonly Slot[]) {
-    const lookUp = (host: string) => (/^[\d.]+$/.test(host) ? [host] : hostAddresses(process, host).toSorted());
+    const lookUp = (host: string) => (ipAddress.test(host) ? [host] : hostAddresses(process, host).toSorted());
     const names = new Map([...new Set(slots.map(({ host }) => host))].map((host) => [host, lookUp(host)]));
     const keyOf = ({ name, host }: Slot) => `${backend}/${name} ${host}`;
     const held = slots.map((slot) => {
       const kept = this.#kept.get(keyOf(slot));
+      const lookup = onlyLookup(slot);
+      if (lookup) return lookup === 'never' ? '' : kept;
       return kept && (!slot.options.includes('resolvers') || names.get(slot.host)!.includes(kept)) ? kept : undefined;
     });
     const taken = new Set(slots.map(({ port }, at) => `${held[at]}:${port}`));
@@ -76,8 +106,8 @@ export class Addresses {
         (isSpare ? undefined : found[at % found.length]) ??
         '';
       taken.add(`${address}:${slot.port}`);
-      if (address) this.#kept.set(keyOf(slot), address);
-      if (address && !follows) noteCachedAddress(process, 'HAProxy', slot.host, address, 'server … resolvers docker');
+      if (address || onlyLookup(slot)) this.#kept.set(keyOf(slot), address);
+      if (address && !follows) noteCachedAddress(process, 'HAProxy', slot.host, address, resolversAdvice);
       // A server without `resolvers` must have had an address at startup, even if the saved swarm doesn't record it.
       const hadOne = !isSpare && (!follows || this.#kept.has(keyOf(slot)));
       return { ...slot, address, isStale: hadOne && !found.includes(address) };

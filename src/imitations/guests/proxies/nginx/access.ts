@@ -1,17 +1,24 @@
 // The rules by which nginx refuses a request.
 
 import type { HttpReply } from '../../../../simulation/daemon/guest';
+import type { ProxyVisit } from '../../../../simulation/daemon/proxy-routes';
 import { cidrsOverlap } from '../../../../simulation/network/ipam';
 import type { Micros } from '../../../../simulation/runtime';
 import { second } from '../../../../simulation/runtime';
 import type { Process } from '../../../../simulation/unix';
 import { delayAnswer } from '../../../../simulation/unix/answer-time';
+import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { isLoggedIn } from '../../../../simulation/unix/programs/accounts/passwords';
 import { namedArgument, nginxDirectivesNamed } from './conf';
 import { logError } from './log';
 import type { Question, Scope } from './request';
 import { directiveArguments, expandNginxVariables, inheritedDirectives } from './request';
 import { nginxStatusPage } from './response';
+
+const addressRules = (scope: Scope) =>
+  scope
+    .map((block) => block.filter(({ name }) => name === 'allow' || name === 'deny'))
+    .find(({ length }) => length > 0) ?? [];
 
 /** Refuses requests that are too large or too frequent, and clients that aren't authorized. */
 export class Access {
@@ -26,6 +33,14 @@ export class Access {
     const [{ args = [method], block = [] } = {}] = nginxDirectivesNamed(own[0], 'limit_except');
     const isFree = args.includes(method) || (method === 'HEAD' && args.includes('GET'));
     const scope = isFree ? own : [block, ...own];
+    if (question.visit) this.#noteGuards(question.visit, scope);
+    // A trial request passes the guards, but a proxy's health check doesn't.
+    if (question.visit && !question.request.isProbe) {
+      const [path = 'off'] = directiveArguments(scope, 'auth_request') ?? [];
+      if (path !== 'off') ask(path);
+      return undefined;
+    }
+
     const early = this.#ofSize(question, scope) ?? this.#ofRate(question, scope);
     if (early) return early;
     const byAddress = this.#ofAddress(question, scope);
@@ -39,6 +54,19 @@ export class Access {
     const { status } = ask(path);
     if (status === 401 || status === 403) return nginxStatusPage(status);
     return status < 300 ? undefined : this.#refuse(question, 500, `auth request unexpected status: ${status}`);
+  }
+
+  #noteGuards({ guards, unknown }: ProxyVisit, scope: Scope): void {
+    const isOn = (name: string) => (directiveArguments(scope, name)?.[0] ?? 'off') !== 'off';
+    const [file = ''] = directiveArguments(scope, 'auth_basic_user_file') ?? [];
+    if (isOn('auth_basic') || isOn('auth_request')) guards.add('login');
+    if (isOn('auth_basic') && !this.process.fs.exists(normalizePath(file, '/etc/nginx')))
+      unknown.add('auth_basic_user_file');
+
+    // If the first rule denies all, no client is permitted.
+    const [first] = addressRules(scope);
+    if (first && first.args[0] !== 'all') guards.add('allow list');
+    else if (first?.name === 'deny') unknown.add('deny');
   }
 
   #refuse(question: Question, status: number, why: string): HttpReply {
@@ -87,10 +115,7 @@ export class Access {
 
   /** Returns `allow` or `deny`, from the first rule that matches the client's address. */
   #ofAddress({ request: { client = '127.0.0.1' } }: Question, scope: Scope): string | undefined {
-    const rules = scope
-      .map((block) => block.filter(({ name }) => name === 'allow' || name === 'deny'))
-      .find(({ length }) => length > 0);
-    return rules?.find(({ args: [who = ''] }) =>
+    return addressRules(scope).find(({ args: [who = ''] }) =>
       /^[\d.]+\/\d+$/.test(who) ? cidrsOverlap(who, `${client}/32`) : who === 'all' || who === client,
     )?.name;
   }

@@ -8,10 +8,6 @@ export const keepAliveTerms = {
   setting: 'zone tasks 64k; resolver 127.0.0.11 valid=5s; server tasks.SERVICE resolve;',
 };
 
-/** Returns the suggested directives that make nginx resolve a name at run time. */
-export const runtimeResolverAdvice = (host: string, port: number): string =>
-  `resolver 127.0.0.11 valid=5s; set $backend ${host}; proxy_pass http://$backend:${port}; (in every location that names ${host})`;
-
 /**
  * Returns true if nginx keeps an upstream connection open. That needs `keepalive` in the upstream, and a request that
  * doesn't ask to close.

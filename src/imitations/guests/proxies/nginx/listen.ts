@@ -5,11 +5,20 @@ import { nginxDirectivesNamed } from './conf';
 const placesOf = ({ block }: Directive): readonly string[] =>
   nginxDirectivesNamed(block, 'listen').map(({ args: [text = ''] }) => text);
 
+const portIn = (place = ''): number => Number(/(?:^|:)(\d+)$/.exec(place)?.[1] ?? 80);
+
+export function portsOf(server: Directive): number[] {
+  const ports = new Set(placesOf(server).map(portIn));
+  return ports.size > 0 ? [...ports] : [80];
+}
+
 export const serversAt = (port: number, block: readonly Directive[]): readonly Directive[] =>
-  nginxDirectivesNamed(block, 'server').filter((server) => {
-    const ports = placesOf(server).map((text) => Number(/(?:^|:)(\d+)$/.exec(text)?.[1] ?? 80));
-    return ports.length === 0 ? port === 80 : ports.includes(port);
-  });
+  nginxDirectivesNamed(block, 'server').filter((server) => portsOf(server).includes(port));
+
+export const isDefaultServer = (port: number, { block }: Directive): boolean =>
+  nginxDirectivesNamed(block, 'listen').some(
+    ({ args }) => portIn(args[0]) === port && (args.includes('default_server') || args.includes('default')),
+  );
 
 /** Returns true if a server has `listen ... http2` on a port. That enables HTTP/2 for all servers on the port. */
 export const listensForHttp2 = (port: number, { block }: Directive): boolean =>

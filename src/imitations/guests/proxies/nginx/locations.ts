@@ -1,34 +1,49 @@
 // Finds the location for a request, and runs the directives that rewrite it.
 import type { HttpReply } from '../../../../simulation/daemon/guest';
 import type { Process } from '../../../../simulation/unix';
-import { mediaTypeOfFile } from '../../common/site';
+import { askedHost, mediaTypeOfFile } from '../../common/site';
+import { anyHost } from '../trial/requests';
 import type { Directive } from './conf';
 import { nginxDirectivesNamed } from './conf';
 import type { Question } from './request';
 import { directiveArguments, expandNginxVariables, nginxRegex, storeCaptures } from './request';
 import { nginxStatusPage } from './response';
 
+const locationSign = /^(=|\^~|~\*?)?(.*)$/s;
+const schemeOrHostTest = /^\(\s?\$(?:scheme|https|(host))\b/;
+
+/** Splits a location's arguments into the sign, such as `=` or `~`, and the path or pattern. */
+export function readLocation({ args }: Directive) {
+  const [, sign = '', text = ''] = locationSign.exec(args.join('')) ?? [];
+  return { sign, text };
+}
+
 /** Returns the location that matches a request's path, preceded by the locations that enclose it. */
 export function locationOf(question: Question, block: readonly Directive[]): readonly Directive[] {
   const { uri } = question;
-  const locations = nginxDirectivesNamed(block, 'location');
+  const locations = nginxDirectivesNamed(block, 'location').map((location) => ({
+    location,
+    ...readLocation(location),
+  }));
   const found = (one: Directive): readonly Directive[] => [one, ...locationOf(question, one.block ?? [])];
-  const exact = locations.find(({ args: [sign, path] }) => sign === '=' && path === uri);
-  if (exact) return found(exact);
-  const prefixOf = ({ args }: Directive) => (args.length === 1 ? args[0]! : args[0] === '^~' ? args[1]! : undefined);
-  const best = locations
-    .filter((one) => prefixOf(one) !== undefined && uri.startsWith(prefixOf(one)!))
-    .sort((a, b) => prefixOf(b)!.length - prefixOf(a)!.length)[0];
-  if (best?.args[0] === '^~') return found(best);
-  for (const one of locations) {
-    const [sign = '', source = ''] = one.args;
-    if (sign !== '~' && sign !== '~*') continue;
-    const match = nginxRegex(source, sign === '~*')?.exec(uri);
+  const exact = locations.find(({ sign, text }) => sign === '=' && text === uri);
+  if (exact) return found(exact.location);
+
+  const [best] = locations
+    .filter(({ sign, text }) => (sign === '' || sign === '^~') && uri.startsWith(text))
+    .sort((a, b) => b.text.length - a.text.length);
+  const byPrefix = best ? found(best.location) : [];
+  // An exact path or a pattern within the best prefix comes before the patterns beside it.
+  const isFinal = byPrefix.some((location) => /^[=~]/.test(readLocation(location).sign));
+  if (best?.sign === '^~' || isFinal) return byPrefix;
+
+  for (const { location, sign, text } of locations) {
+    const match = sign.startsWith('~') && nginxRegex(text, sign === '~*')?.exec(uri);
     if (!match) continue;
     storeCaptures(match, question);
-    return found(one);
+    return found(location);
   }
-  return best ? found(best) : [];
+  return byPrefix;
 }
 
 /**
@@ -45,6 +60,9 @@ export function runRewrites(
     if (name === 'set')
       question.variables.set((args[0] ?? '').slice(1), expandNginxVariables(args[1] ?? '', question, process));
     else if (name === 'if' && inner && holds(process, args, question)) {
+      // A real client may send what a trial request lacks, such as a header.
+      const [isOfRoute, isOfHost] = schemeOrHostTest.exec(args.join(' ')) ?? [];
+      if (!isOfRoute || (isOfHost && askedHost(question.request) === anyHost)) question.visit?.unknown.add('if');
       question.scope = [inner, ...question.scope!];
       const done = runRewrites(process, question, inner);
       if (done) return done;
@@ -74,7 +92,7 @@ export function runRewrites(
       // The request's query string is kept, unless the target ends in a question mark.
       const query = [more?.replace(/\?$/, ''), target.endsWith('?') ? '' : question.args].filter(Boolean).join('&');
       if (status) return nginxStatusPage(status, query ? `${uri}?${query}` : uri);
-      Object.assign(question, { uri, args: query });
+      Object.assign(question, { uri, args: query, isRewritten: args[2] === 'break' });
       if (args[2] !== undefined) return args[2] === 'last' ? 'again' : undefined;
       isChanged = true;
     }

@@ -1,16 +1,21 @@
 import { percentDecoded } from '../../../../formats/percent';
 import type { Backend, HttpReply, Server } from '../../../../simulation/daemon/guest';
 import { usualPorts } from '../../../../simulation/daemon/images/catalogue/programs';
+import type { ProxyRoute } from '../../../../simulation/daemon/proxy-routes';
+import { beginVisit } from '../../../../simulation/daemon/proxy-routes';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { httpRequest } from '../../../../simulation/unix';
 import { withoutHandshake } from '../../common/http';
 import { askedHost, headersOfFile, isReadableOnlyByRoot, joinWithin, mediaTypeOfFile } from '../../common/site';
 import { fastcgi } from '../../languages/php/server';
+import { noteEnd, noteUnknown } from '../trial/visits';
 import { Access } from './access';
 import type { Directive } from './conf';
 import { commandLine, nginxDirectivesNamed, readConfiguration } from './conf';
 import { checkFolders, realRoot } from './folders';
-import { isOpenTo, listensForHttp2, mayHaveIPv6, serversAt } from './listen';
+import { unknownDirectives } from './known';
+import { isDefaultServer, isOpenTo, listensForHttp2, mayHaveIPv6, serversAt } from './listen';
+import { nginxRoutes, routeName } from './listing';
 import { locationOf, runRewrites } from './locations';
 import { logAnswer, logError } from './log';
 import { checkHttp } from './mistakes';
@@ -51,6 +56,7 @@ export class Nginx implements Server {
   readonly #isExtended: boolean;
   readonly #access: Access;
   readonly #told = new Set<string>();
+  #listing: ReadonlyMap<Directive, ProxyRoute> | undefined;
 
   /** Throws nginx's error message if it can't start. */
   constructor(
@@ -104,7 +110,28 @@ export class Nginx implements Server {
   }
 
   backends(): readonly Backend[] {
-    return this.upstreams.backends();
+    return this.routes().flatMap(({ servers }) => servers);
+  }
+
+  routes(): readonly ProxyRoute[] {
+    this.#listing = undefined;
+    return [...this.#routes.values()];
+  }
+
+  get #routes(): ReadonlyMap<Directive, ProxyRoute> {
+    this.#listing ??= nginxRoutes([this.#http, this.#stream], this.upstreams, (port) => this.speaksTls(port) === true);
+    return this.#listing;
+  }
+
+  /** Records the location that a trial request has got to, and the unknown directives that apply there. */
+  #noteLocation({ visit, scope = [], server, isPart, status }: Question, location: Directive | undefined): void {
+    if (!visit) return;
+
+    noteUnknown(visit, unknownDirectives(scope));
+    if (isPart || status) return;
+
+    const name = routeName(server, location);
+    visit.route = this.#routes.get(location ?? server) ?? { id: `answer ${name}`, name };
   }
 
   lacksIPv6(port: number): boolean {
@@ -120,18 +147,23 @@ export class Nginx implements Server {
     const servers = this.#servers(port);
     const names = (one: Directive) => nginxDirectivesNamed(one.block, 'server_name').flatMap(({ args }) => args);
     const fits = (test: (name: string) => boolean) => servers.find((one) => names(one).some(test));
+    const longest = (test: (name: string) => boolean) => {
+      const [best] = servers
+        .flatMap(names)
+        .filter(test)
+        .sort((a, b) => b.length - a.length);
+      return fits((name) => name === best);
+    };
     return (
       fits((name) => name.toLowerCase() === host) ??
-      fits(
+      longest(
         (name) =>
           (name.startsWith('*.') && host.endsWith(name.slice(1))) ||
           (name.startsWith('.') && `.${host}`.endsWith(name)),
       ) ??
-      fits((name) => name.endsWith('.*') && host.startsWith(name.slice(0, -1))) ??
+      longest((name) => name.endsWith('.*') && host.startsWith(name.slice(0, -1))) ??
       fits((name) => name.startsWith('~') && (nginxRegex(name.slice(1))?.test(host) ?? false)) ??
-      servers.find(({ block }) =>
-        nginxDirectivesNamed(block, 'listen').some(({ args }) => args.includes('default_server')),
-      ) ??
+      servers.find((server) => isDefaultServer(port, server)) ??
       servers[0]!
     );
   }
@@ -162,7 +194,16 @@ export class Nginx implements Server {
 
   answer(port: number, request: HttpRequest): HttpReply {
     const [stream] = serversAt(port, this.#stream);
-    if (stream) return this.upstreams.passOn(stream, request);
+    const visit = beginVisit(this.process);
+    if (stream) {
+      const scope = [stream.block ?? [], this.#stream];
+      if (visit) {
+        visit.route = this.#routes.get(stream);
+        noteUnknown(visit, unknownDirectives(scope));
+      }
+      return this.upstreams.passOn(scope, request, visit);
+    }
+
     const offer = this.speaksTls(port) ? request.tls : undefined;
     if (offer && this.#isOn('ssl_reject_handshake', port, offer.name)) return withoutHandshake('unrecognized name');
     const isHttp2 =
@@ -178,6 +219,7 @@ export class Nginx implements Server {
       scheme: this.speaksTls(port) && !isRefused ? 'https' : 'http',
       protocol: isHttp2 ? 'HTTP/2.0' : 'HTTP/1.1',
       request,
+      visit,
       server,
       http: this.#http,
       uri: percentDecoded(uri).replace(/\/+/g, '/'),
@@ -197,7 +239,7 @@ export class Nginx implements Server {
     const given = isRefused ? this.#finished(question, question.scope, plainRequest, 0) : this.#respond(question, 0);
     const found = given.status === plainRequest.status ? { ...given, status: 400 } : given;
     const reply = { ...found, body: found.body.replace('<hr><center>nginx<', `<hr><center>${name}<`) };
-    logAnswer(this.process, question, reply.status === 444 ? { ...reply, body: '' } : reply);
+    if (!visit) logAnswer(this.process, question, reply.status === 444 ? { ...reply, body: '' } : reply);
     if (reply.status === 444) return { status: 200, body: '', raw: '', tls };
     const { 'last-modified': modified, location, ...others } = reply.headers ?? {};
     // Makes a relative `Location` absolute with the port that nginx listens on, which may differ from the published
@@ -234,6 +276,7 @@ export class Nginx implements Server {
     const outer = [server.block ?? [], this.#http];
     question.scope = outer;
     const early = named ? undefined : runRewrites(this.process, question, server.block ?? []);
+    this.#noteLocation(question, undefined);
     if (early && early !== 'again') return this.#finished(question, outer, early, turn);
     const locations = nginxDirectivesNamed(server.block, 'location');
     const blocks = named
@@ -253,8 +296,9 @@ export class Nginx implements Server {
     if (turn === 0 && question.uri === uri && nginxDirectivesNamed(location?.block, 'internal').length > 0)
       return this.#finished(question, scope, nginxStatusPage(404), turn);
     const done = location && runRewrites(this.process, question, location.block ?? []);
+    this.#noteLocation(question, location);
     if (done === 'again') return turn < mostTurns ? this.#respond(question, turn + 1) : nginxStatusPage(500);
-    for (const { name, args } of question.request.isProbe ? [] : scope.flat()) {
+    for (const { name, args } of question.request.isProbe || question.visit ? [] : scope.flat()) {
       if (!ignored.test(name) || args[0] === 'off' || this.#told.has(name)) continue;
       this.#told.add(name);
       this.process.stderr(`# The simulation ignores the directive "${name}"\n`);
@@ -281,7 +325,10 @@ export class Nginx implements Server {
     const isTaken = question.isPassed
       ? directiveArguments(scope, 'proxy_intercept_errors')?.[0] === 'on'
       : reply.body.includes('<center>nginx');
-    if (args.length === 0 || !isTaken || turn >= mostTurns) return withHeaders(this.process, question, scope, reply);
+    // An error page would hide what became of a trial request that was passed on.
+    const isTried = question.visit?.end === 'forwarded' || question.visit?.end === 'no server';
+    if (args.length === 0 || !isTaken || isTried || turn >= mostTurns)
+      return withHeaders(this.process, question, scope, reply);
     const target = expandNginxVariables(args.at(-1)!, question, this.process);
     const given = args.find((word) => word.startsWith('='))?.slice(1);
     if (!/^[/@]/.test(target)) return nginxStatusPage(/^30[1378]$/.test(given ?? '') ? Number(given) : 302, target);
@@ -298,9 +345,14 @@ export class Nginx implements Server {
     const fixed = location?.block?.find(({ name }) => fixedPages.has(name));
     if (fixed) return fixedPages.get(fixed.name)!;
     const toPhp = nginxDirectivesNamed(location?.block, 'fastcgi_pass')[0];
-    if (toPhp) return this.#askPhp(question, toPhp, scope);
-    const toUwsgi = nginxDirectivesNamed(location?.block, 'uwsgi_pass')[0]?.args[0];
-    if (toUwsgi) return this.upstreams.passTo(question, 'uwsgi', toUwsgi.replace(/^uwsgi:\/\//, ''), question.request);
+    if (toPhp) return this.#askPhp(question, toPhp, location, scope);
+    const [toUwsgi] = nginxDirectivesNamed(location?.block, 'uwsgi_pass');
+    if (toUwsgi) {
+      const authority = expandNginxVariables(toUwsgi.args[0] ?? '', question, this.process).replace(/^uwsgi:\/\//, '');
+      return this.upstreams.passTo(question, { pass: toUwsgi, location }, 'uwsgi', authority, question.request);
+    }
+
+    if (!question.isPart) noteEnd(question.visit, 'file');
     const attempts = directiveArguments(scope, 'try_files');
     if (!attempts) return this.#file(question, location, scope, turn);
     for (const attempt of attempts.slice(0, -1)) {
@@ -326,7 +378,7 @@ export class Nginx implements Server {
   }
 
   /** Passes a request to PHP-FPM over FastCGI. */
-  #askPhp(question: Question, pass: Directive, scope: Scope): HttpReply {
+  #askPhp(question: Question, pass: Directive, location: Directive | undefined, scope: Scope): HttpReply {
     const { request, uri } = question;
     const root = directiveArguments(scope, 'root')?.[0] ?? '/etc/nginx/html';
     const own = scope
@@ -340,7 +392,8 @@ export class Nginx implements Server {
     });
     const headers = { ...request.headers, [fastcgi.file]: file, [fastcgi.client]: request.client ?? '127.0.0.1' };
     const asked = httpRequest(request.path, { method: request.method, headers, body: request.body });
-    return this.upstreams.passTo(question, 'fastcgi', pass.args[0] ?? '', asked);
+    const authority = expandNginxVariables(pass.args[0] ?? '', question, this.process);
+    return this.upstreams.passTo(question, { pass, location }, 'fastcgi', authority, asked);
   }
 
   #file(question: Question, location: Directive | undefined, scope: Scope, turn: number): HttpReply {

@@ -1,4 +1,5 @@
 import type { HttpReply } from '../../../../simulation/daemon/guest';
+import type { ProxyVisit } from '../../../../simulation/daemon/proxy-routes';
 import { stripPrefixLength } from '../../../../simulation/network/address';
 import { cidrsOverlap } from '../../../../simulation/network/ipam';
 import { hashText } from '../../../../simulation/runtime/hash';
@@ -21,6 +22,9 @@ export interface Question {
   readonly request: HttpRequest;
   readonly server: Directive;
   readonly http: readonly Directive[];
+  readonly visit?: ProxyVisit | undefined;
+  /** True after `rewrite ... break`. A `proxy_pass` then ignores its own path. */
+  isRewritten?: boolean;
   /** True for a subrequest that nginx makes to authorize another request. */
   readonly isPart?: boolean;
   /** The error status for which an `error_page` is being served. */

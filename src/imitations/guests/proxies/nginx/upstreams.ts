@@ -1,4 +1,7 @@
-import type { Backend, HttpReply } from '../../../../simulation/daemon/guest';
+import { say } from '../../../../formats/message';
+import type { HttpReply } from '../../../../simulation/daemon/guest';
+import type { Backend, ProxyVisit, ServerProtocol } from '../../../../simulation/daemon/proxy-routes';
+import { recordCall } from '../../../../simulation/daemon/proxy-routes';
 import { millisecond, second } from '../../../../simulation/runtime';
 import { hashText } from '../../../../simulation/runtime/hash';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
@@ -13,22 +16,49 @@ import {
 import { passedHeaders } from '../../common/forward';
 import { WeightedRoundRobin } from '../../common/round-robin';
 import { KeepAlive, noteCachedAddress } from '../../common/upstreams';
+import { noteEnd, noteUnknown } from '../trial/visits';
 import type { Directive } from './conf';
 import { ConfigurationError, namedArgument, nginxDirectivesNamed } from './conf';
 import { parseNginxDuration, UpstreamFailures } from './failures';
-import { keepAliveTerms, keepsAlive, runtimeResolverAdvice } from './keep-alive';
+import { keepAliveTerms, keepsAlive } from './keep-alive';
+import { isDockerResolver, unknownInUpstream } from './known';
+import { readLocation } from './locations';
 import { logError, refuseUrl } from './log';
 import type { Question, Scope } from './request';
 import { directiveArguments, expandNginxVariables, inheritedDirectives, noteUpstream } from './request';
+import type { PassPlace } from './resolver-advice';
+import { runtimeResolverAdvice } from './resolver-advice';
 import { nginxStatusPage } from './response';
 import { throughSocket } from './socket';
 
 const connectTimeout = 60 * second;
+const closed: HttpReply = { status: 200, body: '', raw: '' };
 
 const usualPorts: Readonly<Record<string, number>> = { https: 443, fastcgi: 9000 };
 
 const placeOf = (scheme: string, authority: string): string =>
   (/:\d+$/.test(authority) ? authority : `${authority}:${usualPorts[scheme] ?? 80}`).toLowerCase();
+
+const passTarget = /^(?:(\w+):\/\/)?([\w.-]+(?::\d+)?)(?:$|\/|\$(?:request_)?uri)/;
+const variableUse = /\$\{?(\w+)\}?/g;
+
+/** Returns the argument of a pass, with the values that `set` gives its variables. */
+function targetOf({ args: [written = ''] }: Directive, scope: Scope): string {
+  if (!written.includes('$')) return written;
+
+  const sets = scope.flatMap((block) => nginxDirectivesNamed(block, 'set').toReversed());
+  return written.replace(
+    variableUse,
+    (whole, name) => sets.find(({ args }) => args[0] === `$${name}`)?.args[1] ?? whole,
+  );
+}
+
+function protocolOf({ pass, location }: PassPlace, scheme: string): ServerProtocol {
+  if (!location) return 'tcp';
+  if (scheme === 'https' || scheme === 'grpcs') return 'https';
+  if (pass.name === 'grpc_pass') return 'h2c';
+  return (['fastcgi', 'scgi', 'uwsgi'] as const).find((name) => pass.name.startsWith(name)) ?? 'http';
+}
 
 /** nginx's upstream servers: resolves their addresses, balances among them and forwards requests. */
 export class Upstreams {
@@ -36,7 +66,7 @@ export class Upstreams {
   readonly #turns = new WeightedRoundRobin();
   readonly #failures = new UpstreamFailures();
   /** The upstream server of the latest connection, for each `stream` proxy. */
-  readonly #connected = new Map<string, { readonly address: string; readonly port: number }>();
+  readonly #connected = new Map<string, { readonly host: string; readonly address: string; readonly port: number }>();
   /** The addresses that host names resolved to when nginx loaded its configuration. */
   readonly #found = new Map<string, readonly string[]>();
 
@@ -104,52 +134,81 @@ export class Upstreams {
     walk(this.directives);
   }
 
-  /**
-   * Lists the servers of each `proxy_pass` and similar directive. `outer` holds the directives of the enclosing blocks.
-   */
-  backends(block = this.directives, outer: readonly Directive[] = []): Backend[] {
-    const scope = [...outer, ...block.filter(({ name }) => name === 'set' || name === 'resolver')];
-    return block.flatMap((directive) => {
-      const { name, args, block: inner } = directive;
-      if (inner) return this.backends(inner, scope);
-      if (!/^(?:proxy|fastcgi|grpc|uwsgi)_pass$/.test(name)) return [];
-      const [written = ''] = args;
-      const url = written.replace(
-        /\$\{?(\w+)\}?/g,
-        (whole, variable) =>
-          nginxDirectivesNamed(scope, 'set').findLast((set) => set.args[0] === `$${variable}`)?.args[1] ?? whole,
-      );
-      const [, scheme = '', authority] =
-        /^(?:(\w+):\/\/)?([\w.-]+(?::\d+)?)(?:$|\/|\$(?:request_)?uri)/.exec(url) ?? [];
-      if (!authority) return [];
-      const group = this.#upstream(authority);
-      const isLookedUp = !group && written.includes('$') && !this.#fixed.has(placeOf(scheme, authority));
-      const servers = group ? nginxDirectivesNamed(group.block, 'server') : [{ ...directive, args: [authority] }];
-      return servers.flatMap(({ args: [place = '', ...options], file, line }): Backend[] => {
-        const [host = '', given] = place.split(':');
-        if (host === 'unix' || options.includes('down')) return [];
-        const port = Number(given) || (group ? 80 : (usualPorts[scheme] ?? 80));
-        const addresses = isLookedUp || options.includes('resolve') ? undefined : this.#found.get(host);
-        const lacksResolver =
-          isLookedUp && !/^[\d.]+$/.test(host) && nginxDirectivesNamed(scope, 'resolver').length === 0;
-        const error = lacksResolver ? `no resolver defined to resolve ${host}` : undefined;
-        const kept = addresses && { addresses, setting: runtimeResolverAdvice(host, port) };
-        return [{ host, port, declaredAt: `${file}:${line}`, kept, error }];
-      });
+  /** Lists the servers of a `proxy_pass` or similar directive. Returns undefined if they depend on the request. */
+  serversOf(pass: Directive, location: Directive | undefined, scope: Scope): Backend[] | undefined {
+    const url = targetOf(pass, scope);
+    const [, scheme = '', authority] = passTarget.exec(url) ?? [];
+    if (!authority) return url.includes('unix:') ? [] : undefined;
+
+    const group = this.#upstream(authority);
+    const place = { pass, location, group };
+    const protocol = protocolOf(place, scheme);
+    const isLookedUp = this.#isLookedUp(pass, scheme, authority);
+    const isUdp = nginxDirectivesNamed(scope[0], 'listen').some(({ args }) => args.includes('udp'));
+    const servers = group ? nginxDirectivesNamed(group.block, 'server') : [{ ...pass, args: [authority] }];
+
+    return servers.flatMap(({ args: [text = '', ...options], file, line }): Backend[] => {
+      const [host = '', given] = text.split(':');
+      if (host === 'unix' || options.includes('down')) return [];
+
+      const port = Number(given) || (group ? 80 : (usualPorts[scheme] ?? 80));
+      const isBackup = options.includes('backup');
+      const server = { host, port: isUdp ? undefined : port, protocol, isBackup, declaredAt: `${file}:${line}` };
+      if (isLookedUp && !directiveArguments(scope, 'resolver')) {
+        const fix = say('Add "resolver 127.0.0.11;" to its configuration.');
+        return [{ ...server, error: `no resolver defined to resolve ${host}`, fix }];
+      }
+
+      const addresses = isLookedUp || options.includes('resolve') ? undefined : this.#found.get(host);
+      return [{ ...server, kept: addresses && { addresses, setting: runtimeResolverAdvice(host, port, place) } }];
     });
   }
 
+  /** Returns true if nginx asks its resolver for a server's name at each request. */
+  #isLookedUp({ args: [written = ''] }: Directive, scheme: string, authority: string): boolean {
+    if (!written.includes('$') || this.#fixed.has(placeOf(scheme, authority))) return false;
+
+    const host = authority.replace(/:\d+$/, '');
+    return !/^[\d.]+$/.test(host) && host !== 'unix' && !this.#upstream(host);
+  }
+
+  /** Records the unknown settings of a pass for a trial request, and returns its servers. */
+  #notePass(visit: ProxyVisit, { pass, location, group }: PassPlace, scope: Scope, isLookedUp: boolean): Backend[] {
+    const servers = this.serversOf(pass, location, scope) ?? [];
+    if (servers.length === 0) visit.unknown.add(pass.name);
+    if (group) noteUnknown(visit, unknownInUpstream(group));
+
+    const resolver = directiveArguments([group?.block ?? [], ...scope], 'resolver');
+    const follows = group?.block?.some(({ args }) => args.includes('resolve'));
+    if ((follows || (isLookedUp && resolver)) && !isDockerResolver(resolver)) visit.unknown.add('resolver');
+    return servers;
+  }
+
   /** Forwards a request for a `stream` server, which passes bytes on unchanged, to databases too. */
-  passOn({ block }: Directive, request: HttpRequest): HttpReply {
-    const authority = nginxDirectivesNamed(block, 'proxy_pass')[0]?.args[0] ?? '';
+  passOn(scope: Scope, request: HttpRequest, visit: ProxyVisit | undefined): HttpReply {
+    const [pass] = nginxDirectivesNamed(scope[0], 'proxy_pass');
+    if (!pass) return closed;
+
+    const authority = targetOf(pass, scope);
+    const isLookedUp = this.#isLookedUp(pass, '', authority);
+    const place = { pass, location: undefined, group: this.#upstream(authority) };
+    const listed = visit && this.#notePass(visit, place, scope, isLookedUp);
+    noteEnd(visit, 'no server');
+    if (isLookedUp && !directiveArguments(scope, 'resolver')) return closed;
+
     const open = request.isSequel && this.#connected.get(authority);
-    for (const { address, port } of open ? [open] : this.#backends(authority, 0, () => request.client ?? '')) {
-      const outcome = address === undefined ? undefined : this.process.http(address, port, request);
-      if (address === undefined || outcome?.kind !== 'answer') continue;
-      this.#connected.set(authority, { address, port });
+    for (const { host, address, port } of open
+      ? [open]
+      : this.#backends(authority, 0, () => request.client ?? '', isLookedUp)) {
+      const server = listed?.find((own) => own.host === host && own.port === port) ?? { host, port };
+      const outcome = recordCall(visit, { purpose: 'forward', server, address, path: request.path }, (to) =>
+        this.process.http(to, port, request),
+      );
+      if (address === undefined || outcome.kind !== 'answer') continue;
+      this.#connected.set(authority, { host, address, port });
       return outcome;
     }
-    return { status: 200, body: '', raw: '' };
+    return closed;
   }
 
   #upstream(name: string): Directive | undefined {
@@ -159,19 +218,15 @@ export class Upstreams {
   proxy(question: Question, location: Directive, pass: Directive, scope: Scope): HttpReply {
     const url = expandNginxVariables(pass.args[0] ?? '', question, this.process).replace(/\/\/unix:[^:]*:?/, '//unix');
     const [, scheme = 'http', authority = '', path] = /^(https?):\/\/([^/?]+)(.*)$/.exec(url) ?? [];
+    if (authority === '') question.visit?.unknown.add(pass.name);
     if (authority === '') return nginxStatusPage(refuseUrl(this.process, question, url));
     const { request, uri, args } = question;
-    const prefix = location.args[0]!.startsWith('~') ? '' : location.args.at(-1)!;
+    const prefix = location.args[0]!.startsWith('~') ? '' : readLocation(location).text;
     const query = args === '' ? '' : `?${args}`;
     const hasVariables = (pass.args[0] ?? '').includes('$');
-    const host = authority.replace(/:\d+$/, '');
-    const isLookedUp = hasVariables && !this.#fixed.has(placeOf(scheme, authority));
-    if (isLookedUp && !/^[\d.]+$/.test(host) && !this.#upstream(host) && !directiveArguments(scope, 'resolver')) {
-      logError(this.process, question, `no resolver defined to resolve ${host}`);
-      return nginxStatusPage(502);
-    }
     const rest = (from: number) => encodeURI(uri.slice(from)) + query;
-    const target = !path ? rest(0) : hasVariables ? path : path + rest(prefix.length);
+    const keepsPath = !path || (question.isRewritten && !hasVariables);
+    const target = keepsPath ? rest(0) : hasVariables ? path : path + rest(prefix.length);
     const { upgrade: _, ...given } = request.headers;
     const headers: Record<string, string> = { ...given, host: authority, connection: 'close' };
     for (const {
@@ -182,7 +237,7 @@ export class Upstreams {
       else headers[name.toLowerCase()] = text;
     }
     const sent = httpRequest(target, { method: request.method, headers, body: request.body, isProbe: request.isProbe });
-    const reply = this.passTo(question, scheme, authority, sent, isLookedUp);
+    const reply = this.passTo(question, { pass, location }, scheme, authority, sent);
     const passed = { ...reply.headers };
     for (const { args } of nginxDirectivesNamed(scope.flat(), 'proxy_hide_header'))
       delete passed[args[0]!.toLowerCase()];
@@ -198,8 +253,17 @@ export class Upstreams {
   }
 
   /** Tries the servers of an upstream name or `host:port` in order, and returns the first response. */
-  passTo(question: Question, scheme: string, authority: string, sent: HttpRequest, isVariable = false): HttpReply {
-    const { hops } = question;
+  passTo(question: Question, written: PassPlace, scheme: string, authority: string, sent: HttpRequest): HttpReply {
+    const { hops, visit, isPart, scope = [] } = question;
+    const source = { ...written, group: this.#upstream(authority) };
+    const isVariable = this.#isLookedUp(source.pass, scheme, authority);
+    const listed = visit && this.#notePass(visit, source, scope, isVariable);
+    if (!isPart) noteEnd(visit, 'no server');
+    if (isVariable && !directiveArguments(scope, 'resolver')) {
+      logError(this.process, question, `no resolver defined to resolve ${authority.replace(/:\d+$/, '')}`);
+      return nginxStatusPage(502);
+    }
+
     const me = `nginx on ${this.process.hostname}`;
     const fill = (key: string) => expandNginxVariables(key, question, this.process);
     const servers = this.#backends(authority, usualPorts[scheme] ?? 80, fill, isVariable);
@@ -216,20 +280,28 @@ export class Upstreams {
     let status = 502;
     for (const { host, address, port } of servers) {
       if (host === 'unix') return throughSocket(this.process, scheme, sent, hops);
+
+      const server = listed?.find((own) => own.host === host && own.port === port) ?? { host, port };
+      const outcome = recordCall(
+        visit,
+        { purpose: isPart ? 'login' : 'forward', server, address, path: sent.path },
+        (to) => {
+          noteCachedAddress(this.process, 'nginx', host, to, runtimeResolverAdvice(host, port, source));
+          return (keeps ? this.#kept : this.process).http(to, port, {
+            ...sent,
+            isConfigured: true,
+            isPlain: scheme === 'http',
+          });
+        },
+      );
       if (address === undefined) {
         logError(this.process, question, `${host} could not be resolved (3: Host not found)`);
         hops.push(`${me}: ${host} does not resolve`);
         continue;
       }
       hops.push(`${me}: passes it on to ${host} at ${address}, port ${port}`);
-      noteCachedAddress(this.process, 'nginx', host, address, runtimeResolverAdvice(host, port));
-      const outcome = (keeps ? this.#kept : this.process).http(address, port, {
-        ...sent,
-        isConfigured: true,
-        isPlain: scheme === 'http',
-      });
       hops.push(...outcome.hops);
-      this.#failures.note(authority, { address, port }, outcome.kind !== 'answer', this.process.sim.now);
+      if (!visit) this.#failures.note(authority, { address, port }, outcome.kind !== 'answer', this.process.sim.now);
       if (outcome.kind === 'answer') {
         noteUpstream(question, `${address}:${port}`, outcome);
         question.isPassed = true;
