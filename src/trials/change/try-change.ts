@@ -65,7 +65,7 @@ export async function tryChange(
   const scope = ({ Spec }: Service) => inScope.has(Spec.Name);
   const connectionsAfter = context.skipsConnections
     ? undefined
-    : await watchGroups(trial, { cluster, scope }, wordsFor(context));
+    : await watchGroups(trial, { cluster: context.snapshot ?? cluster, scope }, wordsFor(context));
   const recorder = new RolloutRecorder(trial);
   recorder.begin();
 

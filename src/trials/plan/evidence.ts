@@ -16,6 +16,8 @@ import type { RiskyChange } from './risky-changes';
  */
 export interface ChangeContext extends Partial<PlanOptions> {
   readonly skipsConnections?: boolean;
+  /** The swarm as it was read, if `cluster` has the files' values in place of hidden ones. */
+  readonly snapshot?: ClusterView;
   /** The engine's errors for the objects that couldn't be copied. */
   readonly uncopied?: readonly string[];
   /** The assumptions that earlier trials of this change have asked for. */

@@ -122,7 +122,7 @@ async function deployTogether(
         make: async () => ({ ...(await deploy(trial, options, staying)), requested }),
       }),
     );
-    const results = await tryChange(trial, { ...shared, ...known }, parts);
+    const results = await tryChange(trial, { ...shared, ...known, snapshot: shared.cluster }, parts);
 
     return inputs.map(({ options, hidden }, index) => {
       const result = results[index]!;
