@@ -1,3 +1,4 @@
+import { dataPlaceOf } from '../../diagnosis/data/mounts';
 import type { Message, TextRange } from '../checks/diagnostic';
 import { say } from '../checks/diagnostic';
 import { scopedName } from '../convert/namespace';
@@ -131,18 +132,20 @@ function describeNetwork(symbols: StackSymbols, { name }: Occurrence, cluster?: 
 
 function describeVolume(symbols: StackSymbols, { name }: Occurrence): Description {
   const volume = symbols.view.config.volumes[name];
-  const isLocal = (volume?.driver ?? 'local') === 'local' && !volume?.driver_opts;
-  const lines = isLocal
-    ? [
-        say('Each node that runs a task creates its own volume, so tasks on two nodes see different data.'),
-        say('A task that moves to another node starts with an empty volume. Volumes stay when you remove the stack.'),
-      ]
-    : [
-        say(
-          'Each node that runs a task creates it with the driver {0}. It stays when you remove the stack.',
-          volume?.driver ?? 'local',
-        ),
-      ];
+  const DriverConfig = { Name: volume?.driver, Options: volume?.driver_opts };
+  const place = dataPlaceOf({ Type: 'volume', VolumeOptions: { DriverConfig } }, {});
+  const lines =
+    place === 'node'
+      ? [
+          say('Each node that runs a task creates its own volume, so tasks on two nodes see different data.'),
+          say('A task that moves to another node starts with an empty volume. Volumes stay when you remove the stack.'),
+        ]
+      : [
+          say(
+            'Each node that runs a task creates it with the driver {0}. It stays when you remove the stack.',
+            volume?.driver ?? 'local',
+          ),
+        ];
   return { title: volume?.name ?? fullName(symbols, name), lines };
 }
 

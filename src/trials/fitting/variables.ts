@@ -15,6 +15,8 @@ interface Use {
   readonly path: Path;
   /** The port that the service's health check connects to. */
   readonly checked?: string | undefined;
+  /** For a service's list of networks, secrets or configs: a name that the files declare. */
+  readonly declared?: string | undefined;
   readonly before: string;
   readonly after: string;
 }
@@ -53,7 +55,8 @@ export function openVariables(files: readonly YamlValue[], lookup: Lookup): Open
   };
   for (const file of files) look(file, []);
   for (const { uses } of found.values())
-    for (const [index, use] of uses.entries()) uses[index] = { ...use, checked: checkedPort(files, use.path) };
+    for (const [index, use] of uses.entries())
+      uses[index] = { ...use, checked: checkedPort(files, use.path), declared: declaredName(files, use) };
   let unused = 100;
   return [...found].map(([name, { isRequired, uses }]) => {
     const examples = uses.map((use) => exampleFor(name, use, () => unused++));
@@ -67,9 +70,16 @@ export function openVariables(files: readonly YamlValue[], lookup: Lookup): Open
 type NextNumber = () => number;
 type Example = string | ((use: Use, word: string, unused: NextNumber) => string | undefined);
 
+/** Returns an example that leaves its unit out if the file has one after the variable. */
+const withUnit =
+  (number: string, unit: string): Example =>
+  ({ after }) =>
+    after === '' ? number + unit : number;
+
 /** Example values for fields that don't accept arbitrary text, by path. The first match wins. */
 const examplesByPath: readonly (readonly [place: RegExp, example: Example])[] = [
   [/^version$/, '3.8'],
+  [/^services\/[^/]+\/(networks|secrets|configs)\/\d+(\/source)?$/, ({ declared }) => declared],
   [
     /\/(external|internal|attachable|init|privileged|read_only|stdin_open|tty|nocopy|disable|create_host_path)$/,
     'false',
@@ -104,10 +114,12 @@ const examplesByPath: readonly (readonly [place: RegExp, example: Example])[] = 
   [/\/condition$/, 'any'],
   [/\/constraints\/\d+$/, constraint],
   [/\/preferences\/.*$/, (_, word) => word],
-  [/\/memory$/, '512M'],
+  [/\/(memory|max-size|max-buffer-size)$/, withUnit('512', 'M')],
+  [/\/logging\/options\/(gelf|syslog)-address$/, ({ before }) => (before === '' ? 'udp://192.0.2.10:514' : undefined)],
+  [/\/logging\/options\/max-file$|\/sysctls\//, '1'],
   [/\/cpus$/, '0.5'],
   [/\/(retries|replicas|parallelism|max_attempts|max_failure_ratio|max_replicas_per_node|pids|value)$/, '1'],
-  [/\/(delay|monitor|window|interval|timeout|start_period|start_interval|stop_grace_period)$/, '10s'],
+  [/\/(delay|monitor|window|interval|timeout|start_period|start_interval|stop_grace_period)$/, withUnit('10', 's')],
 ];
 
 /** Returns the port that follows `localhost` or a port option in a service's health check. */
@@ -123,6 +135,16 @@ function checkedPort(files: readonly YamlValue[], [section, name]: Path): string
     if (port !== undefined) return port;
   }
   return undefined;
+}
+
+/** Returns the value with which a use names an object at the top level of the files. External objects come first. */
+function declaredName(files: readonly YamlValue[], { path, before, after }: Use): string | undefined {
+  const fitting = files
+    .map((file) => (isMap(file) ? file[path[2] ?? ''] : undefined))
+    .flatMap((section) => (isMap(section) ? Object.entries(section) : []))
+    .filter(([key]) => key.startsWith(before) && key.endsWith(after) && !key.includes('$'));
+  const [name] = fitting.find(([, object]) => isMap(object) && object.external) ?? fitting[0] ?? [];
+  return name?.slice(before.length, name.length - after.length);
 }
 
 interface ChosenExample {
@@ -154,6 +176,8 @@ function image({ before, after }: Use, word: string): string {
 
 function port({ path, before, after, checked }: Use, _: string, unused: NextNumber): string {
   if (before.endsWith('/')) return 'tcp';
+  const completesNumber = /\d$/.test(before) || /^\d/.test(after);
+  if (completesNumber) return '1';
   // In a port mapping, a variable that precedes two ports is an IP address.
   const isAddress = path[2] === 'ports' && before === '' && /^:(\$\{[^}]*\}|[^:])*:/.test(after);
   return isAddress ? '0.0.0.0' : (checked ?? String(8_000 + unused()));
@@ -170,6 +194,9 @@ function subnet({ before, after }: Use, _: string, unused: NextNumber): string {
 /** Returns an example value that suits the constraint's key. */
 function constraint({ before, after }: Use, word: string): string {
   if (before + after === '') return 'node.platform.os==linux';
+  if (!`${before}${after}`.includes('=') && !after.includes('$'))
+    return before === 'node.' ? 'platform.os==linux' : `${word}==true`;
+  if (before === '') return `node.labels.${word}`;
   const key = /^\s*([\w.]+)\s*[=!]=\s*$/.exec(before)?.[1] ?? '';
   const known = {
     'node.role': 'worker',

@@ -18,11 +18,15 @@ export interface FailedTask {
 export function inventionBehind(task: FailedTask, inventions: readonly Invention[]): Invention | undefined {
   const { reason, output } = task.end;
   if (reason === 'out-of-memory')
-    return inventions.find((invention) => isValueOf(invention, ['deploy']) && isSize(invention));
+    return inventions.find((invention) => isValueOf(invention, ['limits']) && isValueOf(invention, ['memory']));
 
-  // Only an env file could supply a variable that the image asks for.
-  const lacksVariable = output !== '' && task.image?.required?.some(({ log }) => log.includes(output));
-  if (lacksVariable) return inventions.find(({ kind }) => kind === 'variables');
+  // If the image asks for a variable, only an env file or the real value of that variable could satisfy it.
+  const requirement = task.image?.required?.find(({ log }) => output !== '' && log.includes(output));
+  if (requirement) {
+    const names = requirement.any.map((pair) => pair.split('=')[0]);
+    const isGiven = (value: string) => names.some((name) => task.container.Env?.includes(`${name}=${value}`));
+    return inventions.find((one) => one.kind === 'variables' || (one.kind === 'value' && isGiven(one.value)));
+  }
 
   return (
     inventions.find((invention) => isNamedInError(invention, task)) ??
@@ -31,21 +35,26 @@ export function inventionBehind(task: FailedTask, inventions: readonly Invention
 }
 
 const isValueOf = (invention: Invention, keys: readonly string[]): boolean =>
-  invention.kind === 'value' && keys.includes(invention.key);
-
-const size = /^\d+[KMG]$/;
-const isSize = (invention: Invention): boolean => invention.kind === 'value' && size.test(invention.value);
+  invention.kind === 'value' && invention.path.some((key) => keys.includes(key));
 
 const absolutePath = /(?<![\w/.-])\/(?!\/)[^\s"'`:,;()[\]]+/g;
 const pathsIn = (text: string): string[] => text.match(absolutePath) ?? [];
 const namesPath = (text: string, target: string): boolean => pathsIn(text).some((path) => isAtOrBelow(path, target));
 
+/** Matches the keys and levels of a structured log line. */
+const logField = /"level":"\w+"|\blevel=\w+|[{,]"\w+":/g;
+/** Matches the places where errors repeat a value: in quotes, between two colons, and after the last colon. */
+const repeatedValue = /"[^"]*"|(?<!\w)'[^']*'|(?<=: )\S+(?=: |$)/g;
 const wordSeparator = /[^\w-]+/;
 const asWords = (text: string): string => ` ${text.split(wordSeparator).filter(Boolean).join(' ')} `;
 
-/** True if a text quotes an example value. A very short value may appear in any text by chance. */
-export const quotesValue = (text: string, value: string): boolean =>
-  value.length > 2 && asWords(text).includes(asWords(value));
+/** True if an error repeats an example value. A plain word may also appear in the error's own sentence. */
+function quotesValue(error: string, value: string): boolean {
+  if (wordSeparator.test(value) || value.includes('-')) return error.includes(value);
+
+  const quoted = error.replace(logField, '').match(repeatedValue) ?? [];
+  return value !== '' && quoted.some((text) => !text.includes(' ') && asWords(text).includes(` ${value} `));
+}
 
 /** Matches the errors that the spec's own modes and mounts cause, whatever the file contains. */
 const accessError = /permission denied|read-only file system|invalid mount/i;
@@ -83,9 +92,9 @@ function isRead(invention: Invention, task: FailedTask): boolean {
   // A server that complains may mean any of its settings. A silent end counts only if the command uses the invention.
   const complains = !isUnhealthy && end.exitCode !== 0 && end.output !== '';
   const readsVariables = complains || line.includes('$');
-  if (invention.kind === 'variables' || isValueOf(invention, ['environment'])) return readsVariables;
-  if (invention.kind === 'value')
-    return isValueOf(invention, isUnhealthy ? ['healthcheck'] : ['command', 'entrypoint']);
+  if (invention.kind === 'variables') return readsVariables;
+  if (isValueOf(invention, ['environment'])) return line.includes('$');
+  if (invention.kind === 'value') return isValueOf(invention, isUnhealthy ? ['test'] : ['command', 'entrypoint']);
 
   return (
     namesPath(line, invention.target) ||

@@ -14,8 +14,8 @@ import { universalPath } from '../plan/fields';
 /** `what` names the real thing, as in "the real config main". */
 export type Invention = { readonly what: Message } & (
   | { readonly kind: 'file' | 'folder'; readonly target: string }
-  /** An example value. `key` is the service's key that uses it, such as `command`. */
-  | { readonly kind: 'value'; readonly value: string; readonly key: string }
+  /** An example value. `path` leads to its place in the service, and starts with a key such as `command`. */
+  | { readonly kind: 'value'; readonly value: string; readonly path: readonly string[] }
   | { readonly kind: 'variables' }
 );
 
@@ -71,17 +71,18 @@ function* exampleValues(name: string, { loaded, stack = '', examples, env }: Cha
 
   for (const { raw } of loaded.sources) {
     const written = isMap(raw) && isMap(raw.services) ? raw.services[service] : undefined;
-    for (const [key, value] of Object.entries(isMap(written) ? written : {})) {
-      const used = new Set(variablesUsedIn(value));
-      for (const variable of examples.variables.filter((example) => used.has(example)))
-        yield { kind: 'value', key, value: env?.[variable] ?? '', what: say('value of {0}', variable) };
+    for (const { text, path } of textsIn(written ?? {}, [])) {
+      // An entry of `environment` without a value takes it from the variable with its name.
+      const used = [...variablesIn(text).map((use) => use.name), ...(path[0] === 'environment' ? [text] : [])];
+      for (const variable of used.filter((candidate) => examples.variables.includes(candidate)))
+        yield { kind: 'value', path, value: env?.[variable] ?? '', what: say('value of {0}', variable) };
     }
   }
 }
 
-/** The result includes each bare text and empty key, because such an entry of `environment` names a variable too. */
-function variablesUsedIn(value: YamlValue): string[] {
-  if (isList(value)) return value.flatMap(variablesUsedIn);
-  if (isMap(value)) return Object.entries(value).flatMap(([key, item]) => variablesUsedIn(item ?? key));
-  return typeof value === 'string' ? [value, ...variablesIn(value).map(({ name }) => name)] : [];
+/** Lists the texts in a part of a file. A key without a value counts as a text. */
+function textsIn(value: YamlValue, path: readonly string[]): { text: string; path: readonly string[] }[] {
+  if (isList(value)) return value.flatMap((item) => textsIn(item, path));
+  if (isMap(value)) return Object.entries(value).flatMap(([key, item]) => textsIn(item ?? key, [...path, key]));
+  return typeof value === 'string' ? [{ text: value, path }] : [];
 }

@@ -234,8 +234,6 @@ export function* targetPortDoubts({ name, before, wanted }: ChangedService): Gen
   }
 }
 
-export { writerDoubts };
-
 function* imageDoubts(options: ChangeContext, services: readonly TrialService[]): Generator<Doubt> {
   const [present, added]: TrialService[][] = [[], []];
   let why: string | undefined;

@@ -1,0 +1,53 @@
+// Handles the failures that example values cause before any task starts, where no second trial can get past them.
+import { shortList } from '../../diagnosis/finding';
+import { say } from '../../formats/message';
+import { doubtLists, wordsFor } from '../change/result';
+import type { Doubt } from '../plan/doubts';
+import type { Plan, PlanOptions } from '../plan/plan';
+import { inventionsOf } from './inventions';
+
+/** Turns a task that finds no node for an example value into a doubt, and names the examples beside a refusal. */
+export function withExampleDoubts(plan: Plan, options: PlanOptions): Plan {
+  const variables = options.examples?.variables ?? [];
+  if (variables.length === 0 || plan.missing) return plan;
+  const words = wordsFor(options);
+
+  if (plan.refusal !== undefined) {
+    const note = say(
+      'The plan used example values for {0}. If the error is about one, give the real value.',
+      shortList(variables),
+    );
+    return { ...plan, refusalNotes: [...(plan.refusalNotes ?? []), words(note)] };
+  }
+
+  const doubts = (plan.failures ?? []).flatMap(({ service }): Doubt<string>[] => {
+    const waiting = plan.pending.find((task) => task.service === service && task.state === 'pending');
+    const terms = waiting?.message.split(constraintSeparator) ?? [];
+    const example = inventionsOf(service, {}, options).find(
+      (invention) =>
+        invention.kind === 'value' && invention.path.includes('constraints') && terms.includes(invention.value),
+    );
+    if (!example) return [];
+
+    const message = say('whether a node suits {0} with the real {1}: none suits the plan’s example', service, [
+      example.what,
+    ]);
+    return [{ kind: 'specific', code: 'stand-in', services: [service], message: words(message) }];
+  });
+  if (doubts.length === 0) return plan;
+
+  const isSure = ({ service }: { readonly service: string }) =>
+    !doubts.some(({ services }) => services.includes(service));
+  const failures = plan.failures?.filter(isSure) ?? [];
+  const lastChange = Math.max(0, ...plan.rollouts.map(({ capacity }) => capacity.at(-1)?.at ?? 0));
+  return {
+    ...plan,
+    failures,
+    pending: plan.pending.filter(isSure),
+    rollouts: plan.rollouts.filter(isSure),
+    ...(failures.length === 0 && !options.signal?.aborted && { settledAt: lastChange }),
+    ...doubtLists([...doubts, ...(plan.notChecked ?? [])]),
+  };
+}
+
+const constraintSeparator = /[\s=!:]+|node\.labels\./;
