@@ -378,6 +378,7 @@ const observed = {
     say(
       'Back up the data of each task, and merge it. Then run one replica, constrained to the node with the merged data.',
     ),
+    { check: ['split-data'] },
   ),
   'broken-connection': entry(
     (connection: Message, cause: Message) => say('{0} fails. {1}', [connection], [cause]),
@@ -493,6 +494,13 @@ export function causeOf<Code extends keyof Observed>(code: Code, ...facts: Param
 export type FindingCode =
   | keyof typeof observed
   | Extract<(typeof traceCauses)[Kind], { doctor: unknown }>['doctor'][number];
+
+/** The findings of `check` that predict a broken connection, besides those that have its cause's code. */
+export const checksOfConnections: Readonly<Record<string, readonly string[]>> = {
+  'wrong-network': ['no-shared-network'],
+  'unknown-name': ['ignored-name'],
+  'proxy-error': ['unknown-entry-point'],
+};
 
 export type Tool = 'lab' | 'doctor' | 'check';
 

@@ -152,7 +152,9 @@ describe('suggested commands that repair the swarm', () => {
       },
       'a paused rollback of a start-first database': {
         steps: [
-          create(`${slowly} --update-order start-first --rollback-order start-first --mount source=data,target=/data`),
+          create(
+            `${slowly} --update-order start-first --rollback-order start-first ${on2} --mount source=data,target=/data`,
+          ),
           30,
           update('--env-add A=1'),
           200,
@@ -227,6 +229,7 @@ describe('suggested commands that repair the swarm', () => {
         steps: [
           'docker network create -d overlay --label swarmscope.probe=p p',
           create('-l swarmscope.probe=p --network p'),
+          180,
         ],
         code: 'probe-leftovers',
       },
@@ -548,7 +551,11 @@ describe('commands suggested by the network probe', () => {
       `docker service create -d --name client --network old ${on2} alpine sleep 1d`,
       30,
     ]);
-    const { command } = (await probed(swarm, 'old')).find(({ code }) => code === 'vxlan-blocked')!;
+    const findings = await probed(swarm, 'old');
+    // The commands for ESP, IPVS and the MTU write, and each needs its own result of the probe.
+    expect(troubles(findings).join()).not.toMatch(/iptables|modprobe|network create/);
+
+    const { command } = findings.find(({ code }) => code === 'vxlan-blocked')!;
     await take(swarm, ['docker service update -d --args "ping tasks.app" client', 30]);
     const { out } = await swarm.run(`timeout 20 ${command}`, 'swarm-2');
     expect(out).toMatch(/4789: VXLAN/);

@@ -1,11 +1,15 @@
 // Builds the advice for fixes that change or restart a service, and names any harmful side effect.
+
 import type { Service } from '../api';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
 import { quoteIfNeeded } from '../formats/words';
+import type { DataPlace } from './data/mounts';
+import { dataPlaceOf } from './data/mounts';
 import type { Finding } from './finding';
-import { shortList } from './finding';
-import { isGlobal, isJob, runsNow, sharesDataInUpdates, stackOf } from './observation';
+import { hostnameOf, shortList } from './finding';
+import { hadContainer, isFirstTask } from './history/tasks';
+import { isGlobal, isJob, runsNow, sharesDataInUpdates, stackOf, takesTasks } from './observation';
 import type { ServiceView } from './slots';
 import { nodeMeetsConstraints } from './slots';
 
@@ -41,23 +45,51 @@ export const editFix = (fix: Message, stack: string | undefined): Advice =>
         command: planCommand(stack),
       };
 
-/** Returns the volumes and folders that a service writes to. Sockets and devices hold no data. */
-export const writtenSources = ({ Spec }: Service): string[] =>
-  (Spec.TaskTemplate.ContainerSpec?.Mounts ?? []).flatMap(({ Type, Source, ReadOnly }) =>
-    Type !== 'tmpfs' && Source && !ReadOnly && !/^\/(var\/run|run|dev|proc|sys)(\/|$)/.test(Source) ? Source : [],
-  );
+/** Returns the volumes and folders whose data is in one of the given places. */
+function sourcesIn({ Spec }: Service, places: readonly DataPlace[]): string[] {
+  const container = Spec.TaskTemplate.ContainerSpec;
+  const mounts = container?.Mounts?.filter((mount) => places.includes(dataPlaceOf(mount, container))) ?? [];
+  return mounts.flatMap(({ Source }) => Source || []);
+}
 
-/** Warns that a new task may start away from its data, unless the constraints leave it only one node. */
-function moveWarning({ service, swarm: { nodes = [] } }: ServiceView): Message | undefined {
-  const sources = writtenSources(service);
+/** Returns the volumes and folders in which a service keeps data. */
+export const writtenSources = (service: Service): string[] => sourcesIn(service, ['node', 'shared', 'unknown']);
+
+/** Returns the volumes and folders whose data may stay behind when a task moves. */
+export const localSources = (service: Service): string[] => sourcesIn(service, ['node', 'unknown']);
+
+/** True if the swarm still lists all tasks that a service has had, and none of them got a container. */
+export const hasNeverStarted = ({ service, slots }: ServiceView): boolean =>
+  slots.every(({ tasks }) => tasks.some((task) => isFirstTask(task, service)) && !tasks.some(hadContainer));
+
+/**
+ * Extends a fix with a `docker service update` that replaces tasks. If a new task could start away from its data, the
+ * command also constrains the service to the node with that data. Without one such node, there is no command.
+ */
+function replaceTasks(view: ServiceView, fix: Message, flags: string): Advice {
+  const { service, name, history, swarm } = view;
+  const data = shortList(localSources(service));
   const constraints = service.Spec.TaskTemplate.Placement?.Constraints;
-  if (
-    sources.length === 0 ||
-    isGlobal(service) ||
-    nodes.filter((node) => nodeMeetsConstraints(constraints, node)).length < 2
-  )
-    return undefined;
-  return say('A new task may start on another node, and local data in {0} stays behind.', shortList(sources));
+  const allowed = (swarm.nodes ?? []).filter((node) => nodeMeetsConstraints(constraints, node));
+  if (!data || isGlobal(service) || allowed.length === 1 || hasNeverStarted(view))
+    return { fix, command: `docker service update ${flags} ${name}` };
+
+  const used = new Set(history.tasks.filter(hadContainer).map(({ NodeID }) => NodeID));
+  const home = allowed.find((node) => used.has(node.ID) && takesTasks(node));
+  if (!home || used.size > 1 || view.wanted > 1)
+    return {
+      fix: joinSentences(
+        fix,
+        say('A new task may start on another node, and local data in {0} stays behind.', data),
+        say('Constrain the service to the nodes that have the data, in the same update as {0}.', flags),
+      ),
+    };
+
+  const constraint = quoteIfNeeded(`node.hostname==${hostnameOf(home)}`);
+  return {
+    fix: joinSentences(fix, say('The constraint keeps it on {0}, which has its data in {1}.', hostnameOf(home), data)),
+    command: `docker service update ${flags} --constraint-add ${constraint} ${name}`,
+  };
 }
 
 /**
@@ -67,16 +99,11 @@ function moveWarning({ service, swarm: { nodes = [] } }: ServiceView): Message |
 export function changeFix(view: ServiceView, fix: Message, { flags, key, value, effect, pins }: SpecChange): Advice {
   const { service, name } = view;
   const stack = stackOf(service);
-  if (stack === undefined)
-    return {
-      fix: joinSentences(
-        fix,
-        say('The change can replace all tasks of {0}.', name),
-        effect,
-        !pins && moveWarning(view),
-      ),
-      command: `docker service update ${flags} ${name}`,
-    };
+  if (stack === undefined) {
+    const text = joinSentences(fix, say('The change can replace all tasks of {0}.', name), effect);
+    return pins ? { fix: text, command: `docker service update ${flags} ${name}` } : replaceTasks(view, text, flags);
+  }
+
   const inFile = name.startsWith(`${stack}_`) ? name.slice(stack.length + 1) : name;
   const edit =
     value === undefined
@@ -95,19 +122,21 @@ export const stopFirst = (flags: string): SpecChange => ({
 
 /** Extends a fix with a restart of all tasks, in a way that never lets two tasks use the same data at once. */
 export function restartFix(view: ServiceView, fix: Message): Advice {
-  const { service, name, slots, swarm } = view;
-  const command = `docker service update --force ${name}`;
-  if (isJob(service)) return { fix: joinSentences(fix, say('The whole job runs again.')), command };
+  const { service, slots, swarm } = view;
+  if (isJob(service)) return replaceTasks(view, joinSentences(fix, say('The whole job runs again.')), '--force');
+
   const isRunning = slots.some(({ tasks }) => tasks.some((task) => runsNow(task, swarm)));
   if (!isRunning || !sharesDataInUpdates(service))
-    return {
-      fix: joinSentences(fix, isRunning && say('Its running tasks are replaced too.'), moveWarning(view)),
-      command,
-    };
+    return replaceTasks(view, joinSentences(fix, isRunning && say('Its running tasks are replaced too.')), '--force');
+
   const change = changeFix(view, fix, stopFirst('--force'));
-  return stackOf(service) === undefined
-    ? change
-    : { ...change, fix: joinSentences(change.fix, say('After the deployment, run: {0}', command)) };
+  if (stackOf(service) === undefined) return change;
+
+  const { fix: text, command } = replaceTasks(view, change.fix, '--force');
+  return {
+    ...change,
+    fix: joinSentences(text, command !== undefined && say('After the deployment, run: {0}', command)),
+  };
 }
 
 /**
@@ -115,7 +144,7 @@ export function restartFix(view: ServiceView, fix: Message): Advice {
  * then leave the node with that data.
  */
 export function unpinFix(view: ServiceView, fix: Message, constraint: string): Advice {
-  const sources = writtenSources(view.service);
+  const sources = localSources(view.service);
   if (sources.length > 0 && !isGlobal(view.service))
     return {
       fix: say(

@@ -2,6 +2,7 @@
 
 import type { Service } from '../api';
 import { groupBy } from '../formats/collections';
+import { memoizeByObject } from '../simulation/runtime/once';
 import type { Finding } from './finding';
 import { bySeverity } from './finding';
 import { writtenSources } from './fixes';
@@ -17,6 +18,12 @@ export function dependenciesFirst<Found extends Finding>(findings: readonly Foun
   const serviceOf = ({ subject }: Finding) => byID(swarm.services, subject.id);
   const hasData = (service: Service | undefined) => Number(service !== undefined && writtenSources(service).length > 0);
   const byService = groupBy(findings, ({ subject }) => subject.id);
+  const causesOf = memoizeByObject((finding: Found): Found[] => {
+    const service = serviceOf(finding);
+    const peers = service ? peersUsedBy(service, finding.task, swarm) : [];
+    return peers.flatMap(({ ID }) => byService.get(ID) ?? []);
+  });
+
   const visited = new Set<Found>();
   const ordered: Found[] = [];
 
@@ -24,9 +31,8 @@ export function dependenciesFirst<Found extends Finding>(findings: readonly Foun
     if (visited.has(finding)) return;
     visited.add(finding);
 
-    const service = serviceOf(finding);
-    const peers = service ? peersUsedBy(service, finding.task, swarm) : [];
-    for (const cause of peers.flatMap(({ ID }) => byService.get(ID) ?? [])) visit(cause);
+    // Two services that name each other keep their order.
+    for (const cause of causesOf(finding)) if (!causesOf(cause).includes(finding)) visit(cause);
     ordered.push(finding);
   }
 

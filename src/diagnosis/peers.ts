@@ -26,10 +26,10 @@ export function peersNamedIn(text: string, service: Service, swarm: Observation)
   return [...new Set(owners.map((owner) => owner.service))].filter(({ ID }) => ID !== service.ID);
 }
 
-/** Returns the services that a service's variables or command name, or the last log lines of one of its tasks. */
+/** Returns the services that a service's variables or commands name, or the last log lines of one of its tasks. */
 export function peersUsedBy(service: Service, taskID: string | undefined, swarm: Observation): Service[] {
-  const { Env, Command, Args } = service.Spec.TaskTemplate.ContainerSpec ?? {};
+  const { Env, Command, Args, Healthcheck } = service.Spec.TaskTemplate.ContainerSpec ?? {};
   const values = (Env ?? []).map((variable) => variable.slice(variable.indexOf('=') + 1));
   const log = swarm.logs?.get(taskID ?? '')?.slice(-5);
-  return peersNamedIn([values, Command, Args, log].flat().join(' '), service, swarm);
+  return peersNamedIn([values, Command, Args, Healthcheck?.Test, log].flat().join(' '), service, swarm);
 }

@@ -205,6 +205,12 @@ describe('rollbacks and paused updates in a deployment wait', () => {
     ['a rollback marked as completed is a failure', [back(-20, -5, 'completed')], 'failed 0 rolled-back'],
     ['a rollback early in a slow deployment fails', [back(-70, -60), web(-40), web(-10, 'db')], 'failed 0 rolled-back'],
     ['a rollback before the latest deployment is ignored', [back(-41, -30), web(-10)], 'well 0'],
+    [
+      "a later label on another service doesn't excuse a rollback",
+      [back(-90, -80), steady('web', { changed: -1, previous: true })],
+      'failed 0 rolled-back',
+    ],
+    ['a rollback before the creation of another service is ignored', [back(-90, -80), course('web')], 'well 30'],
     ['a rollback that ended over an hour ago is ignored', [back(-4_000, -3_601)], 'well 0'],
     ['a long rollback that has just ended fails', [back(-4_000, -3_599)], 'failed 0 rolled-back'],
     [

@@ -1,7 +1,6 @@
 // Decides what became of one task. An exit with 0 is the hard part: finished work, periodic work, a program that quits
 // at once and a server that its health check has stopped all leave the same status.
 import type { Service, Task } from '../../api';
-import { isTerminal } from '../../api';
 import {
   defaultRestartDelay,
   healthCheckTimes,
@@ -16,7 +15,7 @@ import {
 import type { Observation } from '../observation';
 import { isJob, stateSince } from '../observation';
 import { isInterrupted } from './reboots';
-import { hadContainer, hasSpec, isFirstTask, lastingTime, prunedError, sightingOf } from './tasks';
+import { hadContainer, hasSpec, isFirstTask, isLive, lastingTime, prunedError, sightingOf } from './tasks';
 
 const failures = ['rejected', 'crashed', 'unhealthy', 'exited', 'pruned'] as const;
 
@@ -98,8 +97,8 @@ function isRestart(task: Task, { service, slot }: Setting): boolean {
 export function durationOf(task: Task, setting: Setting): number {
   const { State } = task.Status;
   const changed = Date.parse(stateSince(task));
-  if (State === 'running') return setting.swarm.now - changed;
-  if (!isTerminal(State) || (State !== 'complete' && !hadContainer(task))) return 0;
+  if (isLive(task)) return State === 'running' ? setting.swarm.now - changed : 0;
+  if (State !== 'complete' && !hadContainer(task)) return 0;
 
   const seen = sightingOf(task, setting.swarm);
   if (seen) return changed - seen.startedAt;
@@ -119,8 +118,7 @@ export function readRun(task: Task, setting: Setting): Run {
 function outcomeOf(task: Task, duration: number, setting: Setting): Outcome {
   const { State, Err = '' } = task.Status;
   const { service } = setting;
-  if (State === 'running') return 'running';
-  if (!isTerminal(State)) return 'waiting';
+  if (isLive(task)) return State === 'running' ? 'running' : 'waiting';
 
   if (State === 'complete') {
     if (isJob(service)) return 'done';

@@ -48,7 +48,8 @@ export function withEndBefore(successor: Task | undefined, task: Task): Task {
 export function sightingOf(task: Task, { now, sightings }: Observation): Sighting | undefined {
   const earlier = sightings?.get(task.ID);
   const { State } = task.Status;
-  if (State !== 'starting' && State !== 'running') return earlier;
+  // The order to shut down rewrites a task, and so hides since when it has had its state.
+  if (!isLive(task) || (State !== 'starting' && State !== 'running')) return earlier;
 
   const since = Date.parse(stateSince(task));
   return { startedAt: since, starting: 0, running: 0, ...earlier, [State]: now - since };

@@ -8,7 +8,7 @@ import type { Observation } from '../observation';
 const day = 86_400_000;
 
 /** Finds a root certificate that expires within 30 days. Nodes renew their own certificates, but not the root. */
-export function certificate({ trustRoot = '', now }: Observation): Finding[] {
+export function certificate({ trustRoot = '', now, nodes }: Observation): Finding[] {
   const end = (expiryOf(trustRoot) ?? Number.POSITIVE_INFINITY) / 1_000;
   if (end - now > 30 * day) return [];
   const time = new Date(end).toISOString();
@@ -18,7 +18,8 @@ export function certificate({ trustRoot = '', now }: Observation): Finding[] {
       severity: end < now ? 'error' : 'warning',
       subject: theSwarm,
       evidence: [say("Valid until {0}; the engine's time is {1}.", time, new Date(now).toISOString())],
-      command: 'docker swarm ca --rotate',
+      // A rotation ends only when every node has its new certificate.
+      command: nodes?.every(({ Status }) => Status.State === 'ready') ? 'docker swarm ca --rotate' : undefined,
     },
   ];
 }

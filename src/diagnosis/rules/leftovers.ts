@@ -3,12 +3,13 @@ import { causeOf } from '../causes';
 import type { Finding } from '../finding';
 import { shortList, theSwarm } from '../finding';
 import type { Observation } from '../observation';
+import { probeLifetime } from '../probe/script';
 
 /** The label of a probe's temporary objects. Its value is their name, which is new for each run. */
 export const probeLabel = 'swarmscope.probe';
 
-/** Finds objects that a killed probe left behind. It removes nothing, because another user's probe may still run. */
-export function leftovers({ services = [], networks = [] }: Observation): Finding[] {
+/** Finds objects that a killed probe left behind. The command spares young ones, because another user's probe may still run. */
+export function leftovers({ services = [], networks = [], now }: Observation): Finding[] {
   const objects = [
     ...services.flatMap(({ ID, Spec, CreatedAt }) =>
       Spec.Labels?.[probeLabel] ? [{ kind: 'service', id: ID, name: Spec.Name, time: CreatedAt }] : [],
@@ -18,13 +19,15 @@ export function leftovers({ services = [], networks = [] }: Observation): Findin
     ),
   ];
   if (objects.length === 0) return [];
+
+  const abandoned = objects.filter(({ time }) => now - Date.parse(time) > probeLifetime * 1_000);
   return [
     {
       ...causeOf('probe-leftovers', shortList(objects.map(({ name }) => name))),
       severity: 'warning',
       subject: theSwarm,
       evidence: objects.map(({ kind, name, time }) => say('{0}, created at {1}', `${kind} ${name}`, time)),
-      command: objects.map(({ kind, id }) => `docker ${kind} rm ${id}`).join('; '),
+      command: abandoned.map(({ kind, id }) => `docker ${kind} rm ${id}`).join('; ') || undefined,
     },
   ];
 }

@@ -8,14 +8,17 @@ import type { Observation } from '../observation';
 export function managerCount({ nodes = [] }: Observation): Finding[] {
   const managers = nodes.filter(({ ManagerStatus }) => ManagerStatus);
   if (managers.length !== 1 && managers.length !== 2) return [];
+
+  // A single manager needs two more, because a swarm with two managers is worse off than a swarm with one.
+  const promoted = managers.length === 1 ? ['NODE', 'OTHER'] : ['NODE'];
+  const workers = nodes.filter(({ ManagerStatus, Status }) => !ManagerStatus && Status.State === 'ready');
   return [
     {
       ...causeOf(managers.length === 1 ? 'single-manager' : 'two-managers'),
       severity: managers.length === 1 ? 'note' : 'warning',
       subject: theSwarm,
       evidence: [say('Managers: {0}', shortList(managers.map(hostnameOf).sort()))],
-      // A single manager needs two more, because a swarm with two managers is worse off than a swarm with one.
-      command: managers.length === 1 ? 'docker node promote NODE OTHER' : 'docker node promote NODE',
+      command: workers.length >= promoted.length ? `docker node promote ${promoted.join(' ')}` : undefined,
     },
   ];
 }

@@ -24,9 +24,11 @@ function findingOf(node: Node, swarm: Observation): Finding {
   const evidence = [verbatim(state.filter(Boolean).join(', '))];
   if (isDown(node) && stranded.length > 0)
     evidence.push(say('It ran tasks of {0}.', shortList(stranded.map(({ Spec }) => Spec.Name).sort())));
-  const common = { subject: aboutNode(node), cause: node.ID, evidence, command: 'sudo systemctl start docker' };
-  const services = stranded.map(({ ID }) => ID);
+
   const successor = successorOf(node, swarm);
+  const command = isDown(node) && !successor ? 'sudo systemctl start docker' : undefined;
+  const common = { subject: aboutNode(node), cause: node.ID, evidence, command };
+  const services = stranded.map(({ ID }) => ID);
   const labels = successor ? lostLabels(node, successor) : [];
   if (successor && labels.length > 0 && !node.ManagerStatus) {
     return {

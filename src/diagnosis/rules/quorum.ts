@@ -27,7 +27,10 @@ export function quorum({ self, nodes, services, unread = [] }: Observation): Fin
         said ? verbatim(said) : say('Unreachable managers: {0}', shortList(gone.map(hostnameOf))),
         ...(others.length > 0 ? [say('Other managers: {0}', shortList(others, 7))] : []),
       ],
-      command: `docker swarm init --force-new-cluster --advertise-addr ${self?.NodeAddr || 'ADDRESS'}`,
+      // A manager that is only slow would split the swarm with this command.
+      ...(isSure && {
+        command: `docker swarm init --force-new-cluster --advertise-addr ${self?.NodeAddr || 'ADDRESS'}`,
+      }),
     },
   ];
 }

@@ -3,6 +3,7 @@ import { say } from '../../formats/message';
 import { traceCauses } from '../causes';
 import type { Finding } from '../finding';
 import { aboutNetwork, hostnameOf, shortList } from '../finding';
+import type { Advice } from '../fixes';
 import { restartedNodes } from '../nodes';
 import type { Observation } from '../observation';
 import { addressesOf, byID, isDown, timeInState } from '../observation';
@@ -12,7 +13,6 @@ import { gossipTime, serviceRecordsOf } from '../records';
 export function staleName(swarm: Observation): Finding[] {
   // Stale records of an engine that has just restarted disappear by themselves.
   if (!swarm.tasks || restartedNodes(swarm).length > 0) return [];
-  const self = byID(swarm.nodes, swarm.self?.NodeID);
   return (swarm.networks ?? []).flatMap((network): Finding[] => {
     const stale = serviceRecordsOf(network).filter(({ taskID }) => {
       const task = byID(swarm.tasks, taskID);
@@ -34,13 +34,30 @@ export function staleName(swarm: Observation): Finding[] {
         evidence: stale
           .slice(0, 5)
           .map(({ EndpointIP, Name }, index) => say('{0} belonged to {1} on {2}.', EndpointIP, Name, hosts[index]!)),
-        fix: say('{0}. Other nodes may have the record too.', [
-          traceCauses['stale-record'].fix({ node: self ? hostnameOf(self) : 'NODE' }),
-        ]),
-        command: 'sudo systemctl restart docker',
+        ...restartEngine(swarm),
         services: (swarm.services ?? []).filter(({ Spec }) => names.has(Spec.Name)).map(({ ID }) => ID),
         cause: swarm.nodes?.find((node) => isDown(node) && hosts.every((host) => addressesOf(node).includes(host)))?.ID,
       },
     ];
   });
+}
+
+/** Advises a restart of the queried manager's engine, unless the other managers would lose their quorum. */
+function restartEngine(swarm: Observation): Advice {
+  const self = byID(swarm.nodes, swarm.self?.NodeID);
+  const node = self ? hostnameOf(self) : 'NODE';
+  const managers = (swarm.nodes ?? []).flatMap(({ ManagerStatus }) => ManagerStatus ?? []);
+  const remaining = managers.filter(({ Reachability }) => Reachability !== 'unreachable').length - 1;
+  if (managers.length > 1 && 2 * remaining <= managers.length)
+    return {
+      fix: say(
+        'A restart of the engine of {0} removes the record, but the swarm would lose its quorum. First bring back or add a manager.',
+        node,
+      ),
+    };
+
+  return {
+    fix: say('{0}. Other nodes may have the record too.', [traceCauses['stale-record'].fix({ node })]),
+    command: 'sudo systemctl restart docker',
+  };
 }

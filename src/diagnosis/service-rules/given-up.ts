@@ -24,7 +24,7 @@ export function withRestart(view: ServiceView, symptom: Symptom): Symptom {
     };
   const attempts = last.Spec.RestartPolicy?.MaxAttempts;
   if (!attempts || isJob(view.service)) return symptom;
-  const { fix, command = '' } = restartFix(
+  const { fix, command } = restartFix(
     view,
     joinSentences(
       symptom.fix,
@@ -32,7 +32,7 @@ export function withRestart(view: ServiceView, symptom: Symptom): Symptom {
     ),
   );
   return symptom.command
-    ? { ...symptom, fix: joinSentences(fix, say('For that, run: {0}', command)) }
+    ? { ...symptom, fix: joinSentences(fix, command !== undefined && say('For that, run: {0}', command)) }
     : { ...symptom, fix, command };
 }
 

@@ -8,7 +8,8 @@ import type { Requirements } from '../../simulation/swarm/scheduler/requirements
 import { causeOf } from '../causes';
 import { hostnameOf, shortList, verbatim } from '../finding';
 import type { SpecChange } from '../fixes';
-import { changeFix, unpinFix, writtenSources } from '../fixes';
+import { changeFix, localSources, unpinFix, writtenSources } from '../fixes';
+import { hadContainer } from '../history/tasks';
 import { labelCommand, lostLabels, successorOf } from '../nodes';
 import { byID, isDown, nodeNameOf } from '../observation';
 import { buildTargets, imagePlatforms } from '../platforms';
@@ -107,15 +108,22 @@ function obstacleOf(task: Task, needs: Requirements, candidates: readonly Candid
       candidates.filter((other) => [...other.failed.keys()].every((filter) => filter === 'MaxReplicas')).length || 1;
     const value = Math.max(needs.maxReplicas + 1, Math.ceil(wanted / nodes));
     const shared = shortList(writtenSources(service).filter((source) => !source.includes('{{.Task')));
+    const reason = say('at most {0} per node', needs.maxReplicas);
+    if (shared)
+      return {
+        reason,
+        fix: say(
+          'Add a node, or run fewer replicas. With a higher limit, tasks on one node would write to {0} at once, which destroys a database.',
+          shared,
+        ),
+      };
+
     return {
-      reason: say('at most {0} per node', needs.maxReplicas),
+      reason,
       ...changeFix(view, say('Allow more replicas per node, or add a node.'), {
         flags: `--replicas-max-per-node ${value}`,
         key: 'deploy.placement.max_replicas_per_node',
         value,
-        effect: shared
-          ? say('Tasks on one node then write to {0} at once, which destroys a database.', shared)
-          : undefined,
       }),
     };
   }
@@ -134,9 +142,9 @@ function unmetConstraint(all: readonly string[], candidates: readonly Candidate[
     };
   const label = (node: string) =>
     `docker node update --label-add ${quoteIfNeeded(`${key}=${value}`)} ${quoteIfNeeded(node)}`;
-  const data = shortList(writtenSources(view.service));
+  const data = shortList(localSources(view.service));
   if (!data) return { reason, fix: say('Give a node the label, or remove the constraint.'), command: label('NODE') };
-  const ran = view.slots.flatMap(({ tasks }) => tasks.find(({ Status }) => Status.ContainerStatus?.ContainerID) ?? []);
+  const ran = view.slots.flatMap(({ tasks }) => tasks.find(hadContainer) ?? []);
   const homes = [...new Set(ran.map((task) => nodeNameOf(view.swarm, task)))];
   return {
     reason,

@@ -7,12 +7,14 @@ import { quoteIfNeeded } from '../../formats/words';
 import { memoizeByObject } from '../../simulation/runtime/once';
 import { vxlanIDList } from '../../simulation/swarm/allocator/networks';
 import { causeOf } from '../causes';
+import { minute } from '../ends';
 import { failuresByEnd } from '../failures';
-import { shortList } from '../finding';
+import { hostnameOf, shortList } from '../finding';
 import type { Advice } from '../fixes';
-import { changeFix, joinSentences } from '../fixes';
+import { changeFix, hasNeverStarted, joinSentences, localSources, writtenSources } from '../fixes';
+import { hadContainer } from '../history/tasks';
 import type { Observation } from '../observation';
-import { byID, isGlobal, isRunning, nodeNameOf } from '../observation';
+import { byID, isGlobal, isRunning, millisecondsSince, nodeNameOf, takesTasks } from '../observation';
 import { buildTargets, nodePlatform } from '../platforms';
 import type { ServiceRule, ServiceView, Symptom } from '../slots';
 import { fullNetworkOf, subnetsOf } from '../subnets';
@@ -62,7 +64,7 @@ export const rejected: ServiceRule = (view) => {
       cause: `${error} ${nodes}`,
       ...causeOf('bind-path-missing', nodes, name, path),
       reason: say('no path {0}', path),
-      ...(isFolder(path, last) && folderFix(path, nodes, view)),
+      ...pathFix(path, last, nodes, view),
     };
   }
   const isPort = /port is already allocated|address already in use/.test(error);
@@ -78,7 +80,6 @@ export const rejected: ServiceRule = (view) => {
   };
 };
 
-const hadContainer = ({ Status }: Task): boolean => Boolean(Status.ContainerStatus?.ContainerID);
 const nodesOf = (tasks: readonly Task[], swarm: Observation): string =>
   shortList(tasks.map((task) => nodeNameOf(swarm, task)).sort());
 
@@ -170,32 +171,87 @@ function vxlanFix({ Status, NetworksAttachments }: Task, nodes: string, { networ
   };
 }
 
-/** Offers to create a missing folder, unless the service has kept data in it on another node. */
-function folderFix(path: string, nodes: string, { service, slots, swarm }: ServiceView): Advice {
-  const hasUsed = (task: Task) =>
-    hadContainer(task) && task.Spec.ContainerSpec?.Mounts?.some(({ Source }) => Source === path);
-  const homes = isGlobal(service)
-    ? ''
-    : nodesOf(
-        slots.flatMap(({ tasks }) => tasks.filter(hasUsed)),
-        swarm,
-      );
-  if (homes)
+const namesOneNode = /^\s*node\.(hostname|id)\s*==/;
+
+/** True if a service is so new, and so bound to its nodes, that it can't have left data on another one. */
+function isNewOnItsNodes({ service, swarm }: ServiceView): boolean {
+  const isPinned = service.Spec.TaskTemplate.Placement?.Constraints?.some((text) => namesOneNode.test(text));
+  const cannotMove = isPinned || isGlobal(service) || swarm.nodes?.length === 1;
+  return cannotMove && !service.PreviousSpec && millisecondsSince(swarm, service.CreatedAt) < 10 * minute;
+}
+
+/** Says where the data of a missing path may be. Offers to create a folder only with evidence that it has had no data. */
+function pathFix(path: string, last: Task, nodes: string, view: ServiceView): Partial<Advice> {
+  const { service, history, slots, swarm } = view;
+  const create = isFolder(path, last) ? createFolder(path, nodes) : undefined;
+  // The spec has a template where the error has the expanded path.
+  const holdsData = writtenSources(service).some((source) => source === path || source.includes('{{'));
+  if (!holdsData) return create ?? {};
+
+  const isShared = writtenSources(service).includes(path) && !localSources(service).includes(path);
+  if (isShared) return { fix: say('Its data seems to be on shared storage. Check that {0} has mounted it.', nodes) };
+
+  const lacking = new Set(slots.flatMap(({ failures }) => failures.map(({ NodeID }) => NodeID)));
+  const users = history.tasks.filter(
+    (task) => hadContainer(task) && task.Spec.ContainerSpec?.Mounts?.some(({ Source }) => Source === path),
+  );
+  const lost = nodesOf(
+    users.filter(({ NodeID }) => lacking.has(NodeID)),
+    swarm,
+  );
+  if (lost)
+    return {
+      fix: say(
+        "It has used that folder on {0} before. Look there for a disk that isn't mounted, or restore the data from a backup.",
+        lost,
+      ),
+    };
+  if (users.length > 0 && !isGlobal(service))
     return {
       fix: say(
         'It has used that folder on {0}. Copy the data to {1}, or constrain the service to the nodes that have it.',
-        homes,
+        nodesOf(users, swarm),
         nodes,
       ),
     };
+
+  // A node that takes no tasks comes first, because the service has probably had to leave it.
+  const others = (swarm.nodes ?? [])
+    .filter(({ ID }) => !lacking.has(ID))
+    .sort((a, b) => Number(takesTasks(a)) - Number(takesTasks(b)));
+  const where =
+    others.length > 0
+      ? say(
+          "Its data may be on another node ({0}), or on a disk that isn't mounted.",
+          shortList(others.map(hostnameOf)),
+        )
+      : say("Its data may be on a disk that isn't mounted.");
+  if (create && (hasNeverStarted(view) || isNewOnItsNodes(view)))
+    return {
+      ...create,
+      fix: joinSentences(where, say('If it has no data yet, create the folder on {0}.', nodes), startsEmpty),
+    };
+
   return {
     fix: joinSentences(
-      say('Create the folder on {0}, or constrain the service to the nodes that have it.', nodes),
-      say('The service then starts with an empty folder.'),
+      where,
+      say(
+        'Copy the file or folder to {0}, or let the service run on the node that has it. Create an empty folder only if it has no data yet.',
+        nodes,
+      ),
     ),
-    command: `mkdir -p ${quoteIfNeeded(path)}`,
   };
 }
+
+const startsEmpty = say('The service then starts with an empty folder.');
+
+const createFolder = (path: string, nodes: string): Advice => ({
+  fix: joinSentences(
+    say('Create the folder on {0}, or constrain the service to the nodes that have it.', nodes),
+    startsEmpty,
+  ),
+  command: `mkdir -p ${quoteIfNeeded(path)}`,
+});
 
 /**
  * True if a bind source looks like a data folder. Creating a folder in place of a file would break the mount in another

@@ -188,6 +188,49 @@ describe("waiting for a stack's deployment", () => {
     expect(await leaderOf(client)).not.toBe(old);
   });
 
+  it.each([
+    ['passes young tasks at the timeout', false, /is well/],
+    ["doesn't pass them if its last poll failed", true, /isn't well.*the last request failed/s],
+  ])('waitForStack %s', async (_, isLost, pattern) => {
+    const swarm = await testSwarm();
+    await swarm.create('app', { Labels });
+    await swarm.pass(30);
+
+    let now = 0;
+    const client = intercepted(swarm.client, () => isLost && now > 0 && Promise.reject(new Error('socket hang up')));
+    const clock = { now: () => now, sleep: async (time: number) => (now += time) };
+    const report = await waitForStack(client, 'shop', { timeout: 1_000, minUptime: 600_000, clock });
+    expect(reportText(report)).toMatch(pattern);
+    expect(report.findings.some(({ severity }) => severity === 'error')).toBe(isLost);
+  });
+
+  it('waitForStack offers the rollback although the swarm has pruned the tasks that ran', async () => {
+    const swarm = await testSwarm();
+    await swarm.create('app', { Labels });
+    await swarm.create('other', { Labels });
+    await swarm.pass(30);
+    await swarm.update('app', { Labels, ...crash });
+
+    expect((await wait(swarm)).text).toContain('docker service rollback app');
+    const listed = await swarm.client.tasks.list({ service: ['app'] });
+    expect(listed.map(({ Status }) => Status.State)).not.toContain('shutdown');
+  });
+
+  it('waitForStack lists a dead database before a client that has given up', async () => {
+    const swarm = await testSwarm();
+    await swarm.network('back');
+    await swarm.create('db', { Labels, network: 'back', ...crash });
+    await swarm.create('api', { Labels, network: 'back', script: 'sleep 20; wget http://db', task: none });
+    expect((await wait(swarm)).text).toMatch(/error: db keeps crashing.*error: A task of api/s);
+  });
+
+  it('waitForStack prints the hint about one-shot services once', async () => {
+    const swarm = await testSwarm();
+    await swarm.create('worker', { Labels, task: none });
+    await swarm.create('migrate', { Labels, script: 'sleep 9', task: none });
+    expect((await wait(swarm)).text.match(/.*one-shot.*/g)).toEqual([expect.stringMatching(/migrate.*worker/)]);
+  });
+
   it("waitForStack throws for a stack that doesn't exist", async () => {
     await expect(wait(await testSwarm())).rejects.toThrow('no stack shop');
   });
