@@ -2,6 +2,7 @@
 import type { StoredService } from '../../simulation/swarm/objects';
 import { isTaskDirty } from '../../simulation/swarm/orchestrator/dirty';
 import { isLive } from '../../simulation/swarm/orchestrator/slot';
+import { mayComplete } from '../copy/failures';
 import type { RolloutRecorder } from '../copy/rollout';
 import { settle } from '../copy/settled';
 import type { TrialCluster } from '../copy/trial-cluster';
@@ -15,6 +16,8 @@ const crashLoop = { after: 5 * 60_000, tasks: 25 };
 const stuckCheckInterval = 15_000;
 /** The time allowed for a change, on top of the delays that its services configure. */
 const changeTimeout = 30 * 60_000;
+/** The time for which the trial keeps watching tasks that end with 0 and start again. */
+const furtherRunsTime = 60_000;
 
 /**
  * Advances the clock to the trial's end. A stuck service doesn't cut the others' updates short. Returns the time at
@@ -44,7 +47,17 @@ export async function runToEnd(
   const goesOn = ({ ID, Spec }: StoredService) => isAwaited(Spec.Name) && updatesWithoutStatus(trial, ID);
   const unseen = services.filter(goesOn);
   await trial.pass(longest, () => signal?.aborted || !unseen.some(goesOn));
-  const settledAt = await settle(trial, changeTimeout + longest, signal, isAwaited);
+  const waitForRest = () => settle(trial, changeTimeout + longest, signal, isAwaited);
+  let settledAt = await waitForRest();
+
+  // A first run includes the pull, so only further runs tell periodic work from a program that exits at once.
+  if (
+    settledAt !== undefined &&
+    services.some((service) => isAwaited(service.Spec.Name) && runsAgain(trial, service))
+  ) {
+    await trial.pass(furtherRunsTime, () => signal?.aborted === true);
+    if ((await waitForRest()) === undefined) settledAt = undefined;
+  }
 
   // The tasks of removed services may still be stopping.
   const { poweredOff } = trial;
@@ -76,6 +89,12 @@ function stuckServices(
   // A pending task may still get the room of a job or of a stopping task. Waiting for that costs nothing, unless another
   // service keeps making tasks.
   return new Set(failing.length > 0 ? [...failing, ...unplaced] : []);
+}
+
+/** True if a task of the service has ended with 0, and the swarm starts another one. */
+function runsAgain({ swarm: { store } }: TrialCluster, service: StoredService): boolean {
+  const tasks = [...store.tasksOfService(service.ID).values()];
+  return !mayComplete(service) && tasks.some(({ Status }) => Status.State === 'complete');
 }
 
 /** Resending the same spec clears the status of a running update, but the update continues (ORCH-83). */
