@@ -7,15 +7,18 @@ import { networkName } from '../../views/model/rows/service-rows';
 import type { App } from '../app';
 import { dockerCommand } from '../forms/docker-command';
 import { updateCommand } from '../forms/service-command';
-import type { ProgressOptions, Undo } from '../ui/convergence';
+import type { ProgressOptions } from '../ui/convergence';
 import { converge, showProgress } from '../ui/convergence';
 import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
 import type { CommandInput } from './command';
 import { actOnEach, commandTarget, commandTargets, formTitle, joinObjectNames } from './command';
-import type { Write } from './confirm-write';
-import { confirmWrite } from './confirm-write';
-import { sendService } from './send-service';
+import type { Write } from '../../trials/prepared/prepare';
+import { isSameValue, repeatEdit } from '../../trials/prepared/edits';
+import { loginsFor } from '../cluster/logins';
+import type { SendOptions } from './send-service';
+import { sendWrite, undoWrite } from './confirm-write';
+import { imageOfSpec, sendService } from './send-service';
 import { settingQuestion, settingsMenu, withFields } from './service-questions';
 
 /** Sends a changed spec and tracks the update: with a progress notification, or by waiting if a program asked to. */
@@ -25,12 +28,10 @@ async function send(
   service: Service,
   spec: ServiceSpec,
   title: string,
-  { undo, ...how }: { readonly undo?: Undo | undefined; readonly resolvesImage?: boolean } = {},
+  how: Pick<SendOptions, 'resolvesImage'> = {},
 ): Promise<void> {
-  const client = app.session.clientForCommand();
-  const confirmation = input.asking(t('Change the service {0}?', service.Spec.Name));
-  if (await sendService(app, client, spec, { ...input.sender, ...how, service, confirmation }))
-    await trackChange(app, input, [service.ID], title, { undo });
+  const after = () => trackChange(app, input, [service.ID], title);
+  await sendService(app, app.session.clientForCommand(), spec, { ...input.sender, ...how, service, after });
 }
 
 /** Tracks changed services: with a progress notification, or by waiting if a program asked to. */
@@ -54,27 +55,20 @@ export async function scaleService(
   if (!object) return undefined;
   const service = await app.client.services.inspect(object.id);
   // Bind the client to this swarm, so that Undo applies to it even if the editor shows another swarm by then.
-  const { services } = app.session.clientForCommand();
+  const client = app.session.clientForCommand();
   const before = replicas(service.Spec);
+  const track = (count: number, how?: ProgressOptions) =>
+    trackChange(app, input, [service.ID], t('Scaling {0} to {1}', object.name, count), how);
   const scale = async (count: number): Promise<number> => {
-    const title = t('Scaling {0} to {1}', object.name, count);
-    await send(app, input, service, withReplicaCount(service.Spec, count), title, {
-      undo: before === count ? undefined : undoOf(count),
-    });
+    const edit = (spec: ServiceSpec) => withReplicaCount(spec, count);
+    const after: SendOptions['after'] = (_, sent) => {
+      const former = replicas((sent[0]?.before?.spec as ServiceSpec | undefined) ?? service.Spec) ?? 1;
+      const undo = { text: `${object.name} scaled to ${count}`, run: () => undoWrite(app, client, sent, () => track(former)) };
+      return track(count, former === count ? {} : { undo });
+    };
+    await sendService(app, client, edit(service.Spec), { ...input.sender, service, edit, after });
     return count;
   };
-  /**
-   * Builds the Undo offer. It replaces the progress notification when scaling ends, so that only one notification is
-   * visible.
-   */
-  const undoOf = (count: number): Undo => ({
-    text: `${object.name} scaled to ${count}`,
-    async run() {
-      if (before === undefined) return;
-      const now = await services.inspect(object.id);
-      await send(app, input, now, withReplicaCount(now.Spec, before), t('Scaling {0} to {1}', object.name, before));
-    },
-  });
   if (isGlobal(service.Spec)) withReplicaCount(service.Spec, 0); // For a global service, `scaled` throws the CLI's error.
   let count: number | undefined;
   if (input.form) {
@@ -201,26 +195,23 @@ export async function restartService(app: App, input: CommandInput): Promise<{ s
   const client = app.session.clientForCommand();
   const objects = await commandTargets(app, 'service', input);
   if (!objects) return undefined;
-  const restart: Write = ({ services }) =>
-    actOnEach(objects, async ({ id }) => {
+  const ids = objects.map(({ id }) => id);
+  const seen = await Promise.all(ids.map((id) => client.services.inspect(id)));
+  const loginOf = await loginsFor(app, client, seen.map(({ Spec }) => imageOfSpec(Spec)), input.sender);
+  if (!loginOf) return undefined;
+
+  const restart: Write<{ service: string }> = async ({ services }) => {
+    await actOnEach(objects, async ({ id }) => {
       const { Version, Spec } = await services.inspect(id);
-      await services.update(id, Version.Index, withForceUpdate(Spec));
+      await services.update(id, Version.Index, withForceUpdate(Spec), {}, loginOf(imageOfSpec(Spec)));
     });
-  const confirmation = input.asking(t('Restart all tasks of {0}?', joinObjectNames(objects)));
-  if (!(await confirmWrite(app, client, confirmation, restart))) return undefined;
-  let isCancelled = false;
-  await actOnEach(objects, async ({ id }) => {
-    const service = await client.services.inspect(id);
-    isCancelled ||= !(await sendService(app, client, withForceUpdate(service.Spec), { ...input.sender, service }));
+    return { service: objects[0].id };
+  };
+  const names = joinObjectNames(objects);
+  return sendWrite(app, client, input.asking(t('Restart all tasks of {0}?', names)), restart, () => {
+    for (const id of ids) app.model.touch(id);
+    return trackChange(app, input, ids, t('Restarting the tasks of {0}', names));
   });
-  if (isCancelled) return undefined;
-  await trackChange(
-    app,
-    input,
-    objects.map(({ id }) => id),
-    t('Restarting the tasks of {0}', joinObjectNames(objects)),
-  );
-  return { service: objects[0].id };
 }
 
 /** Runs `docker service rollback`, which restores the spec from before the last update. */
@@ -228,16 +219,22 @@ export async function rollbackService(app: App, input: CommandInput): Promise<{ 
   const client = app.session.clientForCommand();
   const object = await commandTarget(app, 'service', input);
   if (!object) return undefined;
-  const write: Write = async ({ services }) => {
-    const { ID, Version, Spec } = await services.inspect(object.id);
-    await services.update(ID, Version.Index, Spec, { rollback: 'previous' });
+
+  let first: Service | undefined;
+  const write: Write<{ service: string }> = async ({ services }) => {
+    const now = await services.inspect(object.id);
+    first ??= now;
+    // After somebody else's change, the engine's rollback would lead to the very spec that the user wants to leave.
+    const wanted = first.PreviousSpec && repeatEdit(first.Spec, first.PreviousSpec, now.Spec);
+    if (!wanted || isSameValue(wanted, now.PreviousSpec))
+      await services.update(now.ID, now.Version.Index, now.Spec, { rollback: 'previous' });
+    else if (!isSameValue(wanted, now.Spec)) await services.update(now.ID, now.Version.Index, wanted);
+    return { service: object.id };
   };
-  if (!(await confirmWrite(app, client, input.asking(t('Roll back the service {0}?', object.name)), write)))
-    return undefined;
-  await write(client);
-  app.model.touch(object.id);
-  await trackChange(app, input, [object.id], t('Rolling back {0}', object.name), { isRollback: true });
-  return { service: object.id };
+  return sendWrite(app, client, input.asking(t('Roll back the service {0}?', object.name)), write, () => {
+    app.model.touch(object.id);
+    return trackChange(app, input, [object.id], t('Rolling back {0}', object.name), { isRollback: true });
+  });
 }
 
 /** Runs `docker service rm`, after a confirmation unless a program is the caller. */
@@ -250,10 +247,9 @@ export async function removeService(app: App, input: CommandInput): Promise<{ se
     objects.length > 1
       ? t('Remove the services {0}?', joinObjectNames(objects))
       : t('Remove the service {0}?', joinObjectNames(objects));
-  const write: Write = ({ services }) => actOnEach(objects, ({ id }) => services.remove(id));
-  if (!(await confirmWrite(app, client, input.askingToRemove(question, detail), write))) return undefined;
-  await write(client).finally(() => {
-    for (const { id } of objects) app.model.touch(id);
-  });
-  return { service: objects[0].id };
+  const write: Write<{ service: string }> = async ({ services }) => {
+    await actOnEach(objects, ({ id }) => services.remove(id));
+    return { service: objects[0].id };
+  };
+  return sendWrite(app, client, input.askingToRemove(question, detail), write, () => app.model.touch(objects[0].id));
 }

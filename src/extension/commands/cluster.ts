@@ -5,9 +5,10 @@ import { notifyProgress } from '../ui/notify';
 import { confirm } from '../ui/undo';
 import type { CommandInput } from './command';
 import { actOnEach, commandTargets, joinObjectNames } from './command';
-import type { Write } from './confirm-write';
-import { confirmWrite } from './confirm-write';
-import { forecastText } from './forecast-text';
+import type { Write } from '../../trials/prepared/prepare';
+import { prepareChange } from '../../trials/prepared/prepare';
+import { throwUnlessComplete } from './change-texts';
+import { runChange, sendWrite } from './confirm-write';
 
 /** After a confirmation, replaces the simulation with a new one from the current settings. */
 export async function startOver(app: App, input: CommandInput): Promise<boolean> {
@@ -33,14 +34,25 @@ export async function takeOver(app: App): Promise<void> {
 
 export async function initSwarm(app: App, input: CommandInput): Promise<string | undefined> {
   const client = app.session.clientForCommand();
-  if (app.real !== undefined && !input.form) {
-    const findings = { changes: [], forecast: t('there is no swarm to copy yet.') };
-    const detail = forecastText(app.real, findings, [t('The engine becomes the manager of a new swarm.')]);
-    if (!(await confirm(t('Create a swarm on {0}?', app.real), t('Continue'), detail))) return undefined;
+  const write: Write<string> = ({ swarm }) =>
+    swarm.init({ ListenAddr: '0.0.0.0:2377', AdvertiseAddr: '', Availability: 'active' });
+  if (app.real === undefined || input.form) {
+    const id = await write(client);
+    await app.model.refresh();
+    return id;
   }
-  const id = await client.swarm.init({ ListenAddr: '0.0.0.0:2377', AdvertiseAddr: '', Availability: 'active' });
-  await app.model.refresh();
-  return id;
+
+  const forecast = t('there is no swarm to copy yet.');
+  return runChange<string, string>(app, client, {
+    question: t('Create a swarm on {0}?', app.real),
+    warning: t('The engine becomes the manager of a new swarm.'),
+    prepare: async () => ({ change: await prepareChange(client, write), changes: () => [], forecast }),
+    async done(applied) {
+      throwUnlessComplete(app, applied);
+      await app.model.refresh();
+      return (await client.system.info()).Swarm.NodeID;
+    },
+  });
 }
 
 /** Runs `docker network rm`, after a confirmation unless a program is the caller. */
@@ -52,9 +64,9 @@ export async function removeNetwork(app: App, input: CommandInput): Promise<{ ne
     objects.length > 1
       ? t('Remove the networks {0}?', joinObjectNames(objects))
       : t('Remove the network {0}?', joinObjectNames(objects));
-  const write: Write = ({ networks }) => actOnEach(objects, ({ id }) => networks.remove(id));
   const confirmation = input.askingToRemove(question, t('The engine refuses to remove a network that is in use.'));
-  if (!(await confirmWrite(app, client, confirmation, write))) return undefined;
-  await write(client);
-  return { network: objects[0].id };
+  return sendWrite(app, client, confirmation, async ({ networks }) => {
+    await actOnEach(objects, ({ id }) => networks.remove(id));
+    return { network: objects[0].id };
+  });
 }

@@ -1,7 +1,10 @@
 // Runs every command that can write to a real swarm, with a mock editor that answers for the user.
-import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import type { ServiceSpec } from '../../api';
 import { EngineClient } from '../../client/engine-client';
+import type { TransportRequest } from '../../client/transport';
+import { StackPlans } from '../stacks/plan';
+import { PlanInputs } from '../stacks/plan-inputs';
 import { openSimulation } from '../../client/simulation';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { ClusterModel } from '../../views/model/cluster-model';
@@ -16,14 +19,20 @@ import { remove } from '../stacks/remove';
 import { trials } from '../thread/trials';
 import { attachNetwork, attachNewNetwork } from '../topology/attach';
 import { registerCommands } from '.';
-import { confirmWrite } from './confirm-write';
+import { sendWrite } from './confirm-write';
 
 const editor = vi.hoisted(() => ({
   handlers: new Map<string, (argument?: unknown) => Promise<unknown>>(),
   /** The log of dialogs, forecasts and writes, in order. */
   events: [] as string[],
   detail: '',
-  accepts: false,
+  buttons: [] as string[],
+  /** The user's answers to the next dialogs. Each may first let a colleague act. */
+  answers: [] as (() => Promise<'accept' | 'details'>)[],
+  notices: [] as string[],
+  progress: new AbortController(),
+  page: { html: '' },
+  file: 'services: {web: {image: nginx}}',
   /** The name of the object that the user picks. `fill` is the user's edit of a form. */
   name: '',
   fill: (state: never): unknown => state,
@@ -33,7 +42,7 @@ const editor = vi.hoisted(() => ({
 vi.mock('vscode', () => ({
   ProgressLocation: {},
   ThemeIcon: class {},
-  l10n: {},
+  l10n: {}, env: {}, ViewColumn: {},
   version: '1.108.0',
   Uri: { file: (path: string) => ({ path }), joinPath: (_: unknown, path: string) => ({ path }) },
   commands: {
@@ -43,15 +52,19 @@ vi.mock('vscode', () => ({
   },
   workspace: {
     textDocuments: [],
-    fs: { readFile: async () => new TextEncoder().encode('services: {web: {image: nginx}}') },
+    fs: { readFile: async () => new TextEncoder().encode(editor.file) },
+    getConfiguration: () => ({ get() {}, inspect() {} }),
+ workspaceFolders: [], asRelativePath: ({ path }: { path: string }) => path.slice(1),
   },
   window: {
     showQuickPick: async (items: { label: string }[]) => items.find(({ label }) => label === editor.name),
     withProgress: (_: unknown, work: (progress: unknown) => unknown) => work({ report() {} }),
-    async showWarningMessage(_: string, { detail }: { detail: string }, button: string) {
-      editor.events.push('dialog');
-      editor.detail = detail;
-      return editor.accepts ? button : undefined;
+    createWebviewPanel: () => ({ webview: editor.page, onDidDispose() {}, dispose() {}, reveal() {} }),
+    async showWarningMessage(question: string, { detail }: { detail: string }, ...buttons: string[]) {
+      editor.events.push(question.startsWith('Nothing was sent') ? 'conflict' : 'dialog');
+      Object.assign(editor, { detail, buttons });
+      const answer = await editor.answers.shift()?.();
+      return answer && buttons.find((button) => (button === 'Show Details') === (answer === 'details'));
     },
   },
 }));
@@ -61,14 +74,14 @@ vi.mock('../wizard/wizard', () => ({
     finish(editor.fill(state)),
 }));
 vi.mock('../ui/notify', () => ({
-  notify: async () => {},
+  notify: async (_: string, text: string) => void editor.notices.push(text),
   notifyProgress: (_: unknown, work: (...args: unknown[]) => unknown) =>
-    work({ report() {} }, new AbortController().signal),
+    work({ report() {} }, editor.progress.signal),
 }));
 vi.mock('../ui/errors', () => ({ showError: (_: unknown, error: Error) => editor.events.push(error.message) }));
 vi.mock('../ui/undo', async (original) => ({
   ...(await original<object>()),
-  notifyWithUndo: (_: unknown, __: string, undo: never) => (editor.undo = undo),
+  notifyWithUndo: (_: unknown, text: string, undo: never) => { editor.notices.push(text); editor.undo = undo; },
 }));
 vi.mock('../ui/convergence', () => ({
   showProgress: (...args: { undo?: { run: never } }[]) => (editor.undo = args[3]?.undo?.run),
@@ -84,9 +97,12 @@ const simulation = await openSimulation({ host: nodeTimers, paused: true });
 const transport = simulation.transportFor('swarm-1');
 const { lab, ...engine } = new EngineClient(transport);
 const real = withoutLab(transport);
+/** Runs before each of the editor's requests. */
+let onRequest: (request: TransportRequest) => unknown = () => {};
 const client = new EngineClient({
   ...real,
-  request(request) {
+  async request(request) {
+    await onRequest(request);
     if (request.method !== 'GET' && editor.events.at(-1) !== 'write') editor.events.push('write');
     return real.request(request);
   },
@@ -94,7 +110,7 @@ const client = new EngineClient({
 const model = new ClusterModel(client);
 const app = {
   ...{ real: 'prod', client, model, start: async () => {}, session: { clientForCommand: () => client } },
-  ...{ context: { subscriptions: [] }, log: { info() {}, warn() {} } },
+  ...{ context: { subscriptions: [], workspaceState: { get() {} } }, onWillSwitch() {}, log: { info() {}, warn() {} } },
 } as unknown as App;
 const thread = trials as unknown as { run(name: string, options: { signal: AbortSignal }): Promise<unknown> };
 const { run } = thread;
@@ -104,7 +120,6 @@ beforeAll(async () => {
   registerCommands(app);
   await model.start();
 });
-afterEach(() => vi.useRealTimers());
 afterAll(async () => {
   model.stop();
   await simulation.close();
@@ -178,72 +193,264 @@ it('the confirmation tests cover every command that can write to a real swarm', 
   ).toEqual(['initSwarm', 'openShell']);
 });
 
+type Answer = (typeof editor.answers)[number];
+const accept: Answer = async () => 'accept';
+const showDetails: Answer = async () => 'details';
+const acceptAfter = (meanwhile: () => Promise<unknown>): Answer => () => meanwhile().then(accept);
+
 /** Runs an action, and returns the dialogs, forecasts and writes that it caused. */
-async function eventsOf(act: () => Promise<unknown>, accepts: boolean): Promise<string[]> {
+async function eventsOf(act: () => Promise<unknown>, ...answers: Answer[]): Promise<string[]> {
   await lab.step({ milliseconds: 60_000 });
   await model.refresh();
-  Object.assign(editor, { accepts, events: [] });
+  Object.assign(editor, { answers, events: [], notices: [] });
   runs.mockImplementation((name, options) => {
-    editor.events.push(name.replace('Deployment', ''));
+    editor.events.push('forecast');
     return run(name, options);
   });
-  // Extends the forecast's time limit of five seconds, so that a slow machine doesn't fail the test.
-  const real = globalThis.setTimeout;
-  const timers = vi
-    .spyOn(globalThis, 'setTimeout')
-    .mockImplementation((act, delay) => real(act, delay === 5_000 ? 600_000 : delay));
-  await act().finally(() => timers.mockRestore());
+  await act().finally(() => (onRequest = () => {}));
   return editor.events;
 }
 
+async function edit(name: string, change: (spec: ServiceSpec) => ServiceSpec, options = {}) {
+  const { ID, Version, Spec } = await engine.services.inspect(name);
+  await engine.services.update(ID, Version.Index, change(Spec), options);
+}
+
+/** A colleague's change. It may return a function that clears the way for the command again. */
+type Rival = () => Promise<(() => Promise<unknown>) | undefined>;
+
+let turn = 0;
+const labels =
+  (kind: 'services' | 'nodes' | 'secrets' | 'configs', name: string): Rival =>
+  async () => {
+    const { ID, Version, Spec } = await engine[kind].inspect(name);
+    await engine[kind].update(ID, Version.Index, { ...Spec, Labels: { ...Spec.Labels, turn: `${++turn}` } } as never);
+    return undefined;
+  };
+const creates =
+  (kind: 'services' | 'networks' | 'secrets' | 'configs' | 'volumes', Name: string): Rival =>
+  async () => {
+    const data = { Name, Data: btoa('theirs') };
+    const services = withImage('redis')(emptyService(Name));
+    const bodies = { services, networks: { Name, Driver: 'overlay' }, secrets: data, configs: data, volumes: Name };
+    await engine[kind].create(bodies[kind] as never);
+    return () => engine[kind].remove(Name);
+  };
+const replaces =
+  (kind: 'networks' | 'volumes', name: string): Rival =>
+  async () => {
+    await engine[kind].remove(name);
+    await creates(kind, name)();
+    return undefined;
+  };
+
+/** For each use, a conflicting change and the words that report it. */
+const onWeb = [labels('services', 'web'), /^web labels.turn: /] as const;
+const onNode = [labels('nodes', 'swarm-2'), /^swarm-2 labels.turn: /] as const;
+const rivals: Record<string, readonly [Rival, RegExp]> = {
+  createNetwork: [creates('networks', 'back'), /back was created/],
+  createSecret: [creates('secrets', 'key'), /key was created/],
+  createConfig: [creates('configs', 'site'), /site was created/],
+  createVolume: [creates('volumes', 'data'), /data was created/],
+  createService: [creates('services', 'web'), /web was created/],
+  scaleService: onWeb,
+  updateImage: onWeb,
+  updateService: onWeb,
+  restartService: onWeb,
+  rollbackService: onWeb,
+  'a drag onto a network': onWeb,
+  'a new network in the DNS panel': onWeb,
+  removeService: onWeb,
+  editNodeLabels: onNode,
+  activateNode: onNode,
+  pauseNode: onNode,
+  drainNode: onNode,
+  promoteNode: onNode,
+  demoteNode: onNode,
+  rotateSecret: [creates('secrets', 'key_v2'), /key_v2 was created/],
+  rotateConfig: [creates('configs', 'site_v2'), /site_v2 was created/],
+  deployStack: [creates('services', 'shop_web'), /shop_web was created/],
+  removeStack: [labels('services', 'shop_web'), /shop_web labels.turn/],
+  removeNetwork: [replaces('networks', 'back'), /back was removed/],
+  removeSecret: [labels('secrets', 'key'), /key labels.turn/],
+  removeConfig: [labels('configs', 'site'), /site labels.turn/],
+  removeVolume: [replaces('volumes', 'data'), /data was changed/],
+  removeNode: [labels('nodes', 'swarm-3'), /swarm-3 labels.turn/],
+};
+
+const declined = ['forecast', 'dialog'];
+const written = [...declined, 'write'];
+const stopped = [...declined, 'conflict'];
+
 it.each(Object.entries(uses))(
-  '%s writes only after the user accepts its forecast, and so does its Undo',
+  '%s and its Undo write only after the user accepts the forecast, and never after a conflicting change',
   async (id, use) => {
-    expect(await eventsOf(() => use(id), false)).toEqual(['forecast', 'dialog']);
+    expect(await eventsOf(() => use(id))).toEqual(declined);
     expect(editor.detail).toMatch(/goes down|is down until/);
+
+    const [rival, words] = rivals[id]!;
+    let clear: Awaited<ReturnType<Rival>>;
+    expect(await eventsOf(() => use(id), acceptAfter(async () => (clear = await rival())))).toEqual(stopped);
+    expect(editor.detail).toMatch(words);
+    await clear?.();
+
     editor.undo = undefined;
-    expect(await eventsOf(() => use(id), true)).toEqual(['forecast', 'dialog', 'write']);
-    if (editor.undo) expect(await eventsOf(editor.undo, false)).toEqual(['forecast', 'dialog']);
+    expect(await eventsOf(() => use(id), accept)).toEqual(written);
+    // No service uses the rotated objects, so their Undo has nothing to send.
+    if (!editor.undo || id.startsWith('rotate')) return;
+    const later = id === 'deployStack' ? labels('services', 'shop_web') : rival;
+    expect(await eventsOf(editor.undo, acceptAfter(later))).toEqual(stopped);
   },
 );
 
+const specOf = async (name: string) => (await engine.services.inspect(name)).Spec;
+const imageOf = async (name: string) => (await specOf(name)).TaskTemplate.ContainerSpec?.Image?.split('@')[0];
+const createService = (name: string, more: Partial<ServiceSpec> = {}) =>
+  engine.services.create({ ...withImage('nginx:1.27')(emptyService(name)), ...more });
+const pressOnPage = () => {
+  const [, argument = ''] = /command:swarmscope\.applyChange\?([^"]*)/.exec(editor.page.html) ?? [];
+  return editor.handlers.get('applyChange')!(JSON.parse(decodeURIComponent(argument))[0]);
+};
+const deployFile = (stack: string, services: string, prune = false) => () => {
+  editor.file = `services: {${services}}`;
+  return deploy(app, documents, { ...shop, stack, prune });
+};
+
+it("after a conflict, the new forecast has only the user's own edit", async () => {
+  await createService('own');
+  const update = () => command('own', withImage('nginx:1.28'))('updateService');
+  const events = await eventsOf(update, acceptAfter(labels('services', 'own')), accept, accept);
+  expect(events).toEqual([...stopped, ...written]);
+  expect(editor.detail).not.toContain('turn');
+  expect([await imageOf('own'), (await specOf('own')).Labels]).toEqual(['nginx:1.28', { turn: `${turn}` }]);
+});
+
+it("a rollback that comes second doesn't bring the bad release back, not even with a new forecast", async () => {
+  const theirs = () => edit('own', (spec) => spec, { rollback: 'previous' });
+  expect(await eventsOf(() => command('own')('rollbackService'), acceptAfter(theirs), accept, accept)).toEqual(stopped);
+  expect(editor.notices).toEqual(['Nothing was sent, because nothing is left to change.']);
+  expect(await imageOf('own')).toBe('nginx:1.27');
+});
+
+it("an update's progress is no conflict, even between the last check and the write", async () => {
+  await createService('slow', { UpdateConfig: { Parallelism: 1, Delay: 100e9 }, Mode: { Replicated: { Replicas: 2 } } });
+  await lab.step({ milliseconds: 60_000 });
+  await edit('slow', withImage('nginx:1.28'));
+  let writes = 0;
+  onRequest = ({ method }) => method === 'POST' && ++writes === 1 && lab.step({ milliseconds: 300_000 });
+  expect(await eventsOf(() => command('slow')('rollbackService'), accept)).toEqual(written);
+  expect([writes, await imageOf('slow')]).toEqual([2, 'nginx:1.27']);
+});
+
+const pair = (tag: string) => `a: {image: "nginx:${tag}"}, b: {image: "nginx:${tag}"}`;
+
+it('a deployment checks all its services before the first write, and names what it sent if it stops later', async () => {
+  await eventsOf(deployFile('two', pair('1.27')), accept);
+  expect(editor.detail).toContain('prod is a real swarm.\nFiles: shop.yml');
+  const rival = labels('services', 'two_b');
+  expect(await eventsOf(deployFile('two', pair('1.28')), acceptAfter(rival))).toEqual(stopped);
+
+  onRequest = ({ method }) => method === 'POST' && rival();
+  await eventsOf(deployFile('two', pair('1.28')), accept);
+  expect(editor.notices.join()).toMatch(/meantime: two_b labels.turn.* Sent: two_a\. Not sent: two_b\./);
+  expect([await imageOf('two_a'), await imageOf('two_b')]).toEqual(['nginx:1.28', 'nginx:1.27']);
+});
+
+it('Undo of a deployment keeps later changes, to other services and to the same one', async () => {
+  await edit('two_b', withImage('nginx:1.29'));
+  await labels('services', 'two_a')();
+  expect(await eventsOf(editor.undo!, accept)).toEqual(written);
+  expect([await imageOf('two_a'), await imageOf('two_b')]).toEqual(['nginx:1.27', 'nginx:1.29']);
+  expect((await specOf('two_a')).Labels?.turn).toBe(`${turn}`);
+});
+
+it("pruning stops at a service that its dialog didn't name", async () => {
+  const added = () => createService('two_c', { Labels: { 'com.docker.stack.namespace': 'two' } });
+  expect(await eventsOf(deployFile('two', 'a: {image: nginx}', true), acceptAfter(added))).toEqual(stopped);
+  expect(editor.detail).toContain('two_c was created');
+});
+
+it("Deploy on a plan's page sends the planned change, unless a spec or the file has changed since", async () => {
+  vi.spyOn(PlanInputs.prototype, 'follow').mockImplementation(() => {});
+  const plan = () => eventsOf(() => new StackPlans(app, documents).run({ ...shop, stack: 'two' }));
+  editor.file = `services: {${pair('1.26')}}`;
+  await plan();
+  await labels('services', 'two_b')();
+  expect(await eventsOf(pressOnPage)).toEqual(['conflict']);
+
+  await plan();
+  editor.file = `services: {${pair('1.25')}}`;
+  expect(await eventsOf(pressOnPage)).toEqual(['conflict']);
+  expect(editor.detail).toContain('shop.yml has changed.');
+
+  await plan();
+  onRequest = ({ path }) => path.startsWith('/distribution') && editor.events.push('registry');
+  expect(await eventsOf(pressOnPage, accept)).toEqual(written);
+  expect(await imageOf('two_b')).toBe('nginx:1.25');
+});
+
+it('Enter sends a harmless change, and opens the details of a harmful one, whose button applies it', async () => {
+  const scale = (count: number) => () => command('own', () => count)('scaleService');
+  await eventsOf(scale(2));
+  expect(editor.buttons).toEqual(['Continue', 'Show Details']);
+  expect(await eventsOf(scale(0), showDetails)).toEqual(declined);
+  expect(editor.buttons).toEqual(['Show Details', 'Continue']);
+  expect(editor.page.html).toMatch(/own would stay down.*Apply to prod.*replicas: 1 → 0/s);
+
+  // The change of another service outdates the page's forecast.
+  await labels('services', 'slow')();
+  expect(await eventsOf(pressOnPage, showDetails)).toEqual(declined);
+  editor.undo = undefined;
+  expect(await eventsOf(pressOnPage)).toEqual(['write']);
+  expect((await specOf('own')).Mode).toEqual({ Replicated: { Replicas: 0 } });
+  expect(editor.undo).toBeDefined();
+});
+
+it('a registry without an answer costs one line of the forecast, and the services keep their digests', async () => {
+  const before = await specOf('two_a');
+  onRequest = ({ path }) => path.startsWith('/distribution') && Promise.reject(new Error('i/o timeout'));
+  expect(await eventsOf(deployFile('two', pair('1.25')), accept)).toEqual(written);
+  expect(editor.detail).toMatch(/^No service goes down.*Not checked:.*i\/o timeout/s);
+  expect(await specOf('two_a')).toEqual(before);
+});
+
 it('a command called by a program writes to a real swarm without a forecast', async () => {
-  expect(await eventsOf(() => editor.handlers.get('createNetwork')!({ name: 'own' }), false)).toEqual(['write']);
+  expect(await eventsOf(() => editor.handlers.get('createNetwork')!({ name: 'own' }))).toEqual(['write']);
 });
 
 it("a diagnosis's fix button opens the node label form with the suggested label added", async () => {
   const fill = vi.fn((labels: string[]) => labels);
   Object.assign(editor, { name: 'swarm-2', fill });
-  await eventsOf(() => editor.handlers.get('applyRemedy')!({ remedy: 'editNodeLabels', entries: ['zone=a'] }), false);
-  expect(fill).toHaveBeenCalledWith(['disk=ssd', 'zone=a']);
+  await eventsOf(() => editor.handlers.get('applyRemedy')!({ remedy: 'editNodeLabels', entries: ['zone=a'] }));
+  expect(fill).toHaveBeenCalledWith(expect.arrayContaining(['disk=ssd', 'zone=a']));
 });
 
-const createNetwork = () =>
-  confirmWrite(app, client, { question: '' }, ({ networks }) => networks.create({ Name: 'late' }));
+const createNetwork = (shown = app) =>
+  sendWrite(shown, client, { question: '' }, ({ networks }) => networks.create({ Name: 'late' }));
 
 it('if the forecast fails, the dialog lists the change and says "Not checked" with the error', async () => {
   runs.mockRejectedValue(new Error('out of memory'));
   await createNetwork();
-  expect(editor.detail).toBe('prod is a real swarm.\n\nlate is created\n\nNot checked: out of memory');
+  expect(editor.detail).toBe('Not checked: out of memory\n\nprod is a real swarm.\n\nlate is created');
+  expect(editor.buttons[0]).toBe('Show Details');
 });
 
 it('the confirmation dialog says "Not checked" at once if the swarm has no quorum', async () => {
   const connection = { kind: 'old', outage: { cause: 'no-quorum', error: '' }, since: Date.now() };
-  await confirmWrite({ ...app, model: { connection } } as App, client, { question: '' }, async () => {});
+  await createNetwork({ ...app, model: { connection, objects: model.objects } } as App);
   expect(editor.detail).toContain('Not checked: The swarm has no leader');
 });
 
-it('a forecast is aborted after five seconds, and the dialog says "Not checked"', async () => {
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+it('the user can go on without a forecast that takes long', async () => {
   const signal = new Promise<AbortSignal>((started) => {
     runs.mockImplementation((_, options) => new Promise<never>(() => started(options.signal)));
   });
-  const asked = createNetwork();
-  await signal;
-  await vi.advanceTimersByTimeAsync(4_999);
+  editor.answers = [accept];
+  const created = createNetwork();
   expect((await signal).aborted).toBe(false);
-  await vi.advanceTimersByTimeAsync(1);
-  await asked;
+
+  editor.progress.abort();
+  expect((await created)?.Id).toBe((await engine.networks.inspect('late')).Id);
   expect((await signal).aborted).toBe(true);
-  expect(editor.detail).toMatch(/late is created\n\nNot checked: the copy of the swarm took more than five seconds\.$/);
+  expect(editor.detail).toMatch(/^Not checked: you stopped the forecast\..*late is created$/s);
 });

@@ -1,126 +1,183 @@
-// Asks the user to confirm each write to a real swarm, and shows the write's effect on a simulated copy of that swarm.
+// The way of every change that a user makes: it is prepared once, forecast, confirmed, and then sent as it was shown.
 import * as vscode from 'vscode';
-import type { ProfileName } from '../../api';
-import { profileFor } from '../../api';
-import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
-import type { ClusterView } from '../../stack/checks';
-import { readCluster } from '../../stack/snapshot/read-swarm';
-import type { Change } from '../../trials/forecast/changes';
-import { changesOf, deploymentChanges } from '../../trials/forecast/changes';
-import type { Forecast } from '../../trials/forecast/forecast';
-import { requestsOf } from '../../trials/forecast/requests';
-import type { PlanOptions } from '../../trials/plan/plan';
-import { queryRegistries } from '../../trials/plan/registry';
-import { outageTexts } from '../../views/model/connection';
+import type { AppliedChange, ApplyOptions, SentStep } from '../../trials/prepared/apply';
+import { applyChange } from '../../trials/prepared/apply';
+import type { Conflict } from '../../trials/prepared/conflicts';
+import { conflictsOf, haveSpecsChanged } from '../../trials/prepared/conflicts';
+import type { Write } from '../../trials/prepared/prepare';
+import { prepareChange } from '../../trials/prepared/prepare';
+import { revertSteps } from '../../trials/prepared/revert';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
-import { timers } from '../cluster/simulation';
-import { trials } from '../thread/trials';
+import { notify } from '../ui/notify';
 import { confirm } from '../ui/undo';
-import type { Findings } from './forecast-text';
-import { forecastText } from './forecast-text';
-
-/**
- * A function that changes a swarm. It is run an extra time for the forecast, so it must have no side effects besides
- * its requests.
- */
-export type Write<T = unknown> = (client: EngineClient) => Promise<T>;
+import { showChangePage } from './change-page';
+import { conflictLines, knownObjects, throwUnlessComplete } from './change-texts';
+import type { Forecasted, Prepare, Proposal } from './forecast-change';
+import { forecastChange, requestsProposal } from './forecast-change';
+import { forecastText, isDangerous, truncate } from './forecast-text';
 
 export interface Confirmation {
   readonly question: string;
   readonly button?: string;
-  /** A warning shown above the forecast. A change with a warning needs confirmation in the simulation too. */
+  /** A warning shown with the forecast. A change with a warning needs confirmation in the simulation too. */
   readonly warning?: string;
+  /** True if the warning says that content is deleted, which a copy of the swarm can't show. */
+  readonly deletesData?: boolean;
   /** True if a program called the command. No confirmation is shown then. */
   readonly isProgram?: boolean;
 }
 
-/** Returns true if `write` may run: the user accepts its forecast, or the change needs no confirmation. */
-export async function confirmWrite(
-  app: App,
-  client: EngineClient,
-  { question, button = t('Continue'), warning, isProgram }: Confirmation,
-  write: Write,
-): Promise<boolean> {
-  if (isProgram) return true;
-  if (app.real === undefined) return warning === undefined || confirm(question, button, warning);
-  const findings = await tryOnCopy(app, client, async (options, show) => {
-    const requests = await requestsOf(client, write);
-    show(changesOf(options.cluster, requests));
-    return trials.run('forecast', { ...options, requests });
-  });
-  return confirm(question, button, forecastText(app.real, findings, warning === undefined ? [] : [warning]));
+export type Apply<T> = (options?: Omit<ApplyOptions, 'pause'>) => Promise<AppliedChange<T>>;
+
+/** The change that a user asks for. */
+export interface Intent<T, R> extends Confirmation {
+  /** Computes the change. It runs again only if the user wants a new forecast after a conflict. */
+  readonly prepare: Prepare<T>;
+  /** Runs `apply` with the command's own progress. */
+  readonly send?: (apply: Apply<T>) => Promise<AppliedChange<T>>;
+  /** Runs after the sending, also if that stopped halfway. After *Show Details*, the command has returned by then. */
+  readonly done: (applied: AppliedChange<T>) => R | Promise<R>;
 }
 
-/** Runs `write` if `confirmWrite` allows it, and otherwise returns undefined. */
-export async function sendWrite<T>(app: App, client: EngineClient, confirmation: Confirmation, write: Write<T>) {
-  return (await confirmWrite(app, client, confirmation, write)) ? write(client) : undefined;
+/** Returns the result of `done`, or undefined if the user cancels or goes to the details. */
+export function runChange<T, R>(app: App, client: EngineClient, intent: Intent<T, R>): Promise<R | undefined> {
+  return new ChangeRun(app, client, intent).start(intent.prepare);
 }
 
-export const undoConfirmation = (): Confirmation => ({ question: t('Undo the change?'), button: t('Undo') });
+/** Goes on with a change that was prepared earlier, as for a plan's page. */
+export function resumeChange<T, R>(app: App, client: EngineClient, intent: Intent<T, R>, proposal: Proposal<T>) {
+  return new ChangeRun(app, client, intent).resume(proposal);
+}
 
-/** Sends the requests that revert a change. On a real swarm, they need a confirmation like any others. */
-export const undoWrite = <T>(app: App, client: EngineClient, write: Write<T>) =>
-  sendWrite(app, client, undoConfirmation(), write);
+const pause = () => new Promise((done) => setTimeout(done, 500));
+
+class ChangeRun<T, R> {
+  readonly #button: string;
+  readonly #swarm: string | undefined;
+
+  constructor(
+    private readonly app: App,
+    private readonly client: EngineClient,
+    private readonly intent: Intent<T, R>,
+  ) {
+    this.#button = intent.button ?? t('Continue');
+    this.#swarm = app.real;
+  }
+
+  async start(prepare: Prepare<T>): Promise<R | undefined> {
+    const swarm = this.#swarm;
+    if (swarm !== undefined) {
+      const forecasted = await forecastChange(this.app, this.client, async (signal) => unlessEmpty(await prepare(signal)));
+      return forecasted && this.#confirm(swarm, forecasted);
+    }
+
+    const proposal = unlessEmpty(await prepare());
+    if (!proposal) return undefined;
+    const warning = proposal.warning ?? this.intent.warning;
+    if (warning !== undefined && !(await confirm(this.intent.question, this.#button, warning))) return undefined;
+    return this.#send(proposal);
+  }
+
+  async resume(proposal: Proposal<T>): Promise<R | undefined> {
+    const conflicts = await conflictsOf(this.client, proposal.change);
+    return conflicts.length > 0 ? this.#offerAgain(conflicts) : this.start(async () => proposal);
+  }
+
+  async #confirm(swarm: string, { proposal, cluster, changes, forecast }: Forecasted<T>): Promise<R | undefined> {
+    const { question, deletesData } = this.intent;
+    const warning = proposal.warning ?? this.intent.warning;
+    const findings = { swarm, changes, forecast, warning, deletesData, notes: proposal.notes };
+    const details = t('Show Details');
+    // Enter presses the first button.
+    const buttons = isDangerous(findings) ? [details, this.#button] : [this.#button, details];
+    const detail = forecastText(findings);
+    const chosen = await vscode.window.showWarningMessage(question, { modal: true, detail }, ...buttons);
+    if (chosen === this.#button) return this.#send(proposal);
+
+    if (chosen === details)
+      showChangePage(this.app, question, findings, async () => {
+        // A page may stay open for hours, and its forecast also rests on the specs that the change doesn't touch.
+        const isOutdated = cluster && (await haveSpecsChanged(this.client, cluster));
+        return isOutdated ? this.resume(proposal) : this.#send(proposal);
+      });
+    return undefined;
+  }
+
+  async #send({ change }: Proposal<T>): Promise<R | undefined> {
+    const apply: Apply<T> = (options) => applyChange(this.client, change, { ...options, pause });
+    const applied = await (this.intent.send?.(apply) ?? apply());
+    const { sent, failed, conflicts } = applied;
+    if (conflicts.length > 0 && sent.length + failed.length === 0) return this.#offerAgain(conflicts);
+
+    for (const { kind, id } of sent) if (kind === 'services') this.app.model.touch(id);
+    return this.intent.done(applied);
+  }
+
+  async #offerAgain(conflicts: readonly Conflict[]): Promise<R | undefined> {
+    const lines = conflictLines(conflicts, knownObjects(this.app));
+    return (await wantsNewForecast(this.app, lines)) ? this.start(this.intent.prepare) : undefined;
+  }
+}
+
+function unlessEmpty<T>(proposal: Proposal<T> | undefined): Proposal<T> | undefined {
+  if (proposal?.change.steps.length !== 0) return proposal;
+  void notify('information', t('Nothing was sent, because nothing is left to change.'));
+  return undefined;
+}
+
+const maxConflictLines = 10;
+
+/** Says what has changed since a change was prepared, and asks whether to prepare it again. */
+export function wantsNewForecast({ real }: App, changed: readonly string[]): Promise<boolean> {
+  const list = truncate(changed, maxConflictLines).join('\n');
+  if (real === undefined)
+    return confirm(t('Nothing was sent, because this has changed in the meantime:'), t('Try Again'), list);
+
+  const question = t('Nothing was sent to {0}, because this has changed in the meantime:', real);
+  const offer = t('A new forecast shows what your change would do now.');
+  return confirm(question, t('Forecast Again'), `${list}\n\n${offer}`);
+}
+
+export type AfterWrite<T> = (result: T, sent: readonly SentStep[]) => unknown;
 
 /**
- * Asks the user to confirm `docker stack deploy` on a real swarm, and shows its forecast. `notes` appear above the
- * forecast.
+ * Sends the requests of `write`, and returns its result unless the user cancels. The steps that follow a change belong
+ * in `after`, which also runs if the user applies the change later, on its page.
  */
-export async function confirmDeployment(
+export async function sendWrite<T>(
   app: App,
   client: EngineClient,
-  deployment: Pick<PlanOptions, 'stack' | 'loaded' | 'prune' | 'read'>,
-  notes: readonly string[],
-): Promise<boolean> {
-  const { stack, loaded, prune } = deployment;
-  const findings = await tryOnCopy(app, client, async (options, show) => {
-    show(deploymentChanges(options.cluster, loaded.config, stack, prune));
-    const registry = await queryRegistries(client, loaded.config, options.cluster);
-    // Assume that registry logins are sent, because the editor offers that when it deploys.
-    const more = { registry, withRegistryAuth: true, translations: vscode.l10n.bundle };
-    return trials.run('forecastDeployment', { ...options, ...deployment, ...more });
+  confirmation: Confirmation,
+  write: Write<T>,
+  after?: AfterWrite<T>,
+): Promise<T | undefined> {
+  if (confirmation.isProgram) {
+    const result = await write(client);
+    await after?.(result, []);
+    return result;
+  }
+
+  return runChange<T, T>(app, client, {
+    ...confirmation,
+    prepare: async () => requestsProposal(await prepareChange(client, write)),
+    async done(applied) {
+      throwUnlessComplete(app, applied);
+      await after?.(applied.result, applied.sent);
+      return applied.result;
+    },
   });
-  return confirm(t('Deploy the stack {0}?', stack), t('Deploy'), forecastText(app.real ?? '', findings, notes));
 }
 
-/** The milliseconds for which a dialog waits for its forecast. */
-const timeLimit = 5_000;
-
-interface CopyOptions {
-  readonly cluster: ClusterView;
-  readonly profile: ProfileName;
-  readonly host: typeof timers;
-  readonly signal: AbortSignal;
-}
-
-/**
- * Reads the swarm, and tries the change on a simulated copy. If that fails or takes too long, the result has the reason
- * instead of a forecast.
- */
-async function tryOnCopy(
-  { model }: App,
+/** Reverts what a change has sent, with a confirmation like any other change. `after` gets the changed services' IDs. */
+export function undoWrite(
+  app: App,
   client: EngineClient,
-  trial: (options: CopyOptions, show: (changes: readonly Change[]) => void) => Promise<Forecast>,
-): Promise<Findings> {
-  const outage = outageTexts(model.connection);
-  if (outage) return { changes: [], forecast: outage.text };
-  const abort = new AbortController();
-  const { signal } = abort;
-  const timer = setTimeout(() => abort.abort(), timeLimit);
-  const late = new Promise<string>((resolve) => {
-    signal.onabort = () => resolve(t('the copy of the swarm took more than five seconds.'));
-  });
-  let changes: readonly Change[] = [];
-  const run = async () => {
-    trials.prepare();
-    const cluster = await readCluster(client);
-    signal.throwIfAborted();
-    return trial({ cluster, profile: profileFor(cluster.engine), host: timers, signal }, (found) => (changes = found));
-  };
-  const where = { location: vscode.ProgressLocation.Window, title: t('Trying the change on a copy of the swarm') };
-  const forecast = await vscode.window.withProgress(where, () => Promise.race([late, run().catch(messageOf)]));
-  clearTimeout(timer);
-  return { changes, forecast };
+  sent: readonly SentStep[],
+  after?: AfterWrite<string[]>,
+  loginOf?: (image: string) => string | undefined,
+): Promise<unknown> {
+  const confirmation = { question: t('Undo the change?'), button: t('Undo') };
+  return sendWrite(app, client, confirmation, (to) => revertSteps(to, sent, loginOf), after);
 }

@@ -26,17 +26,16 @@ export async function createNetwork(app: App, input: CommandInput): Promise<Crea
   const create = (form: NetworkForm) =>
     sendWrite(app, client, input.asking(t('Create {0}?', form.name), t('Create')), ({ networks }) =>
       networks.create(networkRequest(form)),
+() => { if (!input.form) void notify('information', t('Network {0} created.', form.name)); },
     );
   if (input.form) return create({ ...input.form, name: input.text('name') ?? '' } as NetworkForm);
-  const made = await runWizard(quickInput, {
+  return runWizard(quickInput, {
     title: formTitle(app, t('Create Network')),
     command,
     questions: questions(app),
     state: { name: '', driver: 'overlay' } as NetworkForm,
-    finish: (form) => create(form).then((created) => created && { form, created }),
+    finish: create,
   });
-  if (made) void notify('information', t('Network {0} created.', made.form.name));
-  return made?.created;
 }
 
 function command({ name, driver, subnet, gateway, encrypted, attachable, internal }: NetworkForm) {

@@ -27,16 +27,13 @@ export async function createService(app: App, input: CommandInput): Promise<Serv
   return runWizard<ServiceSpec, ServiceResponse | undefined>(quickInput, {
     title: formTitle(app, t('Create Service')),
     ...form,
-    async finish(spec) {
-      const created = await sendService(app, client, spec, {
+    finish: (spec) =>
+      sendService(app, client, spec, {
         ...input.sender,
         resolvesImage: resolvesImage(),
         networks: newNetworks(spec),
-        confirmation: input.asking(t('Create {0}?', spec.Name || t('the service')), t('Create')),
-      });
-      if (created) showConvergence(app, created.ID, t('Creating {0}', spec.Name || created.ID));
-      return created;
-    },
+        after: ({ ID }) => showConvergence(app, ID, t('Creating {0}', spec.Name || ID)),
+      }),
   });
 }
 

@@ -18,12 +18,18 @@ import { runWizard } from '../wizard/wizard';
 import { trackChange } from './change-service';
 import type { Command, CommandInput } from './command';
 import { actOnEach, commandTarget, commandTargets, formTitle, joinObjectNames } from './command';
-import type { Write } from './confirm-write';
-import { confirmWrite, sendWrite, undoWrite } from './confirm-write';
+import type { Write } from '../../trials/prepared/prepare';
+import type { AfterWrite } from './confirm-write';
+import { sendWrite, undoWrite } from './confirm-write';
 
 interface Version {
   readonly id: string;
   readonly name: string;
+}
+
+interface Rotation {
+  readonly name: string;
+  readonly services: readonly string[];
 }
 
 async function takenNames({ model }: App, type: DataType): Promise<string[]> {
@@ -88,11 +94,11 @@ const remove = (type: DataType) => async (app: App, input: CommandInput) => {
   const names = joinObjectNames(objects);
   const question =
     type === 'volume' ? t('Remove {0} from the node {1}?', names, app.model.nodeName) : t('Remove {0}?', names);
-  const write: Write = (to) => actOnEach(objects, ({ id }) => to[`${type}s`].remove(id));
   const confirmation = input.askingToRemove(question, t('The content is deleted. You can’t undo this.'));
-  if (!(await confirmWrite(app, client, confirmation, write))) return undefined;
-  await write(client);
-  return { [type]: objects[0].id };
+  return sendWrite(app, client, { ...confirmation, deletesData: true }, async (to) => {
+    await actOnEach(objects, ({ id }) => to[`${type}s`].remove(id));
+    return { [type]: objects[0].id };
+  });
 };
 
 /** Returns the next version's name: `key_v2` after `key`, and `key.v3` after `key.v2`. */
@@ -153,20 +159,32 @@ const rotate = (kind: ContentKind) => async (app: App, input: CommandInput) => {
   const taken = await takenNames(app, kind);
   const users = await usersOf(client, kind, old);
   const specs = [...(users?.keys() ?? [])].map(({ Spec }) => Spec);
-  const finish = async (form: ContentForm): Promise<Version | undefined> => {
-    const Data = await readFormContent(kind, form);
-    const create = async (to: EngineClient) => ({
-      id: (await to[`${kind}s`].create({ ...spec, Name: form.name, Data })).ID,
-      name: form.name,
-    });
-    const confirmation = input.asking(t('Rotate {0}, {1}?', old.name, usersText(users)));
-    const write: Write = async (to) => moveUsers(to, kind, old, await create(to));
-    return (await confirmWrite(app, client, confirmation, write)) ? create(client) : undefined;
+  const inStack = specs.some(({ Labels }) => Labels?.[stackLabel])
+    ? t('Put the new name into the stack file, or its next deployment takes the old one.')
+    : '';
+
+  const track: AfterWrite<Rotation> = ({ name, services }, sent) => {
+    // Undo keeps the new version, because a secret's content can't be read back.
+    const updates = sent.filter(({ action }) => action === 'update');
+    const undo = {
+      text: `${t('{0} replaces {1}, which stays for a rollback.', name, old.name)} ${inStack}`.trim(),
+      run: () => undoWrite(app, client, updates, (ids) => trackChange(app, input, ids, t('Rolling back {0}', old.name))),
+    };
+    return trackChange(app, input, services, t('Rotating {0}', old.name), { undo });
   };
+  const finish = async (form: ContentForm) => {
+    const { name } = form;
+    const Data = await readFormContent(kind, form);
+    const write: Write<Rotation> = async (to) => {
+      const { ID } = await to[`${kind}s`].create({ ...spec, Name: name, Data });
+      return { [kind]: ID, name, services: await moveUsers(to, kind, old, { id: ID, name }) };
+    };
+    return sendWrite(app, client, input.asking(t('Rotate {0}, {1}?', old.name, usersText(users))), write, track);
+  };
+
   const state = contentFormOf({ ...input.form, name: input.text('newName') }, nextName(old.name, taken));
-  const made = input.form
-    ? await finish(state)
-    : await runWizard(quickInput, {
+  if (input.form) return finish(state);
+  return runWizard(quickInput, {
         title: formTitle(app, t('Rotate {0}', old.name)),
         state,
         questions: [
@@ -182,20 +200,6 @@ const rotate = (kind: ContentKind) => async (app: App, input: CommandInput) => {
           ]),
         finish,
       });
-  if (!made) return undefined;
-  const services = await moveUsers(client, kind, old, made);
-  const inStack = specs.some(({ Labels }) => Labels?.[stackLabel])
-    ? t('Put the new name into the stack file, or its next deployment takes the old one.')
-    : '';
-  const undo = {
-    text: `${t('{0} replaces {1}, which stays for a rollback.', made.name, old.name)} ${inStack}`.trim(),
-    async run() {
-      const moved = await undoWrite(app, client, (to) => moveUsers(to, kind, made, old));
-      if (moved) await trackChange(app, input, moved, t('Rolling back {0}', old.name));
-    },
-  };
-  await trackChange(app, input, services, t('Rotating {0}', old.name), { undo });
-  return { [kind]: made.id, name: made.name, services };
 };
 
 /** Opens a copy of a config's content, from which *Rotate Config…* can make the next version. */

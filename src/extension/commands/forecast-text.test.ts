@@ -9,12 +9,13 @@ import { readCluster } from '../../stack/snapshot/read-swarm';
 import { lowestCapacity, RolloutRecorder } from '../../trials/copy/rollout';
 import type { TrialOptions } from '../../trials/copy/trial-cluster';
 import { TrialCluster } from '../../trials/copy/trial-cluster';
-import { changesOf, deploymentChanges } from '../../trials/forecast/changes';
-import { forecastDeployment } from '../../trials/forecast/deployment';
-import { forecast } from '../../trials/forecast/forecast';
-import { requestsOf } from '../../trials/forecast/requests';
+import { forecastRequests } from '../../trials/forecast/forecast-requests';
+import { changesOf, deploymentChanges } from '../../trials/prepared/changes';
+import { prepareDeployment } from '../../trials/prepared/deployment';
+import { planAndCheck } from '../../trials/prepared/plan-and-check';
+import { prepareChange, preparedRequests } from '../../trials/prepared/prepare';
 import { withForceUpdate, withReplicaCount } from '../../views/model/forms/spec';
-import type { Write } from './confirm-write';
+import type { Write } from '../../trials/prepared/prepare';
 import { forecastText } from './forecast-text';
 
 // Only the original swarm gets this image catalogue. The forecast's copy must infer from the tasks that the image
@@ -41,9 +42,9 @@ async function make(writes: readonly Write[]): Promise<Record<string, number>> {
 
 async function dialog(write: Write): Promise<string> {
   const cluster = await readCluster(swarm.client);
-  const requests = await requestsOf(swarm.client, write);
-  const found = await forecast({ cluster, requests, host: nodeTimers });
-  return forecastText('prod', { changes: changesOf(cluster, requests), forecast: found });
+  const change = await prepareChange(swarm.client, write);
+  const forecast = await forecastRequests({ cluster, requests: preparedRequests(change), host: nodeTimers });
+  return forecastText({ swarm: 'prod', changes: changesOf(change.steps, cluster), forecast });
 }
 
 const service = (Name: string, Replicas: number, container: object = {}, ...Constraints: string[]): ServiceSpec => ({
@@ -230,11 +231,15 @@ it("a deployment's forecast shows the outage, lost data and broken connection of
   const { config } = await load(`${web}, api: {image: nginx, volumes: ["data:/data"]}`);
   await make([(client) => deployStack(client, config, { stack: 'shop' }, { read, out() {}, err() {} })]);
   const [cluster, loaded] = [await readCluster(swarm.client), await load(web)];
-  const text = async (prune: boolean) =>
-    forecastText('prod', {
-      changes: deploymentChanges(cluster, loaded.config, 'shop', prune),
-      forecast: await forecastDeployment({ cluster, loaded, stack: 'shop', prune, read, host: nodeTimers }),
+  const text = async (prune: boolean) => {
+    const files = { stack: 'shop', prune, read };
+    const { steps } = await prepareDeployment(swarm.client, { ...files, config: loaded.config, running: cluster.services });
+    return forecastText({
+      swarm: 'prod',
+      changes: deploymentChanges(steps, cluster, loaded.config, 'shop'),
+      forecast: await planAndCheck({ ...files, cluster, loaded, host: nodeTimers }),
     });
+  };
   expect(await text(true)).toMatch(/shop_api is removed.*shop_api goes down.*shop_web → api:80.*volume shop_data on/s);
   expect(await text(false)).toMatch(/No setting changes.*No service goes down\.\n\nNo data stays behind/s);
 });

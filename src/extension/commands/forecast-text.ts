@@ -1,48 +1,156 @@
-// Builds the text of the dialog that confirms a change to a real swarm.
+// Builds the text of the dialog that confirms a change to a real swarm. It only presents the change's plan.
+import { shortList } from '../../diagnosis/finding';
 import { shownText } from '../../formats/credentials';
-import type { Message } from '../../formats/message';
-import { formatMessage } from '../../formats/message';
 import type { FieldChange } from '../../stack/compare/compare-stack';
 import { formatValue } from '../../stack/compare/format-value';
-import type { Change } from '../../trials/forecast/changes';
-import type { Forecast, TaskCounts } from '../../trials/forecast/forecast';
+import { objectionsTo } from '../../trials/plan/objections';
+import type { Plan, PlannedRollout } from '../../trials/plan/plan';
 import type { Outage } from '../../trials/plan/verdict';
-import { rewordEngineError } from '../../views/model/forms/plain-words';
+import { brokenConnectionsOf, flawsOf, isPartial, outagesOf, unexplainedNames, warningTexts } from '../../trials/plan/verdict';
+import type { Change } from '../../trials/prepared/changes';
+import { engineWords } from '../../views/model/forms/plain-words';
 import { t } from '../../views/model/l10n';
 
 export interface Findings {
+  readonly swarm: string;
   readonly changes: readonly Change[];
   /** The change's effects on a simulated copy, or the reason why they couldn't be checked. */
-  readonly forecast: Forecast | string;
+  readonly forecast: Plan | string;
+  /** Lines that name the change's files. */
+  readonly notes?: readonly string[];
+  readonly warning?: string;
+  /** True if the warning says that content is deleted. */
+  readonly deletesData?: boolean;
+}
+
+type Section = readonly string[];
+
+interface Fact {
+  readonly service?: string | undefined;
+  readonly message: string;
 }
 
 /** The line limit of each section. Not every editor can scroll a dialog. */
-const maxLines = 4;
+const maxLines = 3;
+const maxNames = 20;
 const maxValueLength = 60;
 
-const truncate = (lines: readonly string[], most = maxLines) =>
+export const truncate = (lines: Section, most = maxLines): Section =>
   lines.length > most + 1 ? [...lines.slice(0, most), t('… and {0} more', lines.length - most)] : lines;
-const words = (message: Message) => formatMessage(message, t);
 
-/** Returns a confirmation dialog's detail text. `notes` come before the changes. */
-export function forecastText(swarm: string, { changes, forecast }: Findings, notes: readonly string[] = []): string {
-  const changed = changes.flatMap(changeLines);
+/** Shortens a list of harms, but still names the services of those that it leaves out. */
+function harmLines(facts: readonly Fact[]): Section {
+  const lines = facts.map(({ message }) => message);
+  const rest = facts.slice(maxLines);
+  const services = rest.flatMap(({ service }) => service ?? []);
+  if (rest.length <= 1 || services.length === 0) return truncate(lines);
+  return [...lines.slice(0, maxLines), t('… and {0} more, of {1}', rest.length, shortList(services, maxNames))];
+}
+
+const titled = (title: string, lines: Section): Section => (lines.length > 0 ? [title, ...lines] : []);
+
+/** True if Enter must not send the change: it does harm, or the copy can't show whether it does. */
+export function isDangerous(findings: Findings): boolean {
+  const { forecast } = findings;
+  return typeof forecast === 'string' || isPartial(forecast) || dangerSections(findings).flat().length > 0;
+}
+
+/** Returns a confirmation dialog's detail text, with the worst consequence first. */
+export function forecastText(findings: Findings): string {
+  const { swarm, changes, forecast, notes = [], warning, deletesData } = findings;
+  const plan = typeof forecast === 'string' ? undefined : forecast;
+  const changed = changeLines(changes);
   const sections = [
-    [t('{0} is a real swarm.', swarm), ...truncate(notes)],
-    changed.length > 0 || typeof forecast === 'string' ? truncate(changed) : [t('No setting changes.')],
-    ...(typeof forecast === 'string'
-      ? [[t('Not checked: {0}', shownText(forecast.replace(/rpc error: code = \w+ desc = /g, '')))]]
-      : forecastSections(forecast, changes)),
+    ...dangerSections(findings),
+    plan ? effectLines(plan, deletesData) : [],
+    titled(t('Data that is no longer used:'), harmLines(dataFacts(plan?.unusedData ?? []))),
+    [t('{0} is a real swarm.', swarm), ...notes, ...(warning && !deletesData ? [warning] : [])],
+    plan && changed.length === 0 ? [t('No setting changes.')] : changed,
+    ...(plan ? remarkSections(plan) : []),
   ];
-  return sections.flatMap((lines) => (lines.length > 0 ? lines.join('\n') : [])).join('\n\n');
+  return engineWords(sections.flatMap((lines) => (lines.length > 0 ? lines.join('\n') : [])).join('\n\n'));
 }
 
-function changeLines({ name, change, fields }: Change): string[] {
-  if (change === 'create') return [t('{0} is created', name || t('the service'))];
-  return change === 'remove' ? [t('{0} is removed', name)] : fields.map((field) => fieldLine(name, field));
+const dataFacts = (data: NonNullable<Plan['leftData']>): Fact[] =>
+  data.map(({ service, summary }) => ({ service, message: summary }));
+
+export const losesQuorum = ({ quorum }: Plan): boolean => quorum !== undefined && quorum.after.spare < 0;
+
+function dangerSections({ forecast: plan, warning, deletesData }: Findings): Section[] {
+  const deleted = deletesData && warning ? [warning] : [];
+  if (typeof plan === 'string') return [deleted, [t('Not checked: {0}', shownText(engineWords(plan)))]];
+
+  const { refusal, refusalNotes = [], leftData = [], failures = [], connectionChanges = [] } = plan;
+  const data = leftData.toSorted((a, b) => Number(b.isCertain) - Number(a.isCertain));
+  const lasting = outagesOf(plan).filter(({ milliseconds }) => milliseconds === undefined);
+  const broken = connectionChanges.filter(({ level }) => level === 'failure' || level === 'harm');
+  const shown = new Set([...data, ...failures, ...broken].map(({ message }) => message));
+  const others = objectionsTo(plan).filter(
+    ({ level, code, message }) => level !== 'doubt' && !shown.has(message) && code !== 'refused',
+  );
+  const refused = refusal === undefined ? [] : shownText(engineWords(refusal)).trim().split('\n');
+  return [
+    losesQuorum(plan) ? quorumLines(plan) : [],
+    titled(t('Data that stays behind:'), harmLines(dataFacts(data))),
+    harmLines(lasting.map((outage) => outageFact(outage, plan))),
+    titled(t('The copy of the swarm refused this:'), [...truncate(refused), ...refusalNotes]),
+    deleted,
+    harmLines(failures),
+    titled(t('Connections that break:'), harmLines(broken)),
+    harmLines(others),
+  ];
 }
 
-function fieldLine(object: string, { path, old, new: now }: FieldChange): string {
+/** Lists what happens to the tasks. It gives a good answer only if the copy has shown the whole change. */
+function effectLines(plan: Plan, deletesData = false): Section {
+  const { refusal, services = [], rollouts, leftData = [], unusedData = [] } = plan;
+  const outages = outagesOf(plan);
+  const brief = outages
+    .filter(({ milliseconds }) => milliseconds !== undefined)
+    .sort((a, b) => (b.milliseconds ?? 0) - (a.milliseconds ?? 0));
+  const reasons = services.flatMap(({ service, reason }) => (reason ? { service, message: `${service}: ${reason}` } : []));
+  const staying = rollouts.filter(({ service, isJob }) => !isJob && !outages.some((down) => down.service === service));
+  const isWhole = refusal === undefined && !isPartial(plan) && !losesQuorum(plan);
+  const keepsData = leftData.length + unusedData.length === 0 && !deletesData;
+  return [
+    ...harmLines(brief.map((outage) => outageFact(outage, plan))),
+    ...harmLines(reasons),
+    ...(losesQuorum(plan) ? [] : quorumLines(plan)),
+    ...(isWhole && outages.length === 0 ? [t('No service goes down.')] : []),
+    ...truncate(staying.flatMap(countLine), 2),
+    ...(isWhole && keepsData ? [t('No data stays behind on a node.')] : []),
+  ];
+}
+
+function remarkSections(plan: Plan): Section[] {
+  const { connectionChanges = [], notChecked = [] } = plan;
+  const changed = connectionChanges.filter(({ level }) => level === undefined || level === 'doubt');
+  const flaws = [...flawsOf(plan, 'error').filter(({ isNew }) => !isNew), ...flawsOf(plan, 'warning')];
+  const warnings = [
+    ...warningTexts(plan).others,
+    ...brokenConnectionsOf(plan, false).map(({ message }) => t('Fails already: {0}', message)),
+    ...flaws.map(({ message }) => message),
+    ...unexplainedNames(plan).map(({ name, from }) => t('{0} no longer finds the name {1}.', from, name)),
+  ];
+  return [
+    titled(t('Connections that change:'), harmLines(changed)),
+    titled(t('Warnings:'), truncate(warnings, 1)),
+    titled(t('Not checked:'), truncate(notChecked.map(({ message }) => shownText(message)))),
+  ];
+}
+
+/** Lists the changed settings. It names every removed object, however many there are. */
+function changeLines(changes: readonly Change[]): Section {
+  const removed = changes.filter(({ change }) => change === 'remove').map(({ name }) => name);
+  const others = changes.flatMap(({ name, change, fields }) =>
+    change === 'create' ? t('{0} is created', name || t('the service')) : fields.map((field) => fieldLine(name, field)),
+  );
+  const removals =
+    removed.length > maxLines ? [t('These are removed: {0}', removed.join(', '))] : removed.map((name) => t('{0} is removed', name));
+  return [...removals, ...truncate(others, 4)];
+}
+
+export function fieldLine(object: string, { path, old, new: now }: FieldChange): string {
   const name = `${object} ${path.join('.').replace(/^deploy\./, '')}`;
   const [before, after] = [old, now].map((value) => {
     const text = value === undefined ? '–' : formatValue(path, value).replace(/(@sha256:\w{12})\w+/, '$1…') || '""';
@@ -51,62 +159,36 @@ function fieldLine(object: string, { path, old, new: now }: FieldChange): string
   return old === undefined && now === undefined ? name : `${name}: ${before} → ${after}`;
 }
 
-function forecastSections(forecast: Forecast, changes: readonly Change[]): (readonly string[])[] {
-  const { refusals, outages, failures, tasks, dataLeft, brokenConnections, notChecked, isPartial } = forecast;
-  const titled = (title: string, lines: readonly string[], most?: number) =>
-    lines.length > 0 ? [title, ...truncate(lines, most)] : [];
-  const refused = titled(
-    t('The copy of the swarm refused this:'),
-    refusals.map((text) => shownText(rewordEngineError(text))),
-  );
-  if (refusals.length >= Math.max(1, changes.length) && tasks.length === 0) return [refused];
-  const counts = new Map(tasks.map((entry) => [entry.service, entry]));
-  const down = outages
-    .toSorted((a, b) => (b.milliseconds ?? Number.MAX_VALUE) - (a.milliseconds ?? Number.MAX_VALUE))
-    .map((outage) => outageLine(outage, counts.get(outage.service)!));
-  for (const { service } of outages) counts.delete(service);
-  return [
-    refused,
-    [
-      ...truncate(down),
-      ...(down.length > 0 || isPartial ? [] : [t('No service goes down.')]),
-      ...truncate(failures.map(words), 2),
-      ...truncate([...counts.values()].flatMap(countLine), 2),
-    ],
-    titled(t('Connections that break:'), brokenConnections.map(words), 3),
-    quorumLines(forecast),
-    dataLeft.length > 0 || isPartial
-      ? titled(t('Data that stays behind:'), dataLeft.map(words), 3)
-      : [t('No data stays behind on a node.')],
-    titled(
-      t('Not checked:'),
-      notChecked.map((doubt) => shownText(words(doubt))),
-      2,
-    ),
-  ];
-}
+const startsTasks = ({ tasks }: PlannedRollout): boolean =>
+  tasks.some(({ states }) => states.length > 1 && states[0]?.state !== 'running');
 
-function outageLine({ service, milliseconds }: Outage, { before, started }: TaskCounts): string {
+const outageFact = (outage: Outage, plan: Plan): Fact => ({ service: outage.service, message: outageLine(outage, plan) });
+
+function outageLine({ service, milliseconds }: Outage, { rollouts }: Plan): string {
   if (milliseconds !== undefined)
     return t(
       '{0} is down until a new task runs: {1} s in the copy.',
       service,
       Math.max(1, Math.round(milliseconds / 1_000)),
     );
-  if (started > 0) return t('{0} goes down, and doesn’t come back.', service);
-  return before === 1
+
+  const rollout = rollouts.find((found) => found.service === service);
+  if (!rollout || startsTasks(rollout)) return t('{0} goes down, and doesn’t come back.', service);
+  return rollout.before === 1
     ? t('{0} goes down: its task stops.', service)
-    : t('{0} goes down: its {1} tasks stop.', service, before);
+    : t('{0} goes down: its {1} tasks stop.', service, rollout.before);
 }
 
-function countLine({ service, before, lowest, after, started }: TaskCounts): string[] {
+function countLine(rollout: PlannedRollout): string[] {
+  const { service, before, lowest, capacity } = rollout;
+  const after = capacity.at(-1)?.running ?? before;
   if (before !== after) return [t('{0}: running tasks {1} → {2}.', service, before, after)];
-  return started > 0 && before > 0
+  return startsTasks(rollout) && before > 0
     ? [t('{0} gets new tasks, and keeps at least {1} of {2} running.', service, lowest, before)]
     : [];
 }
 
-function quorumLines({ quorum, losesManager }: Forecast): string[] {
+export function quorumLines({ quorum, losesManager }: Plan): string[] {
   if (!quorum) return [];
   const { managers, spare } = quorum.after;
   return [

@@ -11,6 +11,7 @@ import {
   updateImage,
   updateService,
 } from './change-service';
+import { applyOffer } from './change-page';
 import { initSwarm, openAgain, removeNetwork, startOver, takeOver } from './cluster';
 import { registerAll } from './command';
 import { createNetwork } from './create-network';
@@ -53,6 +54,7 @@ export function registerCommands(app: App): void {
     { id: 'editNodeLabels', run: editNodeLabels },
     { id: 'showEvents', run: async () => events.show() },
     { id: 'moreActions', run: moreActions, opens: false },
+    applyOffer,
     applyRemedy,
     ...dataCommands,
     ...realCommands,

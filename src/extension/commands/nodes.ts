@@ -11,8 +11,11 @@ import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
 import type { CommandInput } from './command';
 import { actOnEach, commandTarget, commandTargets, formTitle, joinObjectNames } from './command';
-import type { Write } from './confirm-write';
-import { confirmWrite, sendWrite, undoWrite } from './confirm-write';
+import type { Write } from '../../trials/prepared/prepare';
+import { prepareChange } from '../../trials/prepared/prepare';
+import { throwUnlessComplete } from './change-texts';
+import { requestsProposal } from './forecast-change';
+import { runChange, sendWrite, undoWrite } from './confirm-write';
 
 type Done = { readonly node: string };
 type Added = { readonly ID: string; readonly Hostname: string };
@@ -30,28 +33,26 @@ export function setAvailability(availability: NodeAvailability) {
     const client = app.session.clientForCommand();
     const objects = await commandTargets(app, 'node', input);
     if (!objects) return undefined;
-    const set = (to: EngineClient, id: string, Availability: NodeAvailability) =>
-      updateNode(to, id, () => ({ Availability }));
     const confirmation = input.asking(availabilityQuestion(availability, objects));
-    const changed = await sendWrite(app, client, confirmation, async (to) => {
-      const nodes: { id: string; name: string; before: NodeAvailability }[] = [];
+    const write: Write<{ name: string }[]> = async (to) => {
+      const changed: { name: string }[] = [];
       await actOnEach(objects, async ({ id, name }) => {
-        const { Availability: before } = await set(to, id, availability);
-        if (before !== availability) nodes.push({ id, name, before });
+        const before = await updateNode(to, id, () => ({ Availability: availability }));
+        if (before.Availability !== availability) changed.push({ name });
       });
-      return nodes;
-    });
-    if (!changed) return undefined;
-    if (!input.form && changed.length > 0) {
+      return changed;
+    };
+
+    const done = await sendWrite(app, client, confirmation, write, (changed, sent) => {
+      if (input.form || changed.length === 0) return;
       const names = joinObjectNames(changed);
       const text =
         changed.length > 1
           ? t('The nodes {0} are set to "{1}".', names, availability)
           : availabilityText(availability, names);
-      const undo: Write = (to) => actOnEach(changed, ({ id, before }) => set(to, id, before));
-      notifyWithUndo(app.log, text, () => undoWrite(app, client, undo));
-    }
-    return { node: objects[0].id };
+      notifyWithUndo(app.log, text, () => undoWrite(app, client, sent));
+    });
+    return done && { node: objects[0].id };
   };
 }
 
@@ -96,10 +97,9 @@ export async function editNodeLabels(app: App, input: CommandInput): Promise<Don
     async finish(labels) {
       if (changedEntries('label', before, labels).length === 0) return undefined;
       const confirmation = input.asking(t('Change the labels of {0}?', object.name));
-      const done = await sendWrite(app, client, confirmation, change(before, labels));
-      const undo = () => undoWrite(app, client, change(labels, before));
-      if (done) notifyWithUndo(app.log, t('The labels of {0} are changed.', object.name), undo);
-      return done;
+      return sendWrite(app, client, confirmation, change(before, labels), (_, sent) =>
+        notifyWithUndo(app.log, t('The labels of {0} are changed.', object.name), () => undoWrite(app, client, sent)),
+      );
     },
   });
 }
@@ -139,13 +139,14 @@ export function setRole(role: NodeRole) {
         ? t('Promote the node {0} to a manager?', object.name)
         : t('Demote the node {0} to a worker?', object.name);
     const write: Write = (to) => updateNode(to, node.ID, () => ({ Role: role }));
-    if (!(await sendWrite(app, client, input.asking(question), write))) return undefined;
     const text =
       role === 'manager'
         ? `Node ${object.name} promoted to a manager in the swarm.`
         : `Manager ${object.name} demoted in the swarm.`;
-    if (!input.form) void notify('information', text);
-    return { node: object.id };
+    const done = await sendWrite(app, client, input.asking(question), write, () => {
+ if (!input.form) void notify('information', text);
+});
+    return done ? { node: object.id } : undefined;
   };
 }
 
@@ -211,15 +212,19 @@ export async function removeNode(app: App, input: CommandInput): Promise<Done | 
       ? t('Remove the nodes {0} from the swarm?', names)
       : t('Remove the node {0} from the swarm?', names);
   const detail = t('The tasks there stop. The swarm starts replicated tasks again on other nodes.');
-  const write: Write = ({ nodes, lab }) =>
-    actOnEach(objects, async ({ id, name }) => {
-      await nodes.remove(id, !input.form || input.flag('force'));
-      if (app.model.simulated) await lab.power(name, 'remove');
-    });
-  if (!(await confirmWrite(app, client, input.askingToRemove(question, detail), write))) return undefined;
-  await write(client);
-  await app.model.refresh();
-  return { node: objects[0].id };
+  const write: Write = ({ nodes }) => actOnEach(objects, ({ id }) => nodes.remove(id, !input.form || input.flag('force')));
+  const finish = async (removed: readonly { readonly name: string }[]): Promise<Done> => {
+    if (app.model.simulated) for (const { name } of removed) await client.lab.power(name, 'remove');
+    await app.model.refresh();
+    return { node: objects[0].id };
+  };
+  if (input.form) return write(client).then(() => finish(objects));
+
+  return runChange(app, client, {
+    ...input.askingToRemove(question, detail),
+    prepare: async () => requestsProposal(await prepareChange(client, write)),
+    done: (applied) => finish(applied.sent).finally(() => throwUnlessComplete(app, applied)),
+  });
 }
 
 /** Cuts or restores a simulated machine's power. */

@@ -8,7 +8,16 @@ import type { App } from '../app';
 import { sendService } from './send-service';
 
 const ask = vi.hoisted(() => vi.fn());
-vi.mock('vscode', () => ({ window: { showWarningMessage: ask } }));
+vi.mock('vscode', () => ({
+  l10n: {},
+  window: {
+    showWarningMessage: (text: string, ...rest: unknown[]) => (text.startsWith('Send your login') ? ask() : rest.at(-1)),
+  },
+}));
+vi.mock('../thread/trials', () => ({ trials: { prepare() {}, run: () => Promise.reject(new Error('no copy')) } }));
+vi.mock('../ui/notify', () => ({
+  notifyProgress: (_: unknown, work: (...args: unknown[]) => unknown) => work({}, new AbortController().signal),
+}));
 vi.mock('../../client/node/user-logins', () => ({
   userLogins: () => async () => ({ registry: 'docker.io', auth: 'e30=' }),
 }));
@@ -27,7 +36,7 @@ const globalState = {
 
 /** Returns the service's resulting image, the number of prompts, and the number of requests that carried the login. */
 async function send(real: string | undefined, answer: string | undefined, { isProgram = false, updates = false } = {}) {
-  const app = { real, context: { globalState }, model: { touch() {} }, log: { warn() {} } } as unknown as App;
+  const app = { real, context: { globalState }, model: { touch() {}, connection: {}, objects: { networks: { values: () => [] } } }, log: { warn() {} } } as unknown as App;
   const [service] = updates ? await client.services.list() : [];
   ask.mockReset().mockResolvedValue(answer);
   request.mockClear();

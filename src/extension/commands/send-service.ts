@@ -1,32 +1,43 @@
 import type { Service, ServiceSpec } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import { pinImage } from '../../stack/deploy/image';
+import { digestWarning, pinImage } from '../../stack/deploy/image';
+import type { RegistryAnswers } from '../../trials/plan/registry';
+import { resolveImages, withRegistryAnswer } from '../../trials/plan/registry';
+import { repeatEdit } from '../../trials/prepared/edits';
+import type { Write } from '../../trials/prepared/prepare';
+import { prepareChange } from '../../trials/prepared/prepare';
 import { networkRequest } from '../../views/model/forms/spec';
+import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import type { Sender } from '../cluster/logins';
 import { loginsFor } from '../cluster/logins';
 import { notify } from '../ui/notify';
-import type { Confirmation } from './confirm-write';
-import { confirmWrite } from './confirm-write';
+import { throwUnlessComplete } from './change-texts';
+import type { AfterWrite, Confirmation } from './confirm-write';
+import { runChange } from './confirm-write';
+import { requestsProposal } from './forecast-change';
 
 export interface ServiceResponse {
   readonly ID: string;
   readonly Warnings?: string[] | null;
 }
 
-interface SendOptions extends Sender {
-  /** The service to update. If absent, a service is created. */
+export interface SendOptions extends Sender {
+  /** The service to update, as the user has seen it. If absent, a service is created. */
   readonly service?: Service;
+  /** Makes the user's edit in the service's present spec. By default, the differences from `service` are repeated. */
+  readonly edit?: (spec: ServiceSpec) => ServiceSpec;
   readonly resolvesImage?: boolean;
   /** The names of networks to create first. */
   readonly networks?: readonly string[];
-  /** The confirmation to ask for. Absent if the user has already confirmed the change. */
-  readonly confirmation?: Confirmation;
+  readonly after?: AfterWrite<ServiceResponse>;
 }
 
 const replacesTasks = (before: ServiceSpec, after: ServiceSpec): boolean =>
   JSON.stringify([before.TaskTemplate, before.EndpointSpec]) !==
   JSON.stringify([after.TaskTemplate, after.EndpointSpec]);
+
+export const imageOfSpec = (spec: ServiceSpec | undefined): string => spec?.TaskTemplate?.ContainerSpec?.Image ?? '';
 
 /**
  * Creates or updates a service; returns undefined if the user cancels. On a real swarm it pins a new image and sends
@@ -38,31 +49,83 @@ export async function sendService(
   wanted: ServiceSpec,
   options: SendOptions,
 ): Promise<ServiceResponse | undefined> {
-  const { service, isProgram, networks = [], confirmation } = options;
-  const [image = '', before = ''] = [wanted, service?.Spec].map((spec) => spec?.TaskTemplate?.ContainerSpec?.Image);
-  const pulls = image !== '' && (!service || options.resolvesImage || replacesTasks(service.Spec, wanted));
-  const logins = await loginsFor(app, client, pulls ? [image] : [], options);
-  if (!logins) return undefined;
-  const auth = logins(image);
-  const pins = (options.resolvesImage ?? image !== before) && (app.real !== undefined || before.includes('@'));
-  const { spec, warning } = pins ? await pinImage(client, wanted, auth) : { spec: wanted, warning: undefined };
-  const write = async (to: EngineClient): Promise<ServiceResponse> => {
+  if (options.isProgram) {
+    const response = await (await serviceWrite(app, client, wanted, options))?.write(client);
+    if (!response) return undefined;
+    for (const warning of response.Warnings ?? []) app.log.warn(warning);
+    app.model.touch(response.ID);
+    await options.after?.(response, []);
+    return response;
+  }
+
+  let imageWarning: string | undefined;
+  return runChange<ServiceResponse, ServiceResponse>(app, client, {
+    ...confirmationOf(wanted, options.service),
+    async prepare(signal) {
+      const made = await serviceWrite(app, client, wanted, options, signal);
+      imageWarning = made?.warning;
+      return made && requestsProposal(await prepareChange(client, made.write, made.known), made.registry);
+    },
+    async done(applied) {
+      throwUnlessComplete(app, applied);
+      const texts = [...applied.sent.flatMap(({ warnings }) => warnings), imageWarning ?? ''];
+      const warning = texts.join(' ').replace(/\s+/g, ' ').trim();
+      if (warning) app.log.warn(warning);
+      if (warning && app.real) void notify('warning', warning);
+
+      await options.after?.(applied.result, applied.sent);
+      return applied.result;
+    },
+  });
+}
+
+function confirmationOf(wanted: ServiceSpec, service: Service | undefined): Confirmation {
+  if (service) return { question: t('Change the service {0}?', service.Spec.Name) };
+  return { question: t('Create {0}?', wanted.Name || t('the service')), button: t('Create') };
+}
+
+/** Computes the spec to send from the service's present one. Returns undefined if the user cancels. */
+async function serviceWrite(
+  app: App,
+  client: EngineClient,
+  wanted: ServiceSpec,
+  options: SendOptions,
+  signal?: AbortSignal,
+) {
+  const { service, edit, resolvesImage, networks = [] } = options;
+  const now = service && (await client.services.inspect(service.ID));
+  let edited = wanted;
+  if (service && now) edited = edit?.(now.Spec) ?? repeatEdit(service.Spec, wanted, now.Spec);
+
+  const image = imageOfSpec(edited);
+  const pulls = image !== '' && (!now || resolvesImage || replacesTasks(now.Spec, edited));
+  const loginOf = await loginsFor(app, client, pulls ? [image] : [], options);
+  if (!loginOf) return undefined;
+
+  const before = imageOfSpec(now?.Spec);
+  const pins = (resolvesImage ?? image !== before) && (app.real !== undefined || before.includes('@'));
+  let pinned: { spec: ServiceSpec; warning?: string; registry?: RegistryAnswers } = { spec: edited };
+  if (pins && options.isProgram) {
+    pinned = await pinImage(client, edited, loginOf(image));
+    if (pinned.warning) app.log.warn(pinned.warning);
+  } else if (pins) {
+    const registry = await resolveImages(client, [image], loginOf, signal);
+    const spec = withRegistryAnswer(edited, registry, now?.Spec);
+    pinned = { spec, registry, ...(!imageOfSpec(spec).includes('@') && { warning: digestWarning(imageOfSpec(spec)) }) };
+  }
+
+  const write: Write<ServiceResponse> = async (to) => {
     for (const name of networks) await to.networks.create(networkRequest({ name }));
-    if (!service) return to.services.create(spec, auth);
-    return { ID: service.ID, ...(await to.services.update(service.ID, await versionOf(to, service), spec, {}, auth)) };
+    if (!now) return to.services.create(pinned.spec, loginOf(image));
+    const version = options.isProgram ? await versionOf(to, now) : now.Version.Index;
+    return { ...(await to.services.update(now.ID, version, pinned.spec, {}, loginOf(image))), ID: now.ID };
   };
-  if (confirmation && !(await confirmWrite(app, client, confirmation, write))) return undefined;
-  const sent = await write(client);
-  const warnings = [...(sent.Warnings ?? []), warning ?? ''].join(' ').replace(/\s+/g, ' ').trim();
-  if (warnings) app.log.warn(warnings);
-  if (warnings && app.real && !isProgram) void notify('warning', warnings);
-  app.model.touch(sent.ID);
-  return sent;
+  return { ...pinned, write, known: now && [now] };
 }
 
 /**
- * Returns the service version to send with an update. This is normally the current version, because every rollout step
- * raises it. If another client has changed the spec, returns the old version, so that the engine refuses the update.
+ * Returns the version for a program's update. This is normally the current version, because every rollout step raises
+ * it. If another client has changed the spec, returns the old version, so that the engine refuses the update.
  */
 async function versionOf(client: EngineClient, before: Service): Promise<number> {
   const now = await client.services.inspect(before.ID);

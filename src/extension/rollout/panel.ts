@@ -268,12 +268,15 @@ export class RolloutPanel implements vscode.Disposable {
     const service = await client.services.inspect(this.#service);
     const wrong = Object.values(checkKnobs(knobs, service.Spec))[0];
     if (wrong !== undefined) throw new Error(rewordEngineError(wrong));
-    const { Name } = service.Spec;
     const spec = update
       ? planned(knobs, service.Spec)
       : applyKnobs({ ...knobs, image: readKnobs(service.Spec).image }, service.Spec);
-    const confirmation = { question: t('Change the service {0}?', Name) };
-    if (!(await sendService(this.#app, client, spec, { isProgram: false, service, confirmation }))) return;
+    const after = () => this.#showApplied(service, update);
+    await sendService(this.#app, client, spec, { isProgram: false, service, after });
+  }
+
+  async #showApplied(service: Service, update: boolean): Promise<void> {
+    const { Name } = service.Spec;
     if (!update) {
       void notify('information', t('{0} uses these settings from now on.', Name));
       return;

@@ -62,6 +62,7 @@ vi.mock('vscode', () => {
     };
   };
   return {
+    l10n: {},
     ViewColumn: { One: 1, Active: -1 },
     ThemeIcon: class {},
     version: '1.108.0',
@@ -97,6 +98,7 @@ vi.mock('vscode', () => {
     },
     workspace: {
       textDocuments: [],
+      getConfiguration: () => ({ get() {}, inspect() {} }),
       onDidChangeTextDocument: () => {},
       onDidCloseTextDocument: () => {},
       asRelativePath: (file: unknown) => String(file).replace(/.*\/here\//, ''),
@@ -114,6 +116,7 @@ vi.mock('vscode', () => {
   };
 });
 
+vi.mock('../thread/trials', () => import('../thread/trials.web'));
 vi.mock('../../client/node/user-logins', () => ({ userLogins: () => async () => undefined }));
 
 const { deploy } = await import('./deploy');
@@ -150,7 +153,7 @@ beforeAll(async () => {
   objects.services.values = () => running;
   const nodes = await client.nodes.list();
   objects.nodes.values = () => nodes;
-  const model = { simulated: true, connection: {}, objects, touchAll() {}, onDidChange: () => () => {} };
+  const model = { simulated: true, connection: {}, objects, touch() {}, touchAll() {}, onDidChange: () => () => {} };
   const session = { client: () => client, clientForCommand: () => client, simulation: async () => simulation };
   app = { client, session, log, model, context: { secrets, globalState: { get: () => ({}) } } } as unknown as App;
   Object.assign(documents, { variables: new StackVariables(app) });

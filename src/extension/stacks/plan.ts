@@ -1,20 +1,20 @@
 import * as vscode from 'vscode';
-import type { LoadedStack } from '../../stack';
-import { checkStacksInSteps, formatMessage, readContents } from '../../stack/checks';
-import { withFlaws } from '../../trials/plan/flaws';
+import { beforeDeploy, stackLabel } from '../../stack';
+import { imagesOf, resolveImages } from '../../trials/plan/registry';
 import type { Plan } from '../../trials/plan/plan';
 import { defaultedValues } from '../../trials/plan/unset-variables';
 import { warningTexts } from '../../trials/plan/verdict';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
-import { setting } from '../cluster/settings';
-import { timers } from '../cluster/simulation';
-import { inSlices } from '../slices';
+import { loginsFor } from '../cluster/logins';
+import { linkTo, offerChange, openPlanPanel, presentTime } from '../commands/change-page';
+import type { PlannedDeployment } from './deploy';
+import { deployPlanned } from './deploy';
+import type { Deployment, StackInputs } from './deployment';
+import { deploymentClient, planDeployment, proposeDeployment, readingOnce } from './deployment';
 import type { StackDocuments } from '../stack-files/documents';
-import type { SwarmIdentity, Variables } from '../stack-files/variables';
-import { trials } from '../thread/trials';
+import type { SwarmIdentity } from '../stack-files/variables';
 import { notifyProgress } from '../ui/notify';
-import { setTabIcon } from '../ui/older-editors';
 import { confirm } from '../ui/undo';
 import type { StackCall } from './call';
 import { chooseVariables } from './choose-variables';
@@ -23,15 +23,17 @@ import { planPage } from './model/plan-page';
 import { planCluster } from './plan-cluster';
 import { PlanInputs } from './plan-inputs';
 
-const linkTo = (command: string, argument: object): string =>
-  `command:swarmscope.${command}?${encodeURIComponent(JSON.stringify([argument]))}`;
+interface Planned {
+  readonly plan: Plan;
+  /** The change that *Deploy* sends. Absent if the editor couldn't deploy when it made the plan. */
+  readonly prepared?: PlannedDeployment;
+}
 
 /** Tries a deployment on a copy of the chosen cluster, and shows the plan. Programs pass `{ file, stack?, prune? }`. */
 export class StackPlans implements vscode.Disposable {
-  static readonly viewType = 'swarmscope.plan';
   readonly #panels = new Map<string, vscode.WebviewPanel>();
-  /** The files, variables and swarm that each open plan was made from. */
-  readonly #inputs = new Map<string, PlanInputs>();
+  /** For each open plan: the watch on its inputs, and its prepared change. */
+  readonly #held = new Map<string, readonly vscode.Disposable[]>();
   /** For each file's last plan: its swarm, and the variables whose defaults would replace running values. */
   readonly #last = new Map<string, { readonly swarm: SwarmIdentity; readonly defaulted: readonly string[] }>();
 
@@ -58,17 +60,20 @@ export class StackPlans implements vscode.Disposable {
     }
     const inputs = new PlanInputs(this.app, this.documents.variables, file, variables, target);
     const loaded = await loadFile(file, variables.env, inputs.read);
+    const files = { file, stack, loaded, variables, read: readingOnce(inputs.read), prune: call.prune };
     const title = t('Testing the stack {0} on a copy of the swarm', stack);
-    const plan = await notifyProgress({ title, cancellable: true }, async (_, signal) => {
-      const found = await this.#try(file, { stack, loaded, env: variables.env }, inputs, call.prune, signal);
+    const planned = await notifyProgress({ title, cancellable: true }, async (_, signal) => {
+      const found = await this.#try(files, inputs, call, signal);
       return signal.aborted ? undefined : found;
     });
-    if (!plan || call.isProgram) return plan;
+    if (!planned || call.isProgram) return planned?.plan;
+
+    const { plan } = planned;
     if (warningTexts(plan).defaulted.length > 0) {
       const defaulted = defaultedValues(target.cluster, loaded, stack, variables.env).map(({ variable }) => variable);
       this.#last.set(file.toString(), { swarm: target.swarm, defaulted });
     }
-    this.#show(file, plan, inputs, usesVariables(loaded) ? variables.title : undefined);
+    this.#show(file, planned, inputs, usesVariables(loaded) ? variables.title : undefined);
     return plan;
   }
 
@@ -80,45 +85,44 @@ export class StackPlans implements vscode.Disposable {
       : undefined;
   }
 
-  async #try(
-    file: vscode.Uri,
-    { stack, loaded, env }: { stack: string; loaded: LoadedStack; env: Variables['env'] },
-    { target, read }: PlanInputs,
-    prune: boolean | undefined,
-    signal: AbortSignal,
-  ): Promise<Plan> {
-    const plan = await trials.run('planStack', {
-      stack,
-      loaded,
-      env,
-      registry: await target.ask?.(loaded.config),
-      // Assume that registry logins are sent, because the editor offers that when it deploys.
-      withRegistryAuth: true,
-      translations: vscode.l10n.bundle,
-      cluster: target.cluster,
-      ...(target.state && { state: target.state }),
-      ...(target.profile && { profile: target.profile }),
-      host: timers,
-      read,
-      signal,
-      ...(prune === undefined ? {} : { prune }),
-    });
-    const contents = await readContents(loaded, read);
-    const surroundings = { cluster: target.cluster, contents, ignore: setting('stackFiles.ignore', file) };
-    const found = await inSlices(
-      checkStacksInSteps([{ stack: loaded, name: stack }], surroundings),
-      () => !signal.aborted,
-    );
-    return withFlaws(plan, loaded, found ?? [], (message) => formatMessage(message, t));
+  async #try(files: StackInputs, inputs: PlanInputs, call: StackCall, signal: AbortSignal): Promise<Planned | undefined> {
+    const { app } = this;
+    const { file, stack, loaded } = files;
+    const { name, cluster, state, profile, ask } = inputs.target;
+    const copy = { cluster, state, profile, signal };
+    if (name !== undefined) return { plan: await planDeployment(files, await ask?.(loaded.config), copy) };
+
+    const client = deploymentClient(app, file);
+    const images = imagesOf(loaded.config);
+    const deploys = !call.isProgram && !app.readOnly;
+    // A plan that can't be deployed asks nothing, and uses only the logins that the user has already allowed.
+    const registryAuth = deploys
+      ? await loginsFor(app, client, images, call)
+      : await loginsFor(app, client, images, { ...call, isProgram: true }).catch(() => () => undefined);
+    if (!registryAuth) return undefined;
+
+    const registry = app.real === undefined ? undefined : await resolveImages(client, images, registryAuth, signal);
+    const plan = await planDeployment(files, registry, copy);
+    if (!deploys || signal.aborted || beforeDeploy(loaded).refusal !== undefined) return { plan };
+
+    const onSent = async () => this.documents.names.remember(file, stack);
+    const deployment: Deployment = { ...files, client, registryAuth, onSent };
+    const running = (cluster.services ?? []).filter(({ Spec }) => Spec.Labels?.[stackLabel] === stack);
+    // The plan shows the refusal for which a deployment can't be prepared.
+    const proposal = await proposeDeployment(deployment, running, registry).catch(() => undefined);
+    return { plan, prepared: proposal && { deployment, proposal, changedFiles: () => inputs.changedFiles() } };
   }
 
-  #show(file: vscode.Uri, plan: Plan, inputs: PlanInputs, variables: string | undefined): void {
+  #show(file: vscode.Uri, { plan, prepared }: Planned, inputs: PlanInputs, variables: string | undefined): void {
     const { app } = this;
     const key = file.toString();
     const panel = this.#panels.get(key) ?? this.#open(key);
     const { name, snapshot } = inputs.target;
     const cluster = name ?? app.real ?? (app.file ? t('the swarm of {0}', app.file) : t('the simulated swarm'));
-    const time = new Date().toLocaleString(vscode.env.language, { dateStyle: 'medium', timeStyle: 'short' });
+    const time = presentTime();
+    const offer = prepared && offerChange(() => deployPlanned(app, this.documents, prepared));
+    const link = (command: string) =>
+      command === 'deployStack' && offer ? offer.link : linkTo(command, { file: key, stack: plan.stack, asks: true });
     let shown: string | undefined;
     const render = (changes: readonly string[]) => {
       const state = {
@@ -138,12 +142,12 @@ export class StackPlans implements vscode.Disposable {
         time,
         variables,
         nonce: crypto.randomUUID(),
-        link: (command) => linkTo(command, { file: key, stack: plan.stack, asks: true }),
+        link,
         ...(state.isCurrentSwarm && { ask: (connection) => linkTo('askDns', { connection }) }),
       });
     };
-    this.#inputs.get(key)?.dispose();
-    this.#inputs.set(key, inputs);
+    this.#release(key);
+    this.#held.set(key, offer ? [inputs, offer] : [inputs]);
     render([]);
     inputs.follow(render);
     panel.reveal(panel.viewColumn, true);
@@ -151,27 +155,18 @@ export class StackPlans implements vscode.Disposable {
 
   #open(key: string): vscode.WebviewPanel {
     const column = { viewColumn: vscode.ViewColumn.Beside, preserveFocus: true };
-    const panel = vscode.window.createWebviewPanel(StackPlans.viewType, '', column, {
-      // Scripts can't run despite this option: the plan page has none, and its content security policy forbids them.
-      enableScripts: true,
-      enableCommandUris: [
-        'deployStack',
-        'planStack',
-        'choosePlanCluster',
-        'choosePlanVariables',
-        'openStackFile',
-        'askDns',
-      ].map((command) => `swarmscope.${command}`),
-      localResourceRoots: [],
-    });
-    setTabIcon(panel, 'checklist');
+    const panel = openPlanPanel('', column, ['deployStack', 'planStack', 'choosePlanCluster', 'choosePlanVariables', 'openStackFile', 'askDns']);
     this.#panels.set(key, panel);
     panel.onDidDispose(() => {
       this.#panels.delete(key);
-      this.#inputs.get(key)?.dispose();
-      this.#inputs.delete(key);
+      this.#release(key);
     });
     return panel;
+  }
+
+  #release(key: string): void {
+    for (const held of this.#held.get(key) ?? []) held.dispose();
+    this.#held.delete(key);
   }
 
   dispose(): void {

@@ -3,8 +3,12 @@ import type { EngineClient } from '../../client/engine-client';
 import { removeStack } from '../../stack';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
-import type { Write } from '../commands/confirm-write';
-import { confirmWrite } from '../commands/confirm-write';
+import type { Step, Write } from '../../trials/prepared/prepare';
+import { prepareChange } from '../../trials/prepared/prepare';
+import { throwUnlessComplete } from '../commands/change-texts';
+import { runChange } from '../commands/confirm-write';
+import { requestsProposal } from '../commands/forecast-change';
+import { stepReporter } from './deployment';
 import type { StackDocuments } from '../stack-files/documents';
 import { notify } from '../ui/notify';
 import type { StackCall } from './call';
@@ -29,28 +33,43 @@ export async function remove(
   const { services, networks, secrets, configs } = await snapshotStack(client, stack);
   const all = services.length + networks.length + secrets.length + configs.length;
   if (all === 0) throw new Error(`Nothing found in stack: ${stack}`);
-  const warning = t(
-    'This removes its services ({0}), networks ({1}), secrets ({2}) and configs ({3}). Volumes stay.',
-    services.length,
-    networks.length,
-    secrets.length,
-    configs.length,
-  );
-  const question = t('Remove the stack {0}?', stack);
+
+  const where = { location: vscode.ProgressLocation.Window, title: t('Removing the stack {0}', stack) };
+  if (call.isProgram) {
+    await vscode.window.withProgress(where, (progress) =>
+      removeAll(app, client, stack, (message) => progress.report({ message })),
+    );
+    app.model.touchAll();
+    return { stack };
+  }
+
   const write: Write = (to) => removeStack(to, stack, { out() {}, err() {} });
-  if (!(await confirmWrite(app, client, { question, button: t('Remove'), warning, isProgram: call.isProgram }, write)))
-    return undefined;
-  const title = t('Removing the stack {0}', stack);
-  const where = {
-    location: vscode.ProgressLocation.Window,
-    title,
-  };
-  await vscode.window.withProgress(where, (progress) =>
-    removeAll(app, client, stack, (message) => progress.report({ message })),
+  return runChange(app, client, {
+    question: t('Remove the stack {0}?', stack),
+    button: t('Remove'),
+    async prepare() {
+      const change = await prepareChange(client, write);
+      return { ...requestsProposal({ ...change, wholeStack: stack }), warning: removalWarning(change.steps) };
+    },
+    send: async (apply) => vscode.window.withProgress(where, (progress) => apply({ onStep: stepReporter(app, progress) })),
+    done(applied) {
+      app.model.touchAll();
+      throwUnlessComplete(app, applied);
+      void offerAgain(documents, stack);
+      return { stack };
+    },
+  });
+}
+
+function removalWarning(steps: readonly Step[]): string {
+  const count = (wanted: string) => steps.filter(({ kind }) => kind === wanted).length;
+  return t(
+    'This removes its services ({0}), networks ({1}), secrets ({2}) and configs ({3}). Volumes stay.',
+    count('services'),
+    count('networks'),
+    count('secrets'),
+    count('configs'),
   );
-  app.model.touchAll();
-  if (!call.isProgram) void offerAgain(documents, stack);
-  return { stack };
 }
 
 async function removeAll(

@@ -20,34 +20,6 @@ export async function snapshotStack(client: EngineClient, stack: string): Promis
   return { services, networks, secrets, configs };
 }
 
-/** Restores a stack's state from before a deployment: removes new objects, and gives services their former specs. */
-export async function restoreStack(
-  client: EngineClient,
-  stack: string,
-  before: StackSnapshot,
-  wait: () => Promise<unknown> = halfSecond,
-  registryAuth?: (image: string) => string | undefined,
-): Promise<void> {
-  const authOf = ({ TaskTemplate }: Service['Spec']) => registryAuth?.(TaskTemplate.ContainerSpec?.Image ?? '');
-  const now = await snapshotStack(client, stack);
-  const former = new Map(before.services.map((service) => [service.Spec.Name, service]));
-  for (const { ID, Version, Spec } of now.services) {
-    const old = former.get(Spec.Name);
-    former.delete(Spec.Name);
-    if (!old) await client.services.remove(ID);
-    else if (JSON.stringify(old.Spec) !== JSON.stringify(Spec)) {
-      await client.services.update(ID, Version.Index, old.Spec, {}, authOf(old.Spec));
-    }
-  }
-  for (const { Spec } of former.values()) await client.services.create(Spec, authOf(Spec));
-  const kept = new Set([...before.secrets, ...before.configs].map(({ ID }) => ID));
-  for (const { ID } of now.secrets) if (!kept.has(ID)) await client.secrets.remove(ID);
-  for (const { ID } of now.configs) if (!kept.has(ID)) await client.configs.remove(ID);
-  const networks = new Set(before.networks.map(({ Id }) => Id));
-  for (const { Id } of now.networks)
-    if (!networks.has(Id)) await removeWithRetry(() => client.networks.remove(Id), wait);
-}
-
 const halfSecond = () => new Promise((done) => setTimeout(done, 500));
 
 const maxRetries = 20;

@@ -5,19 +5,17 @@ import { fullReport } from '../../trials/doctor/examine';
 import { expectedAnswers } from '../../trials/doctor/expected';
 import { probeCopy } from '../../trials/doctor/probe-copy';
 import { whatIf } from '../../trials/doctor/what-if';
-import { forecastDeployment } from '../../trials/forecast/deployment';
-import { forecast } from '../../trials/forecast/forecast';
-import { planStack } from '../../trials/plan/plan';
+import { forecastRequests } from '../../trials/forecast/forecast-requests';
+import { planAndCheck } from '../../trials/prepared/plan-and-check';
 import { runTest } from '../../trials/scenario/run-scenario';
 
 /** The functions that the worker thread for plans and forecasts can run, by name. */
 export const trialFunctions = {
   copySwarm,
   expectedAnswers,
-  forecast,
-  forecastDeployment,
+  forecastRequests,
   fullReport,
-  planStack,
+  planAndCheck,
   probeCopy,
   runTest,
   tryChaos,

@@ -55,7 +55,7 @@ export class TrialThread {
     }
   }
 
-  /** Starts the thread ahead of a trial that has a time limit. */
+  /** Starts the thread ahead of a trial, so that the user waits less. */
   prepare(): void {
     this.#worker ??= this.#startWorker();
     if (this.#runs.size === 0) this.#endLater();

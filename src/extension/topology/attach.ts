@@ -1,4 +1,4 @@
-import type { ServiceSpec } from '../../api';
+import type { Write } from '../../trials/prepared/prepare';
 import type { EngineClient } from '../../client/engine-client';
 import { networkRequest, withNetwork } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';
@@ -19,18 +19,12 @@ export async function attachNetwork(app: App, service: RowObject, network: RowOb
     button: t('Add'),
     warning: t('The swarm replaces its tasks one after another, because running containers can’t change networks.'),
   };
-  const before = await sendWrite(app, client, confirmation, (to) =>
-    update(to, service.id, (spec) => withNetwork(spec, network.id)),
-  );
-  if (!before) return false;
-  app.model.touch(service.id);
-  const undo = async () => {
-    await undoWrite(app, client, (to) => update(to, service.id, () => before));
-    app.model.touch(service.id);
-  };
-  const done = t('{0} is on the network {1}.', service.name, network.name);
-  showConvergence(app, service.id, t('Updating {0}', service.name), { text: done, run: undo });
-  return true;
+  const write: Write<boolean> = (to) => joinNetwork(to, service.id, network.id);
+  const isSent = await sendWrite(app, client, confirmation, write, (_, sent) => {
+    const text = t('{0} is on the network {1}.', service.name, network.name);
+    showConvergence(app, service.id, t('Updating {0}', service.name), { text, run: () => undoWrite(app, client, sent) });
+  });
+  return isSent ?? false;
 }
 
 /**
@@ -40,20 +34,21 @@ export async function attachNewNetwork(app: App, name: string, services: readonl
   const names = joinObjectNames(services);
   const ids = services.map(({ id }) => id);
   const confirmation = { question: t('Create the network {0} and connect {1}?', name, names), button: t('Create') };
-  const isSent = await sendWrite(app, app.session.clientForCommand(), confirmation, async (to) => {
+  const write: Write<boolean> = async (to) => {
     const { Id } = await to.networks.create(networkRequest({ name }));
-    for (const id of ids) await update(to, id, (spec) => withNetwork(spec, Id));
+    for (const id of ids) await joinNetwork(to, id, Id);
     return true;
-  });
-  if (!isSent) return false;
-  for (const id of ids) app.model.touch(id);
-  showProgress(app, ids, t('Connecting {0} to the new network {1}', names, name));
-  return true;
+  };
+  const isSent = await sendWrite(app, app.session.clientForCommand(), confirmation, write, () =>
+    showProgress(app, ids, t('Connecting {0} to the new network {1}', names, name)),
+  );
+  return isSent ?? false;
 }
 
-/** Updates a service's current spec, and returns the previous spec. */
-async function update({ services }: EngineClient, id: string, change: (spec: ServiceSpec) => ServiceSpec) {
+/** Adds a network to a service's current spec. Returns false if the service is on it already. */
+async function joinNetwork({ services }: EngineClient, id: string, network: string): Promise<boolean> {
   const { Version, Spec } = await services.inspect(id);
-  await services.update(id, Version.Index, change(Spec));
-  return Spec;
+  if (Spec.TaskTemplate.Networks?.some(({ Target }) => Target === network)) return false;
+  await services.update(id, Version.Index, withNetwork(Spec, network));
+  return true;
 }

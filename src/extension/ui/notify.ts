@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { engineWords } from '../../views/model/forms/plain-words';
 import { plainText } from '../../views/model/markdown';
 
 /** The milliseconds after which the editor hides a notification. Errors with buttons are never hidden. */
@@ -27,7 +28,7 @@ export function notify(severity: Severity, text: string, ...buttons: string[]): 
     const show = (): void => {
       const own = { severity, since: Date.now() };
       last = own;
-      void vscode.window[methods[severity]](plainText(text), ...buttons).then((chosen) => {
+      void vscode.window[methods[severity]](plainText(engineWords(text)), ...buttons).then((chosen) => {
         if (last === own) last = undefined;
         resolve(chosen);
       });

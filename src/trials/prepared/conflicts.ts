@@ -1,4 +1,6 @@
 // Finds out whether the specs that a prepared change rests on still hold.
+import type { Node, Service } from '../../api';
+import type { ClusterView } from '../../stack/checks';
 import type { EngineClient } from '../../client/engine-client';
 import { stackLabel } from '../../stack/convert/namespace';
 import { isRollback } from '../forecast/requests';
@@ -45,4 +47,11 @@ export async function conflictsOf(client: EngineClient, { steps, wholeStack }: P
     if (!named.has(name)) conflicts.push({ kind: 'services', name, before: undefined, now: storedObject(service) });
   }
   return conflicts;
+}
+
+/** Returns true if any service or node has another spec than in an earlier reading of the swarm. */
+export async function haveSpecsChanged(client: EngineClient, { services = [], nodes = [] }: ClusterView) {
+  const specs = (objects: readonly (Service | Node)[]) => Object.fromEntries(objects.map(({ ID, Spec }) => [ID, Spec]));
+  const now = await Promise.all([client.services.list(), client.nodes.list()]);
+  return !isSameValue(specs([...services, ...nodes]), specs(now.flat()));
 }

@@ -3,11 +3,13 @@ import { formatValue } from '../../../stack/compare/format-value';
 import type { ConnectionQuestion } from '../../../trials/connections/connection';
 import type { ObjectChange } from '../../../trials/plan/changes';
 import type { Plan, PlannedRollout } from '../../../trials/plan/plan';
+import type { Outage } from '../../../trials/plan/verdict';
 import { groupWaitingTasks, planText } from '../../../trials/plan/text';
 import {
   brokenConnectionsOf,
   flawsOf,
   hasChanges,
+ isLostValue, isPartial,
   isRefusedByChance,
   outagesOf,
   planSucceeds,
@@ -17,6 +19,14 @@ import {
 } from '../../../trials/plan/verdict';
 import { assumedImageAdvice } from '../../../views/model/assumed-images';
 import { t } from '../../../views/model/l10n';
+import { shortList } from '../../../diagnosis/finding';
+import { shownText } from '../../../formats/credentials';
+import { objectionsTo } from '../../../trials/plan/objections';
+import type { Change } from '../../../trials/prepared/changes';
+import { engineWords } from '../../../views/model/forms/plain-words';
+import type { Findings } from '../../commands/forecast-text';
+import { isDangerous, losesQuorum, quorumLines } from '../../commands/forecast-text';
+import { objectionMarks } from './plan-marks';
 import { htmlList, htmlText, section } from './html';
 import { connectionParts } from './plan-connections';
 import { planStyle } from './plan-style';
@@ -47,36 +57,6 @@ export interface PageOptions {
 /** Renders a plan as an HTML page without scripts. All text from files and clusters is escaped. */
 export function planPage(plan: Plan, options: PageOptions): string {
   const { file, cluster, nonce, changes = [], time, isUnwatched } = options;
-  const { stack, refusal, rollouts, doubts } = plan;
-  const lostNames = unexplainedNames(plan);
-  const { assumedImages = [], failures = [], refusalNotes = [], leftData = [] } = plan;
-  const pending = unexplainedTasks(plan);
-  const [errors, flaws] = (['error', 'warning'] as const).map((severity) =>
-    flawsOf(plan, severity).map(
-      ({ line, message }) => `<code>${htmlText(`${file}:${line}`)}</code> ${htmlText(message)}`,
-    ),
-  ) as [string[], string[]];
-  const warnings = warningTexts(plan);
-  const outages = outagesOf(plan).map(({ service, milliseconds, keepsConnections }) =>
-    milliseconds === undefined
-      ? t('{0} stays down.', service)
-      : keepsConnections
-        ? t(
-            '{0} is down for about {1}. Open connections last until the old task ends.',
-            service,
-            durationText(milliseconds),
-          )
-        : t('{0} is down for about {1}.', service, durationText(milliseconds)),
-  );
-  // Also list services whose tasks are replaced with an unchanged spec: rerun jobs and resumed updates.
-  const changed = new Set(plan.objects.map(({ name }) => name));
-  const again = (plan.services ?? []).filter(({ service, change }) => change === 'replace' && !changed.has(service));
-  const objects = [
-    ...plan.objects,
-    ...again.map(({ service }): ObjectChange => ({ kind: 'service', name: service, change: 'update' })),
-  ];
-  // Extend the axis past the last event, so that bars starting then are visible.
-  const end = Math.max(plan.settledAt ?? 0, ...rollouts.map(lastEvent), 1_000) * 1.25;
   const isOutdated = changes.length > 0;
   const verdict = verdictOf(plan);
   const origin = [
@@ -84,70 +64,130 @@ export function planPage(plan: Plan, options: PageOptions): string {
     time && t('The copy is from {0}.', time),
     isUnwatched && t('The editor isn’t connected to that swarm, so this tab won’t notice its changes.'),
   ];
+
   const parts = [
-    `<h1>${htmlText(t('Plan of {0}', stack))}</h1>`,
     `<p class="quiet">${htmlText(origin.filter(Boolean).join(' '))}</p>`,
     isOutdated
       ? `<p class="verdict warn" role="status">${htmlText([t('This plan is outdated.'), ...changes].join(' '))}</p><p class="quiet">${htmlText(t('Its result was: {0}', verdict.text))}</p>`
       : `<p class="verdict ${verdict.mood}">${htmlText(verdict.text)}</p>`,
-    ...[...warnings.emptied, ...warnings.defaulted].map((text) => `<p class="bad">${htmlText(text)}</p>`),
     navigation(plan, options),
-    refusal === undefined ? '' : `<pre class="bad">${htmlText(refusal.trim())}</pre>`,
+    ...resultParts(plan, plannedRows(plan), options.ask),
+  ];
+  return htmlPage(t('Plan of {0}', plan.stack), parts, nonce, isOutdated);
+}
+
+export interface ForecastPageOptions {
+  readonly question: string;
+  readonly applyLink: string;
+  readonly time: string;
+  readonly nonce: string;
+}
+
+/** Renders everything that a confirmation dialog had to shorten, with a button that applies the change. */
+export function forecastPage(findings: Findings, { question, applyLink, time, nonce }: ForecastPageOptions): string {
+  const { swarm, changes, forecast, notes = [], warning, deletesData } = findings;
+  const plan = typeof forecast === 'string' ? undefined : forecast;
+  let verdict = typeof forecast === 'string' ? { mood: 'warn', text: t('Not checked: {0}', shownText(forecast)) } : verdictOf(forecast);
+  if (deletesData && warning && verdict.mood === 'good') verdict = { mood: 'warn', text: warning };
+
+  const origin = [t('{0} is a real swarm.', swarm), t('Nothing has been sent yet.')];
+  if (plan) origin.push(t('The copy is from {0}.', time));
+  const rows = changes.flatMap((change) => preparedRow(change, plan));
+  const parts = [
+    ...[origin.join(' '), ...notes].map((text) => `<p class="quiet">${htmlText(text)}</p>`),
+    `<p class="verdict ${verdict.mood}">${htmlText(verdict.text)}</p>`,
+    warning && warning !== verdict.text ? `<p>${htmlText(warning)}</p>` : '',
+    `<nav>${button(applyLink, t('Apply to {0}', swarm), isDangerous(findings) ? '' : 'primary')}</nav>`,
+    ...(plan ? resultParts(plan, rows) : [changesSection(rows)]),
+  ];
+  return htmlPage(question, parts, nonce);
+}
+
+const folderOfPath = /^.*[/\\]/;
+
+/** Renders a plan's facts, the worst first. Those that raise an objection are marked with its level and code. */
+function resultParts(plan: Plan, changeRows: readonly string[], ask?: PageOptions['ask']): string[] {
+  const { refusal, rollouts, assumedImages = [], failures = [], refusalNotes = [], warnings = [] } = plan;
+  const { leftData = [], unusedData = [], notChecked = [] } = plan;
+  const mark = objectionMarks(plan);
+  const line = (entry: { readonly message: string }) => htmlText(entry.message) + mark(entry);
+  const flaws = (severity: 'error' | 'warning') =>
+    flawsOf(plan, severity).map(
+      (flaw) => `<code>${htmlText(`${flaw.file.replace(folderOfPath, '')}:${flaw.line}`)}</code> ${line(flaw)}`,
+    );
+  const lostNames = unexplainedNames(plan);
+  const pending = unexplainedTasks(plan);
+  // Extend the axis past the last event, so that bars starting then are visible.
+  const end = Math.max(plan.settledAt ?? 0, ...rollouts.map(lastEvent), 1_000) * 1.25;
+
+  return [
+    ...warnings.filter(isLostValue).map((warning) => `<p class="bad">${line(warning)}</p>`),
+    refusal === undefined ? '' : `<pre class="bad">${htmlText(refusal.trim())}${mark(plan)}</pre>`,
     ...refusalNotes.map((note) => `<p>${htmlText(note)}</p>`),
     ...failures.map(
-      ({ message, evidence, fix }) =>
-        `<p class="bad">${htmlText(message)}</p><pre>${htmlText(evidence.join('\n'))}</pre>${fix && `<p>${htmlText(fix)}</p>`}`,
+      (failure) =>
+        `<p class="bad">${line(failure)}</p><pre>${htmlText(failure.evidence.join('\n'))}</pre>${failure.fix && `<p>${htmlText(failure.fix)}</p>`}`,
     ),
-    ...connectionParts(plan, options.ask),
-    section(t('Data stays behind'), leftData.length, htmlList(leftData.map(({ message }) => htmlText(message)))),
-    section(t('Goes down'), outages.length, htmlList(outages.map(htmlText))),
-    section(t('Not checked'), doubts.length, htmlList(doubts.map(htmlText))),
+    listSection(t('Data stays behind'), leftData.map(line)),
+    listSection(t('Goes down'), outagesOf(plan).map(outageText).map(htmlText)),
+    listSection(t('Managers'), quorumLines(plan).map(htmlText)),
+    ...connectionParts(plan, mark, ask),
+    listSection(t('Data that is no longer used'), unusedData.map(line)),
+    listSection(t('Not checked'), notChecked.map(line)),
     section(
       t('Images that the simulation assumes to work'),
       assumedImages.length,
       `<p class="quiet">${htmlText(assumedImageAdvice())}</p>${htmlList(assumedImages.map((image) => `<code>${htmlText(image)}</code>`))}`,
     ),
-    section(t('Wrong in the files'), errors.length, htmlList(errors)),
-    section(
-      t('Warnings'),
-      warnings.others.length + flaws.length,
-      htmlList([...warnings.others.map(htmlText), ...flaws]),
-    ),
+    listSection(t('Wrong in the files'), flaws('error')),
+    listSection(t('Warnings'), [...warningTexts(plan).others.map(htmlText), ...flaws('warning')]),
     section(t('Tasks that would not run'), pending.length, pendingRows(pending)),
     section(
       t('Names that would no longer resolve'),
       lostNames.length,
       htmlList(lostNames.map(({ name, from }) => `<code>${htmlText(name)}</code> ${htmlText(t('from {0}', from))}`)),
     ),
-    section(
-      t('Changes'),
-      objects.length,
-      `<table class="changes">${objects.map((change) => changeRow(change, plan)).join('')}</table>`,
-    ),
+    changesSection(changeRows),
     section(
       t('Progress of the services'),
       rollouts.length,
       rollouts.map((rollout) => rolloutPart(rollout, end)).join(''),
     ),
-    `<details><summary>${htmlText(t('As text'))}</summary><pre>${htmlText(planText(plan))}</pre></details>`,
+    plan.stack && `<details><summary>${htmlText(t('As text'))}</summary><pre>${htmlText(planText(plan))}</pre></details>`,
   ];
+}
+
+const listSection = (title: string, items: readonly string[]) => section(title, items.length, htmlList(items));
+
+const changesSection = (rows: readonly string[]) =>
+  section(t('Changes'), rows.length, `<table class="changes">${rows.join('')}</table>`);
+
+function outageText({ service, milliseconds, keepsConnections }: Outage): string {
+  if (milliseconds === undefined) return t('{0} stays down.', service);
+  const time = durationText(milliseconds);
+  return keepsConnections
+    ? t('{0} is down for about {1}. Open connections last until the old task ends.', service, time)
+    : t('{0} is down for about {1}.', service, time);
+}
+
+function htmlPage(title: string, parts: readonly string[], nonce: string, isOutdated = false): string {
   return `<!DOCTYPE html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'nonce-${nonce}'">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${htmlText(t('Plan of {0}', stack))}</title>
+<title>${htmlText(title)}</title>
 <style nonce="${nonce}">${planStyle}</style>
 </head>
-<body><main${isOutdated ? ' class="outdated"' : ''}>${parts.join('\n')}</main></body>
+<body><main${isOutdated ? ' class="outdated"' : ''}><h1>${htmlText(title)}</h1>
+${engineWords(parts.join('\n'))}</main></body>
 </html>`;
 }
 
 /** Renders the buttons. The primary one is the likely next step. */
 function navigation(plan: Plan, { file, link, variables, deploys = true, changes = [] }: PageOptions): string {
-  const { emptied, defaulted } = warningTexts(plan);
-  const isSafe = planSucceeds(plan) && emptied.length + defaulted.length + brokenConnectionsOf(plan, true).length === 0;
+  const isSafe = planSucceeds(plan) && objectionsTo(plan).every(({ level }) => level === 'doubt');
   const next = changes.length > 0 ? 'planStack' : isSafe ? 'deployStack' : 'openStackFile';
   const action = (command: Parameters<typeof link>[0], text: string | false | undefined) =>
     text ? button(link(command), text, command === next ? 'primary' : '') : '';
@@ -164,40 +204,70 @@ function verdictOf(plan: Plan): { mood: string; text: string } {
   const { refusal, settledAt, rollouts, pending, failures = [] } = plan;
   if (isRefusedByChance(plan))
     return { mood: 'bad', text: t('The engine may refuse the deployment: the outcome is random.') };
-  if (refusal !== undefined) return { mood: 'bad', text: t('The engine would refuse the deployment.') };
+  if (refusal !== undefined) return { mood: 'bad', text: plan.stack ? t('The engine would refuse the deployment.') : t('The engine would refuse the change.') };
+  if (losesQuorum(plan)) return { mood: 'bad', text: t('The swarm loses its quorum.') };
   if (settledAt === undefined) {
     const { length } = pending;
-    if (failures.length > 0 || length === 0) return { mood: 'bad', text: t('The deployment would fail.') };
+    if (failures.length > 0 || length === 0) return { mood: 'bad', text: plan.stack ? t('The deployment would fail.') : t('The change would fail.') };
     return { mood: 'bad', text: length === 1 ? t('1 task would not run.') : t('{0} tasks would not run.', length) };
   }
   if (warningTexts(plan).emptied.length > 0)
     return { mood: 'bad', text: t('The deployment would empty values that are set now.') };
   if (warningTexts(plan).defaulted.length > 0)
     return { mood: 'bad', text: t('The deployment would replace running values with defaults.') };
+
+  const down = outagesOf(plan).filter(({ milliseconds }) => milliseconds === undefined).map(({ service }) => service);
+  if (down.length > 0) return { mood: 'warn', text: t('{0} would stay down.', shortList(down)) };
   const { length: broken } = brokenConnectionsOf(plan, true);
   if (broken === 1) return { mood: 'bad', text: t('The tasks would start, but a connection would fail.') };
   if (broken > 1) return { mood: 'bad', text: t('The tasks would start, but {0} connections would fail.', broken) };
   if (plan.leftData?.some(({ isCertain }) => isCertain))
     return { mood: 'warn', text: t('The tasks would start, but data stays behind.') };
+  if (plan.leftData?.length) return { mood: 'warn', text: t('The tasks would start, but data may stay behind.') };
   if (flawsOf(plan, 'error').length > 0)
     return { mood: 'warn', text: t('The tasks would run, but the files have errors.') };
+  const harm = objectionsTo(plan).find(({ level }) => level !== 'doubt');
+  if (harm) return { mood: 'bad', text: harm.message };
   if (brokenConnectionsOf(plan, false).length > 0)
     return { mood: 'warn', text: t('The tasks would run, but not all connections work.') };
-  if (!hasChanges(plan)) return { mood: 'good', text: t('Nothing would change.') };
+  if (isPartial(plan)) return { mood: 'warn', text: t('The copy can’t show all effects of this change.') };
+
+  if (plan.stack && !hasChanges(plan)) return { mood: 'good', text: t('Nothing would change.') };
   if (rollouts.length === 0) return { mood: 'good', text: t('No task would be replaced.') };
   return { mood: 'good', text: t('All services would be ready after {0}.', durationText(settledAt)) };
 }
 
 const marks: Readonly<Record<ObjectChange['change'], string>> = { create: '+', update: '~', remove: '−' };
 
-function changeRow({ kind, name, change, fields = [] }: ObjectChange, { services = [] }: Plan): string {
-  const word = { create: t('new'), update: t('changed'), remove: t('removed') }[change];
+function plannedRows(plan: Plan): string[] {
+  // Also list services whose tasks are replaced with an unchanged spec: rerun jobs and resumed updates.
+  const changed = new Set(plan.objects.map(({ name }) => name));
+  const again = (plan.services ?? []).filter(({ service, change }) => change === 'replace' && !changed.has(service));
+  const objects = [
+    ...plan.objects,
+    ...again.map(({ service }): ObjectChange => ({ kind: 'service', name: service, change: 'update' })),
+  ];
+  return objects.map((change) => plannedRow(change, plan));
+}
+
+function preparedRow({ kind, name, change, fields }: Change, plan: Plan | undefined): string[] {
+  const reason = kind === 'services' && plan?.services?.find(({ service }) => service === name)?.reason;
+  const parts = [...fields.map(valueText), ...(reason ? [reason] : [])];
+  return change === 'update' && parts.length === 0 ? [] : [changeRow(change, kind.slice(0, -1), name, parts)];
+}
+
+function plannedRow({ kind, name, change, fields = [] }: ObjectChange, { services = [] }: Plan): string {
   const own = kind === 'service' ? services.find(({ service }) => service === name) : undefined;
   const values = [...(own?.fields.map(valueText) ?? []), ...(own?.reason ? [own.reason] : [])];
   const parts =
     values.length > 0
       ? values
       : [fields.map((field) => field.replace(/^TaskTemplate\.(ContainerSpec\.)?/, '')).join(', ')];
+  return changeRow(change, kind, name, parts);
+}
+
+function changeRow(change: Change['change'], kind: string, name: string, parts: readonly string[]): string {
+  const word = { create: t('new'), update: t('changed'), remove: t('removed') }[change];
   return `<tr class="${change}"><td aria-hidden="true">${marks[change]}</td><td>${htmlText(word)}</td><td>${kind}</td><td><code>${htmlText(name)}</code></td><td class="quiet">${parts.map(htmlText).join('<br>')}</td></tr>`;
 }
 

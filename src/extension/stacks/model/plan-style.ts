@@ -21,6 +21,8 @@ pre { white-space: pre-wrap; overflow-wrap: anywhere; }
 .warn { color: var(--vscode-editorWarning-foreground); }
 .outdated .bad, .outdated details, .outdated section, .outdated section .warn { color: var(--vscode-descriptionForeground); }
 .outdated svg { filter: grayscale(1); }
+.mark { white-space: nowrap; font-size: .9em; padding: 0 6px; border: 1px solid; border-radius: 8px; color: var(--vscode-errorForeground); }
+.mark.doubt, .outdated .mark { color: var(--vscode-descriptionForeground); }
 nav { display: flex; flex-wrap: wrap; gap: 8px; margin: 14px 0; }
 .button { padding: 4px 12px; border-radius: 2px; text-decoration: none; border: 1px solid var(--vscode-button-secondaryBorder, var(--vscode-contrastBorder, transparent)); color: var(--vscode-button-secondaryForeground); background: var(--vscode-button-secondaryBackground); }
 .button:hover { background: var(--vscode-button-secondaryHoverBackground); color: var(--vscode-button-secondaryForeground); }

@@ -56,9 +56,14 @@ const rules: readonly (readonly [RegExp, (...parts: string[]) => string])[] = [
   ],
 ];
 
+const grpcStatus = /rpc error: code = \w+ desc = /g;
+
+/** Removes gRPC's status from a text, which leaves the engine's own words. */
+export const engineWords = (text: string): string => text.replace(grpcStatus, '');
+
 /** Rewords an engine error for a form. Programs get Docker's own text. */
 export function rewordEngineError(refusal: string): string {
-  const text = refusal.replace(/^(?:Error response from daemon: )?(?:rpc error: code = \w+ desc = )?/, '');
+  const text = engineWords(refusal).replace(/^Error response from daemon: /, '');
   // Name the flag in the error, because a typed command may contain several numbers.
   const flag = /^invalid argument ".*" for "(?:-\w, )?(--(?!publish|gateway)[\w-]+)" flag/.exec(text)?.[1];
   for (const [pattern, words] of rules) {

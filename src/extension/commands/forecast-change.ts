@@ -1,0 +1,87 @@
+// Prepares a change to a real swarm and tries it on a copy, with progress.
+import * as vscode from 'vscode';
+import { profileFor } from '../../api';
+import { messageOf } from '../../api/errors';
+import type { EngineClient } from '../../client/engine-client';
+import type { ClusterView } from '../../stack/checks';
+import { readCluster } from '../../stack/snapshot/read-swarm';
+import type { Plan, PlanOptions } from '../../trials/plan/plan';
+import type { RegistryAnswers } from '../../trials/plan/registry';
+import type { Change } from '../../trials/prepared/changes';
+import { changesOf } from '../../trials/prepared/changes';
+import type { PreparedChange } from '../../trials/prepared/prepare';
+import { preparedRequests } from '../../trials/prepared/prepare';
+import { outageTexts } from '../../views/model/connection';
+import { t } from '../../views/model/l10n';
+import type { App } from '../app';
+import { timers } from '../cluster/simulation';
+import { trials } from '../thread/trials';
+import { notifyProgress } from '../ui/notify';
+import { knownObjects } from './change-texts';
+import type { Findings } from './forecast-text';
+
+export interface CopyOptions extends Pick<PlanOptions, 'profile' | 'state'> {
+  readonly cluster: ClusterView;
+  readonly signal: AbortSignal;
+}
+
+/** A prepared change, with the means to show it. */
+export interface Proposal<T> {
+  readonly change: PreparedChange<T>;
+  /** Lists the changed settings. `cluster` supplies the names of networks and configs. */
+  readonly changes: (cluster: ClusterView) => readonly Change[];
+  /** Tries the change on a copy. A text in its place says why the change can have no forecast. */
+  readonly forecast: ((copy: CopyOptions) => Promise<Plan>) | string;
+  /** A warning that depends on the prepared steps. It replaces that of the confirmation. */
+  readonly warning?: string;
+  /** Lines that name the change's files. */
+  readonly notes?: readonly string[];
+}
+
+/** Returns undefined if the user cancels. When `signal` aborts, it stops waiting for registries, and still finishes. */
+export type Prepare<T> = (signal?: AbortSignal) => Promise<Proposal<T> | undefined>;
+
+export interface Forecasted<T> extends Pick<Findings, 'changes' | 'forecast'> {
+  readonly proposal: Proposal<T>;
+  /** The swarm that the forecast rests on. */
+  readonly cluster?: ClusterView;
+}
+
+/** Proposes a change whose requests go to the copy as they are. */
+export function requestsProposal<T>(change: PreparedChange<T>, registry?: RegistryAnswers): Proposal<T> {
+  const requests = preparedRequests(change);
+  return {
+    change,
+    changes: (cluster) => changesOf(change.steps, cluster),
+    forecast: (copy) =>
+      trials.run('forecastRequests', { ...copy, requests, registry, host: timers, translations: vscode.l10n.bundle }),
+  };
+}
+
+/** If the trial fails or the user doesn't wait for it, the result has the reason in place of a forecast. */
+export function forecastChange<T>(app: App, client: EngineClient, prepare: Prepare<T>) {
+  const title = t('Forecasting the change to {0}. Press Cancel to go on without the forecast.', app.real ?? '');
+  return notifyProgress({ title, cancellable: true }, async (_, signal): Promise<Forecasted<T> | undefined> => {
+    const skipped = new Promise<string>((resolve) =>
+      signal.addEventListener('abort', () => resolve(t('you stopped the forecast.'))),
+    );
+    trials.prepare();
+    const proposal = await prepare(signal);
+    if (!proposal) return undefined;
+
+    let cluster: ClusterView | undefined;
+    const tryOnCopy = async () => {
+      if (typeof proposal.forecast === 'string') return proposal.forecast;
+      const outage = outageTexts(app.model.connection);
+      if (outage) return outage.text;
+
+      signal.throwIfAborted();
+      const read = await readCluster(client);
+      signal.throwIfAborted();
+      cluster = read;
+      return proposal.forecast({ cluster, profile: profileFor(read.engine), signal });
+    };
+    const forecast = await Promise.race([skipped, tryOnCopy().catch(messageOf)]);
+    return { proposal, cluster, forecast, changes: proposal.changes(cluster ?? knownObjects(app)) };
+  });
+}

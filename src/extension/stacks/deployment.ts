@@ -1,0 +1,207 @@
+// Prepares, forecasts and sends a user's deployment, for *Deploy* and for a plan's page.
+import * as vscode from 'vscode';
+import type { Service } from '../../api';
+import type { EngineClient } from '../../client/engine-client';
+import type { LoadedStack, StackHost } from '../../stack';
+import { shortName, stackLabel } from '../../stack';
+import type { DeployedService } from '../../stack/deploy/deploy';
+import type { Plan } from '../../trials/plan/plan';
+import type { RegistryAnswers } from '../../trials/plan/registry';
+import { imagesOf, resolveImages } from '../../trials/plan/registry';
+import type { AppliedChange } from '../../trials/prepared/apply';
+import { deploymentChanges } from '../../trials/prepared/changes';
+import { prepareDeployment } from '../../trials/prepared/deployment';
+import type { Step } from '../../trials/prepared/prepare';
+import { t } from '../../views/model/l10n';
+import type { App } from '../app';
+import { setting } from '../cluster/settings';
+import { timers } from '../cluster/simulation';
+import { userFilesFor } from '../cluster/user-files';
+import { isComplete, stoppedText, throwUnlessComplete } from '../commands/change-texts';
+import type { Intent } from '../commands/confirm-write';
+import { undoWrite } from '../commands/confirm-write';
+import type { CopyOptions, Proposal } from '../commands/forecast-change';
+import type { Variables } from '../stack-files/variables';
+import { trials } from '../thread/trials';
+import { showProgress } from '../ui/convergence';
+import { notifyProgress } from '../ui/notify';
+import { notifyWithUndo } from '../ui/undo';
+import { baseName, fileBeside, usesVariables } from './files';
+
+export interface DeployResult {
+  readonly stack: string;
+  readonly services: readonly string[];
+}
+
+/** A stack's files, as they were read once. */
+export interface StackInputs {
+  readonly file: vscode.Uri;
+  readonly stack: string;
+  readonly loaded: LoadedStack;
+  readonly variables: Pick<Variables, 'env' | 'title'>;
+  readonly read: StackHost['read'];
+  /** If this is undefined, the user decides about the services that the files no longer have. */
+  readonly prune: boolean | undefined;
+}
+
+export interface Deployment extends StackInputs {
+  readonly client: EngineClient;
+  readonly registryAuth: (image: string) => string | undefined;
+  readonly createsFolders?: boolean;
+  /** Called when something was sent. */
+  readonly onSent: () => Promise<unknown>;
+  /** Called as soon as the services run, in place of the success message. */
+  readonly onReady?: () => void;
+  readonly onUndone?: () => Promise<void>;
+}
+
+/** Returns a reader that gives the change and its forecast the same bytes, even if a file is edited between them. */
+export function readingOnce(read: StackHost['read']): StackHost['read'] {
+  const files = new Map<string, Promise<Uint8Array>>();
+  return (name) => {
+    const bytes = files.get(name) ?? read(name);
+    files.set(name, bytes);
+    return bytes;
+  };
+}
+
+/** Returns a client that is bound to this swarm: another one that is active later may run a stack of the same name. */
+export function deploymentClient(app: App, file: vscode.Uri): EngineClient {
+  const client = app.session.clientForCommand();
+  return app.real ? client : userFilesFor(app, [vscode.Uri.joinPath(file, '..').fsPath]).withFiles(client);
+}
+
+export const servicesOfStack = (client: EngineClient, stack: string): Promise<Service[]> =>
+  client.services.list({ filters: { label: [`${stackLabel}=${stack}`] } });
+
+/** Returns the plan that both the dialog and the page present. */
+export function planDeployment(
+  { file, stack, loaded, variables, read, prune }: StackInputs,
+  registry: RegistryAnswers | undefined,
+  copy: CopyOptions,
+): Promise<Plan> {
+  const options = {
+    ...copy,
+    stack,
+    loaded,
+    read,
+    prune,
+    registry,
+    env: variables.env,
+    // The registries were asked with the logins that the deployment sends.
+    withRegistryAuth: true,
+    translations: vscode.l10n.bundle,
+    host: timers,
+  };
+  return trials.run('planAndCheck', options, setting('stackFiles.ignore', file));
+}
+
+export async function proposeDeployment(
+  deployment: Deployment,
+  running: readonly Service[],
+  registry: RegistryAnswers | undefined,
+): Promise<Proposal<DeployedService[]>> {
+  const { client, file, stack, loaded, variables, read, prune, registryAuth, createsFolders = false } = deployment;
+  const { config } = loaded;
+  const inputs = { config, stack, read, prune, registryAuth, createsFolders, running, registry };
+  const change = await prepareDeployment(client, inputs);
+
+  const files = loaded.sources.map(({ name }) => shownPath(fileBeside(file, name)));
+  return {
+    change,
+    changes: (cluster) => deploymentChanges(change.steps, { ...cluster, services: running }, config, stack),
+    forecast: (copy) => planDeployment(deployment, registry, copy),
+    notes: [t('Files: {0}', files.join(', ')), ...(usesVariables(loaded) ? [variables.title] : [])],
+  };
+}
+
+const shownPath = (file: vscode.Uri): string =>
+  vscode.workspace.workspaceFolders ? vscode.workspace.asRelativePath(file) : file.fsPath;
+
+export function deploymentIntent(app: App, deployment: Deployment): Intent<DeployedService[], DeployResult> {
+  const { client, stack, loaded, registryAuth } = deployment;
+  const isReal = app.real !== undefined;
+  const isRunning = app.model.objects.services.values().some(({ Spec }) => Spec.Labels?.[stackLabel] === stack);
+  const title = isRunning ? t('Updating the stack {0}', stack) : t('Deploying the stack {0}', stack);
+
+  return {
+    question: t('Deploy the stack {0}?', stack),
+    button: t('Deploy'),
+    async prepare(signal) {
+      const registry = isReal ? await resolveImages(client, imagesOf(loaded.config), registryAuth, signal) : undefined;
+      const running = await servicesOfStack(client, stack);
+      const prune = deployment.prune ?? (await askPrune(deployment, running));
+      return prune === undefined ? undefined : proposeDeployment({ ...deployment, prune }, running, registry);
+    },
+    send: (apply) =>
+      notifyProgress({ title, cancellable: true }, (progress, signal) =>
+        apply({ signal, stopsAtRefusal: true, onStep: stepReporter(app, progress) }),
+      ),
+    done: (applied) => reportDeployment(app, deployment, applied, title),
+  };
+}
+
+const dockerVerbs = { create: 'Creating', update: 'Updating', remove: 'Removing' } as const;
+
+/** Returns a function that logs and shows each step, in the words of the `docker` command. */
+export function stepReporter({ log }: App, progress: vscode.Progress<{ message: string }>) {
+  return ({ action, kind, name }: Step): void => {
+    const message = `${dockerVerbs[action]} ${kind.slice(0, -1)} ${name}`;
+    log.info(message);
+    progress.report({ message });
+  };
+}
+
+/** Says what a stopped deployment has sent, or shows the progress until the services run. Both offer Undo. */
+async function reportDeployment(
+  app: App,
+  { client, stack, registryAuth, onSent, onReady, onUndone }: Deployment,
+  applied: AppliedChange<DeployedService[]>,
+  title: string,
+): Promise<DeployResult> {
+  const { sent, failed, conflicts, result: services } = applied;
+  const isCancelled = failed.length + conflicts.length === 0 && !isComplete(applied);
+  if (sent.length === 0) {
+    if (!isCancelled) throwUnlessComplete(app, applied);
+    return { stack, services: [] };
+  }
+
+  app.model.touchAll();
+  for (const warning of sent.flatMap(({ warnings }) => warnings)) app.log.warn(warning);
+  await onSent();
+  const undo = async () => {
+    const where = { location: vscode.ProgressLocation.Window, title: t('Undoing the deployment of {0}', stack) };
+    await vscode.window.withProgress(where, () => undoWrite(app, client, sent, onUndone, registryAuth));
+    app.model.touchAll();
+  };
+
+  if (!isComplete(applied)) {
+    const text = `${t('The deployment of {0} was stopped.', stack)} ${stoppedText(app, applied)}`;
+    app.log.warn(text);
+    notifyWithUndo(app.log, text, undo, isCancelled ? 'information' : 'error');
+    return { stack, services: [] };
+  }
+
+  const text =
+    services.length === 1
+      ? t('The stack {0} is deployed: its service is ready.', stack)
+      : t('The stack {0} is deployed: {1} services are ready.', stack, services.length);
+  const ids = services.map(({ id }) => id);
+  showProgress(app, ids, title, { undo: { text, run: undo }, ready: onReady });
+  return { stack, services: services.map(({ name }) => name) };
+}
+
+/** Asks whether to remove the services that the file no longer has. Returns undefined if the user cancels. */
+async function askPrune({ file, stack, loaded }: StackInputs, running: readonly Service[]) {
+  const isObsolete = (name: string) => !Object.hasOwn(loaded.config.services, shortName(stack, name));
+  const obsolete = running.map(({ Spec }) => Spec.Name).filter(isObsolete);
+  if (obsolete.length === 0) return false;
+
+  const names = obsolete.join(', ');
+  const items = [
+    { label: t('Keep them'), description: names, prune: false },
+    { label: t('Remove them'), description: names, prune: true },
+  ];
+  const title = t('{0} no longer has some services of the stack', baseName(file));
+  return (await vscode.window.showQuickPick(items, { title }))?.prune;
+}

@@ -1,0 +1,16 @@
+import { wordsFor } from '../change/result';
+import { checkStacks, readContents } from '../../stack/checks';
+import { newErrors, withFlaws } from '../plan/flaws';
+import type { Plan, PlanOptions } from '../plan/plan';
+import { planStack } from '../plan/plan';
+
+/** Plans a deployment, and adds the findings of `check`, except those with the codes in `ignore`. */
+export async function planAndCheck(options: PlanOptions, ignore: readonly string[] = []): Promise<Plan> {
+  const { stack, loaded, cluster, read, signal } = options;
+  const plan = await planStack(options);
+  if (signal?.aborted) return plan;
+
+  const contents = await readContents(loaded, read);
+  const found = checkStacks([{ stack: loaded, name: stack }], { cluster, contents, ignore });
+  return withFlaws(plan, loaded, found, wordsFor(options), newErrors(found, options, cluster));
+}
