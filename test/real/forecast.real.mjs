@@ -1,7 +1,7 @@
 // The editor's confirmation dialogs forecast a change by trying it on a simulated copy. These tests compare each
 // forecast with the real swarm.
 import assert from 'node:assert/strict';
-import { connect, forecastOf } from '../ui/real-engine.mjs';
+import { connect } from '../ui/real-engine.mjs';
 
 export const options = { theme: 'dark', viewport: { width: 1366, height: 768 } };
 
@@ -31,8 +31,10 @@ export default async function test(swarm, step, workbench) {
     const lines = await swarm.docker('service', 'ps', '--format', '{{.ID}} {{.Node}} {{.CurrentState}}', service);
     return [...lines.matchAll(/^(\S+) (\S+) Running/gm)].map(([, id, node]) => ({ id, node }));
   };
-  const forecast = (command, row, question) =>
-    forecastOf(workbench, question, () => workbench.runCommand(`Swarmscope: ${command}`, row));
+  const forecast = async (command, row, question) => {
+ await workbench.runCommand(`Swarmscope: ${command}`, row);
+ return workbench.dialogText(question);
+};
 
   await step('rolling back a half-finished update causes no outage, as the dialog forecasts', async () => {
     await swarm.deploy('shop', shop);
@@ -45,7 +47,7 @@ export default async function test(swarm, step, workbench) {
     const [survivor] = await running('shop_web');
     const text = await forecast('Roll Back Service', 'shop_web', 'Roll back the service shop_web?');
     await workbench.shot('rollback');
-    assert.match(text, /acme\/web:3 → acme\/web:1.*No service goes down.*running tasks 1 → 2/s);
+    assert.match(text, /No service goes down.*running tasks 1 → 2.*acme\/web:3 → acme\/web:1/s);
     await workbench.dialog('Roll back the service shop_web?', 'Continue');
     await until(async () => (await updateState()) === 'rollback_completed', 'the rollback');
     const tasks = await running('shop_web');
@@ -77,7 +79,7 @@ export default async function test(swarm, step, workbench) {
     const question = `Promote the node ${home} to a manager?`;
     const text = await forecast('Promote Node to Manager', home, question);
     await workbench.shot('promote');
-    assert.match(text, new RegExp(`shop_db is down until.*managers: 1 → 2.*volume shop_data on ${home}`, 's'));
+    assert.match(text, new RegExp(`volume shop_data on ${home}.*shop_db is down until.*managers: 1 → 2`, 's'));
     assert.doesNotMatch(text, /shop_web/);
     assert.equal(await swarm.docker('node', 'inspect', '--format', '{{.Spec.Role}}', home), 'worker');
     const web = await running('shop_web');

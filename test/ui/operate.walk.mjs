@@ -227,8 +227,8 @@ async function deployToRealSwarm(workbench, step) {
         fs.writeFileSync(settings, JSON.stringify({ auths: { 'https://index.docker.io/v1/': { auth: btoa('a:b') } } }));
         await workbench.lens('Deploy (real swarm)');
         await workbench.answer('Name of the stack', 'far');
-        await workbench.dialog('Deploy the stack far?', 'Deploy');
         await workbench.dialog('Send your login for docker.io', 'Send Login');
+        await workbench.dialog('Deploy the stack far?', 'Deploy');
         await workbench.notification('The stack far is deployed');
         await workbench.shot('deployed');
       },

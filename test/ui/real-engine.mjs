@@ -21,16 +21,3 @@ export async function connect(workbench, socket, access = 'Allow changes') {
   await workbench.pick('Choose the access', access);
   await workbench.statusItem('REAL');
 }
-
-/**
- * Opens a confirmation dialog and returns its text with the forecast. Retries, because on a busy machine the forecast
- * may time out.
- */
-export async function forecastOf(workbench, question, open) {
-  for (let tries = 1; ; tries++) {
-    await open();
-    const text = await workbench.dialogText(question);
-    if (tries === 4 || !text.includes('more than five seconds')) return text;
-    await workbench.dialog(question, 'Cancel');
-  }
-}

@@ -5,7 +5,7 @@ import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { repo } from '../host/host.mjs';
-import { connect, forecastOf, serve } from './real-engine.mjs';
+import { connect, serve } from './real-engine.mjs';
 
 export const options = { theme: 'dark', settings: { 'swarmscope.speed': 10 }, viewport: { width: 1366, height: 768 } };
 export const follows = 'swarm-terminal';
@@ -28,11 +28,11 @@ export default async function walk(workbench, step) {
   };
   const hasLens = (title) => workbench.until(async () => (await workbench.lenses()).includes(title), title);
   const socket = path.join(workbench.dataDir, 'prod.sock');
-  const password = () => {
-    const command = "docker service inspect -f '{{.Spec.TaskTemplate.ContainerSpec.Env}}' vault_db";
+  const run = (command) => {
     const args = [path.join(repo, 'dist/swarmscope.js'), 'sh', '--host', `unix://${socket}`, '-c', command];
     return execFileSync(process.execPath, args, { encoding: 'utf8' }).trim();
   };
+  const password = () => run("docker service inspect -f '{{.Spec.TaskTemplate.ContainerSpec.Env}}' vault_db");
   const server = await serve(socket);
   try {
     await step(
@@ -76,15 +76,36 @@ export default async function walk(workbench, step) {
       },
     );
 
-    await step('the dialog for scaling to 0 shows the change, the outage and the volume that remains', async () => {
-      await workbench.themeOfShots('light');
-      const text = await forecastOf(workbench, 'Change the service vault_db?', async () => {
-        await workbench.runCommand('Swarmscope: Scale Service…', 'vault_db');
-        await workbench.answer('Number of tasks', '0');
-      });
-      assert.match(text, /replicas: 3 → 0.*goes down: its 3 tasks stop.*volume vault_data on swarm-1/s);
-      await workbench.shot('scale');
-      await workbench.dialog('Change the service vault_db?', 'Cancel');
+    const scale = async (count) => {
+      await workbench.runCommand('Swarmscope: Scale Service…', 'vault_db');
+      await workbench.answer('Number of tasks', count);
+      return workbench.dialogText('Change the service vault_db?');
+    };
+
+    await step('Enter sends a harmless change, and opens the details of a harmful one', async () => {
+      for (const theme of ['dark', 'light']) {
+        await workbench.themeOfShots(theme);
+        await workbench.runCommand('View: Close All Editors');
+        await workbench.runCommand('Swarmscope: Create Volume…');
+        await workbench.answer('Name of the volume', theme);
+        assert.match(await workbench.dialogText(`Create ${theme}?`), /No service goes down/);
+        await workbench.shot(`harmless-${theme}`);
+        await workbench.press('Enter');
+        await workbench.until(() => run('docker volume ls').includes(theme), 'the new volume');
+
+        assert.match(await scale('0'), /goes down: its 3 tasks stop.*volume vault_data on swarm-1.*replicas: 3 → 0/s);
+        await workbench.shot(`harmful-${theme}`);
+        await workbench.press('Enter');
+        await workbench.webview('a:has-text("Apply to")');
+        await workbench.shot(`details-${theme}`);
+        assert.match(run('docker service ls'), /3\/3/);
+      }
+    });
+
+    await step('the button on the page of details applies the change', async () => {
+      await (await workbench.webview('a:has-text("Apply to")')).getByText('Apply to').click();
+      await workbench.notification('vault_db scaled to 0');
+      assert.match(run('docker service ls'), /0\/0/);
     });
 
     await step('after a reload, the editor reconnects to the real swarm read-only and notifies the user', async () => {

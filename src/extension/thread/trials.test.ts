@@ -5,7 +5,7 @@ import esbuild from 'esbuild';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { readStack } from '../../stack';
-import { planStack } from '../../trials/plan/plan';
+import { planAndCheck } from '../../trials/prepared/plan-and-check';
 import { TrialThread } from './trials';
 
 let folder: string;
@@ -44,8 +44,8 @@ describe('a trial in a worker thread', () => {
       asked.push(name);
       return new TextEncoder().encode('secret');
     });
-    const there = await trials.run('planStack', given);
-    expect(there).toEqual(await planStack(given));
+    const there = await trials.run('planAndCheck', given);
+    expect(there).toEqual(await planAndCheck(given));
     expect(there.rollouts[0]?.tasks).toHaveLength(3);
     expect(new Set(asked)).toEqual(new Set(['/key.txt']));
   });
@@ -53,8 +53,8 @@ describe('a trial in a worker thread', () => {
   it('a trial in the worker thread receives file read errors, and stops when aborted', async () => {
     const missing = Object.assign(new Error('no such file'), { code: 'ENOENT' });
     const given = await options(() => Promise.reject(missing));
-    const plan = await trials.run('planStack', given);
-    expect(plan.refusal).toBe((await planStack(given)).refusal);
+    const plan = await trials.run('planAndCheck', given);
+    expect(plan.refusal).toBe((await planAndCheck(given)).refusal);
     expect(plan.refusal).toContain('key.txt');
     const abort = new AbortController();
     const shares: number[] = [];
