@@ -32,9 +32,9 @@ export default async function test(swarm, step, workbench) {
     return [...lines.matchAll(/^(\S+) (\S+) Running/gm)].map(([, id, node]) => ({ id, node }));
   };
   const forecast = async (command, row, question) => {
- await workbench.runCommand(`Swarmscope: ${command}`, row);
- return workbench.dialogText(question);
-};
+    await workbench.runCommand(`Swarmscope: ${command}`, row);
+    return workbench.dialogText(question);
+  };
 
   await step('rolling back a half-finished update causes no outage, as the dialog forecasts', async () => {
     await swarm.deploy('shop', shop);

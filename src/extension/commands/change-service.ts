@@ -1,10 +1,13 @@
 import type { Service, ServiceSpec } from '../../api';
+import { isSameValue, repeatEdit } from '../../trials/prepared/edits';
+import type { Write } from '../../trials/prepared/prepare';
 import { checkCount, checkImage } from '../../views/model/forms/checks';
 import { mainSettings } from '../../views/model/forms/service-settings';
 import { isGlobal, replicas, withForceUpdate, withReplicaCount } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';
 import { networkName } from '../../views/model/rows/service-rows';
 import type { App } from '../app';
+import { loginsFor } from '../cluster/logins';
 import { dockerCommand } from '../forms/docker-command';
 import { updateCommand } from '../forms/service-command';
 import type { ProgressOptions } from '../ui/convergence';
@@ -13,11 +16,8 @@ import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
 import type { CommandInput } from './command';
 import { actOnEach, commandTarget, commandTargets, formTitle, joinObjectNames } from './command';
-import type { Write } from '../../trials/prepared/prepare';
-import { isSameValue, repeatEdit } from '../../trials/prepared/edits';
-import { loginsFor } from '../cluster/logins';
-import type { SendOptions } from './send-service';
 import { sendWrite, undoWrite } from './confirm-write';
+import type { SendOptions } from './send-service';
 import { imageOfSpec, sendService } from './send-service';
 import { settingQuestion, settingsMenu, withFields } from './service-questions';
 
@@ -63,7 +63,10 @@ export async function scaleService(
     const edit = (spec: ServiceSpec) => withReplicaCount(spec, count);
     const after: SendOptions['after'] = (_, sent) => {
       const former = replicas((sent[0]?.before?.spec as ServiceSpec | undefined) ?? service.Spec) ?? 1;
-      const undo = { text: `${object.name} scaled to ${count}`, run: () => undoWrite(app, client, sent, () => track(former)) };
+      const undo = {
+        text: `${object.name} scaled to ${count}`,
+        run: () => undoWrite(app, client, sent, () => track(former)),
+      };
       return track(count, former === count ? {} : { undo });
     };
     await sendService(app, client, edit(service.Spec), { ...input.sender, service, edit, after });
@@ -197,7 +200,12 @@ export async function restartService(app: App, input: CommandInput): Promise<{ s
   if (!objects) return undefined;
   const ids = objects.map(({ id }) => id);
   const seen = await Promise.all(ids.map((id) => client.services.inspect(id)));
-  const loginOf = await loginsFor(app, client, seen.map(({ Spec }) => imageOfSpec(Spec)), input.sender);
+  const loginOf = await loginsFor(
+    app,
+    client,
+    seen.map(({ Spec }) => imageOfSpec(Spec)),
+    input.sender,
+  );
   if (!loginOf) return undefined;
 
   const restart: Write<{ service: string }> = async ({ services }) => {

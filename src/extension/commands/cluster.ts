@@ -1,13 +1,13 @@
+import type { Write } from '../../trials/prepared/prepare';
+import { prepareChange } from '../../trials/prepared/prepare';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { setting } from '../cluster/settings';
 import { notifyProgress } from '../ui/notify';
 import { confirm } from '../ui/undo';
+import { throwUnlessComplete } from './change-texts';
 import type { CommandInput } from './command';
 import { actOnEach, commandTargets, joinObjectNames } from './command';
-import type { Write } from '../../trials/prepared/prepare';
-import { prepareChange } from '../../trials/prepared/prepare';
-import { throwUnlessComplete } from './change-texts';
 import { runChange, sendWrite } from './confirm-write';
 
 /** After a confirmation, replaces the simulation with a new one from the current settings. */

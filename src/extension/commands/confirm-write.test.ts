@@ -2,10 +2,8 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import type { ServiceSpec } from '../../api';
 import { EngineClient } from '../../client/engine-client';
-import type { TransportRequest } from '../../client/transport';
-import { StackPlans } from '../stacks/plan';
-import { PlanInputs } from '../stacks/plan-inputs';
 import { openSimulation } from '../../client/simulation';
+import type { TransportRequest } from '../../client/transport';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { ClusterModel } from '../../views/model/cluster-model';
 import { emptyService, withForceUpdate } from '../../views/model/forms/spec';
@@ -15,6 +13,8 @@ import type { Command } from '../manifest/commands';
 import { commands, whenSimulated } from '../manifest/commands';
 import type { StackDocuments } from '../stack-files/documents';
 import { deploy } from '../stacks/deploy';
+import { StackPlans } from '../stacks/plan';
+import { PlanInputs } from '../stacks/plan-inputs';
 import { remove } from '../stacks/remove';
 import { trials } from '../thread/trials';
 import { attachNetwork, attachNewNetwork } from '../topology/attach';
@@ -42,7 +42,10 @@ const editor = vi.hoisted(() => ({
 vi.mock('vscode', () => ({
   ProgressLocation: {},
   ThemeIcon: class {},
-  l10n: {}, env: {}, ViewColumn: {},
+  l10n: {},
+  extensions: { getExtension() {} },
+  env: {},
+  ViewColumn: {},
   version: '1.108.0',
   Uri: { file: (path: string) => ({ path }), joinPath: (_: unknown, path: string) => ({ path }) },
   commands: {
@@ -52,9 +55,15 @@ vi.mock('vscode', () => ({
   },
   workspace: {
     textDocuments: [],
-    fs: { readFile: async () => new TextEncoder().encode(editor.file) },
+    fs: {
+      readFile: async ({ path }: { path: string }) => {
+        if (path !== '/shop.yml') throw Object.assign(new Error('none'), { code: 'FileNotFound' });
+        return new TextEncoder().encode(editor.file);
+      },
+    },
     getConfiguration: () => ({ get() {}, inspect() {} }),
- workspaceFolders: [], asRelativePath: ({ path }: { path: string }) => path.slice(1),
+    workspaceFolders: [],
+    asRelativePath: ({ path }: { path: string }) => path.slice(1),
   },
   window: {
     showQuickPick: async (items: { label: string }[]) => items.find(({ label }) => label === editor.name),
@@ -75,13 +84,15 @@ vi.mock('../wizard/wizard', () => ({
 }));
 vi.mock('../ui/notify', () => ({
   notify: async (_: string, text: string) => void editor.notices.push(text),
-  notifyProgress: (_: unknown, work: (...args: unknown[]) => unknown) =>
-    work({ report() {} }, editor.progress.signal),
+  notifyProgress: (_: unknown, work: (...args: unknown[]) => unknown) => work({ report() {} }, editor.progress.signal),
 }));
 vi.mock('../ui/errors', () => ({ showError: (_: unknown, error: Error) => editor.events.push(error.message) }));
 vi.mock('../ui/undo', async (original) => ({
   ...(await original<object>()),
-  notifyWithUndo: (_: unknown, text: string, undo: never) => { editor.notices.push(text); editor.undo = undo; },
+  notifyWithUndo: (_: unknown, text: string, undo: never) => {
+    editor.notices.push(text);
+    editor.undo = undo;
+  },
 }));
 vi.mock('../ui/convergence', () => ({
   showProgress: (...args: { undo?: { run: never } }[]) => (editor.undo = args[3]?.undo?.run),
@@ -196,7 +207,10 @@ it('the confirmation tests cover every command that can write to a real swarm', 
 type Answer = (typeof editor.answers)[number];
 const accept: Answer = async () => 'accept';
 const showDetails: Answer = async () => 'details';
-const acceptAfter = (meanwhile: () => Promise<unknown>): Answer => () => meanwhile().then(accept);
+const acceptAfter =
+  (meanwhile: () => Promise<unknown>): Answer =>
+  () =>
+    meanwhile().then(accept);
 
 /** Runs an action, and returns the dialogs, forecasts and writes that it caused. */
 async function eventsOf(act: () => Promise<unknown>, ...answers: Answer[]): Promise<string[]> {
@@ -290,7 +304,12 @@ it.each(Object.entries(uses))(
 
     const [rival, words] = rivals[id]!;
     let clear: Awaited<ReturnType<Rival>>;
-    expect(await eventsOf(() => use(id), acceptAfter(async () => (clear = await rival())))).toEqual(stopped);
+    expect(
+      await eventsOf(
+        () => use(id),
+        acceptAfter(async () => (clear = await rival())),
+      ),
+    ).toEqual(stopped);
     expect(editor.detail).toMatch(words);
     await clear?.();
 
@@ -311,10 +330,12 @@ const pressOnPage = () => {
   const [, argument = ''] = /command:swarmscope\.applyChange\?([^"]*)/.exec(editor.page.html) ?? [];
   return editor.handlers.get('applyChange')!(JSON.parse(decodeURIComponent(argument))[0]);
 };
-const deployFile = (stack: string, services: string, prune = false) => () => {
-  editor.file = `services: {${services}}`;
-  return deploy(app, documents, { ...shop, stack, prune });
-};
+const deployFile =
+  (stack: string, services: string, prune = false) =>
+  () => {
+    editor.file = `services: {${services}}`;
+    return deploy(app, documents, { ...shop, stack, prune });
+  };
 
 it("after a conflict, the new forecast has only the user's own edit", async () => {
   await createService('own');
@@ -333,7 +354,10 @@ it("a rollback that comes second doesn't bring the bad release back, not even wi
 });
 
 it("an update's progress is no conflict, even between the last check and the write", async () => {
-  await createService('slow', { UpdateConfig: { Parallelism: 1, Delay: 100e9 }, Mode: { Replicated: { Replicas: 2 } } });
+  await createService('slow', {
+    UpdateConfig: { Parallelism: 1, Delay: 100e9 },
+    Mode: { Replicated: { Replicas: 2 } },
+  });
   await lab.step({ milliseconds: 60_000 });
   await edit('slow', withImage('nginx:1.28'));
   let writes = 0;

@@ -69,7 +69,9 @@ class ChangeRun<T, R> {
   async start(prepare: Prepare<T>): Promise<R | undefined> {
     const swarm = this.#swarm;
     if (swarm !== undefined) {
-      const forecasted = await forecastChange(this.app, this.client, async (signal) => unlessEmpty(await prepare(signal)));
+      const forecasted = await forecastChange(this.app, this.client, async (signal) =>
+        unlessEmpty(await prepare(signal)),
+      );
       return forecasted && this.#confirm(swarm, forecasted);
     }
 

@@ -24,9 +24,14 @@ type Created = { readonly Id: string; readonly Warning: string };
 export async function createNetwork(app: App, input: CommandInput): Promise<Created | undefined> {
   const client = app.session.clientForCommand();
   const create = (form: NetworkForm) =>
-    sendWrite(app, client, input.asking(t('Create {0}?', form.name), t('Create')), ({ networks }) =>
-      networks.create(networkRequest(form)),
-() => { if (!input.form) void notify('information', t('Network {0} created.', form.name)); },
+    sendWrite(
+      app,
+      client,
+      input.asking(t('Create {0}?', form.name), t('Create')),
+      ({ networks }) => networks.create(networkRequest(form)),
+      () => {
+        if (!input.form) void notify('information', t('Network {0} created.', form.name));
+      },
     );
   if (input.form) return create({ ...input.form, name: input.text('name') ?? '' } as NetworkForm);
   return runWizard(quickInput, {

@@ -4,6 +4,7 @@ import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
 import { fromBase64 } from '../../simulation/runtime/base64';
 import { stackLabel } from '../../stack';
+import type { Write } from '../../trials/prepared/prepare';
 import { serviceContainerSpec, withContainerFields } from '../../views/model/forms/service-settings';
 import { t } from '../../views/model/l10n';
 import { usersByName, usersText } from '../../views/model/rows/data-rows';
@@ -18,7 +19,6 @@ import { runWizard } from '../wizard/wizard';
 import { trackChange } from './change-service';
 import type { Command, CommandInput } from './command';
 import { actOnEach, commandTarget, commandTargets, formTitle, joinObjectNames } from './command';
-import type { Write } from '../../trials/prepared/prepare';
 import type { AfterWrite } from './confirm-write';
 import { sendWrite, undoWrite } from './confirm-write';
 
@@ -168,7 +168,8 @@ const rotate = (kind: ContentKind) => async (app: App, input: CommandInput) => {
     const updates = sent.filter(({ action }) => action === 'update');
     const undo = {
       text: `${t('{0} replaces {1}, which stays for a rollback.', name, old.name)} ${inStack}`.trim(),
-      run: () => undoWrite(app, client, updates, (ids) => trackChange(app, input, ids, t('Rolling back {0}', old.name))),
+      run: () =>
+        undoWrite(app, client, updates, (ids) => trackChange(app, input, ids, t('Rolling back {0}', old.name))),
     };
     return trackChange(app, input, services, t('Rotating {0}', old.name), { undo });
   };
@@ -185,21 +186,21 @@ const rotate = (kind: ContentKind) => async (app: App, input: CommandInput) => {
   const state = contentFormOf({ ...input.form, name: input.text('newName') }, nextName(old.name, taken));
   if (input.form) return finish(state);
   return runWizard(quickInput, {
-        title: formTitle(app, t('Rotate {0}', old.name)),
-        state,
-        questions: [
-          nameQuestion<ContentForm>(taken, t('Name of the new version. The path in the containers stays the same.')),
-          ...contentQuestions(kind),
-        ],
-        command: (form) =>
-          chainCommands([
-            contentCommand(kind, form, spec),
-            ...specs.map((serviceSpec) =>
-              updateCommand(serviceSpec, withVersion(serviceSpec, old.id, { ...form, id: '' }), String),
-            ),
-          ]),
-        finish,
-      });
+    title: formTitle(app, t('Rotate {0}', old.name)),
+    state,
+    questions: [
+      nameQuestion<ContentForm>(taken, t('Name of the new version. The path in the containers stays the same.')),
+      ...contentQuestions(kind),
+    ],
+    command: (form) =>
+      chainCommands([
+        contentCommand(kind, form, spec),
+        ...specs.map((serviceSpec) =>
+          updateCommand(serviceSpec, withVersion(serviceSpec, old.id, { ...form, id: '' }), String),
+        ),
+      ]),
+    finish,
+  });
 };
 
 /** Opens a copy of a config's content, from which *Rotate Config…* can make the next version. */

@@ -13,9 +13,9 @@ import { forecastRequests } from '../../trials/forecast/forecast-requests';
 import { changesOf, deploymentChanges } from '../../trials/prepared/changes';
 import { prepareDeployment } from '../../trials/prepared/deployment';
 import { planAndCheck } from '../../trials/prepared/plan-and-check';
+import type { Write } from '../../trials/prepared/prepare';
 import { prepareChange, preparedRequests } from '../../trials/prepared/prepare';
 import { withForceUpdate, withReplicaCount } from '../../views/model/forms/spec';
-import type { Write } from '../../trials/prepared/prepare';
 import { forecastText } from './forecast-text';
 
 // Only the original swarm gets this image catalogue. The forecast's copy must infer from the tasks that the image
@@ -98,7 +98,7 @@ it('the forecast shows an outage for rolling back a completed update, but not a 
   await make([update('web', contain({ Image: 'acme/broken' }))]);
   expect((await swarm.client.services.inspect('web')).UpdateStatus?.State).toBe('paused');
   expect(await dialog(rollback)).toMatch(
-    /web image: acme\/broken:latest → nginx:latest\n\nNo service goes down\.\nweb: running tasks 1 → 2\./,
+    /^No service goes down\.\nweb: running tasks 1 → 2\..*web image: acme\/broken:latest → nginx:latest/s,
   );
   expect(await make([rollback])).toEqual({ web: 1 });
   await make([update('web', contain({ Env: ['MODE=fast'] }))]);
@@ -109,14 +109,14 @@ it('the forecast shows an outage for rolling back a completed update, but not a 
 it('the forecast describes scaling to 0, scaling down and a new password, and hides the password', async () => {
   await open([service('web', 3, { ...volume, Env: ['DB_PASSWORD=hunter22'] })]);
   expect(await dialog(update('web', (spec) => withReplicaCount(spec, 0)))).toMatch(
-    /web replicas: 3 → 0.*web goes down: its 3 tasks stop\..*volume pgdata on swarm-1, swarm-2, swarm-3/s,
+    /^web goes down: its 3 tasks stop\..*volume pgdata on swarm-1, swarm-2, swarm-3.*web replicas: 3 → 0/s,
   );
   expect(await dialog(update('web', (spec) => withReplicaCount(spec, 2)))).toMatch(
-    /No service goes down\.\nweb: running tasks 3 → 2\..*volume pgdata on swarm-\d$/s,
+    /No service goes down\.\nweb: running tasks 3 → 2\..*volume pgdata on swarm-\d\n/s,
   );
   const text = await dialog(update('web', contain({ Env: ['DB_PASSWORD=hunter33'] })));
   expect(text).toMatch(
-    /DB_PASSWORD: \(hidden\) → \(hidden\).*at least 2 of 3 running.*No data stays.*whether the new tasks of web work/s,
+    /at least 2 of 3 running.*No data stays.*DB_PASSWORD: \(hidden\) → \(hidden\).*whether the programs of web work/s,
   );
   expect(text).not.toContain('hunter');
 });
@@ -125,7 +125,7 @@ it("a restart's forecast warns of lost data for an unpinned volume, and of downt
   const first = { ...service('first', 1), UpdateConfig: { Parallelism: 1, Order: 'start-first' } } as const;
   await open([service('free', 1, volume), service('pinned', 1, volume, 'node.hostname == swarm-2'), first]);
   expect(await dialog(update('free', withForceUpdate))).toMatch(
-    /free is down.*volume pgdata on swarm-\d, if free starts on another/s,
+    /^Data that stays behind:\nvolume pgdata on swarm-\d, if free starts on another.*free is down/s,
   );
   expect(await dialog(update('pinned', withForceUpdate))).toMatch(/pinned is down.*No data stays behind/s);
   expect(await dialog(update('first', withForceUpdate))).toContain('No service goes down.');
@@ -162,14 +162,14 @@ it('the forecast warns that a stopped service leaves its data behind only if it 
   await open([service('db', 1, volume, 'node.labels.disk == ssd')]);
   await make([node('swarm-2', { Labels: { disk: 'ssd' } })]);
   await make([node('swarm-2', { Availability: 'drain' })]);
-  expect(await dialog(node('swarm-3', { Labels: { disk: 'ssd' } }))).toMatch(/0 → 1.*volume pgdata on swarm-2/s);
+  expect(await dialog(node('swarm-3', { Labels: { disk: 'ssd' } }))).toMatch(/volume pgdata on swarm-2.*0 → 1/s);
   expect(await dialog(node('swarm-2', { Availability: 'active' }))).toMatch(/0 → 1.*No data stays behind/s);
 });
 
 it('the forecast for demoting a manager counts the remaining ones, and shows a refusal for the last one', async () => {
   await open([service('web', 1)], { nodes: 4, managers: 4 });
   expect(await dialog(node('swarm-2', { Role: 'worker' }))).toMatch(
-    /managers: 4 → 3\nThe swarm keeps its quorum[^\n]*\n\n/,
+    /managers: 4 → 3\nThe swarm keeps its quorum[^\n]*\nNo service/,
   );
   expect(await dialog(node('swarm-1', { Role: 'worker' }))).toContain('The editor is connected to this node');
   await swarm.client.lab.power('swarm-4', 'off');
@@ -177,7 +177,9 @@ it('the forecast for demoting a manager counts the remaining ones, and shows a r
   expect(await dialog(node('swarm-2', { Role: 'worker' }))).toContain('loses its quorum if one manager fails');
   await swarm.close();
   await open([]);
-  expect(await dialog(node('swarm-1', { Role: 'worker' }))).toMatch(/refused this:\n.*last manager/);
+  expect(await dialog(node('swarm-1', { Role: 'worker' }))).toMatch(
+    /refused this:\nattempting to demote the last manager/,
+  );
 });
 
 it("a forecast's requests can use objects that earlier ones create, and can remove a whole stack", async () => {
@@ -190,14 +192,14 @@ it("a forecast's requests can use objects that earlier ones create, and can remo
     const { TaskTemplate, ...spec } = service('shop_web', 2, { Secrets });
     await services.create({ ...spec, Labels, TaskTemplate: { ...TaskTemplate, Networks: [{ Target: Id }] } });
   };
-  expect(await dialog(create)).toMatch(/shop_back is created.*shop_web: running tasks 0 → 2\./s);
+  expect(await dialog(create)).toMatch(/shop_web: running tasks 0 → 2\..*shop_back is created/s);
   expect(await swarm.client.services.list()).toEqual([]);
   await make([create]);
   expect(await dialog(async ({ networks }) => networks.remove((await networks.inspect('shop_back')).Id))).toMatch(
     /refused this:\n.*network shop_back is in use by service shop_web/,
   );
   const text = await dialog((client) => removeStack(client, 'shop', { out() {}, err() {} }));
-  expect(text).toMatch(/shop_key is removed.*shop_web goes down: its 2 tasks stop\./s);
+  expect(text).toMatch(/shop_web goes down: its 2 tasks stop\..*shop_key is removed/s);
   expect(text).not.toContain('refused');
 });
 
@@ -233,22 +235,27 @@ it("a deployment's forecast shows the outage, lost data and broken connection of
   const [cluster, loaded] = [await readCluster(swarm.client), await load(web)];
   const text = async (prune: boolean) => {
     const files = { stack: 'shop', prune, read };
-    const { steps } = await prepareDeployment(swarm.client, { ...files, config: loaded.config, running: cluster.services });
+    const { steps } = await prepareDeployment(swarm.client, {
+      ...files,
+      config: loaded.config,
+      running: cluster.services,
+    });
     return forecastText({
       swarm: 'prod',
       changes: deploymentChanges(steps, cluster, loaded.config, 'shop'),
       forecast: await planAndCheck({ ...files, cluster, loaded, host: nodeTimers }),
     });
   };
-  expect(await text(true)).toMatch(/shop_api is removed.*shop_api goes down.*shop_web → api:80.*volume shop_data on/s);
-  expect(await text(false)).toMatch(/No setting changes.*No service goes down\.\n\nNo data stays behind/s);
+  expect(await text(true)).toMatch(/shop_api goes down.*shop_web → api:80.*volume shop_data on.*shop_api is removed/s);
+  expect(await text(false)).toMatch(/No service goes down\.\nNo data stays behind.*No setting changes/s);
 });
 
 it('the forecast says "Not checked" if a program fails only in the simulated copy, but reports real failures', async () => {
   await open([service('web', 1), service('bad', 1, { Image: 'acme/broken' })]);
-  const text = await dialog(update('web', contain({ Image: 'postgres' })));
-  expect(text).toContain('Not checked:\nwhether web keeps running');
-  expect(text).not.toMatch(/goes down|is down/);
+  const Healthcheck = { Test: ['CMD-SHELL', 'grep -q :0050 /proc/net/tcp'] };
+  const text = await dialog(update('web', contain({ Healthcheck })));
+  expect(text).toMatch(/Not checked:\n.*health check/);
+  expect(text).not.toContain('doesn’t come back');
   expect(await dialog(update('bad', (spec) => withReplicaCount(spec, 2)))).toMatch(/bad .*exit/);
   expect(await dialog(async (client) => client.services.remove(await idOf(client, 'web')))).toContain('its task stops');
 });
@@ -259,7 +266,7 @@ it("the forecast says that it can't check a bind-mounted folder on the task's ne
   await swarm.client.lab.addNode({});
   await make([]);
   expect(await dialog(node('swarm-1', { Availability: 'drain' }))).toMatch(
-    /web is down until.*folder \/srv\/site on swarm-1.*whether web can start on swarm-2 with the path \/srv\/site/s,
+    /folder \/srv\/site on swarm-1.*web is down until.*whether web can start on swarm-2 with the path \/srv\/site/s,
   );
 });
 
@@ -268,5 +275,7 @@ it("a large swarm's forecast includes the affected services, and shortens long l
     service(`s${index}`, index < 10 ? 1 : 0, {}, 'node.hostname == swarm-2'),
   );
   await open(many);
-  expect(await dialog(node('swarm-2', { Availability: 'drain' }))).toContain('doesn’t come back.\n… and 6 more');
+  expect(await dialog(node('swarm-2', { Availability: 'drain' }))).toContain(
+    'doesn’t come back.\n… and 7 more, of s3, s4, s5, s6, s7, s8, s9',
+  );
 });

@@ -6,7 +6,14 @@ import { formatValue } from '../../stack/compare/format-value';
 import { objectionsTo } from '../../trials/plan/objections';
 import type { Plan, PlannedRollout } from '../../trials/plan/plan';
 import type { Outage } from '../../trials/plan/verdict';
-import { brokenConnectionsOf, flawsOf, isPartial, outagesOf, unexplainedNames, warningTexts } from '../../trials/plan/verdict';
+import {
+  brokenConnectionsOf,
+  flawsOf,
+  isPartial,
+  outagesOf,
+  unexplainedNames,
+  warningTexts,
+} from '../../trials/plan/verdict';
 import type { Change } from '../../trials/prepared/changes';
 import { engineWords } from '../../views/model/forms/plain-words';
 import { t } from '../../views/model/l10n';
@@ -108,7 +115,9 @@ function effectLines(plan: Plan, deletesData = false): Section {
   const brief = outages
     .filter(({ milliseconds }) => milliseconds !== undefined)
     .sort((a, b) => (b.milliseconds ?? 0) - (a.milliseconds ?? 0));
-  const reasons = services.flatMap(({ service, reason }) => (reason ? { service, message: `${service}: ${reason}` } : []));
+  const reasons = services.flatMap(({ service, reason }) =>
+    reason ? { service, message: `${service}: ${reason}` } : [],
+  );
   const staying = rollouts.filter(({ service, isJob }) => !isJob && !outages.some((down) => down.service === service));
   const isWhole = refusal === undefined && !isPartial(plan) && !losesQuorum(plan);
   const keepsData = leftData.length + unusedData.length === 0 && !deletesData;
@@ -146,7 +155,9 @@ function changeLines(changes: readonly Change[]): Section {
     change === 'create' ? t('{0} is created', name || t('the service')) : fields.map((field) => fieldLine(name, field)),
   );
   const removals =
-    removed.length > maxLines ? [t('These are removed: {0}', removed.join(', '))] : removed.map((name) => t('{0} is removed', name));
+    removed.length > maxLines
+      ? [t('These are removed: {0}', removed.join(', '))]
+      : removed.map((name) => t('{0} is removed', name));
   return [...removals, ...truncate(others, 4)];
 }
 
@@ -162,7 +173,10 @@ export function fieldLine(object: string, { path, old, new: now }: FieldChange):
 const startsTasks = ({ tasks }: PlannedRollout): boolean =>
   tasks.some(({ states }) => states.length > 1 && states[0]?.state !== 'running');
 
-const outageFact = (outage: Outage, plan: Plan): Fact => ({ service: outage.service, message: outageLine(outage, plan) });
+const outageFact = (outage: Outage, plan: Plan): Fact => ({
+  service: outage.service,
+  message: outageLine(outage, plan),
+});
 
 function outageLine({ service, milliseconds }: Outage, { rollouts }: Plan): string {
   if (milliseconds !== undefined)

@@ -3,6 +3,7 @@ import { EventChannel } from '../documents/events';
 import { ExplanationDocuments } from '../documents/explanation';
 import { InspectDocuments } from '../documents/inspect';
 import { LogChannels } from '../documents/logs';
+import { applyOffer } from './change-page';
 import {
   removeService,
   restartService,
@@ -11,7 +12,6 @@ import {
   updateImage,
   updateService,
 } from './change-service';
-import { applyOffer } from './change-page';
 import { initSwarm, openAgain, removeNetwork, startOver, takeOver } from './cluster';
 import { registerAll } from './command';
 import { createNetwork } from './create-network';

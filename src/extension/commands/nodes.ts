@@ -1,5 +1,7 @@
 import type { NodeAvailability, NodeRole, NodeSpec } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
+import type { Write } from '../../trials/prepared/prepare';
+import { prepareChange } from '../../trials/prepared/prepare';
 import { parsePairs } from '../../views/model/forms/units';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
@@ -9,13 +11,11 @@ import { notify } from '../ui/notify';
 import { notifyWithUndo } from '../ui/undo';
 import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
+import { throwUnlessComplete } from './change-texts';
 import type { CommandInput } from './command';
 import { actOnEach, commandTarget, commandTargets, formTitle, joinObjectNames } from './command';
-import type { Write } from '../../trials/prepared/prepare';
-import { prepareChange } from '../../trials/prepared/prepare';
-import { throwUnlessComplete } from './change-texts';
-import { requestsProposal } from './forecast-change';
 import { runChange, sendWrite, undoWrite } from './confirm-write';
+import { requestsProposal } from './forecast-change';
 
 type Done = { readonly node: string };
 type Added = { readonly ID: string; readonly Hostname: string };
@@ -144,8 +144,8 @@ export function setRole(role: NodeRole) {
         ? `Node ${object.name} promoted to a manager in the swarm.`
         : `Manager ${object.name} demoted in the swarm.`;
     const done = await sendWrite(app, client, input.asking(question), write, () => {
- if (!input.form) void notify('information', text);
-});
+      if (!input.form) void notify('information', text);
+    });
     return done ? { node: object.id } : undefined;
   };
 }
@@ -212,7 +212,8 @@ export async function removeNode(app: App, input: CommandInput): Promise<Done | 
       ? t('Remove the nodes {0} from the swarm?', names)
       : t('Remove the node {0} from the swarm?', names);
   const detail = t('The tasks there stop. The swarm starts replicated tasks again on other nodes.');
-  const write: Write = ({ nodes }) => actOnEach(objects, ({ id }) => nodes.remove(id, !input.form || input.flag('force')));
+  const write: Write = ({ nodes }) =>
+    actOnEach(objects, ({ id }) => nodes.remove(id, !input.form || input.flag('force')));
   const finish = async (removed: readonly { readonly name: string }[]): Promise<Done> => {
     if (app.model.simulated) for (const { name } of removed) await client.lab.power(name, 'remove');
     await app.model.refresh();

@@ -10,8 +10,10 @@ import { sendService } from './send-service';
 const ask = vi.hoisted(() => vi.fn());
 vi.mock('vscode', () => ({
   l10n: {},
+  version: '1.108.0',
   window: {
-    showWarningMessage: (text: string, ...rest: unknown[]) => (text.startsWith('Send your login') ? ask() : rest.at(-1)),
+    showWarningMessage: (text: string, ...rest: unknown[]) =>
+      text.startsWith('Send your login') ? ask() : rest.at(-1),
   },
 }));
 vi.mock('../thread/trials', () => ({ trials: { prepare() {}, run: () => Promise.reject(new Error('no copy')) } }));
@@ -36,7 +38,12 @@ const globalState = {
 
 /** Returns the service's resulting image, the number of prompts, and the number of requests that carried the login. */
 async function send(real: string | undefined, answer: string | undefined, { isProgram = false, updates = false } = {}) {
-  const app = { real, context: { globalState }, model: { touch() {}, connection: {}, objects: { networks: { values: () => [] } } }, log: { warn() {} } } as unknown as App;
+  const app = {
+    real,
+    context: { globalState },
+    model: { touch() {}, connection: {}, objects: { networks: { values: () => [] } } },
+    log: { warn() {} },
+  } as unknown as App;
   const [service] = updates ? await client.services.list() : [];
   ask.mockReset().mockResolvedValue(answer);
   request.mockClear();

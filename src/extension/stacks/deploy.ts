@@ -15,10 +15,11 @@ import type { Variables } from '../stack-files/variables';
 import { currentSwarm } from '../stack-files/variables';
 import { converge } from '../ui/convergence';
 import type { StackCall } from './call';
+import { chooseStack } from './choose-stack';
 import { settleVariables } from './choose-variables';
 import type { Deployment, DeployResult } from './deployment';
 import { deploymentClient, deploymentIntent, readingOnce } from './deployment';
-import { baseName, chooseFile, loadFile, nameStack, readerFor, throwRefusal, usesVariables } from './files';
+import { baseName, loadFile, readerFor, throwRefusal, usesVariables } from './files';
 import { snapshotStack } from './restore';
 
 export type { DeployResult };
@@ -43,22 +44,20 @@ export async function deploy(
   ready?: () => void,
   prepared?: PreparedStack,
 ): Promise<DeployResult | undefined> {
-  const file = await chooseFile(documents, call);
-  if (!file) return undefined;
-  await save(file);
-  const named = call.isProgram ? documents.names.of(file) : undefined;
-  const stack = call.stack ?? named ?? (await nameStack(documents, file));
-  if (stack === undefined) return undefined;
+  const chosen = await chooseStack(documents, call);
+  if (!chosen) return undefined;
+  const { file, stack } = chosen;
+  for (const part of chosen.files) await save(part);
 
-  const client = deploymentClient(app, file);
+  const client = deploymentClient(app, chosen);
   const swarm = currentSwarm(app);
   const asks = swarm.name !== undefined && !call.isProgram;
   const store = documents.variables;
   const defaultedIn = defaultsFinder(app, client, stack);
-  const variables = await (asks ? settleVariables(store, file, swarm, defaultedIn) : store.usable(file, swarm));
+  const variables = await (asks ? settleVariables(store, chosen, swarm, defaultedIn) : store.usable(chosen, swarm));
   if (!variables) return undefined;
   const { env } = prepared ?? variables;
-  const loaded = prepared?.loaded ?? (await loadFile(file, env));
+  const loaded = prepared?.loaded ?? (await loadFile(chosen, env));
   await throwRefusal(loaded, env);
   if (swarm.name !== undefined && call.isProgram && !call.allowUnset) {
     const defaulted = (await defaultedIn(loaded, env)).map(({ variable }) => variable);
@@ -71,16 +70,15 @@ export async function deploy(
   const registryAuth = await loginsFor(app, client, imagesOf(loaded.config), call);
   if (!registryAuth) return undefined;
   const deployment: Deployment = {
+    ...chosen,
     client,
-    file,
-    stack,
     loaded,
     variables: { env, title: variables.title },
     read: readingOnce(prepared?.read ?? readerFor(file)),
     prune: call.prune,
     registryAuth,
     createsFolders: prepared?.createsFolders,
-    onSent: async () => documents.names.remember(file, stack),
+    onSent: () => documents.names.remember(chosen, stack, swarm),
     onReady: ready,
     onUndone: prepared?.undo,
   };
@@ -118,9 +116,12 @@ export async function deployPlanned(
   { deployment, proposal, changedFiles }: PlannedDeployment,
 ): Promise<DeployResult | undefined> {
   const { client, file, stack, prune } = deployment;
-  await save(file);
+  for (const part of deployment.files) await save(part);
   const defaultedIn = defaultsFinder(app, client, stack);
-  if (app.real !== undefined && !(await settleVariables(documents.variables, file, currentSwarm(app), defaultedIn)))
+  if (
+    app.real !== undefined &&
+    !(await settleVariables(documents.variables, deployment, currentSwarm(app), defaultedIn))
+  )
     return undefined;
 
   const changed = await changedFiles();

@@ -2,6 +2,7 @@
 import * as vscode from 'vscode';
 import type { Service } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
+import { decodeTextFile } from '../../formats/text';
 import type { LoadedStack, StackHost } from '../../stack';
 import { shortName, stackLabel } from '../../stack';
 import type { DeployedService } from '../../stack/deploy/deploy';
@@ -26,7 +27,8 @@ import { trials } from '../thread/trials';
 import { showProgress } from '../ui/convergence';
 import { notifyProgress } from '../ui/notify';
 import { notifyWithUndo } from '../ui/undo';
-import { baseName, fileBeside, usesVariables } from './files';
+import type { ChosenStack } from './choose-stack';
+import { baseName, usesVariables } from './files';
 
 export interface DeployResult {
   readonly stack: string;
@@ -34,9 +36,7 @@ export interface DeployResult {
 }
 
 /** A stack's files, as they were read once. */
-export interface StackInputs {
-  readonly file: vscode.Uri;
-  readonly stack: string;
+export interface StackInputs extends ChosenStack {
   readonly loaded: LoadedStack;
   readonly variables: Pick<Variables, 'env' | 'title'>;
   readonly read: StackHost['read'];
@@ -66,17 +66,17 @@ export function readingOnce(read: StackHost['read']): StackHost['read'] {
 }
 
 /** Returns a client that is bound to this swarm: another one that is active later may run a stack of the same name. */
-export function deploymentClient(app: App, file: vscode.Uri): EngineClient {
+export function deploymentClient(app: App, { files }: ChosenStack): EngineClient {
   const client = app.session.clientForCommand();
-  return app.real ? client : userFilesFor(app, [vscode.Uri.joinPath(file, '..').fsPath]).withFiles(client);
+  return app.real ? client : userFilesFor(app, [vscode.Uri.joinPath(files[0], '..').fsPath]).withFiles(client);
 }
 
 export const servicesOfStack = (client: EngineClient, stack: string): Promise<Service[]> =>
   client.services.list({ filters: { label: [`${stackLabel}=${stack}`] } });
 
 /** Returns the plan that both the dialog and the page present. */
-export function planDeployment(
-  { file, stack, loaded, variables, read, prune }: StackInputs,
+export async function planDeployment(
+  { file, stack, loaded, variables, read, prune, project }: StackInputs,
   registry: RegistryAnswers | undefined,
   copy: CopyOptions,
 ): Promise<Plan> {
@@ -88,12 +88,13 @@ export function planDeployment(
     prune,
     registry,
     env: variables.env,
+    images: project?.images && decodeTextFile(await read(project.images)),
     // The registries were asked with the logins that the deployment sends.
     withRegistryAuth: true,
     translations: vscode.l10n.bundle,
     host: timers,
   };
-  return trials.run('planAndCheck', options, setting('stackFiles.ignore', file));
+  return trials.run('planAndCheck', options, [...setting('stackFiles.ignore', file), ...(project?.ignore ?? [])]);
 }
 
 export async function proposeDeployment(
@@ -101,17 +102,16 @@ export async function proposeDeployment(
   running: readonly Service[],
   registry: RegistryAnswers | undefined,
 ): Promise<Proposal<DeployedService[]>> {
-  const { client, file, stack, loaded, variables, read, prune, registryAuth, createsFolders = false } = deployment;
+  const { client, files, stack, loaded, variables, read, prune, registryAuth, createsFolders = false } = deployment;
   const { config } = loaded;
   const inputs = { config, stack, read, prune, registryAuth, createsFolders, running, registry };
   const change = await prepareDeployment(client, inputs);
 
-  const files = loaded.sources.map(({ name }) => shownPath(fileBeside(file, name)));
   return {
     change,
     changes: (cluster) => deploymentChanges(change.steps, { ...cluster, services: running }, config, stack),
     forecast: (copy) => planDeployment(deployment, registry, copy),
-    notes: [t('Files: {0}', files.join(', ')), ...(usesVariables(loaded) ? [variables.title] : [])],
+    notes: [t('Files: {0}', files.map(shownPath).join(', ')), ...(usesVariables(loaded) ? [variables.title] : [])],
   };
 }
 

@@ -78,5 +78,3 @@ export async function throwRefusal(loaded: LoadedStack, env: Readonly<Record<str
   const cause = await variablesCausingRefusal(refusal, loaded, env);
   throw new Error([refusal.trimEnd(), ...(cause ? [formatMessage(cause, t)] : [])].join('\n'));
 }
-
-export { chooseFile, nameStack } from './choose-stack';

@@ -36,7 +36,7 @@ export interface PlanCluster {
   readonly profile?: ProfileName;
   /** The cluster's full internal state, which only a simulation has. */
   readonly state?: readonly string[];
-  /** Queries the registries through a live real swarm, without sending a login. */
+  /** Queries the registries through a Docker context's swarm, without sending a login. */
   readonly ask?: (config: ComposeConfig) => Promise<RegistryAnswers>;
 }
 
@@ -130,7 +130,7 @@ async function activeCluster(app: App): Promise<PlanCluster> {
   const swarm = currentSwarm(app);
   const [cluster, profile] = [await readCluster(client), await profileOf(client)];
   if (real === undefined) return { swarm, cluster, profile, state: await client.lab.state() };
-  return { swarm, cluster, profile, ask: (config) => queryRegistries(client, config, cluster) };
+  return { swarm, cluster, profile };
 }
 
 function readChoice(app: App): Choice | undefined {

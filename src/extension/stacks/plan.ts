@@ -1,27 +1,32 @@
 import * as vscode from 'vscode';
 import { beforeDeploy, stackLabel } from '../../stack';
-import { imagesOf, resolveImages } from '../../trials/plan/registry';
 import type { Plan } from '../../trials/plan/plan';
+import { imagesOf, resolveImages } from '../../trials/plan/registry';
 import { defaultedValues } from '../../trials/plan/unset-variables';
 import { warningTexts } from '../../trials/plan/verdict';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { loginsFor } from '../cluster/logins';
 import { linkTo, offerChange, openPlanPanel, presentTime } from '../commands/change-page';
-import type { PlannedDeployment } from './deploy';
-import { deployPlanned } from './deploy';
-import type { Deployment, StackInputs } from './deployment';
-import { deploymentClient, planDeployment, proposeDeployment, readingOnce } from './deployment';
 import type { StackDocuments } from '../stack-files/documents';
 import type { SwarmIdentity } from '../stack-files/variables';
 import { notifyProgress } from '../ui/notify';
 import { confirm } from '../ui/undo';
 import type { StackCall } from './call';
+import type { ChosenStack } from './choose-stack';
+import { chooseStack } from './choose-stack';
 import { chooseVariables } from './choose-variables';
-import { baseName, chooseFile, loadFile, nameStack, usesVariables } from './files';
+import type { PlannedDeployment } from './deploy';
+import { deployPlanned } from './deploy';
+import type { Deployment, StackInputs } from './deployment';
+import { deploymentClient, planDeployment, proposeDeployment, readingOnce } from './deployment';
+import { baseName, loadFile, usesVariables } from './files';
 import { planPage } from './model/plan-page';
 import { planCluster } from './plan-cluster';
 import { PlanInputs } from './plan-inputs';
+
+/** One file can serve several stacks, and each has its own plan. */
+const keyOf = ({ file, stack }: Pick<ChosenStack, 'file' | 'stack'>): string => `${stack} ${file.toString()}`;
 
 interface Planned {
   readonly plan: Plan;
@@ -43,24 +48,22 @@ export class StackPlans implements vscode.Disposable {
   ) {}
 
   async run(call: StackCall): Promise<Plan | undefined> {
-    const file = await chooseFile(this.documents, call);
-    if (!file) return undefined;
-    const named = call.isProgram ? this.documents.names.of(file) : undefined;
-    const stack = call.stack ?? named ?? (await nameStack(this.documents, file));
-    if (stack === undefined) return undefined;
+    const chosen = await chooseStack(this.documents, call);
+    if (!chosen) return undefined;
+    const { file, stack } = chosen;
     const target = await planCluster(this.app, !call.isProgram);
     if (!target) return undefined;
-    const variables = await this.documents.variables.of(file, target.swarm);
-    this.#last.set(file.toString(), { swarm: target.swarm, defaulted: [] });
+    const variables = await this.documents.variables.of(chosen, target.swarm);
+    this.#last.set(keyOf(chosen), { swarm: target.swarm, defaulted: [] });
     if (variables.problem) {
       if (call.isProgram) throw new Error(variables.problem);
       return (await confirm(variables.problem, t('Choose Variables…')))
-        ? this.chooseVariables({ ...call, file })
+        ? this.chooseVariables({ ...call, file, stack })
         : undefined;
     }
-    const inputs = new PlanInputs(this.app, this.documents.variables, file, variables, target);
-    const loaded = await loadFile(file, variables.env, inputs.read);
-    const files = { file, stack, loaded, variables, read: readingOnce(inputs.read), prune: call.prune };
+    const inputs = new PlanInputs(this.app, this.documents.variables, chosen, variables, target);
+    const loaded = await loadFile(chosen, variables.env, inputs.read);
+    const files = { ...chosen, loaded, variables, read: readingOnce(inputs.read), prune: call.prune };
     const title = t('Testing the stack {0} on a copy of the swarm', stack);
     const planned = await notifyProgress({ title, cancellable: true }, async (_, signal) => {
       const found = await this.#try(files, inputs, call, signal);
@@ -71,28 +74,35 @@ export class StackPlans implements vscode.Disposable {
     const { plan } = planned;
     if (warningTexts(plan).defaulted.length > 0) {
       const defaulted = defaultedValues(target.cluster, loaded, stack, variables.env).map(({ variable }) => variable);
-      this.#last.set(file.toString(), { swarm: target.swarm, defaulted });
+      this.#last.set(keyOf(chosen), { swarm: target.swarm, defaulted });
     }
     this.#show(file, planned, inputs, usesVariables(loaded) ? variables.title : undefined);
     return plan;
   }
 
   /** Prompts for the variables of a file's last plan, and plans again. */
-  async chooseVariables({ file, ...call }: StackCall): Promise<Plan | undefined> {
-    const last = file && this.#last.get(file.toString());
-    return last && (await chooseVariables(this.documents.variables, file, last.swarm, { defaulted: last.defaulted }))
-      ? this.run({ ...call, file })
-      : undefined;
+  async chooseVariables(call: StackCall): Promise<Plan | undefined> {
+    const chosen = call.file && (await chooseStack(this.documents, call, { asksName: false }));
+    const last = chosen && this.#last.get(keyOf(chosen));
+    if (!last) return undefined;
+
+    const isChosen = await chooseVariables(this.documents.variables, chosen, last.swarm, { defaulted: last.defaulted });
+    return isChosen ? this.run({ ...call, stack: chosen.stack }) : undefined;
   }
 
-  async #try(files: StackInputs, inputs: PlanInputs, call: StackCall, signal: AbortSignal): Promise<Planned | undefined> {
+  async #try(
+    files: StackInputs,
+    inputs: PlanInputs,
+    call: StackCall,
+    signal: AbortSignal,
+  ): Promise<Planned | undefined> {
     const { app } = this;
-    const { file, stack, loaded } = files;
-    const { name, cluster, state, profile, ask } = inputs.target;
+    const { stack, loaded } = files;
+    const { name, swarm, cluster, state, profile, ask } = inputs.target;
     const copy = { cluster, state, profile, signal };
     if (name !== undefined) return { plan: await planDeployment(files, await ask?.(loaded.config), copy) };
 
-    const client = deploymentClient(app, file);
+    const client = deploymentClient(app, files);
     const images = imagesOf(loaded.config);
     const deploys = !call.isProgram && !app.readOnly;
     // A plan that can't be deployed asks nothing, and uses only the logins that the user has already allowed.
@@ -105,7 +115,7 @@ export class StackPlans implements vscode.Disposable {
     const plan = await planDeployment(files, registry, copy);
     if (!deploys || signal.aborted || beforeDeploy(loaded).refusal !== undefined) return { plan };
 
-    const onSent = async () => this.documents.names.remember(file, stack);
+    const onSent = () => this.documents.names.remember(files, stack, swarm);
     const deployment: Deployment = { ...files, client, registryAuth, onSent };
     const running = (cluster.services ?? []).filter(({ Spec }) => Spec.Labels?.[stackLabel] === stack);
     // The plan shows the refusal for which a deployment can't be prepared.
@@ -115,14 +125,16 @@ export class StackPlans implements vscode.Disposable {
 
   #show(file: vscode.Uri, { plan, prepared }: Planned, inputs: PlanInputs, variables: string | undefined): void {
     const { app } = this;
-    const key = file.toString();
+    const key = keyOf({ file, stack: plan.stack });
     const panel = this.#panels.get(key) ?? this.#open(key);
     const { name, snapshot } = inputs.target;
     const cluster = name ?? app.real ?? (app.file ? t('the swarm of {0}', app.file) : t('the simulated swarm'));
     const time = presentTime();
     const offer = prepared && offerChange(() => deployPlanned(app, this.documents, prepared));
     const link = (command: string) =>
-      command === 'deployStack' && offer ? offer.link : linkTo(command, { file: key, stack: plan.stack, asks: true });
+      command === 'deployStack' && offer
+        ? offer.link
+        : linkTo(command, { file: file.toString(), stack: plan.stack, asks: true });
     let shown: string | undefined;
     const render = (changes: readonly string[]) => {
       const state = {
@@ -155,7 +167,14 @@ export class StackPlans implements vscode.Disposable {
 
   #open(key: string): vscode.WebviewPanel {
     const column = { viewColumn: vscode.ViewColumn.Beside, preserveFocus: true };
-    const panel = openPlanPanel('', column, ['deployStack', 'planStack', 'choosePlanCluster', 'choosePlanVariables', 'openStackFile', 'askDns']);
+    const panel = openPlanPanel('', column, [
+      'deployStack',
+      'planStack',
+      'choosePlanCluster',
+      'choosePlanVariables',
+      'openStackFile',
+      'askDns',
+    ]);
     this.#panels.set(key, panel);
     panel.onDidDispose(() => {
       this.#panels.delete(key);

@@ -1,18 +1,18 @@
 import * as vscode from 'vscode';
 import type { EngineClient } from '../../client/engine-client';
 import { removeStack } from '../../stack';
-import { t } from '../../views/model/l10n';
-import type { App } from '../app';
 import type { Step, Write } from '../../trials/prepared/prepare';
 import { prepareChange } from '../../trials/prepared/prepare';
+import { t } from '../../views/model/l10n';
+import type { App } from '../app';
 import { throwUnlessComplete } from '../commands/change-texts';
 import { runChange } from '../commands/confirm-write';
 import { requestsProposal } from '../commands/forecast-change';
-import { stepReporter } from './deployment';
 import type { StackDocuments } from '../stack-files/documents';
 import { notify } from '../ui/notify';
 import type { StackCall } from './call';
-import { chooseFile } from './files';
+import { chooseStack } from './choose-stack';
+import { stepReporter } from './deployment';
 import { snapshotStack } from './restore';
 
 /**
@@ -27,7 +27,7 @@ export async function remove(
   documents: StackDocuments,
   call: StackCall,
 ): Promise<{ stack: string } | undefined> {
-  const stack = call.stack ?? (await stackOfFile(documents, call));
+  const stack = call.stack ?? (await chooseStack(documents, call, { asksName: false }))?.stack;
   if (stack === undefined) return undefined;
   const client = app.session.clientForCommand();
   const { services, networks, secrets, configs } = await snapshotStack(client, stack);
@@ -51,7 +51,8 @@ export async function remove(
       const change = await prepareChange(client, write);
       return { ...requestsProposal({ ...change, wholeStack: stack }), warning: removalWarning(change.steps) };
     },
-    send: async (apply) => vscode.window.withProgress(where, (progress) => apply({ onStep: stepReporter(app, progress) })),
+    send: async (apply) =>
+      vscode.window.withProgress(where, (progress) => apply({ onStep: stepReporter(app, progress) })),
     done(applied) {
       app.model.touchAll();
       throwUnlessComplete(app, applied);
@@ -91,11 +92,6 @@ async function removeAll(
   }
 }
 
-async function stackOfFile(documents: StackDocuments, call: StackCall): Promise<string | undefined> {
-  const file = await chooseFile(documents, call);
-  return file && documents.names.of(file);
-}
-
 /**
  * Offers to deploy a removed stack again if its file is known. A real Undo isn't possible, because secrets can't be
  * read back from a swarm.
@@ -105,5 +101,6 @@ async function offerAgain(documents: StackDocuments, stack: string): Promise<voi
   const again = t('Deploy Again');
   const text = t('The stack {0} is removed.', stack);
   const chosen = await notify('information', text, ...(file ? [again] : []));
-  if (chosen === again) await vscode.commands.executeCommand('swarmscope.deployStack', file);
+  if (chosen === again)
+    await vscode.commands.executeCommand('swarmscope.deployStack', { file: file?.toString(), stack, asks: true });
 }

@@ -1,5 +1,5 @@
-import type { Write } from '../../trials/prepared/prepare';
 import type { EngineClient } from '../../client/engine-client';
+import type { Write } from '../../trials/prepared/prepare';
 import { networkRequest, withNetwork } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';
 import type { RowObject } from '../../views/model/rows/rows';
@@ -22,7 +22,10 @@ export async function attachNetwork(app: App, service: RowObject, network: RowOb
   const write: Write<boolean> = (to) => joinNetwork(to, service.id, network.id);
   const isSent = await sendWrite(app, client, confirmation, write, (_, sent) => {
     const text = t('{0} is on the network {1}.', service.name, network.name);
-    showConvergence(app, service.id, t('Updating {0}', service.name), { text, run: () => undoWrite(app, client, sent) });
+    showConvergence(app, service.id, t('Updating {0}', service.name), {
+      text,
+      run: () => undoWrite(app, client, sent),
+    });
   });
   return isSent ?? false;
 }

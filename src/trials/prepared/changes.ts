@@ -5,10 +5,10 @@ import { shownOption } from '../../formats/credentials';
 import type { ClusterView } from '../../stack/checks';
 import type { FieldChange } from '../../stack/compare/compare-stack';
 import { changedFields, compareStack, namesByID } from '../../stack/compare/compare-stack';
+import type { NamesByID } from '../../stack/compare/predefined';
 import { emptyConfig } from '../../stack/compose/load';
 import type { ComposeConfig } from '../../stack/compose/types';
 import { scopedName } from '../../stack/convert/namespace';
-import type { NamesByID } from '../../stack/compare/predefined';
 import { createdID, isRollback } from '../forecast/requests';
 import type { Step } from './prepare';
 

@@ -1,7 +1,7 @@
 // Finds out whether the specs that a prepared change rests on still hold.
 import type { Node, Service } from '../../api';
-import type { ClusterView } from '../../stack/checks';
 import type { EngineClient } from '../../client/engine-client';
+import type { ClusterView } from '../../stack/checks';
 import { stackLabel } from '../../stack/convert/namespace';
 import { isRollback } from '../forecast/requests';
 import { isSameValue } from './edits';

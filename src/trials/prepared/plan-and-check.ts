@@ -1,5 +1,5 @@
-import { wordsFor } from '../change/result';
 import { checkStacks, readContents } from '../../stack/checks';
+import { wordsFor } from '../change/result';
 import { newErrors, withFlaws } from '../plan/flaws';
 import type { Plan, PlanOptions } from '../plan/plan';
 import { planStack } from '../plan/plan';

@@ -60,23 +60,21 @@ export async function prepareChange<T>(
   const result = await write(new EngineClient({ label, request, open: refuse, hijack: refuse, close() {} }));
 
   const steps: Step[] = [];
-  for (const asked of recorded) steps.push(await stepOf(client, asked, seen));
+  for (const asked of recorded) {
+    const { kind, id } = subjectOf(asked);
+    if (id === undefined) steps.push(stepOf(asked, await objectNamed(client, kind, nameIn(asked.body))));
+    else steps.push(stepOf(asked, seen.get(`${kind} ${id}`) ?? (await readObject(client, kind, id))));
+  }
   return { steps, result };
 }
 
-async function stepOf(
-  client: EngineClient,
-  { method, path, body, headers }: TransportRequest,
-  seen: ReadonlyMap<string, StoredObject>,
-): Promise<Step> {
+const nameIn = (body: unknown): string => (body as { Name?: string } | undefined)?.Name ?? '';
+
+export function stepOf({ method, path, body, headers }: TransportRequest, before: StoredObject | undefined): Step {
   const request = { method, path, body };
   const { kind, id } = subjectOf(request);
-  if (id === undefined) {
-    const name = (body as { Name?: string } | undefined)?.Name ?? '';
-    return { request, headers, kind, name, action: 'create', before: await objectNamed(client, kind, name) };
-  }
+  if (id === undefined) return { request, headers, kind, name: nameIn(body), action: 'create', before };
 
-  const before = seen.get(`${kind} ${id}`) ?? (await readObject(client, kind, id));
   const action = method === 'DELETE' ? 'remove' : 'update';
   return { request, headers, kind, name: before?.name ?? id, action, before };
 }

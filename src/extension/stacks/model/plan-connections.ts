@@ -17,7 +17,7 @@ export function connectionParts(plan: Plan, mark: MarkOf, ask?: (question: Conne
   const broken = (title: string, areNew: boolean) => {
     const found = brokenConnectionsOf(plan, areNew);
     const items = found.map((entry) => {
- const { message, place, fix, question } = entry;
+      const { message, place, fix, question } = entry;
       const where = place ? `<code>${htmlText(place.replace(/^.*[/\\]/, ''))}</code> ` : '';
       return `${where}<span class="${areNew ? 'bad' : 'warn'}">${htmlText(message)}</span>${mark(entry)}${link(question)}${fix && `<br>${htmlText(fix)}`}`;
     });
@@ -34,7 +34,7 @@ export function connectionParts(plan: Plan, mark: MarkOf, ask?: (question: Conne
   const others = connections
     .filter(({ result }) => result !== 'fails')
     .map(({ title, result, isPartial, cause, question }) => {
- const success = isPartial ? t('partly checked') : t('works');
+      const success = isPartial ? t('partly checked') : t('works');
       const state = [result === 'works' ? success : t('not checked'), ...(cause ? [cause] : [])].join(': ');
       return `${htmlText(title)} <span class="quiet">${htmlText(state)}</span>${link(question)}`;
     });

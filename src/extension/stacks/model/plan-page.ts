@@ -1,15 +1,19 @@
+import { shortList } from '../../../diagnosis/finding';
+import { shownText } from '../../../formats/credentials';
 import type { FieldChange } from '../../../stack/compare/compare-stack';
 import { formatValue } from '../../../stack/compare/format-value';
 import type { ConnectionQuestion } from '../../../trials/connections/connection';
 import type { ObjectChange } from '../../../trials/plan/changes';
+import { objectionsTo } from '../../../trials/plan/objections';
 import type { Plan, PlannedRollout } from '../../../trials/plan/plan';
-import type { Outage } from '../../../trials/plan/verdict';
 import { groupWaitingTasks, planText } from '../../../trials/plan/text';
+import type { Outage } from '../../../trials/plan/verdict';
 import {
   brokenConnectionsOf,
   flawsOf,
   hasChanges,
- isLostValue, isPartial,
+  isLostValue,
+  isPartial,
   isRefusedByChance,
   outagesOf,
   planSucceeds,
@@ -17,18 +21,15 @@ import {
   unexplainedTasks,
   warningTexts,
 } from '../../../trials/plan/verdict';
-import { assumedImageAdvice } from '../../../views/model/assumed-images';
-import { t } from '../../../views/model/l10n';
-import { shortList } from '../../../diagnosis/finding';
-import { shownText } from '../../../formats/credentials';
-import { objectionsTo } from '../../../trials/plan/objections';
 import type { Change } from '../../../trials/prepared/changes';
+import { assumedImageAdvice } from '../../../views/model/assumed-images';
 import { engineWords } from '../../../views/model/forms/plain-words';
+import { t } from '../../../views/model/l10n';
 import type { Findings } from '../../commands/forecast-text';
 import { isDangerous, losesQuorum, quorumLines } from '../../commands/forecast-text';
-import { objectionMarks } from './plan-marks';
 import { htmlList, htmlText, section } from './html';
 import { connectionParts } from './plan-connections';
+import { objectionMarks } from './plan-marks';
 import { planStyle } from './plan-style';
 import { durationText, timelineSvg } from './timeline-svg';
 
@@ -87,7 +88,10 @@ export interface ForecastPageOptions {
 export function forecastPage(findings: Findings, { question, applyLink, time, nonce }: ForecastPageOptions): string {
   const { swarm, changes, forecast, notes = [], warning, deletesData } = findings;
   const plan = typeof forecast === 'string' ? undefined : forecast;
-  let verdict = typeof forecast === 'string' ? { mood: 'warn', text: t('Not checked: {0}', shownText(forecast)) } : verdictOf(forecast);
+  let verdict =
+    typeof forecast === 'string'
+      ? { mood: 'warn', text: t('Not checked: {0}', shownText(forecast)) }
+      : verdictOf(forecast);
   if (deletesData && warning && verdict.mood === 'good') verdict = { mood: 'warn', text: warning };
 
   const origin = [t('{0} is a real swarm.', swarm), t('Nothing has been sent yet.')];
@@ -153,7 +157,8 @@ function resultParts(plan: Plan, changeRows: readonly string[], ask?: PageOption
       rollouts.length,
       rollouts.map((rollout) => rolloutPart(rollout, end)).join(''),
     ),
-    plan.stack && `<details><summary>${htmlText(t('As text'))}</summary><pre>${htmlText(planText(plan))}</pre></details>`,
+    plan.stack &&
+      `<details><summary>${htmlText(t('As text'))}</summary><pre>${htmlText(planText(plan))}</pre></details>`,
   ];
 }
 
@@ -204,11 +209,16 @@ function verdictOf(plan: Plan): { mood: string; text: string } {
   const { refusal, settledAt, rollouts, pending, failures = [] } = plan;
   if (isRefusedByChance(plan))
     return { mood: 'bad', text: t('The engine may refuse the deployment: the outcome is random.') };
-  if (refusal !== undefined) return { mood: 'bad', text: plan.stack ? t('The engine would refuse the deployment.') : t('The engine would refuse the change.') };
+  if (refusal !== undefined)
+    return {
+      mood: 'bad',
+      text: plan.stack ? t('The engine would refuse the deployment.') : t('The engine would refuse the change.'),
+    };
   if (losesQuorum(plan)) return { mood: 'bad', text: t('The swarm loses its quorum.') };
   if (settledAt === undefined) {
     const { length } = pending;
-    if (failures.length > 0 || length === 0) return { mood: 'bad', text: plan.stack ? t('The deployment would fail.') : t('The change would fail.') };
+    if (failures.length > 0 || length === 0)
+      return { mood: 'bad', text: plan.stack ? t('The deployment would fail.') : t('The change would fail.') };
     return { mood: 'bad', text: length === 1 ? t('1 task would not run.') : t('{0} tasks would not run.', length) };
   }
   if (warningTexts(plan).emptied.length > 0)
@@ -216,7 +226,9 @@ function verdictOf(plan: Plan): { mood: string; text: string } {
   if (warningTexts(plan).defaulted.length > 0)
     return { mood: 'bad', text: t('The deployment would replace running values with defaults.') };
 
-  const down = outagesOf(plan).filter(({ milliseconds }) => milliseconds === undefined).map(({ service }) => service);
+  const down = outagesOf(plan)
+    .filter(({ milliseconds }) => milliseconds === undefined)
+    .map(({ service }) => service);
   if (down.length > 0) return { mood: 'warn', text: t('{0} would stay down.', shortList(down)) };
   const { length: broken } = brokenConnectionsOf(plan, true);
   if (broken === 1) return { mood: 'bad', text: t('The tasks would start, but a connection would fail.') };
