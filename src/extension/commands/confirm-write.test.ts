@@ -156,7 +156,8 @@ const documents = {
   names: { remember: async () => {}, fileOf() {} },
   variables: { of: async () => variables, usable: async () => variables },
 } as unknown as StackDocuments;
-const shop = { stack: 'shop', isProgram: false, file: { path: '/shop.yml', with: (uri: object) => uri } as never };
+const uri = ({ path }: { path: string }): object => ({ path, with: uri });
+const shop = { stack: 'shop', isProgram: false, file: uri({ path: '/shop.yml' }) as never };
 
 /** One example call for each command or panel action that writes. Each builds on the earlier ones. */
 const uses: Record<string, (id: string) => Promise<unknown>> = {
@@ -216,7 +217,7 @@ const acceptAfter =
 async function eventsOf(act: () => Promise<unknown>, ...answers: Answer[]): Promise<string[]> {
   await lab.step({ milliseconds: 60_000 });
   await model.refresh();
-  Object.assign(editor, { answers, events: [], notices: [] });
+  Object.assign(editor, { answers, events: [], notices: [], progress: new AbortController() });
   runs.mockImplementation((name, options) => {
     editor.events.push('forecast');
     return run(name, options);
