@@ -35,7 +35,7 @@ describe('the shipped examples', () => {
     },
   );
 
-  it.each(examples.filter((file) => !file.endsWith('.swarmtest.yml')))(
+  it.each(examples.filter((file) => file.endsWith('stack.yml')))(
     'checking the example stack %s finds no errors',
     (file) => {
       const folder = path.dirname(path.join(root, file));

@@ -1,87 +1,132 @@
-import path from 'node:path';
-import { userLogins } from '../client/node/user-logins';
-import type { LoginLookup } from '../client/registry-login';
+import { english } from '../formats/message';
 import { escapeEachLine, oneLineIn } from '../formats/one-line';
-import { decodeTextFile } from '../formats/text';
-import { checkStacks, english, readContents } from '../stack/checks';
-import { readDotEnv } from '../stack/compose/dotenv';
-import { lookupIn } from '../stack/compose/template';
-import { assumedHosts, newErrors, withFlaws } from '../trials/plan/flaws';
+import { stackLabel } from '../stack/convert/namespace';
+import type { Project } from '../stack/project/types';
 import { planMarkdown } from '../trials/plan/markdown';
+import type { Gate } from '../trials/plan/objections';
+import { blockingObjections, gateMessages, gateOf } from '../trials/plan/objections';
 import type { Plan } from '../trials/plan/plan';
-import { planStack } from '../trials/plan/plan';
-import { imagesOf, queryRegistries } from '../trials/plan/registry';
+import { planReport } from '../trials/plan/report';
 import { planText } from '../trials/plan/text';
-import { hasChanges, objectionsTo, planReport, planSucceeds } from '../trials/plan/verdict';
-import { engineOf } from './arguments';
+import { hasChanges, planSucceeds } from '../trials/plan/verdict';
+import type { UnreadStack } from '../trials/project/complete-stacks';
+import { summaryMarkdown, summaryText } from '../trials/project/formats';
+import { assumptionsOf, summaryOf } from '../trials/project/summary';
+import { stackArguments } from './arguments';
 import { printHelp } from './options/help';
+import type { OptionValues } from './options/read';
 import { readCommandLine } from './options/read';
-import { withSwarm } from './real-swarm';
-import { environment, stackFiles } from './stack-files';
-import { tryStack } from './try-stack';
-import { printError } from './usage';
+import type { PlanRequest } from './plans/plan-together';
+import { planTogether } from './plans/plan-together';
+import type { SingleTarget } from './plans/target';
+import { fileTarget, targetOf } from './plans/target';
+import { isFolder, leftOutText, openFolder, shownPath, withOnlyStack } from './project';
+import type { Outcome } from './try-stack';
+import { printTrial, readTrialStack, stackNameOf, surroundingsOf } from './try-stack';
+import { printError, UsageError } from './usage';
 
-export async function plan(args: readonly string[]): Promise<number> {
+type Values = OptionValues<'plan'>;
+
+interface Call extends Pick<PlanRequest, 'values' | 'noteStack'> {
+  readonly gate: Gate;
+}
+
+export const plan = (args: readonly string[]): Promise<number> => runPlan(args, true);
+
+/** Reads only what `docker stack deploy` would, and so no project file. */
+export const planWithoutProject = (args: readonly string[]): Promise<number> => runPlan(args, false);
+
+async function runPlan(args: readonly string[], usesProject: boolean): Promise<number> {
   const { values, positionals } = readCommandLine('plan', args);
   if (values.help) return printHelp('plan');
 
-  const {
-    'detailed-exitcode': isDetailed,
-    prune,
-    strict,
-    'with-registry-auth': withRegistryAuth,
-    'show-values': showValues,
-    ...trialValues
-  } = values;
-  const resolveImage = values['resolve-image'];
-  return tryStack(
-    'plan',
-    trialValues,
-    positionals,
-    async ({ name, withExamples, written, ...trial }) => {
-      const { cluster, loaded, profile: engine } = trial;
-      const logins = userLogins();
-      const isLive = cluster && values.cluster === undefined;
-      const options = {
-        ...{ ...trial, stack: name, prune, resolveImage, withRegistryAuth, showValues },
-        registry: isLive
-          ? await withSwarm(values, (client) => queryRegistries(client, loaded.config, cluster, logins))
-          : undefined,
-        logins: await registriesWithLogin(imagesOf(loaded.config), logins),
-      };
-      const first = await planStack(options);
-      const stack = await written();
-      const beside = await stackFiles.read(path.join(stack.folder, '.env')).then(decodeTextFile, () => undefined);
-      const dotEnv = beside === undefined || !cluster ? undefined : readDotEnv(beside, lookupIn(environment()));
-      const contents = await readContents(stack, trial.read);
-      const flaws = checkStacks([{ stack, name, dotEnv }], { cluster, contents, ...(engineOf(values) && { engine }) });
-      const found: Plan = {
-        ...withFlaws(first, stack, flaws, english, newErrors(flaws, options, cluster)),
-        ...(first.missing && { withExamples: await planStack({ ...options, ...(await withExamples()) }) }),
-        ...(!cluster && { assumed: [...(first.assumed ?? []), ...assumedHosts(stack, first)] }),
-      };
-      const shown = { ...oneLineIn(found), refusal: found.refusal && escapeEachLine(found.refusal) };
-      const objections = strict && planSucceeds(found) ? objectionsTo(found) : [];
-      if (objections.length > 0) printError(`--strict: ${objections.join('; ')}`);
-      return {
-        report: planReport(found),
-        text: planText(shown),
-        markdown: values.format === 'markdown' ? planMarkdown(shown) : undefined,
-        status: !planSucceeds(found) || objections.length > 0 ? 1 : isDetailed && hasChanges(found) ? 2 : 0,
-      };
-    },
-    { unreadable: isDetailed ? 1 : 2 },
-  );
+  const gate = readGate(values);
+  const [first = '.', ...more] = stackArguments(values, positionals).files;
+  const mayBeFolder = usesProject && !values['compose-file']?.length;
+  if (mayBeFolder && more.length > 0 && [first, ...more].some(isFolder))
+    throw new UsageError('give one folder, or the files of one stack');
+
+  const attempt = async (noteStack: Call['noteStack']) => {
+    const call = { values, gate, noteStack };
+    if (!mayBeFolder || !isFolder(first))
+      return planOne(await fileTarget('plan', values, positionals, usesProject), call);
+
+    const project = withOnlyStack(await openFolder(first), values.stack);
+    const chosen = project.stacks.find(({ name }) => name === values.stack);
+    if (chosen) return planOne({ project, target: targetOf(chosen), neighbours: project.neighbours }, call);
+    return planFolder(project, call);
+  };
+  return printTrial(values, attempt, unreadableStatus(values));
 }
 
-/**
- * Maps each image to its registry, if the user is logged in there. Docker's official images are public and are skipped.
- */
-async function registriesWithLogin(images: readonly string[], logins: LoginLookup): Promise<Map<string, string>> {
-  const found = new Map<string, string>();
-  for (const image of images.filter((name) => name.includes('/'))) {
-    const login = await logins(image).catch(() => undefined);
-    if (login) found.set(image, login.registry);
+function readGate({ 'fail-on': failOn, strict, accept }: Values): Gate {
+  try {
+    return gateOf({ failOn, strict, accept });
+  } catch (error) {
+    throw new UsageError((error as Error).message);
   }
-  return found;
+}
+
+async function planOne({ target, project, neighbours }: SingleTarget, call: Call): Promise<Outcome> {
+  const { values, gate } = call;
+  const surroundings = await surroundingsOf(values, project);
+  const known = await readTrialStack(target, surroundings, { fillsAll: values.assume });
+  const source = { ...target, known, stack: await stackNameOf(target, known) };
+  const { plans } = await planTogether([source], { ...call, surroundings, project, neighbours });
+
+  const found = plans[0]!;
+  const shown = { ...oneLineIn(found), refusal: found.refusal && escapeEachLine(found.refusal) };
+  return {
+    report: planReport(found, gate),
+    text: planText(shown, gate),
+    markdown: values.format === 'markdown' ? planMarkdown(shown, gate) : undefined,
+    status: passGate(plans, call),
+  };
+}
+
+async function planFolder(project: Project, call: Call): Promise<Outcome> {
+  const { values, gate } = call;
+  const { neighbours } = project;
+  const surroundings = await surroundingsOf(values, project);
+  const sources = project.stacks.map((stack) => ({ ...targetOf(stack), stack: stack.name }));
+  const { plans, unread } = await planTogether(sources, { ...call, surroundings, project, neighbours });
+
+  const files = new Map([...project.stacks, ...neighbours].map((stack) => [stack.name, targetOf(stack).files]));
+  const stacks = [...plans, ...unread.map(refusedPlan)].map((plan) => ({ plan, files: files.get(plan.stack) ?? [] }));
+  const running = new Set(surroundings.cluster?.services?.flatMap(({ Spec }) => Spec.Labels?.[stackLabel] ?? []));
+  const runningWithoutFile = [...running].filter((name) => !files.has(name)).sort();
+  const folder = { stacks, leftOut: leftOutText(project), runningWithoutFile };
+
+  const summary = summaryOf(folder, gate);
+  const status = passGate(plans, call);
+  return {
+    report: {
+      verdict: stacks.every(({ plan }) => planSucceeds(plan)) ? 'works' : 'fails',
+      stacks: stacks.map(({ plan, files }) => ({ ...planReport({ ...plan, assumed: undefined }, gate), files })),
+      leftOut: project.leftOut.map(({ path, kind, reason }) => ({
+        path: shownPath(path),
+        kind,
+        reason: english(reason),
+      })),
+      runningWithoutFile,
+      assumed: assumptionsOf(folder),
+    },
+    text: summaryText(summary),
+    markdown: values.format === 'markdown' ? summaryMarkdown(summary) : undefined,
+    status: unread.length > 0 ? unreadableStatus(values) : status,
+  };
+}
+
+function refusedPlan({ stack, error }: UnreadStack): Plan {
+  return { stack, refusal: error, objects: [], rollouts: [], pending: [], lostNames: [], doubts: [] };
+}
+
+const unreadableStatus = (values: Values): number => (values['detailed-exitcode'] ? 1 : 2);
+
+/** Prints why the gate stops the plans, and returns the exit status. */
+function passGate(plans: readonly Plan[], { values, gate }: Call): number {
+  for (const message of gateMessages(plans, gate)) printError(message);
+
+  if (plans.some((found) => blockingObjections(found, gate).length > 0)) return 1;
+  return values['detailed-exitcode'] && plans.some(hasChanges) ? 2 : 0;
 }

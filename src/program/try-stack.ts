@@ -1,59 +1,93 @@
+// The steps that the commands share which try stacks on a simulated cluster.
 import path from 'node:path';
-import type { ProfileName } from '../api';
 import { defaultProfile, profileFor } from '../api';
 import { disk } from '../client/user-files/node/disk';
 import { escapeCiCommands } from '../formats/one-line';
 import { isUtf16, utf16WithoutBomError } from '../formats/text';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
-import type { Files } from '../simulation/unix/files';
 import type { LoadedStack } from '../stack';
-import type { ClusterView } from '../stack/checks';
 import { readStack } from '../stack/deploy/read';
 import { guessStackName, statedStackName } from '../stack/language';
+import type { Project } from '../stack/project/types';
 import { mountedFiles } from '../trials/copy/mounted-files';
-import type { CompleteStack, MissingInputs } from '../trials/fitting/complete-stack';
+import type { CompleteStack, CompletionOptions } from '../trials/fitting/complete-stack';
 import { completeStack, hasMissingInputs } from '../trials/fitting/complete-stack';
-import { engineOf, stackArguments } from './arguments';
+import { engineOf } from './arguments';
 import type { OptionValues } from './options/read';
 import type { trial } from './options/shared';
+import type { StackTarget } from './plans/target';
+import { fileTarget } from './plans/target';
+import { withProjectCluster } from './project';
 import { clusterOf } from './real-swarm';
-import { readImagesFile, stackFiles, variablesOf } from './stack-files';
-import { isUsageError, printError, UsageError } from './usage';
+import { readImagesFile, stackFiles, variablesOf, withProjectVariables } from './stack-files';
+import { isUsageError, printError } from './usage';
 
-type TrialValues = Pick<OptionValues<'plan'>, keyof typeof trial | 'format'>;
+export type TrialValues = Pick<OptionValues<'plan'>, keyof typeof trial | 'format'>;
 
-interface StackTrial {
-  readonly name: string;
-  readonly loaded: LoadedStack;
-  readonly env: CompleteStack['env'];
-  readonly read: (path: string) => Promise<Uint8Array>;
-  /** The cluster to copy. If absent, the trial builds a cluster on which the stack can work. */
-  readonly cluster?: ClusterView;
-  readonly images?: string;
-  readonly assumed: readonly string[];
-  readonly missing: MissingInputs;
+export interface TrialStack extends CompleteStack {
   /** Loads the stack as written, with unset variables left unexpanded. */
   readonly written: () => Promise<LoadedStack>;
   /** Loads the stack with example values for all missing inputs. */
   readonly withExamples: () => Promise<CompleteStack>;
-  readonly profile: ProfileName;
-  readonly host: typeof nodeTimers;
-  readonly disk: Files;
 }
 
-interface Outcome {
+export interface Outcome {
   readonly report: unknown;
   readonly text: string;
+  /** Set only if the user asked for that format. */
   readonly markdown?: string;
   readonly status: number;
 }
 
-/** The hint printed when a required variable or file is missing. */
-const missingHelp = `Give variables with --variables FILE. To go on with examples, add --assume.`;
+export type Surroundings = Awaited<ReturnType<typeof surroundingsOf>>;
 
-/** Returns the stack name that the files mention, or else guesses it from the path. */
-async function nameOf(file: string, { loaded, read }: CompleteStack): Promise<string> {
+/** The hint printed when a required variable or file is missing. */
+const missingHelp = 'Give variables with --variables FILE. To go on with examples, add --assume.\n';
+
+/** Reads what all stacks of a trial share. Without a cluster, the trial builds one on which they can work. */
+export async function surroundingsOf(values: TrialValues, project: Project | undefined) {
+  const profile = engineOf(values);
+  const env = variablesOf(values);
+  const cluster = await clusterOf(withProjectCluster(values, project));
+  const images = values.images ?? project?.images;
+
+  return {
+    env,
+    cluster,
+    images: images === undefined ? undefined : readImagesFile(images),
+    // By default, simulate the engine version that the cluster runs.
+    profile: profile ?? (cluster?.engine === undefined ? defaultProfile : profileFor(cluster.engine)),
+    host: nodeTimers,
+    disk,
+  };
+}
+
+/** Throws if a stack file or a file of variables can't be read. */
+export async function readTrialStack(
+  { files, variables }: StackTarget,
+  { env, cluster }: Surroundings,
+  options: Partial<CompletionOptions>,
+): Promise<TrialStack> {
+  const from = stackFiles.from(withProjectVariables(env, variables));
+  const completion = { fillsGaps: !cluster, ...options };
+  const complete = await completeStack(files, from, completion);
+
+  const garbled = complete.loaded.sources.find(({ document }) => isUtf16(document.text));
+  if (garbled) throw new Error(`${garbled.name}: ${utf16WithoutBomError}`);
+
+  const documents = new Map(complete.loaded.sources.map(({ document }) => [document.text, document]));
+  return {
+    ...complete,
+    written: () => readStack(files, { ...from, documents }, { keepUnset: true }),
+    withExamples: () => completeStack(files, from, { ...completion, fillsAll: true }),
+  };
+}
+
+/** Returns the given stack name, or else the one that the files mention, or else guesses it from the path. */
+export async function stackNameOf({ name, files }: StackTarget, { loaded, read }: CompleteStack): Promise<string> {
+  if (name !== undefined) return name;
+
   const configs = Object.values(loaded.config.configs).flatMap(({ file }) => file ?? []);
   const contents = await Promise.all(configs.map((file) => read(file).catch(() => new Uint8Array())));
   const texts = [
@@ -63,55 +97,51 @@ async function nameOf(file: string, { loaded, read }: CompleteStack): Promise<st
       .flatMap((files) => Object.values(files))
       .filter((file) => typeof file === 'string'),
   ];
-  return statedStackName(texts, loaded.config) ?? guessStackName(file, Object.keys(loaded.config.services));
+  const services = Object.keys(loaded.config.services);
+  return statedStackName(texts, loaded.config) ?? guessStackName(path.resolve(files[0] ?? ''), services);
 }
 
 /**
- * Loads a command's stack and cluster, runs `attempt`, prints the outcome and returns the exit status. Throws
- * UsageError.
+ * Runs `attempt`, prints its outcome or its error, and returns the exit status. `attempt` passes the stacks that it
+ * has read to its argument, so that missing inputs get a hint. Throws UsageError.
  */
-export async function tryStack(
-  command: string,
-  values: TrialValues,
-  positionals: readonly string[],
-  attempt: (trial: StackTrial) => Promise<Outcome>,
-  { unreadable = 2 } = {},
+export async function printTrial(
+  { format }: TrialValues,
+  attempt: (noteStack: (stack: CompleteStack) => void) => Promise<Outcome>,
+  unreadable = 2,
 ): Promise<number> {
-  const { format } = values;
-  const given = engineOf(values);
-  const { files, stack } = stackArguments(values, positionals);
-  if (files.length === 0) throw new UsageError(`give at least one stack file: 'swarmscope ${command} STACK.yml'`);
   useShellLibrary();
   let isIncomplete = false;
   try {
-    const from = stackFiles.from(variablesOf(values));
-    const cluster = await clusterOf(values);
-    const read = (fillsAll: boolean) => completeStack(files, from, { fillsGaps: !cluster, fillsAll });
-    const complete = await read(values.assume ?? false);
-    const garbled = complete.loaded.sources.find(({ document }) => isUtf16(document.text));
-    if (garbled) throw new Error(`${garbled.name}: ${utf16WithoutBomError}`);
-    const documents = new Map(complete.loaded.sources.map(({ document }) => [document.text, document]));
-    isIncomplete = hasMissingInputs(complete.missing);
-    const { report, text, markdown, status } = await attempt({
-      name: stack ?? (await nameOf(path.resolve(files[0]!), complete)),
-      cluster,
-      images: values.images === undefined ? undefined : readImagesFile(values.images),
-      ...complete,
-      written: () => readStack(files, { ...from, documents }, { keepUnset: true }),
-      withExamples: () => read(true),
-      // By default, simulate the engine version that the cluster runs.
-      profile: given ?? (cluster?.engine === undefined ? defaultProfile : profileFor(cluster.engine)),
-      host: nodeTimers,
-      disk,
+    const { report, text, markdown, status } = await attempt(({ missing }) => {
+      isIncomplete ||= hasMissingInputs(missing);
     });
-    const shown = { json: () => `${JSON.stringify(report, null, 2)}\n`, text: () => text, markdown: () => markdown! };
-    process.stdout.write(format === 'json' ? shown.json() : escapeCiCommands(shown[format]()));
-    if (isIncomplete) process.stderr.write(`${missingHelp}\n`);
+    process.stdout.write(
+      format === 'json' ? `${JSON.stringify(report, null, 2)}\n` : escapeCiCommands(markdown ?? text),
+    );
     return status;
   } catch (error) {
     if (isUsageError(error)) throw error;
     printError((error as Error).message);
-    if (isIncomplete) process.stderr.write(`${missingHelp}\n`);
     return unreadable;
+  } finally {
+    if (isIncomplete) process.stderr.write(missingHelp);
   }
+}
+
+/** Like `printTrial`, for a command that tries one stack alone. */
+export function tryStack(
+  command: string,
+  values: TrialValues,
+  positionals: readonly string[],
+  attempt: (trial: Surroundings & TrialStack & { readonly name: string }) => Promise<Outcome>,
+): Promise<number> {
+  return printTrial(values, async (noteStack) => {
+    const { target, project } = await fileTarget(command, values, positionals);
+    const surroundings = await surroundingsOf(values, project);
+    const stack = await readTrialStack(target, surroundings, { fillsAll: values.assume });
+    noteStack(stack);
+
+    return attempt({ ...surroundings, ...stack, name: await stackNameOf(target, stack) });
+  });
 }

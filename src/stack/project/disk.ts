@@ -1,5 +1,5 @@
 // The file system as a project needs it. All paths are absolute, in the form of the user's system.
-import { toAbsolutePath } from '../compose/paths';
+import { folderOf, toAbsolutePath } from '../compose/paths';
 
 export interface FolderEntry {
   readonly name: string;
@@ -31,9 +31,11 @@ export function relativePath(folder: string, path: string): string {
 
 export const isInFolder = (folder: string, path: string): boolean => relativePath(folder, path).split('/')[0] !== '..';
 
+const driveLetter = /^[a-z]:$/i;
+
 /** Returns a folder and all folders above it, the nearest first. */
 export function foldersUpFrom(folder: string): string[] {
-  const parent = toAbsolutePath(folder, '..');
+  const parent = folderOf(folder).replace(driveLetter, '$&\\');
   return pathParts(parent).length < pathParts(folder).length ? [folder, ...foldersUpFrom(parent)] : [folder];
 }
 

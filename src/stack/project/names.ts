@@ -1,5 +1,6 @@
 // Reads a stack's name, and what it is about, from its path.
 import { groupBy } from '../../formats/collections';
+import { folderOf } from '../compose/paths';
 import { guessStackName, statedStackName } from '../language/stack-name';
 import type { Candidate } from './candidates';
 import { baseName, pathParts } from './disk';
@@ -54,9 +55,13 @@ export function nameStacks(candidates: readonly Candidate[]): Map<Candidate, str
 
   // Stacks with the same name take more of their paths, and a number as the last resort.
   for (const depth of [1, 2]) {
-    for (const [candidate] of clashes().flat()) {
-      const parts = tellingParts(candidate.files[0]).slice(0, depth);
-      names.set(candidate, asStackName(parts.reverse().join('-'), candidate));
+    for (const same of clashes()) {
+      if (new Set(same.map(([{ path }]) => folderOf(path))).size === 1) continue;
+
+      for (const [candidate] of same) {
+        const parts = [...new Set(tellingParts(candidate.files[0]))].slice(0, depth);
+        names.set(candidate, asStackName(parts.reverse().join('-'), candidate));
+      }
     }
   }
   const taken = new Set(names.values());
@@ -64,7 +69,10 @@ export function nameStacks(candidates: readonly Candidate[]): Map<Candidate, str
     names.set(candidate, name);
     taken.add(name);
   };
-  for (const [candidate, name] of clashes().flatMap((same) => same.slice(1))) {
+  const lesser = clashes().flatMap((same) =>
+    same.sort(([a], [b]) => Number(b.isForSwarm) - Number(a.isForSwarm)).slice(1),
+  );
+  for (const [candidate, name] of lesser) {
     let number = 2;
     while (taken.has(`${name}-${number}`)) number++;
     rename(candidate, `${name}-${number}`);

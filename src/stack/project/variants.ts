@@ -2,7 +2,7 @@
 import { folderOf } from '../compose/paths';
 import type { ComposeService } from '../compose/types';
 import type { Candidate } from './candidates';
-import { relativePath } from './disk';
+import { baseName, relativePath } from './disk';
 import { productionWord, startsAsUsual, subjectOf, variantWord, wordsOf } from './names';
 
 interface Traits {
@@ -10,6 +10,8 @@ interface Traits {
   readonly folder: string;
   readonly subject: string;
   readonly isUsual: boolean;
+  /** True if the file's name says nothing about the stack, as `stack.yml`. */
+  readonly isPlain: boolean;
   readonly hasVariantWord: boolean;
   /** The images without their tags, by service. */
   readonly images: ReadonlyMap<string, string>;
@@ -55,6 +57,7 @@ function traitsOf(folder: string, candidate: Candidate): Traits {
     folder: folderOf(first),
     subject: subjectOf(first),
     isUsual: startsAsUsual(first),
+    isPlain: subjectOf(baseName(first)) === '',
     hasVariantWord: words.length > 0,
     images: new Map(Object.entries(services).map(([name, { image = '' }]) => [name, image.replace(tagOrDigest, '')])),
     entrances: Object.values(services).flatMap(entrancesOf),
@@ -81,6 +84,6 @@ function areVariants(a: Traits, b: Traits): boolean {
 
   const equal = shared.filter((service) => a.images.get(service) === b.images.get(service));
   if (2 * equal.length <= Math.min(a.images.size, b.images.size)) return false;
-  if (a.entrances.length + b.entrances.length === 0) return isBeside;
+  if (a.entrances.length + b.entrances.length === 0) return isBeside && (extendsName || a.isPlain || b.isPlain);
   return a.entrances.some((entrance) => b.entrances.includes(entrance));
 }

@@ -1,0 +1,5 @@
+# Overrides stack.yml.
+services:
+  web:
+    deploy:
+      replicas: 3

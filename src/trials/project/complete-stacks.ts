@@ -1,0 +1,35 @@
+import { messageOf } from '../../api/errors';
+import { inDeploymentOrder } from '../../stack/project/together';
+import type { CompleteStack, CompletionOptions } from '../fitting/complete-stack';
+import { distinctExamples } from './examples';
+
+export interface UnreadStack {
+  readonly stack: string;
+  readonly error: string;
+}
+
+/**
+ * Reads stacks that are meant for one swarm, and sorts them into an order in which they can be deployed. `complete`
+ * reads one stack. If it throws, that stack is listed in `unread`, and the others go on.
+ */
+export async function completeStacks<Source extends { readonly stack: string }, Complete extends CompleteStack>(
+  sources: readonly Source[],
+  complete: (source: Source, exampleValues?: CompletionOptions['exampleValues']) => Promise<Complete>,
+): Promise<{ readonly stacks: (Source & Complete)[]; readonly unread: UnreadStack[] }> {
+  const read = new Map<Source, Source & Complete>();
+  const unread: UnreadStack[] = [];
+  for (const source of sources) {
+    try {
+      read.set(source, { ...source, ...(await complete(source)) });
+    } catch (error) {
+      unread.push({ stack: source.stack, error: messageOf(error) });
+    }
+  }
+
+  const distinct = distinctExamples([...read.values()]);
+  for (const [source, stack] of read) {
+    const values = distinct.get(stack);
+    if (values) read.set(source, { ...source, ...(await complete(source, values)) });
+  }
+  return { stacks: inDeploymentOrder([...read.values()]), unread };
+}

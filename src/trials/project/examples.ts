@@ -1,0 +1,73 @@
+// Keeps the example values of several stacks apart, because a clash of two invented values proves nothing.
+import { valueAt } from '../../stack/checks/stack-view';
+import type { LoadedStack } from '../../stack/compose/load';
+import { variablesIn } from '../../stack/compose/template';
+import type { CompleteStack } from '../fitting/complete-stack';
+
+/** Something that only one service of a swarm can have, and that an example value decides. */
+interface Claim {
+  readonly variable: string;
+  readonly kind: 'port' | 'host' | 'router';
+  readonly value: string;
+}
+
+const inRouterName = /^traefik\.\w+\.routers\.[^.=]*$/;
+const startOfHost = /\bHost\w*\(`$|^caddy(?:_\d+)?=$/;
+const endOfHost = /^(?:`|$)/;
+const firstSparePort = 8_200;
+
+/** Returns other example values for the stacks whose examples give them a port, host or router that is taken. */
+export function distinctExamples<Stack extends CompleteStack & { readonly stack: string }>(
+  stacks: readonly Stack[],
+): Map<Stack, Map<string, string>> {
+  const ports = stacks.flatMap(({ loaded }) => publishedPorts(loaded));
+  const holders = new Map<string, string>();
+  const changed = new Map<Stack, Map<string, string>>();
+  let port = firstSparePort;
+
+  for (const named of stacks) {
+    const { stack, env } = named;
+    const values = new Map<string, string>();
+    for (const { variable, kind, value } of claimsOf(named)) {
+      const claimant = `${stack}-${variable}`.toLowerCase().replaceAll('_', '-');
+      const holder = holders.get(`${kind} ${value}`) ?? claimant;
+      holders.set(`${kind} ${value}`, holder);
+      const isTaken = kind === 'port' ? ports.indexOf(value) !== ports.lastIndexOf(value) : holder !== claimant;
+      if (!isTaken || values.has(variable)) continue;
+
+      while (ports.includes(String(port))) port++;
+      if (kind === 'port') values.set(variable, String(port++));
+      else values.set(variable, kind === 'host' ? `${claimant}.${env[variable]}` : stack);
+    }
+    if (values.size > 0) changed.set(named, values);
+  }
+  return changed;
+}
+
+function publishedPorts({ config }: LoadedStack): string[] {
+  const ports = Object.values(config.services).flatMap(({ ports = [] }) => ports);
+  return [...new Set(ports.flatMap(({ published }) => published?.toString() ?? []))];
+}
+
+function* claimsOf({ loaded, env, examples }: CompleteStack): Generator<Claim> {
+  for (const source of loaded.sources) {
+    for (const { path, text } of source.templates) {
+      // Labels in a mapping are read like those in a list.
+      const key = typeof path.at(-1) === 'string' ? `${path.at(-1)}=` : '';
+      const label = `${key}${valueAt(source.value, path)}`;
+
+      for (const { name: variable, start, end } of variablesIn(text)) {
+        if (!examples.variables.includes(variable)) continue;
+
+        const before = key + text.slice(0, start);
+        const example = env[variable] ?? '';
+        if (path[2] === 'ports' && publishedPorts(loaded).includes(example))
+          yield { variable, kind: 'port', value: example };
+        else if (inRouterName.test(before))
+          yield { variable, kind: 'router', value: `${label.split('.')[3]} ${before}` };
+        else if (startOfHost.test(before) && endOfHost.test(text.slice(end)))
+          yield { variable, kind: 'host', value: label.slice(label.indexOf('=')) };
+      }
+    }
+  }
+}
