@@ -14,6 +14,7 @@ import type { Examples, MissingInputs } from '../fitting/complete-stack';
 import type { Neighbour } from '../fitting/neighbours';
 import { missedNeighbours } from '../fitting/neighbours';
 import type { Quorum } from '../forecast/quorum';
+import { withExampleDoubts } from '../inventions/examples';
 import type { ObjectChange } from './changes';
 import type { PlannedConnections } from './connections';
 import type { Doubt } from './doubts';
@@ -178,7 +179,7 @@ export async function planStacks(stacks: readonly PlanOptions[]): Promise<Plan[]
 
   const plans: Plan[] = [];
   for (const { options, plan } of results)
-    if (!options.isNeighbour) plans.push(await withUnsetVariables(plan, options));
+    if (!options.isNeighbour) plans.push(await withUnsetVariables(withExampleDoubts(plan, options), options));
   return plans;
 }
 

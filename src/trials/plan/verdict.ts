@@ -108,6 +108,3 @@ function downtime(tasks: readonly RolloutTask[], lasts: number): number {
   }
   return Math.round(sum);
 }
-
-export { objectionsTo } from './objections';
-export { planReport } from './report';
