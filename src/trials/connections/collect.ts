@@ -1,49 +1,50 @@
-// Collects the connections that a service declares in its spec, or, for a proxy, in its configuration.
+// Collects the connections that a service declares: in its spec, in its files, and through the routes of proxies.
 import type { Service } from '../../api';
 import { groupBy } from '../../formats/collections';
-import type { Backend } from '../../simulation/daemon/guest';
-import type { Reference } from '../../stack/checks/discovery/references';
-import { referencesIn } from '../../stack/checks/discovery/references';
-import type { ServiceText } from '../../stack/checks/discovery/texts';
+import type { Backend } from '../../simulation/daemon/proxy-routes';
 import type { Connection } from './connection';
 import { connectionKey } from './connection';
+import type { CopyView, ListedRoute } from './copy-view';
+import type { Mention } from './mentions';
+import { mentionsInFile, mentionsInSpec } from './mentions';
 import type { SwarmNames } from './names';
 
+/** A connection, with what its trial needs and no output shows. */
 export interface Declared extends Connection {
-  /** True if the service may never connect to this name, so that reporting a failure would be a guess. */
-  readonly isDoubtful?: boolean;
-  readonly isUdp?: boolean;
-  readonly backend?: Backend;
+  readonly detail?: {
+    /** True if the service may never use this connection, so that reporting a failure would be a guess. */
+    readonly isDoubtful?: boolean;
+    /** A URL's scheme, or a published port's protocol. */
+    readonly protocol?: string | undefined;
+    /** For an upstream: the route, and the one of its servers that is meant. */
+    readonly upstream?: ListedRoute & { readonly server: Backend };
+  };
 }
 
-const isOwnHost = (host: string): boolean => /^(?:localhost$|127\.|0\.0\.0\.0$)|\.localhost$/i.test(host);
+export const isOwnHost = (host: string): boolean => /^(?:localhost$|127\.|0\.0\.0\.0$)|\.localhost$/i.test(host);
 
-/** Returns a service's connections without duplicates. `earlier` holds the swarm's names from before a change. */
-export function connectionsOf(
-  service: Service,
-  names: SwarmNames,
-  earlier?: SwarmNames,
-  backends: readonly Backend[] = [],
-): Declared[] {
-  const all = [
+/** Returns the connections that a service's spec shows without a copy. */
+export function connectionsInSpec(service: Service, names: SwarmNames): Declared[] {
+  const mentions = mentionsInSpec(service, (host) => names.meant(service, host).length > 0);
+  return distinct([...portsOf(service), ...routersOf(service), ...referencesOf(service, names, mentions)]);
+}
+
+/** Returns all connections of a service in a copy. */
+export function connectionsOf(copy: CopyView, service: Service): Declared[] {
+  const indexes = [copy.names, copy.earlier?.names];
+  const known = mentionsOf(copy, service, (host) => indexes.some((names) => names?.meant(service, host).length));
+
+  return distinct([
     ...portsOf(service),
-    ...routesOf(service),
-    ...upstreamsOf(service, backends),
-    ...referencesOf(service, names, earlier),
-  ];
-  return [...groupBy(all, connectionKey).values()].map(
-    (same) => same.find(({ backend }) => backend?.error) ?? same[0]!,
-  );
+    ...routersOf(service),
+    ...labelRoutesOf(copy, service),
+    ...upstreamsOf(copy, service),
+    ...referencesOf(service, copy.names, [...known, ...editedMentions(copy, service, known)]),
+  ]);
 }
 
-function upstreamsOf({ Spec }: Service, backends: readonly Backend[]): Declared[] {
-  return backends
-    .filter(({ host }) => /^[\w.-]+$/.test(host) && !isOwnHost(host))
-    .map((backend) => {
-      const { host, port, declaredAt = 'command' } = backend;
-      return { kind: 'upstream', service: Spec.Name, declaredAt, host, port, backend };
-    });
-}
+const distinct = (all: readonly Declared[]): Declared[] =>
+  [...groupBy(all, connectionKey).values()].flatMap((same) => same.slice(0, 1));
 
 function portsOf({ Spec, Endpoint }: Service): Declared[] {
   const ports = Endpoint?.Ports ?? Spec.EndpointSpec?.Ports ?? [];
@@ -54,15 +55,18 @@ function portsOf({ Spec, Endpoint }: Service): Declared[] {
     host: Spec.Name,
     port: PublishedPort || undefined,
     targetPort: TargetPort,
-    ...(Protocol !== 'tcp' && { isUdp: true }),
+    detail: { protocol: Protocol },
   }));
 }
 
 const routerLabel = /^traefik\.(?:(?:http|tcp|udp)\.routers\.([^.]+)\.|(?:([\w-]+)\.)?frontend\.rule$)/i;
+const middlewareLabel = /^traefik\.\w+\.middlewares\./i;
 
-function routesOf({ Spec: { Name, Labels = {} } }: Service): Declared[] {
+/** Returns the Traefik routers in a service's labels. They are declared even if no proxy lists them. */
+function routersOf({ Spec: { Name, Labels = {} } }: Service): Declared[] {
   const labels = Object.keys(Labels).filter((label) => /^traefik\./i.test(label));
   if (labels.some((label) => /^traefik\.enable$/i.test(label) && !/^(?:1|t|true)$/i.test(Labels[label]!))) return [];
+
   // Sort a router's `rule` label first, so that it is the label that messages cite for the router.
   labels.sort((a, b) => Number(/\.rule$/i.test(b)) - Number(/\.rule$/i.test(a)));
   return labels.flatMap((label): Declared[] => {
@@ -72,72 +76,98 @@ function routesOf({ Spec: { Name, Labels = {} } }: Service): Declared[] {
   });
 }
 
-const schemePorts: Readonly<Record<string, number>> = {
-  ...{ http: 80, https: 443, ws: 80, wss: 443, amqp: 5672, mongodb: 27_017, mysql: 3306, redis: 6379 },
-  ...{ postgres: 5432, postgresql: 5432 },
-};
+/** Returns the routes that proxies derive from a service's labels, as by Traefik's default rule. */
+function labelRoutesOf(copy: CopyView, { Spec: { Name, Labels = {} } }: Service): Declared[] {
+  // A service that only defines middlewares needs a dummy port, and so gets a default route that nobody uses.
+  const isDoubtful = Object.keys(Labels).some((label) => middlewareLabel.test(label));
 
-/** Matches variables that a frontend build embeds in web pages, or that hold a server's own address. */
-const passiveKey = /^(?:REACT_APP|VUE_APP|VITE|GATSBY)_|listen|bind/i;
-const databases = /^(?:docker\.io\/)?(?:library\/)?(?:mariadb|memcached|mongo|mysql|postgres|redis)(?:[:@]|$)/;
-/** Matches the start of a shell command that only prints or edits its arguments. */
-const printing = /(?:^|[;&|\n]|\s(?:do|then|else|-c)\s)\s*['"]?(?:echo|printf|sed|yq|storeconfig)\b[^;&|\n]*$|<</;
-
-function referencesOf(service: Service, names: SwarmNames, earlier: SwarmNames | undefined): Declared[] {
-  const { Image = '', Env, Command, Args } = service.Spec.TaskTemplate.ContainerSpec ?? {};
-  const variables = new Map((Env ?? []).map((pair) => pair.split(/=(.*)/s) as [string, string | undefined]));
-  const texts = [...variables].map(([key, text = '']) => textOf('environment', key, text));
-  let before = '';
-  for (const word of [...(Command ?? []), ...(Args ?? [])]) {
-    texts.push(textOf('command', '', word, before));
-    before += `${word} `;
-  }
-  // An env file is often shared by all services, but a database ignores the variables that name other servers.
-  const isDatabase =
-    databases.test(Image) && !Command?.length && /^(?:-|$|postgres$|\w+d$|redis-server$)/.test(Args?.[0] ?? '');
-  const known = {
-    isKnown: (host: string) => [names, earlier].some((index) => index?.meant(service, host).length),
-    suggestName: () => undefined,
-  };
-  return texts
-    .flatMap((text) => referencesIn(text, known))
-    .flatMap((reference): Declared[] => {
-      const { in: text, host, start, certainty, scheme } = reference;
-      const owners = names.meant(service, host);
-      const isOwn = isOwnHost(host) || (owners.length === 1 && owners[0] === service);
-      // Skip a match before an `@`: in a URL whose password has a slash, the user and password look like a host and a
-      // port.
-      if (isOwn || /^[^\s,;@]*@/.test(text.text.slice(start))) return [];
-      const isDoubtful =
-        certainty === 'likely' ||
-        passiveKey.test(text.key) ||
-        (isDatabase && text.place === 'environment') ||
-        (text.place === 'command' && printing.test(text.before + text.text.slice(0, start)));
-      const port = scheme === 'udp' ? undefined : portOf(reference, variables);
-      const declaredAt = text.key || 'command';
-      return [{ kind: 'reference', service: service.Spec.Name, declaredAt, host, port, isDoubtful }];
-    })
-    .sort((a, b) => Number(a.isDoubtful) - Number(b.isDoubtful));
+  return copy.routesOwnedBy(Name).map(({ proxy, route }) => ({
+    kind: 'route',
+    service: Name,
+    declaredAt: route.declaredAt,
+    host: Name,
+    router: route.name,
+    detail: { isDoubtful: isDoubtful || proxy.service === Name },
+  }));
 }
 
-const textOf = (place: ServiceText['place'], key: string, text: string, before = ''): ServiceText => ({
-  ...{ place, key, text, before },
-  ...{ path: [], offset: 0 },
-});
+const plainHost = /^[\w.-]+$/;
 
-/**
- * Returns the port written after a host name, or else that of the matching variable (`DB_PORT` for `DB_HOST`), or else
- * the URL scheme's default.
- */
-function portOf(
-  { in: { key }, port, scheme = '' }: Reference,
-  variables: ReadonlyMap<string, string | undefined>,
-): number | undefined {
-  const sibling = key.replace(/(?:host(?:name)?|addr(?:ess)?|server|ur[il])$/i, (word) =>
-    word === word.toLowerCase() ? 'port' : 'PORT',
+/** Returns a connection for each server of each route in a proxy's files. */
+function upstreamsOf(copy: CopyView, { Spec: { Name } }: Service): Declared[] {
+  const inFiles = copy.routesOf(Name).filter(({ route }) => route.owner === undefined);
+
+  return inFiles.flatMap(({ proxy, route }): Declared[] => {
+    const common = { service: Name, router: route.name, declaredAt: route.declaredAt };
+    if (route.dropped && route.servers.length === 0) return [{ kind: 'route', ...common, host: Name }];
+
+    return route.servers
+      .filter(({ host }) => plainHost.test(host) && !isOwnHost(host))
+      .map((server) => ({
+        kind: 'upstream',
+        ...common,
+        declaredAt: server.declaredAt ?? route.declaredAt,
+        // A route in a file may lead to tasks that the proxy found by their labels. Their addresses don't last.
+        host: copy.ownerOf(server.host) ?? server.host,
+        port: server.port,
+        routeID: route.id,
+        detail: { upstream: { proxy, route, server } },
+      }));
+  });
+}
+
+function mentionsOf(copy: CopyView, service: Service, isKnown: (host: string) => boolean): Mention[] {
+  const { Name } = service.Spec;
+  const inSpec = mentionsInSpec(service, isKnown);
+  const inFiles = copy.filesOf(Name).flatMap((file) => mentionsInFile(file, isKnown));
+  if (inFiles.length === 0 || !copy.proxyOf(Name)) return [...inSpec, ...inFiles];
+
+  // A proxy's routes say which servers it uses. Without a port, another name in its files may be a group of servers.
+  const routed = new Set(copy.routesOf(Name).flatMap(({ route }) => route.servers.map(({ host }) => host)));
+  const others = inFiles.filter(({ host, port }) => !routed.has(host) && port !== 80);
+  return [...inSpec, ...others.map((mention) => ({ ...mention, isDoubtful: true }))];
+}
+
+/** Matches a name of short words. A token, which no output may show, rarely has that form. */
+const wordyName = /^[a-z]{1,16}\d{0,3}(?:[._-](?:[a-z]{1,16}\d{0,3}|\d{1,3}))*$/;
+const switchWord = /^(?:none|null|false|off|no|disabled)$/;
+const looksLikeName = (host: string): boolean => wordyName.test(host) && !switchWord.test(host);
+
+/** Returns the unknown names that a change has put in place of a service's name, as when `api` becomes `apii`. */
+function editedMentions(copy: CopyView, service: Service, known: readonly Mention[]): Mention[] {
+  const { earlier } = copy;
+  const old = earlier?.services.get(service.Spec.Name);
+  if (!earlier || !old || old.Spec === service.Spec) return [];
+
+  const idOf = ({ slot, host }: Mention) => `${slot} ${host}`;
+  const kept = new Set(known.map(idOf));
+  const lost = mentionsOf(earlier, old, (host) => earlier.names.meant(old, host).length > 0).filter(
+    (mention) => !mention.isDoubtful && !kept.has(idOf(mention)),
   );
-  // Ignore a variable named just PORT, which holds the service's own port.
-  const given = sibling !== key && sibling.length > 'port'.length ? variables.get(sibling) : undefined;
-  const number = port ?? Number(given ?? (Object.hasOwn(schemePorts, scheme) && schemePorts[scheme]));
-  return Number.isInteger(number) && number > 0 && number < 65_536 ? number : undefined;
+  if (lost.length === 0) return [];
+
+  const slots = new Set(lost.map(({ slot }) => slot));
+  const former = new Set(mentionsOf(earlier, old, looksLikeName).map(idOf));
+  return mentionsOf(copy, service, looksLikeName).filter(
+    (mention) => slots.has(mention.slot) && !former.has(idOf(mention)),
+  );
+}
+
+function referencesOf(service: Service, names: SwarmNames, mentions: readonly Mention[]): Declared[] {
+  const isItself = (host: string) => {
+    const owners = names.meant(service, host);
+    return isOwnHost(host) || (owners.length === 1 && owners[0] === service);
+  };
+
+  return mentions
+    .filter(({ host }) => !isItself(host))
+    .sort((a, b) => Number(a.isDoubtful) - Number(b.isDoubtful))
+    .map(({ declaredAt, host, port, scheme, isDoubtful }) => ({
+      kind: 'reference',
+      service: service.Spec.Name,
+      declaredAt,
+      host,
+      port,
+      detail: { isDoubtful, protocol: scheme },
+    }));
 }

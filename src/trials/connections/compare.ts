@@ -9,7 +9,8 @@ import type { Connection, ConnectionQuestion, TriedConnection } from './connecti
 import { connectionKey } from './connection';
 import type { CopyView } from './copy-view';
 import { fails, noTaskOutcome } from './outcomes';
-import { connectionLine, connectionTitle } from './words';
+import { hasRouteLabels } from './roles';
+import { connectionLine, connectionTitle, openReason } from './words';
 
 /** The kinds of change, from the worst to the mildest. A change without a level is only listed. */
 const kinds = {
@@ -71,8 +72,8 @@ export function compareConnections(
     const connection = before ? { ...tried, before } : tried;
     const change = worked ? changeOfWorking(worked, connection, old.copy, now.copy) : newlyBroken(connection);
 
-    // The tasks of other stacks may come and go by themselves.
-    const isTouched = worked && change && tried.code !== 'no-task';
+    // The tasks of other stacks may come and go by themselves, and the limit may cut their list elsewhere.
+    const isTouched = worked && change && tried.code !== 'no-task' && tried.code !== 'too-many';
     if (!isTouched && !isOwn(tried)) continue;
 
     connections.push(change?.connection ?? connection);
@@ -173,7 +174,7 @@ function changeOfWorking(earlier: TriedConnection, tried: TriedConnection, old: 
 }
 
 const serversOf = ({ leadsTo, host }: TriedConnection): string => leadsTo?.join(', ') || host;
-const causeOf = ({ cause }: TriedConnection) => [cause ?? say('Only the name and the network were tried.')];
+const causeOf = (connection: TriedConnection) => [openReason(connection)];
 
 /** Returns the service of another stack that answers under a name or route that led only to the stack's own. */
 function strangerIn(earlier: TriedConnection, tried: TriedConnection, old: CopyView, now: CopyView) {
@@ -205,8 +206,13 @@ function uncheckedChange(tried: TriedConnection): Change {
 }
 
 function changeOfMissing(earlier: TriedConnection, now: CopyView): Change {
-  // Only a running task shows the connections in its files.
   const reader = earlier.proxy ?? earlier.service;
+  const isOrphan = earlier.kind === 'route' && !now.services.has(reader) && now.services.has(earlier.service);
+  if (isOrphan && hasRouteLabels(now.service(earlier.service))) {
+    return changeOf('lost', earlier, say('{0} loses its proxy {1}.', [connectionTitle(earlier)], reader));
+  }
+
+  // Only a running task shows the connections in its files.
   const isUnread = now.services.has(earlier.service) && now.services.has(reader) && now.tasksOf(reader).length === 0;
   if (isUnread) return uncheckedChange({ ...earlier, ...noTaskOutcome(reader) });
 

@@ -4,11 +4,14 @@ import { groupBy } from '../../formats/collections';
 import type { Container } from '../../simulation/daemon';
 import { isStockNginx } from '../../simulation/daemon/containers/network/listening';
 import type { Server } from '../../simulation/daemon/guest';
+import type { ProxyRoute } from '../../simulation/daemon/proxy-routes';
 import { traceConnection } from '../../simulation/engine/lab/http';
 import type { NodeEngine } from '../../simulation/engine/machines/node-engine';
 import { stripPrefixLength } from '../../simulation/network/address';
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { Outcome } from './connection';
+import type { TextFile } from './files';
+import { textFilesOf } from './files';
 import { SwarmNames } from './names';
 import { hasUnknownSetup } from './ports';
 
@@ -18,10 +21,13 @@ export interface RunningTask {
   readonly container: Container;
 }
 
-interface Router {
-  readonly task: RunningTask;
-  readonly lookUp: ReturnType<NonNullable<Server['labelRoutes']>>;
+/** A route, with a task of the proxy that has it. */
+export interface ListedRoute {
+  readonly proxy: RunningTask;
+  readonly route: ProxyRoute;
 }
+
+const proxySite = /^(?:nginx|haproxy|caddy|traefik)/;
 
 /** An index of a copy's services, running tasks and addresses at one moment. */
 export class CopyView {
@@ -33,7 +39,11 @@ export class CopyView {
 
   /** A cache of successful connections, keyed by the client's node and networks and by the target. */
   readonly successes = new Map<string, Outcome>();
-  #routers: readonly Router[] | undefined;
+  /** A cache of whether a port that a proxy doesn't publish has clients in the swarm, keyed by proxy and port. */
+  readonly usedInside = new Map<string, boolean>();
+  readonly #files = new Map<string, readonly TextFile[]>();
+  readonly #routes = new Map<string, readonly ListedRoute[]>();
+  #routesByOwner: ReadonlyMap<string | undefined, readonly ListedRoute[]> | undefined;
 
   /** Indexes a trial cluster. `earlier` is the index from before a change. */
   constructor(
@@ -73,19 +83,47 @@ export class CopyView {
   /** Returns the imitated proxy server in a service's first task, and starts it if it hasn't had a request yet. */
   proxyOf(service: string): Server | undefined {
     const [task] = this.tasksOf(service);
-    if (!/^(?:nginx|haproxy|caddy|traefik)/.test(task?.container.definition.behaviour.site ?? '')) return undefined;
-    if (isStockNginx(task!.container)) return undefined;
-    if (!task!.container.site) traceConnection(task!.engine, task!.container, '127.0.0.1', 0);
-    return task!.container.site;
+    if (!task || isStockNginx(task.container)) return undefined;
+
+    const { engine, container } = task;
+    const isUnopened = !container.site && proxySite.test(container.definition.behaviour.site ?? '');
+    if (isUnopened && container.status === 'running') traceConnection(engine, container, '127.0.0.1', 0);
+    return [container.site, container.server].find((server) => server?.routes);
   }
 
-  /** The proxies that take their routes from labels, and whose configuration is known. */
-  get routers(): readonly Router[] {
-    this.#routers ??= [...this.#running].flatMap(([service, [task]]) => {
-      const lookUp = this.proxyOf(service)?.labelRoutes?.();
-      return lookUp && !hasUnknownSetup(task!.container) ? [{ task: task!, lookUp }] : [];
-    });
-    return this.#routers;
+  /** Returns the routes of a proxy, as it has them after its next look at the swarm. */
+  routesOf(service: string): readonly ListedRoute[] {
+    const [proxy] = this.tasksOf(service);
+    if (!proxy) return [];
+
+    const routes =
+      this.#routes.get(service) ??
+      this.proxyOf(service)
+        ?.routes?.()
+        .map((route) => ({ proxy, route })) ??
+      [];
+    this.#routes.set(service, routes);
+    return routes;
+  }
+
+  /** Returns the routes that proxies with known settings derive from a service's labels. */
+  routesOwnedBy(service: string): readonly ListedRoute[] {
+    this.#routesByOwner ??= groupBy(
+      [...this.#running.keys()].flatMap((proxy) => {
+        const routes = this.routesOf(proxy);
+        return routes[0] && !hasUnknownSetup(routes[0].proxy.container) ? routes : [];
+      }),
+      ({ route }) => route.owner,
+    );
+    return this.#routesByOwner.get(service) ?? [];
+  }
+
+  /** Returns the mounted text files of a service. They stay readable after a change has ended its task. */
+  filesOf(service: string): readonly TextFile[] {
+    const [task] = this.tasksOf(service);
+    const files = this.#files.get(service) ?? (task ? textFilesOf(task.container) : []);
+    this.#files.set(service, files);
+    return files;
   }
 
   tasksOf(service: string): readonly RunningTask[] {

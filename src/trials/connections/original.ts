@@ -1,19 +1,19 @@
 // Chooses the services of a running swarm that a small copy needs, and verifies the copy's results against that swarm.
-import type { Config, Service, ServiceSpec, Task } from '../../api';
+import type { Service, ServiceSpec, Task } from '../../api';
 import { attachmentsOf, isRunning } from '../../diagnosis/observation';
 import { replicasOf } from '../../diagnosis/slots';
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
-import { decodeUtf8File } from '../../formats/text';
-import { fromBase64 } from '../../simulation/runtime/base64';
 import type { ClusterView } from '../../stack/checks';
 import type { Declared } from './collect';
 import type { TriedConnection } from './connection';
 import { SwarmNames } from './names';
 import { noTaskOutcome, notChecked } from './outcomes';
+import { Relations } from './relations';
+import { hasRouteLabels, isFileProxy } from './roles';
 
 /** The most services in a copy. Connections that need further services are reported as "not checked". */
-export const maxCopiedServices = 100;
+export const maxCopiedServices = 1_000;
 
 /** The running swarm from which a small copy is made. */
 export class OriginalSwarm {
@@ -21,96 +21,57 @@ export class OriginalSwarm {
   readonly names: SwarmNames;
   readonly #running: ReadonlyMap<string | undefined, readonly Task[]>;
   readonly #byName: ReadonlyMap<string, Service>;
-  readonly #configs: ReadonlyMap<string, Config>;
+  readonly relations: Relations;
   #renamed: SwarmNames | undefined;
-  #definers: ReadonlyMap<string, readonly { readonly owner: Service }[]> | undefined;
 
-  constructor(readonly cluster: ClusterView) {
+  /** The copy of a simulated swarm has its secrets and the files of its nodes too. */
+  constructor(
+    readonly cluster: ClusterView,
+    private readonly isSimulated: boolean,
+  ) {
     this.services = (cluster.services ?? []).filter(({ Spec }) => Spec.TaskTemplate.ContainerSpec);
-    this.names = new SwarmNames(this.services);
+    this.relations = new Relations(this.services, cluster.configs);
+    this.names = this.relations.names;
     this.#running = groupBy((cluster.tasks ?? []).filter(isRunning), ({ ServiceID }) => ServiceID);
     this.#byName = new Map(this.services.map((service) => [service.Spec.Name, service]));
-    this.#configs = new Map(cluster.configs?.map((config) => [config.Spec.Name, config]));
   }
 
   tasksOf(service: Service | undefined): readonly Task[] {
     return this.#running.get(service?.ID ?? '') ?? [];
   }
 
-  config(name: string): Config | undefined {
-    return this.#configs.get(name);
-  }
-
   /**
    * Chooses the services whose connections are tried, plus the services that they need. Services with missing tasks or
    * unknown host names come first.
    */
-  select(declared: ReadonlyMap<Service, readonly Declared[]>) {
+  select(declared: ReadonlyMap<Service, readonly Declared[]>, limit: number) {
     const isSuspect = ([service, connections]: readonly [Service, readonly Declared[]]) =>
       this.tasksOf(service).length < replicasOf(service) ||
       connections.some(({ kind, host }) => kind === 'reference' && this.names.near(service, host).length === 0);
     const ranked = groupBy(declared, isSuspect);
-    const proxies = this.services.filter(isTraefik);
-    const routing = proxies.flatMap((proxy) => [...this.#sharersOf(proxy), ...this.#serversOf(proxy)]);
+
     const clients = new Set<string>();
     const copied = new Set<Service>();
     for (const [service, connections] of [...(ranked.get(true) ?? []), ...(ranked.get(false) ?? [])]) {
-      if (copied.size >= maxCopiedServices) break;
-      if (connections.length === 0 && !isProxy(service)) continue;
-      const hasRoute = connections.some(({ kind }) => kind === 'route');
-      const needed = [
-        service,
-        ...this.#serversOf(service, connections),
-        ...(hasRoute ? [...routing, ...this.#sharersOf(service)] : []),
-      ];
-      const added = new Set(needed.filter((other) => !copied.has(other)));
-      if (copied.size + added.size > maxCopiedServices) continue;
+      if (connections.length === 0 && !this.#mayDeclareMore(service)) continue;
+      if (copied.size >= limit && !copied.has(service)) continue;
+
+      const former = connections.flatMap(({ host }) => this.#formerOwners(service, host));
+      const added = this.relations.withNeeds([service, ...former], copied);
+      if (copied.size + added.size > limit) continue;
+
       clients.add(service.Spec.Name);
       for (const other of added) copied.add(other);
     }
     return { clients, copied: [...copied] };
   }
 
-  /** Returns the words in a proxy's settings and configs. */
-  #wordsOf(service: Service): readonly string[] {
-    if (!isProxy(service) && !isTraefik(service)) return [];
-    const { Configs, Env, Args } = service.Spec.TaskTemplate.ContainerSpec!;
-    const texts = (Configs ?? []).map(({ ConfigName }) =>
-      decodeUtf8File(fromBase64(this.config(ConfigName)?.Spec.Data ?? '')),
-    );
-    return [...texts, ...(Env ?? []), ...(Args ?? [])].join(' ').match(/[\w.-]+/g) ?? [];
-  }
-
-  /** Returns the services that a service names, in its connections or in a proxy's settings. */
-  #serversOf(service: Service, connections: readonly Declared[] = []): Service[] {
-    const hosts = new Set([...connections.map(({ host }) => host), ...this.#wordsOf(service)]);
-    return [...hosts].flatMap((host) => [...this.names.meant(service, host), ...this.#formerOwners(service, host)]);
-  }
-
-  /**
-   * Returns a service together with the services whose labels define the Traefik routers, services and middlewares that
-   * it refers to.
-   */
-  #sharersOf(service: Service): Set<Service> {
-    const labelsOf = ({ Spec }: Service) =>
-      Object.entries(Spec.Labels ?? {}).flatMap(([label, value]) => {
-        const name = /^traefik\.\w+\.(?:routers|services|middlewares)\.([^.]+)/i.exec(label)?.[1];
-        return name ? [{ name, uses: /(?:service|middlewares)$/i.test(label) ? value.split(/[\s,@]+/) : [] }] : [];
-      });
-    this.#definers ??= groupBy(
-      this.services.flatMap((owner) =>
-        [...new Set(labelsOf(owner).map(({ name }) => name))].map((name) => ({ name, owner })),
-      ),
-      ({ name }) => name,
-    );
-    const found = new Set([service]);
-    for (const user of found) {
-      const names = [...labelsOf(user).flatMap(({ name, uses }) => [name, ...uses]), ...this.#wordsOf(user)];
-      // Many services may repeat the same Traefik definition. Three are enough to show that it exists, and whether they
-      // agree.
-      for (const name of names) for (const { owner } of this.#definers.get(name)?.slice(0, 3) ?? []) found.add(owner);
-    }
-    return found;
+  /** Returns true if only a copy can show some of a service's connections: those in its files, or a proxy's routes. */
+  #mayDeclareMore(service: Service): boolean {
+    const { Configs, Secrets, Mounts } = service.Spec.TaskTemplate.ContainerSpec ?? {};
+    const hasOtherFiles = Secrets?.length || Mounts?.some(({ Type }) => Type === 'bind');
+    const hasFiles = Boolean(Configs?.length || (this.isSimulated && hasOtherFiles));
+    return hasFiles || hasRouteLabels(service) || isFileProxy(service);
   }
 
   /** Returns the services that had a name before their last update. */
@@ -157,13 +118,6 @@ export class OriginalSwarm {
     return connection;
   }
 }
-
-const isTraefik = ({ Spec }: Service): boolean =>
-  /(?:^|\/)traefik(?:[:@]|$)/.test(Spec.TaskTemplate.ContainerSpec?.Image ?? '');
-
-export const isProxy = ({ Spec }: Service): boolean =>
-  /(?:^|\/)(?:nginx|openresty|haproxy|caddy)[^/]*$/.test(Spec.TaskTemplate.ContainerSpec?.Image ?? '') &&
-  Boolean(Spec.TaskTemplate.ContainerSpec?.Configs?.length || Spec.TaskTemplate.ContainerSpec?.Mounts?.length);
 
 export function hasOtherAliases({ Spec, PreviousSpec }: Service): boolean {
   const aliasesOf = ({ TaskTemplate }: ServiceSpec) =>

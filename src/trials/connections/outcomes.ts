@@ -1,11 +1,22 @@
 import type { Trouble } from '../../api';
 import { describeTrouble } from '../../diagnosis/causes';
+import { shortList } from '../../diagnosis/finding';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { Outcome } from './connection';
 
 export const works: Outcome = { result: 'works' };
 export const worksInPart: Outcome = { result: 'works', isPartial: true };
+export const partly = (code: string, cause: Message): Outcome => ({ ...worksInPart, code, cause });
+
+/** Returns a success that is partial if a proxy has settings on the way that aren't simulated. */
+export function unknownSettings(proxy: string, settings: readonly string[] = []): Outcome {
+  if (settings.length === 0) return works;
+
+  const names = [...new Set(settings)];
+  const cause = say("The copy doesn't simulate these settings of {0}: {1}.", proxy, shortList(names));
+  return { ...partly('unknown-setting', cause), unknownSettings: names };
+}
 
 export const fails = (code: string, cause: Message, fix: Message): Outcome => ({ result: 'fails', code, cause, fix });
 export const failsBy = (trouble: Trouble): Outcome => ({
@@ -15,6 +26,7 @@ export const failsBy = (trouble: Trouble): Outcome => ({
 });
 
 export const notChecked = (cause: Message, code?: string): Outcome => ({ result: 'not checked', cause, code });
+export const noKnownCause = notChecked(say('The copy gives no answer, and knows no cause.'));
 export const noTaskOutcome = (service: string): Outcome =>
   notChecked(say('{0} has no running task.', service), 'no-task');
 export const unknownSetup = (service: string): Outcome =>
@@ -23,8 +35,18 @@ export const maybeUnused = (service: string, host: string): Outcome =>
   notChecked(say('{0} may not connect to {1} at all.', service, host));
 
 /** Ranks outcomes from the best to the worst. */
-export const rankOf = ({ result, isPartial }: Outcome): number =>
-  result === 'fails' ? 3 : result === 'not checked' ? 2 : Number(isPartial === true);
+export function rankOf({ result, isPartial }: Outcome): number {
+  if (result === 'works') return Number(isPartial === true);
 
-export const worstOf = (outcomes: readonly Outcome[]): Outcome =>
-  outcomes.reduce((worst, outcome) => (rankOf(outcome) > rankOf(worst) ? outcome : worst), works);
+  return result === 'fails' ? 3 : 2;
+}
+
+export const bestOf = (outcomes: readonly Outcome[]): Outcome | undefined =>
+  outcomes.toSorted((a, b) => rankOf(a) - rankOf(b))[0];
+
+/** Returns the first of the worst outcomes, with the unknown settings of all. One that has a cause is preferred. */
+export function worstOf(outcomes: readonly Outcome[]): Outcome {
+  const [worst = works] = outcomes.toSorted((a, b) => rankOf(b) - rankOf(a) || Number(!a.cause) - Number(!b.cause));
+  const settings = new Set(outcomes.flatMap((outcome) => outcome.unknownSettings ?? []));
+  return settings.size > 0 ? { ...worst, unknownSettings: [...settings] } : worst;
+}

@@ -6,6 +6,7 @@ import type { Container } from '../../simulation/daemon/containers/container';
 import { configuredPorts } from '../../simulation/daemon/containers/network/answered-ports';
 import { runsUnknownProgram } from '../../simulation/daemon/containers/processes/main-process';
 import { httpRequest } from '../../simulation/unix';
+import { textFilesOf } from './files';
 
 /** Matches the paths of configuration files and start scripts. */
 const settingsPlace =
@@ -15,6 +16,13 @@ const inertPlace =
   /(?:cert|ssl|tls|acme|letsencrypt|passwd|localtime|timezone)[^.]*$|(?:\.pem|\.crt|\.key|\.sock|acme\.json)$/;
 /** Traefik reads its ports and providers from one file. Its other files hold only routes. */
 const traefikPlace = /^\/etc\/traefik$|traefik\.(?:toml|ya?ml)$/;
+
+const loopbackSetting = /(?:bind|listen|\s-[bhlps]\s)[^\n;#]{0,40}?(?:127\.\d|localhost|::1)/i;
+const loopbackFlag =
+  /\s(?:--?(?:bind|listen|host|web\.listen|server\.addr)[\w.-]*|-[blpS])[ =](?:127\.[\d.]+|localhost)(?::\d+)?(?:$|\s+-)/;
+/** Matches a container's own address with a port, which it captures, or in a URL without one. */
+const ownAddress =
+  /(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\])[: ](\d{2,5})\b|http:\/\/(?:localhost|127\.0\.0\.1)(?![:\w.])/g;
 
 const isImitatedExactly = ({ definition }: Container): boolean => /^(?:nginx|traefik)$/.test(definition.name);
 
@@ -59,6 +67,8 @@ export function hasUnknownSetup(container: Container): boolean {
 
 /** Returns true if a container certainly listens on a port. Call it only if `hasUnknownSetup` is false. */
 export function surelyListens(container: Container, port: number): boolean {
+  // Not every imitated server reads the address in its command.
+  if (loopbackFlag.test(container.argv.join(' '))) return false;
   if (container.listeners?.has(port)) return true;
   const verdicts = sitesOf(container).map((site) => site.listens?.(port));
   if (verdicts.includes(true)) return true;
@@ -67,6 +77,26 @@ export function surelyListens(container: Container, port: number): boolean {
   const configured = configuredPorts(container, true);
   if (runsUnknownProgram(container) || (configured.length > 0 && !configured.includes(port))) return false;
   return !container.mounts.some(({ target }) => isSetting(target)) && !hasSettingsFile(container);
+}
+
+/** Returns true if a known server that refuses other containers takes a port's connections from its own. */
+export function listensOnlyOnLoopback(container: Container, port: number): boolean {
+  const settings = [container.argv.join(' '), ...textFilesOf(container).map(({ text }) => text)];
+  if (!settings.some((text) => loopbackSetting.test(text))) return false;
+
+  const probe = httpRequest('/', { isProbe: true, isHandshake: true, client: '127.0.0.1' });
+  return container.home!.answer(container, port, probe, []).kind === 'answer';
+}
+
+/** Returns the ports in a container's variable `PORT`, and in the addresses that its health check asks for. */
+export function hintedPorts({ given, config }: Container) {
+  const value = given.Env?.findLast((pair) => pair.startsWith('PORT='))?.slice('PORT='.length);
+  const addresses = [...(config.Healthcheck?.Test ?? []).join(' ').matchAll(ownAddress)];
+
+  return {
+    variable: Number(value) || undefined,
+    checked: [...new Set(addresses.map(([, port = 80]) => Number(port)))],
+  };
 }
 
 const isSetting = (path: string): boolean => settingsPlace.test(path) && !inertPlace.test(path);
@@ -116,4 +146,4 @@ export function portsInsteadOf(container: Container, port: number): number[] {
 }
 
 /** The address of a client in another container. */
-const someClient = '10.0.0.1';
+export const someClient = '10.0.0.1';

@@ -2,6 +2,7 @@
 import type { Config, Secret, Service, ServiceSpec } from '../../api';
 import { attachmentsOf, isJob } from '../../diagnosis/observation';
 import { replicasOf } from '../../diagnosis/slots';
+import { groupBy } from '../../formats/collections';
 import { copyCluster } from '../copy/copy-cluster';
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { OriginalSwarm } from './original';
@@ -30,6 +31,8 @@ function reduced(swarm: OriginalSwarm, service: Service, Networks = attachmentsO
   // overlap.
   const Replicas = Math.min(hasOtherAliases(service) ? 2 : 1, service.Spec.Mode?.Global ? tasks.length || 1 : wanted);
   const Mounts = TaskTemplate.ContainerSpec!.Mounts?.map(({ VolumeOptions: _, ...mount }) => mount);
+  // NONE turns the health check off. Its words stay, because they show the port of an unknown server.
+  const Test = ['NONE', ...(TaskTemplate.ContainerSpec!.Healthcheck?.Test ?? [])];
   return {
     Name,
     Labels,
@@ -37,12 +40,15 @@ function reduced(swarm: OriginalSwarm, service: Service, Networks = attachmentsO
     UpdateConfig: { Parallelism: UpdateConfig?.Parallelism ?? 1, Order: UpdateConfig?.Order },
     EndpointSpec: { ...EndpointSpec, Ports: service.Endpoint?.Ports ?? EndpointSpec?.Ports },
     TaskTemplate: {
-      ContainerSpec: { ...TaskTemplate.ContainerSpec!, Mounts, Healthcheck: { Test: ['NONE'] } },
+      ContainerSpec: { ...TaskTemplate.ContainerSpec!, Mounts, Healthcheck: { Test } },
       Networks,
       Placement: { Constraints: [`node.role==${role}`] },
     },
   };
 }
+
+/** The number of copied services that surely fit into a subnet of the default size. */
+const servicesPerSubnet = 50;
 
 export async function copyServices(
   trial: TrialCluster,
@@ -51,16 +57,23 @@ export async function copyServices(
 ): Promise<void> {
   const containers = services.map(({ Spec }) => Spec.TaskTemplate.ContainerSpec!);
   for (const { Image = '' } of containers) trial.provideImage(Image);
-  const used = new Set(services.flatMap((service) => attachmentsOf(service).map(({ Target }) => Target)));
+  const used = groupBy(services.flatMap(attachmentsOf), ({ Target }) => Target);
   const networks = swarm.cluster.networks?.filter(({ Id, Name }) => used.has(Id) || used.has(Name));
+  const publishers = services.filter(({ Endpoint }) => Endpoint?.Ports?.length);
+  const ingress =
+    swarm.cluster.networks?.filter(({ Ingress }) => Ingress && publishers.length > servicesPerSubnet) ?? [];
+  const crowded = [...(networks ?? []).filter(({ Id }) => (used.get(Id)?.length ?? 0) > servicesPerSubnet), ...ingress];
   const secrets = new Set(containers.flatMap(({ Secrets }) => Secrets?.map(({ SecretName }) => SecretName) ?? []));
   const configs = new Set(containers.flatMap(({ Configs }) => Configs?.map(({ ConfigName }) => ConfigName) ?? []));
   const renamed = new Set(services.filter(hasOtherAliases));
   await copyCluster(trial, {
     // The copy chooses its own subnets, so that none is full or overlaps.
-    networks: networks?.map((network) => ({ ...network, IPAM: { ...network.IPAM, Config: [] } })),
+    networks: [...(networks ?? []), ...ingress].map((network) => {
+      const Config = crowded.includes(network) ? [{ Subnet: `10.${255 - crowded.indexOf(network)}.0.0/19` }] : [];
+      return { ...network, IPAM: { ...network.IPAM, Config } };
+    }),
     secrets: [...secrets].map((Name) => ({ Spec: { Name } }) as Secret),
-    configs: [...configs].map((Name) => swarm.config(Name) ?? ({ Spec: { Name } } as Config)),
+    configs: [...configs].map((Name) => swarm.relations.config(Name) ?? ({ Spec: { Name } } as Config)),
     services: services.map((service) => {
       const { ID, Version, CreatedAt, UpdatedAt, PreviousSpec } = service;
       const Spec = reduced(swarm, service, renamed.has(service) ? PreviousSpec!.TaskTemplate.Networks : undefined);

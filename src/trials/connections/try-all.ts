@@ -1,6 +1,7 @@
 // Tries all connections of a copy: once for the doctor, or before and after a change.
 import type { Service } from '../../api';
 import { stackOf } from '../../diagnosis/observation';
+import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { isStarting } from '../../simulation/daemon/containers/processes/unknown-work';
 import type { TrialCluster } from '../copy/trial-cluster';
@@ -9,12 +10,13 @@ import { connectionsOf } from './collect';
 import type { ComparedConnections } from './compare';
 import { compareConnections } from './compare';
 import type { Connection, Outcome, TriedConnection } from './connection';
+import { connectionKey } from './connection';
 import { CopyView } from './copy-view';
 import { notChecked, unknownSetup } from './outcomes';
 import { tryConnection } from './try';
 
 /** The most connections that are tried, to bound the time. Further connections are reported as "not checked". */
-export const maxConnections = 2_000;
+export const maxConnections = 5_000;
 
 /** A filter for services. A connection is tried if it starts or ends at a selected service. */
 export type ServiceScope = (service: Service) => boolean;
@@ -24,37 +26,48 @@ export const inStack =
   (service) =>
     stack === undefined || stackOf(service) === stack;
 
-export function withOutcome(declared: Declared, outcome: Outcome): TriedConnection {
-  const { isDoubtful: _, isUdp: __, backend: ___, ...connection } = declared;
+export function withOutcome({ detail: _, ...connection }: Declared, outcome: Outcome): TriedConnection {
   return { ...connection, ...outcome };
 }
 
-/** Tries the connections in a scope. `known` may return an outcome that needs no new attempt. */
-export async function tryAll(
+/** Returns true if a connection starts or ends in a scope, or is a route of a proxy in that scope. */
+function touches(copy: CopyView, scope: ServiceScope, { kind, service, host }: Connection): boolean {
+  return [copy, copy.earlier].some((view) => {
+    const client = view?.services.get(service);
+    if (!view || !client) return false;
+    if (scope(client)) return true;
+
+    if (kind === 'route') return view.routesOwnedBy(service).some(({ proxy }) => scope(view.service(proxy.service)));
+    return view.names.meant(client, host).some(scope);
+  });
+}
+
+const declaredIn = (copy: CopyView): Declared[] =>
+  copy.names.services.flatMap((service) => connectionsOf(copy, service));
+
+/** Tries the connections in a scope. */
+export function tryAll(copy: CopyView, scope: ServiceScope): Promise<TriedConnection[]> {
+  return tryEach(
+    copy,
+    declaredIn(copy).filter((connection) => touches(copy, scope, connection)),
+  );
+}
+
+/** `known` may return an outcome that needs no new attempt. */
+async function tryEach(
   copy: CopyView,
-  scope: ServiceScope,
+  connections: readonly Declared[],
   known?: (connection: Declared) => Outcome | undefined,
 ): Promise<TriedConnection[]> {
-  const { names } = copy;
-  const earlier = copy.earlier?.names;
-  // If a Traefik proxy is in scope, all routes are tried.
-  const hasRouter = copy.routers.some(({ task }) => scope(copy.service(task.service)));
-  const tooMany = notChecked(say('Only the first {0} connections are tried.', maxConnections));
+  const tooMany = notChecked(say('Only the first {0} connections are tried.', maxConnections), 'too-many');
   const tried: TriedConnection[] = [];
-  for (const service of names.services) {
-    const counts = ({ kind, host }: Connection) =>
-      scope(service) ||
-      (kind === 'route' ? hasRouter : [names, earlier].some((index) => index?.meant(service, host).some(scope)));
-    const backends = copy.proxyOf(service.Spec.Name)?.backends?.();
-    for (const connection of connectionsOf(service, names, earlier, backends).filter(counts))
-      tried.push(
-        withOutcome(
-          connection,
-          tried.length < maxConnections ? (known?.(connection) ?? attempt(copy, connection)) : tooMany,
-        ),
-      );
+
+  for (const connection of connections) {
+    const outcome = tried.length < maxConnections ? (known?.(connection) ?? attempt(copy, connection)) : tooMany;
+    tried.push(withOutcome(connection, outcome));
     await copy.trial.yieldToHost();
   }
+
   return tried;
 }
 
@@ -89,11 +102,37 @@ export async function compareAroundChange(
   scope: ServiceScope = () => true,
   isAssumed: (connection: Connection) => boolean = () => false,
 ): Promise<() => Promise<ComparedConnections>> {
+  // Any connection may change, as through a shared middleware. Those in the scope come first, because of the limit.
+  const ordered = (copy: CopyView) => {
+    const groups = groupBy(declaredIn(copy), (connection) => touches(copy, scope, connection));
+    return [...(groups.get(true) ?? []), ...(groups.get(false) ?? [])];
+  };
+
   const old = new CopyView(trial);
-  const before = { copy: old, tried: await tryAll(old, scope) };
+  const before = await tryEach(old, ordered(old));
+
   return async () => {
     const now = await whenListening(trial, old);
-    return compareConnections(before, { copy: now, tried: await tryAll(now, scope) }, () => true, isAssumed);
+    const after = await tryEach(now, ordered(now), untouchedOutcomes(old, before, now));
+    const isOwn = (connection: Connection) => touches(now, scope, connection);
+    return compareConnections({ copy: old, tried: before }, { copy: now, tried: after }, isOwn, isAssumed);
+  };
+}
+
+/** A name that worked still works if a change affected neither its client nor any service with that name. */
+function untouchedOutcomes(old: CopyView, before: readonly TriedConnection[], now: CopyView) {
+  const results = new Map(before.map((tried) => [connectionKey(tried), tried]));
+  const isUntouched = (name: string) =>
+    old.services.get(name)?.Spec === now.services.get(name)?.Spec &&
+    old.tasksOf(name)[0]?.container === now.tasksOf(name)[0]?.container;
+
+  return (connection: Declared): Outcome | undefined => {
+    const { kind, service, host } = connection;
+    const earlier = results.get(connectionKey(connection));
+    if (kind !== 'reference' || earlier?.result !== 'works' || !earlier.leadsTo?.length) return undefined;
+
+    const owners = now.names.near(now.service(service), host).map(({ Spec }) => Spec.Name);
+    return [service, ...earlier.leadsTo, ...owners].every(isUntouched) ? earlier : undefined;
   };
 }
 

@@ -18,14 +18,17 @@ import {
   fails,
   failsBy,
   maybeUnused,
+  noKnownCause,
   noTaskOutcome,
   notChecked,
+  partly,
   unknownSetup,
   works,
   worksInPart,
   worstOf,
 } from './outcomes';
-import { hasUnknownSetup, portsInsteadOf, surelyListens } from './ports';
+import { hasUnknownSetup, hintedPorts, listensOnlyOnLoopback, portsInsteadOf, surelyListens } from './ports';
+import { fitsProtocol } from './protocols';
 
 /** An address from a range for documentation. In the simulation it stands for a host outside the swarm. */
 const outsideAddress = '203.0.113.1';
@@ -33,18 +36,25 @@ const outsideAddress = '203.0.113.1';
 /** Problems that a trace can report for a working connection, and that therefore explain no failure. */
 const harmless = new Set(['hidden-client', 'kept-connection', 'idle-timeout', 'ambiguous-name']);
 
-export function tryName(copy: CopyView, task: RunningTask, host: string, port: number | undefined): Outcome {
+interface Destination {
+  readonly host: string;
+  readonly port: number | undefined;
+  /** The protocol or URL scheme that the client uses, if it is known. */
+  readonly protocol?: string | undefined;
+}
+
+export function tryName(copy: CopyView, task: RunningTask, destination: Destination): Outcome {
   // Clients on the same node and networks take the same path, so one success is cached for all of them.
   const { DnsSearch, ExtraHosts } = task.container.hostConfig;
   const networks = task.container.task?.endpoints.map(({ networkID }) => networkID);
-  const way = JSON.stringify([host, port, task.engine.name, networks]);
-  if (DnsSearch?.length || ExtraHosts?.length) return followName(copy, task, host, port);
-  const outcome = copy.successes.get(way) ?? followName(copy, task, host, port);
+  const way = JSON.stringify([destination, task.engine.name, networks]);
+  if (DnsSearch?.length || ExtraHosts?.length) return followName(copy, task, destination);
+  const outcome = copy.successes.get(way) ?? followName(copy, task, destination);
   if (outcome.result === 'works' && outcome.leadsTo) copy.successes.set(way, outcome);
   return outcome;
 }
 
-function followName(copy: CopyView, task: RunningTask, host: string, port: number | undefined): Outcome {
+function followName(copy: CopyView, task: RunningTask, { host, port = 0, protocol = 'tcp' }: Destination): Outcome {
   const addresses = isAddress(host) ? [host] : hostAddresses(task.container.serverProcess()!, host);
   const reached = groupBy(addresses, (address) => copy.ownerOf(address));
   reached.delete(undefined);
@@ -55,13 +65,13 @@ function followName(copy: CopyView, task: RunningTask, host: string, port: numbe
   const outcomes = leadsTo.map((service) => {
     const [target] = copy.tasksOf(service);
     if (!target) return stopped(copy.service(service));
-    const asked = port === undefined || hasUnknownSetup(target.container) ? 0 : port;
-    return outcomeOfTrace(
-      copy,
-      traceConnection(task.engine, task.container, reached.get(service)![0]!, asked),
-      target,
-      asked,
-    );
+
+    const asked = hasUnknownSetup(target.container) ? 0 : port;
+    const trace = traceConnection(task.engine, task.container, reached.get(service)![0]!, asked);
+    const outcome = outcomeOfTrace(copy, trace, target, port);
+    if (outcome.result !== 'works' || asked === 0 || fitsProtocol(target.container, port, protocol)) return outcome;
+
+    return partly('other-protocol', say('{0} may not speak {1} on port {2}.', service, protocol, port));
   });
   return { ...shared, ...worstOf(outcomes), leadsTo };
 }
@@ -73,10 +83,22 @@ export function outcomeOfTrace(copy: CopyView, response: LabHttpResponse, target
   const hasArrived = outcome === 'answer' || (outcome === 'refused' && !isOfBalancer);
   if (!hasArrived) {
     const trouble = troubles.find(({ kind }) => !harmless.has(kind));
-    return trouble ? failsBy(trouble) : notChecked(say('The copy gives no answer, and knows no cause.'));
+    return trouble ? failsBy(trouble) : noKnownCause;
   }
-  if (port === 0 || hasUnknownSetup(container)) return worksInPart;
+
+  if (port === 0) return worksInPart;
+  if (hasUnknownSetup(container)) return judgeUnknownServer(target, port);
   if (outcome === 'answer') return surelyListens(container, port) ? works : worksInPart;
+
+  if (listensOnlyOnLoopback(container, port)) {
+    const cause = say(
+      '{0} listens on port {1} only at its loopback address, which no other container reaches.',
+      service,
+      port,
+    );
+    return fails('loopback-only', cause, say('Let {0} listen on 0.0.0.0.', service));
+  }
+
   const others = isStarting(container, copy.trial.clock * 1_000) ? [] : portsInsteadOf(container, port);
   if (others.length === 0)
     return notChecked(say("The copy doesn't know whether {0} listens on port {1}.", service, port));
@@ -84,6 +106,22 @@ export function outcomeOfTrace(copy: CopyView, response: LabHttpResponse, target
     'port-not-served',
     say('{0} refuses connections on port {1}. It listens on {2}.', service, port, shortList(others.map(String))),
     say('Use port {0}, or let {1} listen on {2}.', others[0]!, service, port),
+  );
+}
+
+/** Names the port that an unknown server's own settings suggest, if its client uses another. It may have both. */
+function judgeUnknownServer({ service, container }: RunningTask, port: number): Outcome {
+  const { variable, checked } = hintedPorts(container);
+  if (variable === port) return worksInPart;
+
+  if (variable !== undefined) {
+    return partly('other-port', say('The connection uses port {0}, but {1} has PORT={2}.', port, service, variable));
+  }
+  if (checked.length === 0 || checked.includes(port)) return worksInPart;
+
+  return partly(
+    'other-port',
+    say('The connection uses port {0}, but the health check of {1} uses {2}.', port, service, checked.join(', ')),
   );
 }
 

@@ -7,11 +7,12 @@ import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import type { ClusterView } from '../../stack/checks';
 import { TrialCluster } from '../copy/trial-cluster';
 import type { Declared } from './collect';
-import { connectionsOf } from './collect';
+import { connectionsInSpec } from './collect';
 import type { TriedConnection } from './connection';
 import { connectionKey } from './connection';
-import { isProxy, maxCopiedServices, OriginalSwarm } from './original';
+import { maxCopiedServices, OriginalSwarm } from './original';
 import { notChecked } from './outcomes';
+import { isFileProxy } from './roles';
 import { copyServices, machinesFor, startTime } from './small-copy';
 import { tryConnection } from './try';
 import { inStack, tryAll, whenListening, withOutcome } from './try-all';
@@ -24,24 +25,26 @@ export interface CopyTrialOptions {
   readonly profile?: ProfileName | undefined;
   /** A simulated swarm's state from `client.lab.state()`, which makes the copy exact. */
   readonly state?: readonly string[] | undefined;
+  /** The most services to copy. */
+  readonly maxServices?: number;
   readonly signal?: AbortSignal | undefined;
 }
 
 /** Returns the results of a swarm's or a stack's connections. It makes no copy if there is nothing to try. */
 export async function tryOnCopy(options: CopyTrialOptions): Promise<TriedConnection[]> {
-  const { cluster, stack, host, profile, state, signal } = options;
-  const swarm = new OriginalSwarm(cluster);
+  const { cluster, stack, host, profile, state, signal, maxServices = maxCopiedServices } = options;
+  const swarm = new OriginalSwarm(cluster, state !== undefined);
   const scope = inStack(stack);
-  const declared = new Map(swarm.services.filter(scope).map((own) => [own, connectionsOf(own, swarm.names)]));
-  const { clients, copied } = swarm.select(declared);
-  const tooMany = notChecked(say('The copy holds at most {0} services. Name one stack.', maxCopiedServices));
+  const declared = new Map(swarm.services.filter(scope).map((own) => [own, connectionsInSpec(own, swarm.names)]));
+  const { clients, copied } = swarm.select(declared, maxServices);
+  const tooMany = notChecked(say('The copy holds at most {0} services. Name one stack.', maxServices));
   let tried: TriedConnection[] = [];
   if (clients.size > 0) {
     const trial = await TrialCluster.open({ host, profile, state, nodes: machinesFor(copied) });
     try {
       if (!state) await copyServices(trial, swarm, copied);
       const failing = copied.filter((service) => isFailing(trial, service));
-      const upstreams = await Promise.all(failing.filter(isProxy).map((proxy) => lostUpstreamOf(trial, proxy)));
+      const upstreams = await Promise.all(failing.filter(isFileProxy).map((proxy) => lostUpstreamOf(trial, proxy)));
       // Replace each program that doesn't stay up with a plain server, so that the connections of a crashing client can
       // be tried too.
       for (const { Spec } of failing) trial.changePrecedents(Spec.Name, () => [{ Kind: 'runs', When: {} }]);
@@ -49,7 +52,10 @@ export async function tryOnCopy(options: CopyTrialOptions): Promise<TriedConnect
       signal?.throwIfAborted();
       const copy = await whenListening(trial);
       const lost = upstreams.flat().map((upstream) => withOutcome(upstream, tryConnection(copy, upstream)));
-      tried = [...(await tryAll(copy, ({ Spec }) => clients.has(Spec.Name))), ...lost];
+      const isLost = ({ service, host }: TriedConnection) =>
+        lost.some((one) => one.service === service && one.host === host);
+      const others = await tryAll(copy, ({ Spec }) => clients.has(Spec.Name));
+      tried = [...others.filter((connection) => !isLost(connection)), ...lost];
     } finally {
       await trial.close();
     }

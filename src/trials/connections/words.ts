@@ -22,7 +22,7 @@ export function distinctBrokenConnections(connections: readonly TriedConnection[
 
 /** Returns the working connections whose name leads to several services. Their `cause` says so. */
 export const sharedNameConnections = (connections: readonly TriedConnection[]): TriedConnection[] =>
-  connections.filter(({ result, cause }) => result === 'works' && cause);
+  connections.filter(({ result, code, cause }) => result === 'works' && cause && !code);
 
 /** Formats a connection and the place that declares it: "shop_web → db:5432 (DB_URL)". */
 export function connectionTitle({
@@ -43,18 +43,63 @@ export function connectionTitle({
 export const connectionLine = (connection: TriedConnection): Message =>
   connection.cause ? say('{0}: {1}', [connectionTitle(connection)], [connection.cause]) : connectionTitle(connection);
 
-/** Counts the connections that aren't broken: "14 connections work, 3 not checked." Undefined if there are none. */
+/** Counts the connections that aren't broken: "14 connections work, 2 partly checked, 3 not checked." */
 export function connectionCounts(connections: readonly TriedConnection[]): Message | undefined {
-  const working = connections.filter(({ result }) => result === 'works');
+  const passed = connections.filter(({ result }) => result === 'works');
+  const partial = passed.filter(({ isPartial }) => isPartial).length;
+  const working = passed.length - partial;
   const unchecked = connections.filter(({ result }) => result === 'not checked').length;
-  if (working.length === 0) {
+
+  if (passed.length === 0) {
     if (unchecked === 0) return undefined;
     return unchecked === 1 ? say('1 connection is not checked.') : say('{0} connections are not checked.', unchecked);
   }
-  const work = working.length === 1 ? say('1 connection works') : say('{0} connections work', working.length);
-  const counts = unchecked === 0 ? say('{0}.', [work]) : say('{0}, {1} not checked.', [work], unchecked);
-  const partial = working.filter(({ isPartial }) => isPartial).length;
-  return partial === 0 ? counts : say('{0} For {1}, only the name and the network were tried.', [counts], partial);
+
+  const counts = [passedCounts(working, partial)];
+  return unchecked === 0 ? say('{0}.', counts) : say('{0}, {1} not checked.', counts, unchecked);
+}
+
+function passedCounts(working: number, partial: number): Message {
+  if (working === 0) {
+    return partial === 1 ? say('1 connection is partly checked') : say('{0} connections are partly checked', partial);
+  }
+
+  const work = working === 1 ? say('1 connection works') : say('{0} connections work', working);
+  return partial === 0 ? work : say('{0}, {1} partly checked', [work], partial);
+}
+
+/** Returns why a connection isn't fully checked. */
+export const openReason = ({ code, cause, isPartial }: TriedConnection): Message =>
+  cause && (code || !isPartial) ? cause : say('Only the name and the network were tried.');
+
+/** The codes of partial results whose causes name a setting, a port or a route, and so differ in kind. */
+const namingCodes = new Set(['unknown-setting', 'other-port', 'other-protocol', 'wrong-service']);
+
+/** Returns one line for each kind of reason why these connections aren't fully checked. `single` words a lone one. */
+export function reasonLines(connections: readonly TriedConnection[], single = (line: Message) => line): Message[] {
+  const kindOf = (connection: TriedConnection) =>
+    namingCodes.has(connection.code ?? '') ? english(openReason(connection)) : openReason(connection).text;
+
+  return [...groupBy(connections, kindOf).values()].flatMap(([first, ...others]) => {
+    if (!first) return [];
+
+    const line = say('{0}: {1}', [connectionTitle(first)], [openReason(first)]);
+    return others.length > 0 ? say('{0} connections, such as {1}', others.length + 1, [line]) : single(line);
+  });
+}
+
+/** Returns the notes about the connections that aren't broken: shared names, the counts, and what wasn't checked. */
+export function connectionNotes(connections: readonly TriedConnection[]): Message[] {
+  const counts = connectionCounts(connections);
+  const partial = reasonLines(connections.filter(({ isPartial }) => isPartial));
+  const unchecked = reasonLines(connections.filter(({ result }) => result === 'not checked'));
+
+  return [
+    ...sharedNameConnections(connections).map(connectionLine),
+    ...(counts ? [counts] : []),
+    ...partial.map((line) => say('Partly checked: {0}', [line])),
+    ...unchecked.map((line) => say('Not checked: {0}', [line])),
+  ];
 }
 
 const checkCodes: Readonly<Record<string, readonly string[]>> = {

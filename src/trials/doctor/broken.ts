@@ -7,9 +7,15 @@ import { stackOf } from '../../diagnosis/observation';
 import { replicasOf } from '../../diagnosis/slots';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
-import { english, say } from '../../formats/message';
+import { say } from '../../formats/message';
 import type { TriedConnection } from '../connections/connection';
-import { connectionCodes, connectionLine, connectionTitle, distinctBrokenConnections } from '../connections/words';
+import {
+  connectionCodes,
+  connectionLine,
+  connectionTitle,
+  distinctBrokenConnections,
+  reasonLines,
+} from '../connections/words';
 import type { Risk } from './risks';
 import { failuresByService } from './risks';
 
@@ -73,19 +79,20 @@ export function withoutConnectionRisks(risks: readonly Risk[], connections: read
   );
   // A broken connection also covers check's `unknown-name` for the same host, which the copy may resolve because it
   // contains all stacks.
-  const shows = (connection: TriedConnection, { code, message }: Risk) =>
+  const shows = (connection: TriedConnection, { code, host }: Risk) =>
     connection.kind === 'reference'
-      ? [...connectionCodes(connection), 'unknown-name'].includes(code) && english(message).includes(connection.host)
+      ? [...connectionCodes(connection), 'unknown-name'].includes(code) && host === connection.host
       : connectionCodes(connection).includes(code);
   return risks.filter((risk) => !broken.get(risk.name)?.some((connection) => shows(connection, risk)));
 }
 
-/** Returns one line for each reason why connections weren't checked. */
+/** Returns one line for each reason why connections weren't checked, and for each doubt that a partial result names. */
 export function uncheckedConnections(connections: readonly TriedConnection[]): Message[] {
   const open = connections.filter(({ result, code }) => result === 'not checked' && code !== 'no-task');
-  return [...groupBy(open, ({ cause }) => cause?.text).values()].map((group) =>
-    group.length > 1
-      ? say('{0} connections, such as {1}', group.length, [connectionLine(group[0]!)])
-      : say('A connection: {0}', [connectionLine(group[0]!)]),
-  );
+  const partial = connections.filter(({ isPartial, code }) => isPartial && code);
+
+  return [
+    ...reasonLines(open, (line) => say('A connection: {0}', [line])),
+    ...reasonLines(partial).map((line) => say('Partly checked: {0}', [line])),
+  ];
 }

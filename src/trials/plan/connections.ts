@@ -9,12 +9,11 @@ import type { ServiceScope } from '../connections/try-all';
 import { compareAroundChange, inStack } from '../connections/try-all';
 import {
   connectionCodes,
-  connectionCounts,
   connectionData,
   connectionLine,
+  connectionNotes,
   distinctBrokenConnections,
   isNewlyBroken,
-  sharedNameConnections,
 } from '../connections/words';
 import type { TrialCluster } from '../copy/trial-cluster';
 
@@ -41,8 +40,8 @@ export interface PlannedConnections {
   /** What the change does to connections, worst first. `broken` and `taken` are in `brokenConnections` too. */
   readonly connectionChanges?: readonly ConnectionChange<string>[];
   /**
-   * Notes for the plan: the host names that resolve to several services, and the counts of working and unchecked
-   * connections.
+   * Notes for the plan: the host names that resolve to several services, the counts of connections, and the
+   * reasons why some aren't fully checked.
    */
   readonly connectionNotes?: readonly string[];
 }
@@ -131,8 +130,6 @@ export function plannedConnections(
       message: words(message),
       fix: fix && words(fix),
     })),
-    connectionNotes: [...sharedNameConnections(connections).map(connectionLine), connectionCounts(connections) ?? []]
-      .flat()
-      .map(words),
+    connectionNotes: connectionNotes(connections).map(words),
   };
 }

@@ -1,47 +1,108 @@
-import type { Service } from '../../api';
+// Speeds up trials on large swarms, by leaving out the services that neither affect a change nor are affected by it.
+import type { Service, ServiceSpec } from '../../api';
+import { isTerminal } from '../../api';
+import { attachmentsOf } from '../../diagnosis/observation';
 import type { ClusterView } from '../../stack/checks';
-import type { ComposeConfig } from '../../stack/compose/types';
+import type { ComposeConfig, ComposeService } from '../../stack/compose/types';
 import { scopedName, stackLabel } from '../../stack/convert/namespace';
 import { joinedNetworks, networkName } from '../../stack/convert/objects';
+import { Relations } from '../connections/relations';
+import { isFileProxy } from '../connections/roles';
 
 /** A swarm with up to this many services is copied whole, so that tasks get the same nodes as in the original. */
 const fewServices = 100;
 
-/** Drops the services of a large swarm that can't affect a stack, on its present networks or its future ones. */
+/** Drops the services of a large swarm that have nothing to do with a stack, as it is or as it will be. */
 export function neighbourhood(cluster: ClusterView, config: ComposeConfig, stack: string): ClusterView {
+  const { services = [], nodes = [] } = cluster;
+  if (services.length <= fewServices) return cluster;
+
   // Also keep any service with the stack's prefix, because it may cause a name conflict.
   const isOwn = ({ Spec }: Service) =>
     Spec.Labels?.[stackLabel] === stack || Spec.Name.startsWith(scopedName(stack, ''));
-  const present = cluster.services?.filter(isOwn).flatMap(({ Spec }) => Spec.TaskTemplate.Networks ?? []) ?? [];
-  return servicesNear(cluster, isOwn, [
-    ...present.map(({ Target = '' }) => Target),
-    ...joinedNetworks(config).map((key) => networkName(stack, key, config.networks[key])),
-  ]);
+  const ids = new Map(cluster.networks?.map(({ Id, Name }) => [Name, Id]));
+  const idOf = (key: string) => {
+    const name = networkName(stack, key, config.networks[key]);
+    return ids.get(name) ?? name;
+  };
+
+  const present = services.filter(isOwn).flatMap(attachmentsOf);
+  const networks = new Set([...present.map(({ Target = '' }) => Target), ...joinedNetworks(config).map(idOf)]);
+  const future = Object.entries(config.services).map(([key, service]) => sketchOf(stack, key, service, idOf));
+
+  // All neighbours matter if the stack's files may name them, or if they may leave no addresses for its tasks.
+  const wanted = Object.values(config.services);
+  const demand = wanted.reduce((sum, { deploy }) => sum + 1 + 2 * Number(deploy?.replicas ?? nodes.length), 0);
+  const whole = [...networks].filter((id) => wanted.some(hasFiles) || freeAddresses(cluster, id) < demand);
+  return servicesNear(cluster, isOwn, whole, future);
+}
+
+const hasFiles = ({ configs, secrets, volumes }: ComposeService): boolean =>
+  Boolean(configs?.length || secrets?.length || volumes?.some(({ type }) => type === 'bind'));
+
+/** Returns the parts of a service's future spec in which `Relations` looks for names. */
+function sketchOf(stack: string, key: string, service: ComposeService, idOf: (network: string) => string): Service {
+  const { image, hostname, environment, entrypoint, command, healthcheck, deploy, networks = {} } = service;
+  const keys = Object.keys(networks);
+  const Networks = (keys.length > 0 ? keys : ['default']).map((network) => ({
+    Target: idOf(network),
+    Aliases: [key, ...(networks[network]?.aliases ?? [])],
+  }));
+  const Args = [Object.values(environment ?? {}), entrypoint, command, healthcheck?.test].flat().map(String);
+
+  const Spec: ServiceSpec = {
+    Name: scopedName(stack, key),
+    Labels: { ...deploy?.labels, [stackLabel]: stack },
+    TaskTemplate: { ContainerSpec: { Image: image, Hostname: hostname, Args }, Networks },
+  };
+  return { Spec } as Service;
+}
+
+/** Returns a lower bound of a network's free addresses. Each service, task and node on it takes one. */
+function freeAddresses({ networks = [], services = [], nodes = [], tasks }: ClusterView, id: string): number {
+  const [range] = networks.find(({ Id }) => Id === id)?.IPAM.Config ?? [];
+  const prefixLength = Number((range?.IPRange || range?.Subnet)?.split('/')[1]);
+  if (!tasks || !prefixLength) return 0;
+
+  const attached = new Set(
+    services.filter((service) => attachmentsOf(service).some(({ Target }) => Target === id)).map(({ ID }) => ID),
+  );
+  const live = tasks.filter(({ ServiceID = '', Status }) => attached.has(ServiceID) && !isTerminal(Status.State));
+  const reserved = 3;
+  return 2 ** (32 - prefixLength) - reserved - attached.size - live.length - nodes.length;
 }
 
 /**
- * Speeds up trials on large swarms by dropping the other services that are on none of the `shared` networks (names or
- * IDs), publish no port, reserve nothing and define no middleware for Traefik.
+ * Keeps the changed services, those on the `shared` networks (names or IDs), those that compete for ports or nodes, and
+ * those that a connection or a proxy ties to the change. `future` holds the changed services as they will be.
  */
 export function servicesNear(
   cluster: ClusterView,
   isOwn: (service: Service) => boolean,
   shared: readonly string[],
+  future: readonly Service[] = [],
 ): ClusterView {
   const { services = [], networks = [] } = cluster;
   if (services.length <= fewServices) return cluster;
+
   const joined = new Set(shared);
   const near = new Set([...joined, ...networks.flatMap(({ Id, Name }) => (joined.has(Name) ? [Id] : []))]);
+
+  const relations = new Relations([...services, ...future], cluster.configs);
+  const changed = [...services.filter(isOwn), ...future];
+  const related = relations.withNeeds(relations.withDependents(changed));
+
+  // The files of a proxy beside the change may be unknown here, and still be in the copy.
+  const ownNetworks = new Set(changed.flatMap(attachmentsOf).map(({ Target }) => Target));
   const matters = (service: Service): boolean => {
     const { Spec, Endpoint } = service;
     const { Networks = [], Resources, Placement } = Spec.TaskTemplate;
     return (
-      isOwn(service) ||
+      related.has(service) ||
       [...(Endpoint?.Ports ?? []), ...(Spec.EndpointSpec?.Ports ?? [])].length > 0 ||
       Object.values(Resources?.Reservations ?? {}).some(Boolean) ||
       (Placement?.MaxReplicas ?? 0) > 0 ||
-      Object.keys(Spec.Labels ?? {}).some((label) => /^traefik\.\w+\.middlewares\./i.test(label)) ||
-      Networks.some(({ Target = '' }) => near.has(Target))
+      Networks.some(({ Target = '' }) => near.has(Target) || (ownNetworks.has(Target) && isFileProxy(service)))
     );
   };
   return { ...cluster, services: services.filter(matters) };

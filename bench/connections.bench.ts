@@ -1,0 +1,133 @@
+/**
+ * Measures `doctor` and `plan` on 600 services behind Traefik, which have 900 connections. `EARLIER=FOLDER` names a
+ * built checkout to compare with. Goals, against a release that copies 100 services and sends no requests: `doctor`
+ * tries every connection in at most twice the time, `plan` takes at most half the time, and both stay below 500 MB.
+ */
+import { spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import { nodeTimers } from '../src/simulation/engine/listeners/host-timers';
+import { loadStack } from '../src/stack/compose/load';
+import { deployStack } from '../src/stack/deploy/deploy';
+import { readSnapshot } from '../src/stack/snapshot/read-swarm';
+import { tryOnCopy } from '../src/trials/connections/try-on-copy';
+import { TrialCluster } from '../src/trials/copy/trial-cluster';
+import type { Result } from './result';
+
+const { EARLIER } = process.env;
+const stacks = 150;
+const rounds = 3;
+const networks = { edge: { external: true } };
+
+const proxy = {
+  image: 'traefik:v3.6',
+  command: [
+    '--providers.swarm.network=edge',
+    '--providers.swarm.exposedbydefault=false',
+    '--entrypoints.web.address=:80',
+  ],
+  ports: ['80:80'],
+  networks: ['edge'],
+  volumes: ['/var/run/docker.sock:/var/run/docker.sock:ro'],
+  deploy: { placement: { constraints: ['node.role==manager'] } },
+};
+
+/** Returns a stack file with four services, two routes and four names in variables. */
+function shop(stack: string, image = 'nginx:1.27'): string {
+  const routed = (name: string) => ({
+    image: 'nginx:1.27',
+    networks: ['edge', 'default'],
+    environment: { DB_URL: 'postgres://db/shop', CACHE_URL: 'redis://cache' },
+    deploy: {
+      labels: [
+        'traefik.enable=true',
+        `traefik.http.routers.${stack}-${name}.rule=Host(\`${name}.${stack}.test\`)`,
+        `traefik.http.services.${stack}-${name}.loadbalancer.server.port=80`,
+      ],
+    },
+  });
+  const services = {
+    web: { ...routed('web'), image },
+    api: routed('api'),
+    db: { image: 'postgres:17', environment: { POSTGRES_PASSWORD: 'x' } },
+    cache: { image: 'redis:7' },
+  };
+  return JSON.stringify({ networks, services });
+}
+
+async function snapshotOfShops() {
+  const trial = await TrialCluster.open({ host: nodeTimers, nodes: 10 });
+  const silent = { read: () => Promise.reject(new Error('no file')), out() {}, err() {} };
+  const deploy = (stack: string, text: string) => {
+    const { config } = loadStack({ files: [{ name: 'stack.yml', text }], folder: '/', env: {} });
+    return deployStack(trial.client, config, { stack }, silent);
+  };
+
+  await trial.client.networks.create({
+    Name: 'edge',
+    Driver: 'overlay',
+    IPAM: { Config: [{ Subnet: '10.200.0.0/16' }] },
+  });
+  await deploy('front', JSON.stringify({ networks, services: { proxy } }));
+  for (let index = 0; index < stacks; index++) await deploy(`s${index}`, shop(`s${index}`));
+  await trial.pass(10 * 60_000);
+
+  const snapshot = await readSnapshot(trial.client, true);
+  await trial.close();
+  return snapshot;
+}
+
+function write(name: string, text: string): string {
+  const file = path.join(__dirname, name);
+  fs.writeFileSync(file, text);
+  return file;
+}
+
+/** Returns the least processor time of several runs of a checkout's program, and their most memory. */
+function measure(checkout: string, args: readonly string[]) {
+  const reporter = write(
+    'usage.cjs',
+    "process.on('exit', () => require('fs').writeSync(3, JSON.stringify(process.resourceUsage())));",
+  );
+  const program = path.resolve(checkout, 'dist/swarmscope.js');
+
+  const usages = Array.from({ length: rounds }, (): NodeJS.ResourceUsage => {
+    const { status, output } = spawnSync(process.execPath, ['-r', reporter, program, ...args], {
+      stdio: ['ignore', 'ignore', 'inherit', 'pipe'],
+    });
+    if (status !== 0) throw new Error(`${program} ${args.join(' ')} ends with ${status}`);
+    return JSON.parse(String(output[3]));
+  });
+
+  return {
+    s: Math.min(...usages.map(({ userCPUTime, systemCPUTime }) => userCPUTime + systemCPUTime)) / 1e6,
+    MB: Math.max(...usages.map(({ maxRSS }) => maxRSS)) / 1_024,
+  };
+}
+
+function rows(name: string, args: readonly string[]): Result[] {
+  const own = measure('.', args);
+  const earlier = EARLIER ? measure(EARLIER, args) : undefined;
+
+  return (['s', 'MB'] as const).map((unit) => ({
+    name: `${name}, ${unit === 's' ? 'processor time' : 'memory'}`,
+    unit,
+    value: own[unit],
+    ...(earlier && { anchor: 'earlier', anchorValue: earlier[unit] }),
+  }));
+}
+
+export default async function bench(): Promise<Result[]> {
+  const cluster = await snapshotOfShops();
+  const snapshot = write('shops.json', JSON.stringify(cluster));
+  const changed = write('shop.yml', shop('s7', 'nginx:1.28'));
+
+  const tried = await tryOnCopy({ cluster, host: nodeTimers });
+  const working = tried.filter(({ result, isPartial }) => result === 'works' && !isPartial);
+
+  return [
+    { name: `connections that work, of ${tried.length}`, unit: 'connections', value: working.length },
+    ...rows('doctor of 600 services behind Traefik', ['doctor', '--cluster', snapshot]),
+    ...rows('plan of one changed image there', ['plan', '--cluster', snapshot, '--stack', 's7', changed]),
+  ];
+}

@@ -1,0 +1,156 @@
+// Finds the services on which a service's connections may depend, so that a copy can leave out the others.
+import type { Config, Service } from '../../api';
+import { groupBy } from '../../formats/collections';
+import { decodeUtf8File } from '../../formats/text';
+import { fromBase64 } from '../../simulation/runtime/base64';
+import { SwarmNames } from './names';
+import { hasRouteLabels, isFileProxy, isTunnel, readsRouteLabels } from './roles';
+
+const word = /[\w.-]+/g;
+const urlHost = /(?<=:\/\/)[\w.-]+/g;
+const definingLabel = /^traefik\.\w+\.(?:routers|services|middlewares)\.([^.]+)/i;
+const usingLabel = /^traefik\..*(?:service|middlewares|\.name)$/i;
+const ruleLabel = /^traefik\..*\.rule$/i;
+const traefikLabel = /^traefik\./i;
+const hostMatcher = /(?<!!)\bHost(?:SNI)?\(([^)*]*)\)/gi;
+/** Matches a reference from Traefik's own settings to something that labels define. */
+const labelledName = /[\w-]+(?=@(?:docker|swarm))/g;
+/** Stands for the hosts of a route that may take requests for any host. */
+const anyHost = '*';
+
+/** Many services may repeat one definition of Traefik. A few show that it exists, and whether they agree. */
+const definersPerName = 3;
+
+/** An index of the names that services use, read from their specs. It errs on the side of too many relations. */
+export class Relations {
+  readonly names: SwarmNames;
+  readonly #configs: ReadonlyMap<string, Config>;
+  readonly #proxies: readonly Service[];
+  readonly #routed: readonly Service[];
+  readonly #definers: (name: string) => Service[];
+  readonly #users: (name: string) => Service[];
+  readonly #byHost: (host: string) => Service[];
+  readonly #servers = new Map<Service, readonly Service[]>();
+  #clients: ((server: string) => Service[]) | undefined;
+
+  constructor(
+    readonly services: readonly Service[],
+    configs: readonly Config[] = [],
+  ) {
+    this.names = new SwarmNames(services);
+    this.#configs = new Map(configs.map((config) => [config.Spec.Name, config]));
+    this.#proxies = services.filter(readsRouteLabels);
+    this.#routed = services.filter(hasRouteLabels);
+    this.#definers = indexBy(this.#routed, definedNames);
+    this.#users = indexBy(services, (service) => this.#usedNames(service));
+    this.#byHost = indexBy(this.#routed, routedHosts);
+  }
+
+  config(name: string): Config | undefined {
+    return this.#configs.get(name);
+  }
+
+  /** Returns the text in which a service may name others. */
+  #textOf({ Spec }: Service): string {
+    const { Configs, Env, Command, Args, Healthcheck } = Spec.TaskTemplate.ContainerSpec ?? {};
+    const files = Configs?.map(({ ConfigName }) =>
+      decodeUtf8File(fromBase64(this.config(ConfigName)?.Spec.Data ?? '')),
+    );
+    const addresses = Object.values(Spec.Labels ?? {}).filter((value) => value.includes(':'));
+    return [files, Env, Command, Args, Healthcheck?.Test, addresses].flat().join(' ');
+  }
+
+  /** Returns the names of Traefik's routers, services and middlewares that a service defines or refers to. */
+  #usedNames(service: Service): string[] {
+    const labels = Object.entries(service.Spec.Labels ?? {}).filter(([label]) => usingLabel.test(label));
+    const inSettings = readsRouteLabels(service) ? this.#textOf(service).match(labelledName) : [];
+    return [...definedNames(service), ...labels.flatMap(([, value]) => value.match(word) ?? []), ...(inSettings ?? [])];
+  }
+
+  /** Returns the services that a service names. The names in its labels are for its proxies to resolve. */
+  serversOf(service: Service): readonly Service[] {
+    const known = this.#servers.get(service);
+    if (known) return known;
+
+    const words = [...new Set(this.#textOf(service).match(word))];
+    const inLabels = Object.values(service.Spec.Labels ?? {}).flatMap((value) => value.match(urlHost) ?? []);
+    const servers = [
+      ...words.flatMap((host) => this.names.meant(service, host)),
+      ...this.#proxies.flatMap((proxy) => inLabels.flatMap((host) => this.names.meant(proxy, host))),
+    ];
+    this.#servers.set(service, servers);
+    return servers;
+  }
+
+  /** Returns the services whose routes may take the same requests as a service's own. */
+  #rivalsOf(service: Service): readonly Service[] {
+    const hosts = routedHosts(service);
+    return hosts.length === 0 ? [] : [...hosts, anyHost].flatMap(this.#byHost);
+  }
+
+  /** Returns some services with all that their connections need, except for those in `copied` and their needs. */
+  withNeeds(services: Iterable<Service>, copied: ReadonlySet<Service> = new Set()): Set<Service> {
+    const found = new Set([...services].filter((service) => !copied.has(service)));
+
+    for (const service of found) {
+      const needs = [
+        this.serversOf(service),
+        this.#usedNames(service).flatMap((name) => this.#definers(name).slice(0, definersPerName)),
+        hasRouteLabels(service) ? [...this.#proxies, ...this.#rivalsOf(service)] : [],
+        // These show whether a port that a proxy doesn't publish is used from inside.
+        readsRouteLabels(service) || isFileProxy(service) ? this.#clientsOf(service) : [],
+      ];
+      for (const needed of needs.flat()) if (!copied.has(needed)) found.add(needed);
+    }
+
+    return found;
+  }
+
+  #clientsOf(server: Service): Service[] {
+    this.#clients ??= indexBy(this.services, (client) =>
+      isTunnel(client) ? [anyHost] : this.serversOf(client).map(({ Spec }) => Spec.Name),
+    );
+    return [server.Spec.Name, anyHost].flatMap(this.#clients);
+  }
+
+  /** Returns some services with all whose connections a change of them can touch. */
+  withDependents(changed: readonly Service[]): Set<Service> {
+    const rivals = changed.flatMap((service) =>
+      routedHosts(service).includes(anyHost) ? this.#routed : this.#rivalsOf(service),
+    );
+    const found = new Set(changed);
+
+    for (const service of found) {
+      const dependents = [
+        this.#clientsOf(service),
+        definedNames(service).flatMap(this.#users),
+        readsRouteLabels(service) ? this.#routed : [],
+      ];
+      for (const dependent of dependents.flat()) found.add(dependent);
+    }
+
+    return new Set([...found, ...rivals]);
+  }
+}
+
+function indexBy(services: readonly Service[], keysOf: (service: Service) => readonly string[]) {
+  const entries = services.flatMap((service) => [...new Set(keysOf(service))].map((key) => ({ key, service })));
+  const groups = groupBy(entries, ({ key }) => key);
+  return (key: string): Service[] => groups.get(key)?.map(({ service }) => service) ?? [];
+}
+
+const definedNames = ({ Spec }: Service): string[] =>
+  Object.keys(Spec.Labels ?? {}).flatMap((label) => definingLabel.exec(label)?.[1] ?? []);
+
+/** Returns the hosts for which a service's labels ask for requests. Only Traefik's rules are read. */
+function routedHosts(service: Service): string[] {
+  const labels = Object.entries(service.Spec.Labels ?? {});
+  if (!labels.some(([label]) => traefikLabel.test(label))) return hasRouteLabels(service) ? [anyHost] : [];
+
+  return labels
+    .flatMap(([label, rule]) => (ruleLabel.test(label) ? rule.toLowerCase().split('||') : []))
+    .flatMap((branch) => {
+      const hosts = [...branch.matchAll(hostMatcher)].flatMap(([, list = '']) => list.match(word) ?? []);
+      return hosts.length > 0 ? hosts : anyHost;
+    });
+}

@@ -1,0 +1,178 @@
+// Sends the requests of a proxy's route, follows their redirects, and sees which service answers.
+import { groupBy } from '../../formats/collections';
+import { shownText } from '../../formats/credentials';
+import { say } from '../../formats/message';
+import type { Backend, ProxyVisit, RouteRequest } from '../../simulation/daemon/proxy-routes';
+import { traceConnection } from '../../simulation/engine/lab/http';
+import type { Outcome } from './connection';
+import type { CopyView, ListedRoute } from './copy-view';
+import type { Exchange } from './entrance';
+import { judgeUnpublished, redirectedRequest, sendRequest, urlOf } from './entrance';
+import { bestOf, fails, noKnownCause, notChecked, partly, rankOf, unknownSettings, works, worstOf } from './outcomes';
+import { outcomeOfTrace } from './try-name';
+import { errorAnswer, judgeCalls } from './try-server';
+
+/** A route, with the services and servers that its requests should reach. */
+export interface RouteTrial extends ListedRoute {
+  readonly intended: readonly string[];
+  readonly isMeant?: (server: Backend) => boolean;
+}
+
+const maxRedirects = 10;
+
+/** Tries each host name of a route, until one of its ports and paths works. */
+export function tryRequests(copy: CopyView, trial: RouteTrial): Outcome {
+  const { proxy, route } = trial;
+  const byHost = [...groupBy(route.requests, ({ host }) => host).values()];
+  const outcomes = byHost.flatMap((requests) => tryAlternatives(copy, trial, requests) ?? []);
+
+  const best = bestOf(outcomes);
+  if (!best)
+    return partly(
+      'no-request',
+      say('No request was sent through {0}. Only its way to the server was tried.', proxy.service),
+    );
+
+  // Another route may take one of several host names on purpose.
+  const { result, code = '', cause } = worstOf(outcomes);
+  return best.result === 'works' && result === 'fails' && cause ? { ...best, ...partly(code, cause) } : best;
+}
+
+function tryAlternatives(copy: CopyView, trial: RouteTrial, requests: readonly RouteRequest[]): Outcome | undefined {
+  const outside: Outcome[] = [];
+  const inside: Outcome[] = [];
+
+  for (const request of requests) {
+    const first = sendRequest(trial.proxy, request);
+    const { hops = [], ...outcome } = follow(copy, trial, first, []);
+    const entry = { host: request.host, port: first.published ?? request.port, service: trial.proxy.service };
+
+    const isOutside = first.published !== undefined;
+    (isOutside ? outside : inside).push({ ...outcome, url: shownUrl(first), hops: [entry, ...hops] });
+    if (isOutside && rankOf(outcome) === 0) break;
+  }
+
+  return bestOf(outside) ?? bestOf(inside);
+}
+
+const shownUrl = (exchange: Exchange): string => shownText(urlOf(exchange));
+
+/** Judges an exchange and those to which it redirects. `earlier` holds the exchanges that redirected to it. */
+function follow(copy: CopyView, trial: RouteTrial, exchange: Exchange, earlier: readonly Exchange[]): Outcome {
+  const { request, published, visit } = exchange;
+  const entrance = published === undefined ? judgeUnpublished(copy, trial, request.port) : works;
+  if (!visit) return judgeSilence(copy, trial, exchange, earlier.length > 0);
+
+  const way = [...earlier, exchange];
+  const next = redirectedRequest(trial.proxy, exchange);
+  const isLoop =
+    next !== undefined && (way.length > maxRedirects || way.some((past) => isSameRequest(past.request, next)));
+
+  let outcome: Outcome;
+  if (isLoop && isAnsweredBySettings(visit)) outcome = judgeLoop(trial, exchange, visit);
+  else if (next && visit.end === 'answered' && isServedHere(copy, trial, request, next)) {
+    outcome = follow(copy, trial, sendRequest(trial.proxy, next), way);
+  } else {
+    const wasTaken = earlier.some((past) => past.visit?.route?.id === trial.route.id);
+    outcome = judgeVisit(copy, trial, exchange, visit, wasTaken);
+  }
+
+  const unknown = unknownSettings(trial.proxy.service, [...visit.unknown]);
+  return { ...worstOf([outcome, unknown, entrance]), hops: outcome.hops };
+}
+
+const isSameRequest = (a: RouteRequest, b: RouteRequest): boolean =>
+  a.isTls === b.isTls && a.host === b.host && a.port === b.port && a.path === b.path;
+
+/** Returns true if no imitated program but only the settings of proxies gave the answer. */
+function isAnsweredBySettings({ end, calls }: ProxyVisit): boolean {
+  const behind = calls.findLast(({ purpose }) => purpose === 'forward')?.visit;
+  return end === 'answered' || (behind?.unknown.size === 0 && isAnsweredBySettings(behind));
+}
+
+const isServedHere = (copy: CopyView, { proxy }: RouteTrial, last: RouteRequest, next: RouteRequest): boolean =>
+  next.host === last.host ||
+  copy.routesOf(proxy.service).some(({ route }) => route.requests.some(({ host }) => host === next.host));
+
+/** Withdraws a failure that a setting which isn't simulated may prevent. */
+function ifUnderstood({ proxy, route }: RouteTrial, visit: ProxyVisit, failure: Outcome): Outcome {
+  const names = [...visit.unknown, ...(route.unknown ?? [])];
+  if (names.length === 0) return failure;
+
+  return { ...unknownSettings(proxy.service, names), result: 'not checked', isPartial: undefined };
+}
+
+function judgeLoop(trial: RouteTrial, exchange: Exchange, visit: ProxyVisit): Outcome {
+  const cause = say('The request for {0} is redirected in a loop.', shownUrl(exchange));
+  // A tunnel or another proxy in front may send headers that end the loop.
+  if (exchange.published === undefined) return notChecked(cause, 'redirect-loop');
+
+  const fix = say('Remove the redirect from the route or server that takes {0}.', shownUrl(exchange));
+  return ifUnderstood(trial, visit, fails('redirect-loop', cause, fix));
+}
+
+/** Judges a request that the proxy never saw. */
+function judgeSilence(copy: CopyView, { proxy }: RouteTrial, exchange: Exchange, isRedirected: boolean): Outcome {
+  const { request, published } = exchange;
+  if (published !== undefined) {
+    const trace = traceConnection(proxy.engine, undefined, proxy.engine.address, published);
+    return worstOf([outcomeOfTrace(copy, trace, proxy, request.port), noKnownCause]);
+  }
+  if (!isRedirected) return noKnownCause;
+
+  // A load balancer in front of the swarm may serve the redirect's target.
+  return partly(
+    'other-answer',
+    say("{0} redirects to {1}, which it doesn't serve itself.", proxy.service, shownUrl(exchange)),
+  );
+}
+
+/** Judges the last exchange. `wasTaken` is true if the route itself has redirected the request there. */
+function judgeVisit(
+  copy: CopyView,
+  trial: RouteTrial,
+  exchange: Exchange,
+  visit: ProxyVisit,
+  wasTaken: boolean,
+): Outcome {
+  const { proxy, route, intended, isMeant } = trial;
+  const { request, answer } = exchange;
+  const url = shownUrl(exchange);
+
+  if (visit.end === 'no route') {
+    const cause = say('{0} has no route for {1}.', proxy.service, url);
+    // A route that redirects every host or path promises no route for the one that was tried.
+    if (wasTaken && intended.length === 0 && route.owner === proxy.service) return partly('no-route', cause);
+
+    const fix = request.isTls
+      ? say('Give {0} a route with TLS for {1} on port {2}.', proxy.service, request.host, request.port)
+      : say('Give {0} a route without TLS for {1} on port {2}.', proxy.service, request.host, request.port);
+    return ifUnderstood(trial, visit, fails('no-route', cause, fix));
+  }
+
+  const isOwn = visit.route?.id === route.id;
+  const calls = judgeCalls(copy, proxy, visit, isOwn ? isMeant : undefined);
+  const reached = calls.hops?.[0]?.service;
+
+  if (!isOwn && !wasTaken && visit.route && reached !== undefined && !intended.includes(reached)) {
+    const cause = say('The route {0} takes the request for {1}, so {2} answers it.', visit.route.name, url, reached);
+    const fix = say(
+      'Give the route {0} a higher priority than {1}, or make their rules differ.',
+      route.name,
+      visit.route.name,
+    );
+    return {
+      ...ifUnderstood(trial, visit, { ...fails('wrong-service', cause, fix), leadsTo: [reached] }),
+      hops: calls.hops,
+    };
+  }
+
+  if (visit.end === 'no server') {
+    return worstOf([calls, notChecked(say('{0} has no server for the route in the copy.', proxy.service))]);
+  }
+
+  const isAsMeant = wasTaken || (isOwn && route.servers.length === 0);
+  if (isAsMeant || (visit.end === 'forwarded' && (isOwn || reached !== undefined))) return calls;
+
+  return worstOf([errorAnswer(proxy.service, request.path, answer.kind === 'answer' ? answer.status : 0), calls]);
+}

@@ -1,0 +1,204 @@
+// Tries the routes of proxies: those from a service's labels, and those in a proxy's own files.
+import type { Service } from '../../api';
+import { stackOf } from '../../diagnosis/observation';
+import { groupBy } from '../../formats/collections';
+import { shownText } from '../../formats/credentials';
+import { say } from '../../formats/message';
+import type { Backend, DroppedRoute } from '../../simulation/daemon/proxy-routes';
+import { stackLabel } from '../../stack/convert/namespace';
+import type { Connection, Outcome } from './connection';
+import type { CopyView, ListedRoute, RunningTask } from './copy-view';
+import { bestOf, fails, notChecked, unknownSettings, unknownSetup, works, worstOf } from './outcomes';
+import { hasUnknownSetup } from './ports';
+import { mayBeTraefik } from './roles';
+import { tryRequests } from './try-request';
+import { hopTo, tryServer } from './try-server';
+
+/** All tasks of a service have the same settings, so a few of them stand for the rest. */
+const tasksPerService = 3;
+
+/** Tries a route in a proxy's files, as far as it concerns one of its servers. */
+export function tryUpstream(copy: CopyView, upstream: ListedRoute & { readonly server: Backend }): Outcome {
+  const { proxy, route, server } = upstream;
+  if (hasUnknownSetup(proxy.container)) return unknownSetup(proxy.service);
+  if (route.dropped) return droppedOutcome(proxy.service, proxy.service, route.dropped);
+
+  const lastHop = tryServer(copy, proxy, server);
+  const { leadsTo } = lastHop;
+  const hop = hopTo(copy, server, leadsTo?.[0]);
+  if (server.isBackup && lastHop.result !== 'works' && lastHop.cause) {
+    return { ...notChecked(say('It is only a backup server. {0}', [lastHop.cause]), 'backup-server'), leadsTo };
+  }
+
+  const isMeant = ({ host, port }: Backend) => host === server.host && port === (server.port ?? port);
+  const intended = route.servers.flatMap((other) => tryServer(copy, proxy, other).leadsTo ?? []);
+  const sent = tryRequests(copy, { proxy, route, intended, isMeant });
+  const outcome = worstOf([unknownSettings(proxy.service, route.unknown), lastHop, sent]);
+
+  // The request may have gone to another server of the route, or to none.
+  const { hops = [] } = sent;
+  return {
+    ...outcome,
+    leadsTo: outcome.code === 'wrong-service' ? outcome.leadsTo : leadsTo,
+    url: sent.url,
+    hops: hops.length > 1 ? hops : [...hops, hop],
+  };
+}
+
+/** Tries a route from labels on each proxy that reads them. It works if any of them serves it. */
+export function tryRoute(copy: CopyView, { service, router }: Connection): Outcome {
+  const inFiles = copy.routesOf(service).filter(({ route }) => route.owner === undefined && route.dropped);
+  const listed = [...copy.routesOwnedBy(service), ...inFiles].filter(({ route }) => route.name === router);
+  // The proxy whose constraints a service meets explains a failure best.
+  listed.sort((a, b) => Number(isConstrained(a)) - Number(isConstrained(b)));
+
+  const outcomes = [...groupBy(listed, ({ proxy }) => proxy)].flatMap(([proxy, routes]): Outcome[] => {
+    const outcome = worstOf(routes.map((one) => tryOnProxy(copy, one, service)));
+    const isForOther = outcome.result === 'fails' && routes.some((one) => mayBeForOtherProxy(copy, one, service));
+    return isForOther ? [] : [{ ...outcome, proxy: proxy.service }];
+  });
+
+  const none = notChecked(say('No proxy with known settings takes this route in the copy.'), 'no-proxy');
+  return { leadsTo: [service], ...(bestOf(outcomes) ?? none) };
+}
+
+const isConstrained = ({ route }: ListedRoute): boolean => route.dropped?.reason === 'constraints';
+
+/** Returns true if a route that fails on a proxy may be meant for another, which the copy can't ask. */
+function mayBeForOtherProxy(copy: CopyView, listed: ListedRoute, service: string): boolean {
+  const own = copy.service(service);
+  const proxy = copy.service(listed.proxy.service);
+  const networks = copy.networksOf(own);
+  const isNear = (other: Service) => copy.networksOf(other).some((network) => networks.includes(network));
+  const others = copy.names.services.filter((other) => other !== proxy && mayBeTraefik(other) && isNear(other));
+
+  // A standalone container on an attachable network may be a proxy too.
+  if (!isNear(proxy) && stackOf(proxy) !== stackOf(own)) {
+    return others.length > 0 || networks.some(({ Spec }) => Spec.Attachable);
+  }
+  if (!listed.route.dropped) return false;
+
+  const asked = new Set(copy.routesOwnedBy(service).map((other) => other.proxy.service));
+  if (others.some(({ Spec }) => !asked.has(Spec.Name))) return true;
+
+  // A plan for an empty swarm doesn't know what runs on an external network that this proxy isn't on.
+  const hasUnseenNetwork = networks.some(
+    (network) => !network.Spec.Labels?.[stackLabel] && !copy.networksOf(proxy).includes(network),
+  );
+  return isConstrained(listed) && copy.earlier?.services.size === 0 && hasUnseenNetwork;
+}
+
+function tryOnProxy(copy: CopyView, listed: ListedRoute, service: string): Outcome {
+  const { proxy, route } = listed;
+  if (route.dropped) return droppedOutcome(proxy.service, service, route.dropped);
+
+  const unknown = unknownSettings(proxy.service, route.unknown);
+  if (route.requests.length + route.servers.length === 0) {
+    return { ...unknownSetup(proxy.service), ...unknown, result: 'not checked', isPartial: undefined };
+  }
+
+  const byService = groupBy(
+    route.servers.filter(({ isBackup }) => !isBackup),
+    ({ host }) => copy.ownerOf(host) ?? host,
+  );
+  const servers = [...byService.values()].flatMap((same) => same.slice(0, tasksPerService));
+  const lastHops = servers.map((server) => tryServer(copy, proxy, server));
+  const reached = [...new Set(lastHops.flatMap(({ leadsTo }) => leadsTo ?? []))].sort();
+
+  const sent = tryRequests(copy, { proxy, route, intended: route.intended ?? reached });
+  const outcome = worstOf([judgeSharing(copy, listed, reached), unknown, ...lastHops, sent]);
+  if (outcome.code === 'wrong-network' && namesOtherStack(copy, proxy, service)) return unknownSetup(service);
+
+  const meant = reached.length > 0 ? reached : [service];
+  const isOnLastHop = outcome.result === 'works' || lastHops.some(({ code }) => code === outcome.code);
+  const canAsk = servers.length > 0 && isOnLastHop && outcome.code !== 'wrong-network';
+  return {
+    ...(canAsk && { question: { from: proxy.service, name: `tasks.${meant[0]}`, port: servers[0]?.port } }),
+    ...outcome,
+    leadsTo: outcome.code === 'wrong-service' ? outcome.leadsTo : meant,
+    url: sent.url,
+    hops: sent.hops,
+  };
+}
+
+/** Fails a route whose servers include a service that has other routes, because two services chose one name. */
+function judgeSharing(copy: CopyView, { proxy, route }: ListedRoute, reached: readonly string[]): Outcome {
+  const { intended = reached, owner = '' } = route;
+  const isStranger = (name: string) => {
+    const own = copy.routesOwnedBy(name);
+    // Two versions of an application share their route on purpose.
+    if (own.some((other) => other.route.id === route.id)) return false;
+
+    const hasRule = own.some((other) => other.route.declaredAt.toLowerCase().endsWith('.rule'));
+    return hasRule || stackOf(copy.service(name)) !== stackOf(copy.service(owner));
+  };
+
+  const stranger = reached.find((name) => !intended.includes(name) && isStranger(name));
+  if (!stranger) return works;
+
+  const cause = say(
+    '{0} sends some of the requests to {1}, whose labels define a service of the same name.',
+    proxy.service,
+    stranger,
+  );
+  const fix = say('Use different names after "traefik.http.services." in the labels of {0} and {1}.', owner, stranger);
+  return { ...fails('wrong-service', cause, fix), leadsTo: reached };
+}
+
+function droppedOutcome(proxy: string, service: string, dropped: DroppedRoute): Outcome {
+  switch (dropped.reason) {
+    case 'not enabled':
+      return fails(
+        'proxy-error',
+        say("{0} ignores {1}, because it isn't enabled.", proxy, service),
+        say('Add the label traefik.enable=true below "deploy".'),
+      );
+    case 'no access':
+      return fails(
+        'proxy-error',
+        say("{0} doesn't read the labels of the swarm's services.", proxy),
+        say("Turn on its provider for swarms, and give it a manager's socket."),
+      );
+    case 'constraints':
+      return fails(
+        'proxy-error',
+        say(
+          "{0} ignores {1}, whose labels don't meet its constraint {2}.",
+          proxy,
+          service,
+          shownText(dropped.constraints),
+        ),
+        say('Give {0} the labels that the constraint asks for, below "deploy".', service),
+      );
+    case 'error':
+      return errorOutcome(proxy, service, dropped.error);
+  }
+}
+
+function errorOutcome(proxy: string, service: string, error: string): Outcome {
+  const cause = say('{0} drops the route: {1}.', proxy, shownText(error));
+  if (error.endsWith('port is missing')) {
+    const fix = say('Add the label traefik.http.services.NAME.loadbalancer.server.port, even if no request uses it.');
+    return fails('missing-port-label', cause, fix);
+  }
+
+  if (proxy === service) return fails('proxy-error', cause, say('Correct the settings of {0}.', proxy));
+  return fails('proxy-error', cause, say('Correct the labels of {0}, or the settings of {1}.', service, proxy));
+}
+
+/**
+ * Returns true if the network that Traefik is told to use, such as `shop_edge`, would match under another stack name. A
+ * plan for an empty swarm may only have guessed the stack's name.
+ */
+function namesOtherStack(copy: CopyView, proxy: RunningTask, service: string): boolean {
+  const own = copy.service(service);
+  const settings = [...Object.entries(own.Spec.Labels ?? {}).map((label) => label.join('=')), ...proxy.container.argv];
+  const named = settings.flatMap((setting) => /\.network=[^_]+_(.+)/i.exec(setting)?.[1] ?? []);
+  const shared = copy
+    .networksOf(copy.service(proxy.service))
+    .filter((network) => copy.networksOf(own).includes(network));
+  return (
+    copy.earlier?.services.size === 0 &&
+    shared.some(({ Spec }) => named.some((key) => Spec.Name === `${stackOf(own)}_${key}`))
+  );
+}

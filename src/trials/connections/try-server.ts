@@ -1,0 +1,137 @@
+// Judges the way from a proxy to the servers behind it.
+import { shownText } from '../../formats/credentials';
+import { say } from '../../formats/message';
+import type { Backend, ProxyCall, ProxyVisit } from '../../simulation/daemon/proxy-routes';
+import { hostAddresses } from '../../simulation/unix';
+import { isOwnHost } from './collect';
+import type { Hop, Outcome } from './connection';
+import type { CopyView, RunningTask } from './copy-view';
+import { fails, failsBy, partly, unknownSettings, unknownSetup, works, worksInPart, worstOf } from './outcomes';
+import { hasUnknownSetup } from './ports';
+import { tryName } from './try-name';
+
+/** Tries the hop from a proxy to one server. */
+export function tryServer(copy: CopyView, proxy: RunningTask, server: Backend): Outcome {
+  const { host, port, protocol = 'http', kept, trouble, error, fix } = server;
+  const { service, container } = proxy;
+  if (trouble) return failsBy(trouble);
+  if (error !== undefined) {
+    const cause = say('{0} drops the route: {1}.', service, shownText(error));
+    return fails('proxy-error', cause, fix ?? say('Correct the settings of {0}.', service));
+  }
+  if (isOwnHost(host)) return worksInPart;
+
+  const outcome = tryName(copy, proxy, { host, port, protocol });
+  if (!kept || outcome.result !== 'works' || !outcome.leadsTo) return outcome;
+
+  const present = hostAddresses(container.serverProcess()!, host);
+  const address = kept.addresses.find((old) => !present.includes(old));
+  if (address === undefined || present.length === 0) return outcome;
+
+  // If the proxy started together with its servers in the copy, its cached addresses depend on the start order and
+  // prove nothing.
+  const isOlder = copy.trial.isExact || copy.earlier?.tasksOf(service).some((task) => task.container === container);
+  const stale = { kind: 'cached-address', proxy: service, name: host, address, setting: kept.setting } as const;
+  return { ...(isOlder ? failsBy(stale) : unknownSetup(service)), leadsTo: outcome.leadsTo };
+}
+
+/**
+ * Judges the requests that a proxy sent because of a trial request, and those of the proxies behind it. `isMeant`
+ * selects the servers whose faults count.
+ */
+export function judgeCalls(
+  copy: CopyView,
+  proxy: RunningTask,
+  { calls, unknown }: ProxyVisit,
+  isMeant: (server: Backend) => boolean = () => true,
+): Outcome {
+  // A proxy may try several servers, and the last one gives the answer.
+  const forward = calls.findLast(({ purpose }) => purpose === 'forward');
+  const forwarded = forward && isMeant(forward.server) ? judgeForward(copy, proxy, forward) : works;
+
+  const logins = calls.filter(({ purpose }) => purpose === 'login').map((call) => judgeLogin(copy, proxy, call));
+  const checks = calls.filter(({ purpose, server }) => purpose === 'health' && isMeant(server));
+  const health = checks.map((call) => judgeHealthCheck(copy, proxy, call, unknown.size === 0));
+
+  const outcome = worstOf([unknownSettings(proxy.service, [...unknown]), ...logins, forwarded, ...health]);
+  return { ...outcome, hops: forwarded.hops };
+}
+
+/** Returns the task of the service that a call reached, if the copy knows its settings. */
+function knownTarget(copy: CopyView, { address = '' }: ProxyCall): RunningTask | undefined {
+  const [task] = copy.tasksOf(copy.ownerOf(address) ?? '');
+  return task && !hasUnknownSetup(task.container) ? task : undefined;
+}
+
+function judgeForward(copy: CopyView, proxy: RunningTask, call: ProxyCall): Outcome {
+  const { server, address = '', outcome: answer, visit } = call;
+  const reached = tryServer(copy, proxy, server);
+  const hop = hopTo(copy, server, copy.ownerOf(address));
+  const target = knownTarget(copy, call);
+  if (reached.result !== 'works' || !target) return { ...reached, hops: [hop] };
+  if (answer.kind !== 'answer') return { ...worstOf([reached, worksInPart]), hops: [hop] };
+  if (!visit) return { ...reached, hops: [hop] };
+
+  const behind = judgeCalls(copy, target, visit);
+  // The request's path is only an example, so an error page of the right server is no failure.
+  const isRefused = visit.end !== 'file' && visit.end !== 'forwarded' && isErrorStatus(answer.status);
+  const status = isRefused ? errorAnswer(target.service, call.path, answer.status) : works;
+  return { ...worstOf([reached, behind, status]), hops: [hop, ...(behind.hops ?? [])] };
+}
+
+/** Describes the hop to a server. It omits a task's address, which only the copy has. */
+export function hopTo(copy: CopyView, { host, port }: Backend, service: string | undefined): Hop {
+  const owner = copy.ownerOf(host);
+  return owner ? { port, service: owner } : { host, port, service };
+}
+
+const isErrorStatus = (status: number): boolean => status >= 400 && status !== 401 && status !== 403;
+
+export const errorAnswer = (service: string, path: string, status: number): Outcome =>
+  partly(
+    'other-answer',
+    say('{0} itself answers the request for {1}, with status {2}.', service, shownText(path), status),
+  );
+
+function judgeLogin(copy: CopyView, proxy: RunningTask, { server }: ProxyCall): Outcome {
+  const outcome = tryServer(copy, proxy, server);
+  if (!outcome.cause || outcome.result === 'works') return outcome;
+
+  return {
+    ...outcome,
+    cause: say('{0} asks the login server {1} before each request. {2}', proxy.service, server.host, [outcome.cause]),
+    question: { from: proxy.service, name: server.host, port: server.port },
+  };
+}
+
+/** Judges a health check that failed in the copy. It counts only if the real server would give the same answer. */
+function judgeHealthCheck(copy: CopyView, proxy: RunningTask, call: ProxyCall, isUnderstood: boolean): Outcome {
+  const { server, outcome: answer, visit } = call;
+  const path = shownText(call.path);
+  const reached = tryServer(copy, proxy, server);
+  if (reached.result === 'fails' && reached.cause) {
+    return { ...reached, cause: say('The health check of {0} fails. {1}', proxy.service, [reached.cause]) };
+  }
+
+  const target = knownTarget(copy, call);
+  const hasKnownFiles = target?.container.mounts.length === 0 && !target.container.given.Cmd?.length;
+  const isSure = visit?.unknown.size === 0 && (visit.end === 'answered' || (visit.end === 'file' && hasKnownFiles));
+  if (!target || !isSure || !isUnderstood || answer.kind !== 'answer') {
+    return partly(
+      'proxy-health-check',
+      say("The copy doesn't know whether the health check of {0} passes.", proxy.service),
+    );
+  }
+
+  return fails(
+    'proxy-health-check',
+    say(
+      '{0} sends no requests to {1}, because its health check of {2} gets status {3}.',
+      proxy.service,
+      target.service,
+      path,
+      answer.status,
+    ),
+    say('Let the health check of {0} ask for a page that {1} has.', proxy.service, target.service),
+  );
+}
