@@ -12,10 +12,9 @@ import { fullReport } from '../doctor/examine';
 import { readForReport } from '../doctor/read-for-report';
 import { planStack } from '../plan/plan';
 import type { TriedConnection } from './connection';
-import { maxCopiedServices } from './original';
 import type { Services } from './testing/stacks';
 import { client, nginx, openSwarm, postgres, routed, stackOf, traefik, whoami } from './testing/stacks';
-import { tryBeforeChange } from './try-all';
+import { compareAroundChange } from './try-all';
 import { tryOnCopy } from './try-on-copy';
 import { connectionCounts, connectionLine, distinctBrokenConnections, sharedNameConnections } from './words';
 
@@ -203,7 +202,7 @@ describe('connections in a plan for an empty swarm', () => {
     'plan reports a route on the Traefik network %s as "%s", since the stack\'s name may be a guess',
     async (network, result) => {
       const app = whoami({ networks: ['default', 'back'], ...routed(80, { 'traefik.swarm.network': network }) });
-      expect(resultsOf((await plan({ proxy: traefik(), app })).connections!)).toEqual([result]);
+      expect(resultsOf((await plan({ proxy: traefik({ ports: [] }), app })).connections!)).toEqual([result]);
     },
   );
 
@@ -275,7 +274,7 @@ const doubts: Readonly<Record<string, readonly [Services, readonly string[]]>> =
       ),
       app: whoami(routed(80, { 'traefik.http.routers.app.middlewares': 'auth@file' })),
     },
-    ['not checked'],
+    ['partly', 'works'],
   ],
   'the unused port of a router that only redirects': [
     {
@@ -287,7 +286,7 @@ const doubts: Readonly<Record<string, readonly [Services, readonly string[]]>> =
         }),
       ),
     },
-    ['works'],
+    ['partly', 'works'],
   ],
 };
 
@@ -354,11 +353,11 @@ describe('testing connections on a copy of a running swarm', () => {
 
   it('the connection test skips services beyond its size limit, and still finds the broken connection', async () => {
     const { trial, deploy } = await openSwarm();
-    const many = Array.from({ length: maxCopiedServices + 5 }, (_, at) => [`a${at}`, client(databaseUrl)]);
+    const many = Array.from({ length: 10 }, (_, at) => [`a${at}`, client(databaseUrl)]);
     await deploy({ ...Object.fromEntries(many), db: postgres(), z: client(databaseUrl, { networks: ['back'] }) });
-    const tried = await tryOnCopy({ cluster: await readCluster(trial.client), host: nodeTimers });
+    const tried = await tryOnCopy({ cluster: await readCluster(trial.client), host: nodeTimers, maxServices: 5 });
     expect(linesOf(tried)).toEqual([expect.stringContaining('s_z')]);
-    expect(english(connectionCounts(tried)!)).toBe(`${maxCopiedServices - 2} connections work, 7 not checked.`);
+    expect(english(connectionCounts(tried)!)).toBe('3 connections work, 7 not checked.');
   });
 });
 
@@ -366,9 +365,9 @@ describe('testing connections before and after a deployment', () => {
   async function afterChange(before: Services, after: Services, profile?: '29') {
     const { trial, deploy } = await openSwarm(profile);
     await deploy(before);
-    const tryAfter = await tryBeforeChange(trial);
+    const tryAfter = await compareAroundChange(trial);
     await deploy(after);
-    return tryAfter();
+    return (await tryAfter()).connections;
   }
 
   it('the connection test separates connections that a deployment breaks from those broken before', async () => {

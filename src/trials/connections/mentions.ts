@@ -38,8 +38,6 @@ const databases = /^(?:docker\.io\/)?(?:library\/)?(?:mariadb|memcached|mongo|my
 const serverArgument = /^(?:-|$|postgres$|\w+d$|redis-server$)/;
 /** Matches the start of a shell command that only prints or edits its arguments. */
 const printing = /(?:^|[;&|\n]|\s(?:do|then|else|-c)\s)\s*['"]?(?:echo|printf|sed|yq|storeconfig)\b[^;&|\n]*$|<</;
-/** In a URL whose password has a slash, the user and the password look like a host and a port. */
-const beforeAtSign = /^[^\s,;@]*@/;
 const hostSuffix = /(?:host(?:name)?|addr(?:ess)?|server|ur[il])$/i;
 
 /** Matches pages, documents, data and source code, whose addresses may be examples, defaults or meant for others. */
@@ -109,8 +107,7 @@ function textOf(place: ServiceText['place'], key: string, text: string, before =
 const textBefore = ({ in: { before, text }, start }: Reference): string => before + text.slice(0, start);
 
 function hostsIn(text: ServiceText, isKnown: HostFilter): Reference[] {
-  const found = referencesIn(text, { isKnown, suggestName: () => undefined });
-  return found.filter(({ start }) => !beforeAtSign.test(text.text.slice(start)));
+  return referencesIn(text, { isKnown, suggestName: () => undefined });
 }
 
 /** Returns the port of a name. A whole URL keeps its own, and a bare name takes that of `DB_PORT` for `DB_HOST`. */

@@ -10,7 +10,7 @@ type Fields = Readonly<Record<string, unknown>>;
 /** A stack file's services. `files` maps a path in the container to the text of a config. */
 export type Services = Readonly<Record<string, Fields & { readonly files?: Readonly<Record<string, string>> }>>;
 
-/** Builds a stack with the networks `front`, `back` and the internal `closed`, and returns it with its file reader. */
+/** Builds a stack with its file reader. Its networks are `front`, `back`, the internal `closed` and external `shared`. */
 export function stackOf(services: Services) {
   const texts: string[] = [];
   const configs: Record<string, Fields> = {};
@@ -23,7 +23,7 @@ export function stackOf(services: Services) {
     });
     return [name, { ...service, configs: own }];
   });
-  const networks = { front: {}, back: {}, closed: { internal: true } };
+  const networks = { front: {}, back: {}, closed: { internal: true }, shared: { external: true } };
   const text = JSON.stringify({
     services: Object.fromEntries(entries),
     networks,
@@ -67,10 +67,28 @@ export const nginx = (server: string, more: Fields = {}) => ({
 export const traefik = (more: Fields = {}, labels: Fields = {}) => ({
   image: 'traefik:v3.6',
   command: ['--api', '--providers.swarm', '--providers.swarm.exposedbydefault=false', '--entrypoints.web.address=:80'],
+  ports: ['80:80'],
   volumes: ['/var/run/docker.sock:/var/run/docker.sock:ro'],
   deploy: { placement: { constraints: ['node.role==manager'] }, labels },
   ...more,
 });
+
+export const traefikWith = (flags: readonly string[], more: Fields = {}) => traefik({ command: [...traefik().command, ...flags], ...more });
+
+/** Returns an nginx behind the router `name`, which lacks the page /gone. `more` has labels after `traefik.http.`. */
+export function routedSite(name: string, router: Fields = {}, more: Fields = {}) {
+  const settings = Object.entries({ rule: `Host(\`${name}.test\`)`, ...router });
+  const labels = [
+    ...settings.map(([key, value]) => `routers.${name}.${key}=${value}`),
+    `services.${name}.loadbalancer.server.port=80`,
+    ...Object.entries(more).map((label) => label.join('=')),
+  ];
+
+  return {
+    ...nginx('listen 80; location /gone { return 404; } location / { return 200; }'),
+    deploy: { labels: ['traefik.enable=true', ...labels.map((label) => `traefik.http.${label}`)] },
+  };
+}
 
 /** Returns the labels of a route to a port. A label that `more` sets to undefined is left out. */
 export const routed = (port: number | undefined, more: Fields = {}) => ({

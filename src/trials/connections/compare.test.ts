@@ -1,0 +1,104 @@
+import { expect, it } from 'vitest';
+import '../../imitations/guests/install';
+import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
+import { readCluster } from '../../stack/snapshot/read-swarm';
+import { neighbourhood } from '../plan/neighbourhood';
+import type { Services } from './testing/stacks';
+import { client, openSwarm, routedSite, stackOf, traefik, whoami } from './testing/stacks';
+import { compareAroundChange, inStack } from './try-all';
+
+useShellLibrary();
+
+const shared = <Fields>(service: Fields) => ({ ...service, networks: ['shared'] });
+const api = whoami();
+const proxy = shared(traefik());
+const calling = (url: string) => client({ API_URL: url });
+const withFile = (target: string) => client({}, { files: { '/app/jobs.yml': `- docs:8000\n- ${target}\n` } });
+const defining = (name: string) => shared(routedSite('base', {}, { [`middlewares.${name}.compress`]: 'true' }));
+const user = shared(routedSite('web', { middlewares: 'zip' }));
+
+async function swarmWith(own: Services, other: Services | undefined) {
+  const swarm = await openSwarm();
+  await swarm.trial.client.networks.create({ Name: 'shared', Driver: 'overlay', IPAM: { Config: [{ Subnet: '10.99.0.0/22' }] } });
+  if (other) await swarm.deploy(other, 'o');
+  await swarm.deploy(own);
+  return swarm;
+}
+
+interface Case {
+  /** The stack `o`, which doesn't change. */
+  readonly other?: Services;
+  readonly before: Services;
+  readonly after: Services;
+  readonly changes: readonly string[];
+}
+
+const cases: Readonly<Record<string, Case>> = {
+  'a misspelt host in a URL': { before: { app: calling('http://api'), api }, after: { app: calling('http://apii'), api }, changes: ['s_app lost harm'] },
+  'a misspelt bare name': { before: { app: client({ SHOP_HOST: 'api' }), api }, after: { app: client({ SHOP_HOST: 'apii' }), api }, changes: ['s_app lost harm'] },
+  'a misspelt name in a file': { before: { app: withFile('api:80'), api }, after: { app: withFile('apii:80'), api }, changes: ['s_app lost harm'] },
+  'a server that moves out of the swarm': { before: { app: calling('http://api'), api }, after: { app: calling('https://api.example.com') }, changes: ['s_app redirected'] },
+  'a server that is renamed with its clients': { before: { app: calling('http://api'), api }, after: { app: calling('http://next'), next: api }, changes: ['s_app redirected'] },
+  'a variable that is removed': { before: { app: calling('http://api'), api }, after: { app: client({}), api }, changes: ['s_app vanished'] },
+  'a variable that is renamed': { before: { app: calling('http://api'), api }, after: { app: client({ SHOP_URL: 'http://api' }), api }, changes: [] },
+  'a server whose port becomes unknown': {
+    before: { app: calling('http://api'), api },
+    after: { app: calling('http://api'), api: { image: 'alpine', command: 'sleep 1d' } },
+    changes: ['s_app unchecked doubt'],
+  },
+  "a name that passes to another stack's service": {
+    other: { api: shared(api) },
+    before: { app: calling('http://api'), api },
+    after: { app: shared(calling('http://api')), api },
+    changes: ['s_app taken failure'],
+  },
+  "a client that chooses another stack's service": {
+    other: { api: shared(api) },
+    before: { app: calling('http://api'), api },
+    after: { app: shared(calling('http://o_api')) },
+    changes: ['s_app redirected'],
+  },
+  "a rule that takes another stack's requests": {
+    other: { proxy, web: shared(routedSite('web')) },
+    before: { blog: shared(routedSite('blog')) },
+    after: { blog: shared(routedSite('blog', { rule: 'Host(`blog.test`) || Host(`web.test`)' })) },
+    changes: ['o_web taken failure'],
+  },
+  'a router that is renamed': {
+    before: { proxy, web: shared(routedSite('web')) },
+    after: { proxy, web: shared(routedSite('www', { rule: 'Host(`web.test`)' })) },
+    changes: [],
+  },
+  'a renamed middleware that another stack uses': { other: { proxy, web: user }, before: { base: defining('zip') }, after: { base: defining('pack') }, changes: ['o_web broken harm'] },
+  "another stack's route that was broken already": { other: { proxy, web: user }, before: { base: defining('a') }, after: { base: defining('b') }, changes: [] },
+  'a proxy that is removed': { other: { web: shared(routedSite('web')) }, before: { proxy, api }, after: { api }, changes: ['o_web lost harm', 's_proxy vanished'] },
+};
+
+it.each(Object.entries(cases))('the comparison judges %s', async (_, { other, before, after, changes }) => {
+  const { trial, deploy } = await swarmWith(before, other);
+  const compare = await compareAroundChange(trial, inStack('s'));
+  await deploy(after);
+
+  const found = (await compare()).changes;
+  expect(found.map(({ service, kind, level = '' }) => `${service} ${kind} ${level}`.trim())).toEqual(changes);
+});
+
+it('the copy of a large swarm keeps the services that a stack can touch, and all on a crowded network', async () => {
+  const idle = Array.from({ length: 100 }, (_, index) => [`idle${index}`, shared(whoami({ deploy: { replicas: 0 } }))]);
+  const other = {
+    ...Object.fromEntries(idle),
+    proxy: shared(traefik({ ports: [] })),
+    web: user,
+    caller: shared(calling('http://base')),
+    rival: shared(routedSite('rival')),
+    apart: shared(routedSite('apart')),
+  };
+  const { trial } = await swarmWith({ base: defining('zip') }, other);
+  const cluster = await readCluster(trial.client);
+  const keptFor = (services: Services) =>
+    neighbourhood(cluster, stackOf(services).loaded.config, 's').services?.map(({ Spec }) => Spec.Name).sort();
+
+  const { deploy } = routedSite('new', { rule: 'Host(`rival.test`)' });
+  expect(keptFor({ app: shared({ ...calling('http://idle7'), deploy }) })).toEqual(['o_caller', 'o_idle7', 'o_proxy', 'o_rival', 'o_web', 's_base']);
+  expect(keptFor({ app: shared(whoami({ deploy: { replicas: 950 } })) })).toHaveLength(cluster.services.length);
+});
