@@ -53,11 +53,6 @@ interface WatchOptions {
   readonly scope?: ServiceScope | undefined;
 }
 
-export async function watchConnections(...given: Parameters<typeof watchGroups>) {
-  const tryAgain = await watchGroups(...given);
-  return async () => (await tryAgain([new Set()]))[0]!;
-}
-
 /**
  * Tries the connections now. The returned function tries them again, and gives one result for each group of service
  * names. It may advance the clock, so call it last.
