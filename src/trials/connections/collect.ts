@@ -60,7 +60,6 @@ function portsOf({ Spec, Endpoint }: Service): Declared[] {
 }
 
 const routerLabel = /^traefik\.(?:(?:http|tcp|udp)\.routers\.([^.]+)\.|(?:([\w-]+)\.)?frontend\.rule$)/i;
-const middlewareLabel = /^traefik\.\w+\.middlewares\./i;
 
 /** Returns the Traefik routers in a service's labels. They are declared even if no proxy lists them. */
 function routersOf({ Spec: { Name, Labels = {} } }: Service): Declared[] {
@@ -77,17 +76,13 @@ function routersOf({ Spec: { Name, Labels = {} } }: Service): Declared[] {
 }
 
 /** Returns the routes that proxies derive from a service's labels, as by Traefik's default rule. */
-function labelRoutesOf(copy: CopyView, { Spec: { Name, Labels = {} } }: Service): Declared[] {
-  // A service that only defines middlewares needs a dummy port, and so gets a default route that nobody uses.
-  const isDoubtful = Object.keys(Labels).some((label) => middlewareLabel.test(label));
-
-  return copy.routesOwnedBy(Name).map(({ proxy, route }) => ({
+function labelRoutesOf(copy: CopyView, { Spec: { Name } }: Service): Declared[] {
+  return copy.routesOwnedBy(Name).map(({ route }) => ({
     kind: 'route',
     service: Name,
     declaredAt: route.declaredAt,
     host: Name,
     router: route.name,
-    detail: { isDoubtful: isDoubtful || proxy.service === Name },
   }));
 }
 

@@ -135,8 +135,3 @@ function untouchedOutcomes(old: CopyView, before: readonly TriedConnection[], no
     return [service, ...earlier.leadsTo, ...owners].every(isUntouched) ? earlier : undefined;
   };
 }
-
-export async function tryBeforeChange(...given: Parameters<typeof compareAroundChange>) {
-  const compare = await compareAroundChange(...given);
-  return async () => (await compare()).connections;
-}

@@ -1,6 +1,8 @@
 // Sends the requests of a proxy's route, follows their redirects, and sees which service answers.
+import { stackOf } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
 import { shownText } from '../../formats/credentials';
+import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { Backend, ProxyVisit, RouteRequest } from '../../simulation/daemon/proxy-routes';
 import { traceConnection } from '../../simulation/engine/lab/http';
@@ -10,7 +12,7 @@ import type { Exchange } from './entrance';
 import { judgeUnpublished, redirectedRequest, sendRequest, urlOf } from './entrance';
 import { bestOf, fails, noKnownCause, notChecked, partly, rankOf, unknownSettings, works, worstOf } from './outcomes';
 import { outcomeOfTrace } from './try-name';
-import { errorAnswer, judgeCalls } from './try-server';
+import { errorAnswer, judgeCalls, tryServer } from './try-server';
 
 /** A route, with the services and servers that its requests should reach. */
 export interface RouteTrial extends ListedRoute {
@@ -33,9 +35,14 @@ export function tryRequests(copy: CopyView, trial: RouteTrial): Outcome {
       say('No request was sent through {0}. Only its way to the server was tried.', proxy.service),
     );
 
-  // Another route may take one of several host names on purpose.
-  const { result, code = '', cause } = worstOf(outcomes);
-  return best.result === 'works' && result === 'fails' && cause ? { ...best, ...partly(code, cause) } : best;
+  const worst = worstOf(outcomes);
+  const { result, code = '', cause, leadsTo = [] } = worst;
+  if (best.result !== 'works' || result === 'works' || !cause) return best;
+
+  // Another route of the same stack may take one of several host names on purpose.
+  const stack = stackOf(copy.service(route.owner ?? proxy.service));
+  const isTaken = code === 'wrong-service' && leadsTo.some((name) => stackOf(copy.service(name)) !== stack);
+  return isTaken ? worst : { ...best, ...partly(code, cause) };
 }
 
 function tryAlternatives(copy: CopyView, trial: RouteTrial, requests: readonly RouteRequest[]): Outcome | undefined {
@@ -128,51 +135,53 @@ function judgeSilence(copy: CopyView, { proxy }: RouteTrial, exchange: Exchange,
 }
 
 /** Judges the last exchange. `wasTaken` is true if the route itself has redirected the request there. */
-function judgeVisit(
-  copy: CopyView,
-  trial: RouteTrial,
-  exchange: Exchange,
-  visit: ProxyVisit,
-  wasTaken: boolean,
-): Outcome {
+function judgeVisit(copy: CopyView, trial: RouteTrial, exchange: Exchange, visit: ProxyVisit, wasTaken: boolean): Outcome {
   const { proxy, route, intended, isMeant } = trial;
   const { request, answer } = exchange;
-  const url = shownUrl(exchange);
+  // A route that redirects every host or path promises nothing about the one that was tried.
+  const onlyRedirects = wasTaken && intended.length === 0;
 
   if (visit.end === 'no route') {
-    const cause = say('{0} has no route for {1}.', proxy.service, url);
-    // A route that redirects every host or path promises no route for the one that was tried.
-    if (wasTaken && intended.length === 0 && route.owner === proxy.service) return partly('no-route', cause);
-
+    const cause = say('{0} has no route for {1}.', proxy.service, shownUrl(exchange));
     const fix = request.isTls
       ? say('Give {0} a route with TLS for {1} on port {2}.', proxy.service, request.host, request.port)
       : say('Give {0} a route without TLS for {1} on port {2}.', proxy.service, request.host, request.port);
-    return ifUnderstood(trial, visit, fails('no-route', cause, fix));
+    return onlyRedirects ? partly('no-route', cause) : ifUnderstood(trial, visit, fails('no-route', cause, fix));
   }
 
   const isOwn = visit.route?.id === route.id;
   const calls = judgeCalls(copy, proxy, visit, isOwn ? isMeant : undefined);
   const reached = calls.hops?.[0]?.service;
-
-  if (!isOwn && !wasTaken && visit.route && reached !== undefined && !intended.includes(reached)) {
-    const cause = say('The route {0} takes the request for {1}, so {2} answers it.', visit.route.name, url, reached);
-    const fix = say(
-      'Give the route {0} a higher priority than {1}, or make their rules differ.',
-      route.name,
-      visit.route.name,
-    );
-    return {
-      ...ifUnderstood(trial, visit, { ...fails('wrong-service', cause, fix), leadsTo: [reached] }),
-      hops: calls.hops,
-    };
-  }
+  const rivalry = !onlyRedirects && judgeRivals(copy, trial, shownUrl(exchange), visit, reached);
+  if (rivalry) return { ...ifUnderstood(trial, visit, rivalry), hops: calls.hops };
 
   if (visit.end === 'no server') {
     return worstOf([calls, notChecked(say('{0} has no server for the route in the copy.', proxy.service))]);
   }
 
-  const isAsMeant = wasTaken || (isOwn && route.servers.length === 0);
+  const isAsMeant = onlyRedirects || (isOwn && route.servers.length === 0);
   if (isAsMeant || (visit.end === 'forwarded' && (isOwn || reached !== undefined))) return calls;
 
   return worstOf([errorAnswer(proxy.service, request.path, answer.kind === 'answer' ? answer.status : 0), calls]);
+}
+
+/** Returns a failure if another route takes the request to another service, or has an equal right to it. */
+function judgeRivals(copy: CopyView, { proxy, route, intended }: RouteTrial, url: string, visit: ProxyVisit, reached: string | undefined): Outcome | undefined {
+  const failure = (rival: string, service: string, cause: Message): Outcome => {
+    const fix = say('Give the route {0} a higher priority than {1}, or make their rules differ.', route.name, rival);
+    return { ...fails('wrong-service', cause, fix), leadsTo: [service] };
+  };
+
+  const { route: taker, tied = [] } = visit;
+  const equals = taker && tied.length > 0 ? [taker, ...tied] : [];
+  for (const { id, name } of equals.some((equal) => equal.id === route.id) ? equals : []) {
+    const rival = copy.routesOf(proxy.service).find((listed) => listed.route.id === id && id !== route.id);
+    const other = rival?.route.servers
+      .flatMap((server) => tryServer(copy, proxy, server).leadsTo ?? [])
+      .find((service) => !intended.includes(service));
+    if (other) return failure(name, other, say('The route {0} matches {1} with the same priority, so {2} may answer.', name, url, other));
+  }
+
+  if (!taker || taker.id === route.id || reached === undefined || intended.includes(reached)) return undefined;
+  return failure(taker.name, reached, say('The route {0} takes the request for {1}, so {2} answers it.', taker.name, url, reached));
 }

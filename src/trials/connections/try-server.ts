@@ -24,15 +24,32 @@ export function tryServer(copy: CopyView, proxy: RunningTask, server: Backend): 
   const outcome = tryName(copy, proxy, { host, port, protocol });
   if (!kept || outcome.result !== 'works' || !outcome.leadsTo) return outcome;
 
+  if (kept.addresses.length === 0) return { ...judgeLateName(copy, proxy, server, outcome.leadsTo), leadsTo: outcome.leadsTo };
+
   const present = hostAddresses(container.serverProcess()!, host);
   const address = kept.addresses.find((old) => !present.includes(old));
   if (address === undefined || present.length === 0) return outcome;
 
-  // If the proxy started together with its servers in the copy, its cached addresses depend on the start order and
-  // prove nothing.
-  const isOlder = copy.trial.isExact || copy.earlier?.tasksOf(service).some((task) => task.container === container);
   const stale = { kind: 'cached-address', proxy: service, name: host, address, setting: kept.setting } as const;
-  return { ...(isOlder ? failsBy(stale) : unknownSetup(service)), leadsTo: outcome.leadsTo };
+  return { ...(copy.trial.isExact || ranBefore(copy, proxy) ? failsBy(stale) : unknownSetup(service)), leadsTo: outcome.leadsTo };
+}
+
+/**
+ * Returns true if a proxy's task is older than the change. If it started together with its servers in the copy, the
+ * addresses that it keeps depend on the start order, and prove nothing.
+ */
+const ranBefore = ({ earlier }: CopyView, { service, container }: RunningTask): boolean =>
+  earlier?.tasksOf(service).some((task) => task.container === container) ?? false;
+
+/** Judges a name that had no address when the proxy started, and that the proxy never looks up again. */
+function judgeLateName(copy: CopyView, proxy: RunningTask, { host, fix }: Backend, servers: readonly string[]): Outcome {
+  const { earlier, trial } = copy;
+  const cause = say('{0} looks up {1} only at its start, and found no address then.', proxy.service, host);
+  const isLate = servers.every((name) => earlier?.tasksOf(name).length === 0);
+  const isSure = earlier ? ranBefore(copy, proxy) && (isLate || trial.isExact) : trial.isExact;
+  if (isSure && fix) return fails('proxy-error', cause, fix);
+
+  return notChecked(say('{0} finds {1} only if that server starts first.', proxy.service, host));
 }
 
 /**

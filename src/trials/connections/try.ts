@@ -16,7 +16,7 @@ export function tryConnection(copy: CopyView, connection: Declared): Outcome {
   const outcome = tryFrom(copy, task, connection);
   if (!detail?.isDoubtful || outcome.result !== 'fails') return outcome;
 
-  return { ...outcome, ...maybeUnused(outcome.proxy ?? service, host), fix: undefined };
+  return { ...outcome, ...maybeUnused(service, host), fix: undefined };
 }
 
 function tryFrom(copy: CopyView, task: RunningTask, connection: Declared): Outcome {
