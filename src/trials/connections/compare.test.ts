@@ -19,7 +19,11 @@ const user = shared(routedSite('web', { middlewares: 'zip' }));
 
 async function swarmWith(own: Services, other: Services | undefined) {
   const swarm = await openSwarm();
-  await swarm.trial.client.networks.create({ Name: 'shared', Driver: 'overlay', IPAM: { Config: [{ Subnet: '10.99.0.0/22' }] } });
+  await swarm.trial.client.networks.create({
+    Name: 'shared',
+    Driver: 'overlay',
+    IPAM: { Config: [{ Subnet: '10.99.0.0/22' }] },
+  });
   if (other) await swarm.deploy(other, 'o');
   await swarm.deploy(own);
   return swarm;
@@ -34,13 +38,41 @@ interface Case {
 }
 
 const cases: Readonly<Record<string, Case>> = {
-  'a misspelt host in a URL': { before: { app: calling('http://api'), api }, after: { app: calling('http://apii'), api }, changes: ['s_app lost harm'] },
-  'a misspelt bare name': { before: { app: client({ SHOP_HOST: 'api' }), api }, after: { app: client({ SHOP_HOST: 'apii' }), api }, changes: ['s_app lost harm'] },
-  'a misspelt name in a file': { before: { app: withFile('api:80'), api }, after: { app: withFile('apii:80'), api }, changes: ['s_app lost harm'] },
-  'a server that moves out of the swarm': { before: { app: calling('http://api'), api }, after: { app: calling('https://api.example.com') }, changes: ['s_app redirected'] },
-  'a server that is renamed with its clients': { before: { app: calling('http://api'), api }, after: { app: calling('http://next'), next: api }, changes: ['s_app redirected'] },
-  'a variable that is removed': { before: { app: calling('http://api'), api }, after: { app: client({}), api }, changes: ['s_app vanished'] },
-  'a variable that is renamed': { before: { app: calling('http://api'), api }, after: { app: client({ SHOP_URL: 'http://api' }), api }, changes: [] },
+  'a misspelt host in a URL': {
+    before: { app: calling('http://api'), api },
+    after: { app: calling('http://apii'), api },
+    changes: ['s_app lost harm'],
+  },
+  'a misspelt bare name': {
+    before: { app: client({ SHOP_HOST: 'api' }), api },
+    after: { app: client({ SHOP_HOST: 'apii' }), api },
+    changes: ['s_app lost harm'],
+  },
+  'a misspelt name in a file': {
+    before: { app: withFile('api:80'), api },
+    after: { app: withFile('apii:80'), api },
+    changes: ['s_app lost harm'],
+  },
+  'a server that moves out of the swarm': {
+    before: { app: calling('http://api'), api },
+    after: { app: calling('https://api.example.com') },
+    changes: ['s_app redirected'],
+  },
+  'a server that is renamed with its clients': {
+    before: { app: calling('http://api'), api },
+    after: { app: calling('http://next'), next: api },
+    changes: ['s_app redirected'],
+  },
+  'a variable that is removed': {
+    before: { app: calling('http://api'), api },
+    after: { app: client({}), api },
+    changes: ['s_app vanished'],
+  },
+  'a variable that is renamed': {
+    before: { app: calling('http://api'), api },
+    after: { app: client({ SHOP_URL: 'http://api' }), api },
+    changes: [],
+  },
   'a server whose port becomes unknown': {
     before: { app: calling('http://api'), api },
     after: { app: calling('http://api'), api: { image: 'alpine', command: 'sleep 1d' } },
@@ -69,9 +101,24 @@ const cases: Readonly<Record<string, Case>> = {
     after: { proxy, web: shared(routedSite('www', { rule: 'Host(`web.test`)' })) },
     changes: [],
   },
-  'a renamed middleware that another stack uses': { other: { proxy, web: user }, before: { base: defining('zip') }, after: { base: defining('pack') }, changes: ['o_web broken harm'] },
-  "another stack's route that was broken already": { other: { proxy, web: user }, before: { base: defining('a') }, after: { base: defining('b') }, changes: [] },
-  'a proxy that is removed': { other: { web: shared(routedSite('web')) }, before: { proxy, api }, after: { api }, changes: ['o_web lost harm', 's_proxy vanished'] },
+  'a renamed middleware that another stack uses': {
+    other: { proxy, web: user },
+    before: { base: defining('zip') },
+    after: { base: defining('pack') },
+    changes: ['o_web broken harm'],
+  },
+  "another stack's route that was broken already": {
+    other: { proxy, web: user },
+    before: { base: defining('a') },
+    after: { base: defining('b') },
+    changes: [],
+  },
+  'a proxy that is removed': {
+    other: { web: shared(routedSite('web')) },
+    before: { proxy, api },
+    after: { api },
+    changes: ['o_web lost harm', 's_proxy vanished'],
+  },
 };
 
 it.each(Object.entries(cases))('the comparison judges %s', async (_, { other, before, after, changes }) => {
@@ -96,9 +143,18 @@ it('the copy of a large swarm keeps the services that a stack can touch, and all
   const { trial } = await swarmWith({ base: defining('zip') }, other);
   const cluster = await readCluster(trial.client);
   const keptFor = (services: Services) =>
-    neighbourhood(cluster, stackOf(services).loaded.config, 's').services?.map(({ Spec }) => Spec.Name).sort();
+    neighbourhood(cluster, stackOf(services).loaded.config, 's')
+      .services?.map(({ Spec }) => Spec.Name)
+      .sort();
 
   const { deploy } = routedSite('new', { rule: 'Host(`rival.test`)' });
-  expect(keptFor({ app: shared({ ...calling('http://idle7'), deploy }) })).toEqual(['o_caller', 'o_idle7', 'o_proxy', 'o_rival', 'o_web', 's_base']);
+  expect(keptFor({ app: shared({ ...calling('http://idle7'), deploy }) })).toEqual([
+    'o_caller',
+    'o_idle7',
+    'o_proxy',
+    'o_rival',
+    'o_web',
+    's_base',
+  ]);
   expect(keptFor({ app: shared(whoami({ deploy: { replicas: 950 } })) })).toHaveLength(cluster.services.length);
 });

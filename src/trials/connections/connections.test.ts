@@ -274,7 +274,7 @@ const doubts: Readonly<Record<string, readonly [Services, readonly string[]]>> =
       ),
       app: whoami(routed(80, { 'traefik.http.routers.app.middlewares': 'auth@file' })),
     },
-    ['partly', 'works'],
+    ['works', 'partly'],
   ],
   'the unused port of a router that only redirects': [
     {
@@ -286,7 +286,7 @@ const doubts: Readonly<Record<string, readonly [Services, readonly string[]]>> =
         }),
       ),
     },
-    ['partly', 'works'],
+    ['works', 'partly'],
   ],
 };
 

@@ -42,7 +42,10 @@ const fileRoutes = `http:
   services: {app: {loadBalancer: {servers: [{url: "http://app"}]}}}
 `;
 const caddyLabels = { deploy: { labels: { caddy: 'http://app.test', 'caddy.reverse_proxy': '{{upstreams 80}}' } } };
-const onPort = (port: string) => whoami({ deploy: { labels: { 'traefik.enable': 'true', 'traefik.http.services.app.loadbalancer.server.port': port } } });
+const onPort = (port: string) =>
+  whoami({
+    deploy: { labels: { 'traefik.enable': 'true', 'traefik.http.services.app.loadbalancer.server.port': port } },
+  });
 
 /** Each case has a stack in which all connections work, a change, and the result that the change brings. */
 const faults: Readonly<Record<string, readonly [Services, Services, string]>> = {
@@ -71,7 +74,11 @@ const faults: Readonly<Record<string, readonly [Services, Services, string]>> = 
     { blog: routedSite('blog', { service: 'blog' }, { 'services.web.loadbalancer.server.port': '80' }) },
     'fails wrong-service',
   ],
-  "a page that Traefik's health check lacks": [{ proxy, web: checked('/up') }, { web: checked('/gone') }, 'fails proxy-health-check'],
+  "a page that Traefik's health check lacks": [
+    { proxy, web: checked('/up') },
+    { web: checked('/gone') },
+    'fails proxy-health-check',
+  ],
   'a login server on another network': [
     { proxy, web: behind('forwardauth.address', 'http://login'), login: nginx('listen 80; return 401;') },
     { login: away },
@@ -83,7 +90,10 @@ const faults: Readonly<Record<string, readonly [Services, Services, string]>> = 
     'fails proxy-error',
   ],
   "a route in Traefik's files": [
-    { proxy: traefikWith(['--providers.file.filename=/routes.yml'], { files: { '/routes.yml': fileRoutes } }), app: whoami() },
+    {
+      proxy: traefikWith(['--providers.file.filename=/routes.yml'], { files: { '/routes.yml': fileRoutes } }),
+      app: whoami(),
+    },
     { app: away },
     'fails no-shared-network',
   ],
@@ -139,10 +149,14 @@ it.each(Object.entries(faults))('a request shows %s', async (_, [sound, change, 
   expect(summaries(await triedIn({ ...sound, ...change }))).toContain(result);
 });
 
-const withBackup = 'upstream all { server app; server spare:81 backup; } server { listen 80; location / { proxy_pass http://all; } }';
+const withBackup =
+  'upstream all { server app; server spare:81 backup; } server { listen 80; location / { proxy_pass http://all; } }';
 const quiet: Readonly<Record<string, readonly [Services, ...string[]]>> = {
   'a password': [{ proxy, web: behind('basicauth.users', 'a:b') }, 'works'],
-  'a proxy without published ports': [{ proxy: traefik({ ports: [] }), web: routedSite('web') }, 'partly unpublished-port'],
+  'a proxy without published ports': [
+    { proxy: traefik({ ports: [] }), web: routedSite('web') },
+    'partly unpublished-port',
+  ],
   'a proxy behind a tunnel that publishes another port': [
     { proxy: traefikWith([secure]), web: secureSite, tunnel: { image: 'acme/cloudflared' } },
     'partly unpublished-port',
@@ -164,7 +178,11 @@ it.each(Object.entries(quiet))('%s is no failure', async (_, [services, ...resul
 
 describe('the result of a connection', () => {
   it('has the hops through two proxies', async () => {
-    const tried = await triedIn({ proxy, web: { ...routedSite('web'), ...passing('proxy_pass http://app') }, app: whoami() });
+    const tried = await triedIn({
+      proxy,
+      web: { ...routedSite('web'), ...passing('proxy_pass http://app') },
+      app: whoami(),
+    });
 
     expect(tried.find(({ kind }) => kind === 'route')).toMatchObject({
       url: 'http://web.test/',

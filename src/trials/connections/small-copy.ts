@@ -1,4 +1,4 @@
-// Builds a copy of some services on two nodes, with only the settings that decide their connections.
+// Builds a copy of some services on a few nodes, with only the settings that decide their connections.
 import type { Config, Secret, Service, ServiceSpec } from '../../api';
 import { attachmentsOf, isJob } from '../../diagnosis/observation';
 import { replicasOf } from '../../diagnosis/slots';
@@ -8,19 +8,19 @@ import type { TrialCluster } from '../copy/trial-cluster';
 import type { OriginalSwarm } from './original';
 import { hasOtherAliases } from './original';
 
-/**
- * Returns the copy's machines. A manager and a worker are enough, because only a node's role changes what a proxy can
- * see.
- */
+/** A simulated node gets slow with many volumes, so a large copy has more workers. */
+const servicesPerWorker = 75;
+
+/** Returns the copy's machines: a manager and workers, because only a node's role changes what a proxy can see. */
 export function machinesFor(services: readonly Service[]) {
   const mounts = services.flatMap(({ Spec }) => Spec.TaskTemplate.ContainerSpec!.Mounts ?? []);
   const folders = [...new Set(mounts.flatMap(({ Type, Source }) => (Type === 'bind' && Source) || []))];
-  return [{ folders }, { folders }];
+  return Array.from({ length: 1 + Math.ceil(services.length / servicesPerWorker) }, () => ({ folders }));
 }
 
 /**
- * Reduces a spec to the parts that affect its connections, with one task on a node of the same role as in the real
- * swarm.
+ * Reduces a spec to the parts that affect its connections, with one task. A task that may mount the engine's socket
+ * runs on a node of the same role as in the real swarm.
  */
 function reduced(swarm: OriginalSwarm, service: Service, Networks = attachmentsOf(service)): ServiceSpec {
   const { Name, Labels, EndpointSpec, UpdateConfig, TaskTemplate } = service.Spec;
@@ -42,7 +42,7 @@ function reduced(swarm: OriginalSwarm, service: Service, Networks = attachmentsO
     TaskTemplate: {
       ContainerSpec: { ...TaskTemplate.ContainerSpec!, Mounts, Healthcheck: { Test } },
       Networks,
-      Placement: { Constraints: [`node.role==${role}`] },
+      Placement: { Constraints: Mounts?.some(({ Type }) => Type === 'bind') ? [`node.role==${role}`] : [] },
     },
   };
 }

@@ -135,7 +135,13 @@ function judgeSilence(copy: CopyView, { proxy }: RouteTrial, exchange: Exchange,
 }
 
 /** Judges the last exchange. `wasTaken` is true if the route itself has redirected the request there. */
-function judgeVisit(copy: CopyView, trial: RouteTrial, exchange: Exchange, visit: ProxyVisit, wasTaken: boolean): Outcome {
+function judgeVisit(
+  copy: CopyView,
+  trial: RouteTrial,
+  exchange: Exchange,
+  visit: ProxyVisit,
+  wasTaken: boolean,
+): Outcome {
   const { proxy, route, intended, isMeant } = trial;
   const { request, answer } = exchange;
   // A route that redirects every host or path promises nothing about the one that was tried.
@@ -166,7 +172,13 @@ function judgeVisit(copy: CopyView, trial: RouteTrial, exchange: Exchange, visit
 }
 
 /** Returns a failure if another route takes the request to another service, or has an equal right to it. */
-function judgeRivals(copy: CopyView, { proxy, route, intended }: RouteTrial, url: string, visit: ProxyVisit, reached: string | undefined): Outcome | undefined {
+function judgeRivals(
+  copy: CopyView,
+  { proxy, route, intended }: RouteTrial,
+  url: string,
+  visit: ProxyVisit,
+  reached: string | undefined,
+): Outcome | undefined {
   const failure = (rival: string, service: string, cause: Message): Outcome => {
     const fix = say('Give the route {0} a higher priority than {1}, or make their rules differ.', route.name, rival);
     return { ...fails('wrong-service', cause, fix), leadsTo: [service] };
@@ -179,9 +191,18 @@ function judgeRivals(copy: CopyView, { proxy, route, intended }: RouteTrial, url
     const other = rival?.route.servers
       .flatMap((server) => tryServer(copy, proxy, server).leadsTo ?? [])
       .find((service) => !intended.includes(service));
-    if (other) return failure(name, other, say('The route {0} matches {1} with the same priority, so {2} may answer.', name, url, other));
+    if (other)
+      return failure(
+        name,
+        other,
+        say('The route {0} matches {1} with the same priority, so {2} may answer.', name, url, other),
+      );
   }
 
   if (!taker || taker.id === route.id || reached === undefined || intended.includes(reached)) return undefined;
-  return failure(taker.name, reached, say('The route {0} takes the request for {1}, so {2} answers it.', taker.name, url, reached));
+  return failure(
+    taker.name,
+    reached,
+    say('The route {0} takes the request for {1}, so {2} answers it.', taker.name, url, reached),
+  );
 }

@@ -24,14 +24,18 @@ export function tryServer(copy: CopyView, proxy: RunningTask, server: Backend): 
   const outcome = tryName(copy, proxy, { host, port, protocol });
   if (!kept || outcome.result !== 'works' || !outcome.leadsTo) return outcome;
 
-  if (kept.addresses.length === 0) return { ...judgeLateName(copy, proxy, server, outcome.leadsTo), leadsTo: outcome.leadsTo };
+  if (kept.addresses.length === 0)
+    return { ...judgeLateName(copy, proxy, server, outcome.leadsTo), leadsTo: outcome.leadsTo };
 
   const present = hostAddresses(container.serverProcess()!, host);
   const address = kept.addresses.find((old) => !present.includes(old));
   if (address === undefined || present.length === 0) return outcome;
 
   const stale = { kind: 'cached-address', proxy: service, name: host, address, setting: kept.setting } as const;
-  return { ...(copy.trial.isExact || ranBefore(copy, proxy) ? failsBy(stale) : unknownSetup(service)), leadsTo: outcome.leadsTo };
+  return {
+    ...(copy.trial.isExact || ranBefore(copy, proxy) ? failsBy(stale) : unknownSetup(service)),
+    leadsTo: outcome.leadsTo,
+  };
 }
 
 /**
@@ -42,7 +46,12 @@ const ranBefore = ({ earlier }: CopyView, { service, container }: RunningTask): 
   earlier?.tasksOf(service).some((task) => task.container === container) ?? false;
 
 /** Judges a name that had no address when the proxy started, and that the proxy never looks up again. */
-function judgeLateName(copy: CopyView, proxy: RunningTask, { host, fix }: Backend, servers: readonly string[]): Outcome {
+function judgeLateName(
+  copy: CopyView,
+  proxy: RunningTask,
+  { host, fix }: Backend,
+  servers: readonly string[],
+): Outcome {
   const { earlier, trial } = copy;
   const cause = say('{0} looks up {1} only at its start, and found no address then.', proxy.service, host);
   const isLate = servers.every((name) => earlier?.tasksOf(name).length === 0);

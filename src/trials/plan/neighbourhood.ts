@@ -1,19 +1,31 @@
 // Speeds up trials on large swarms, by leaving out the services that neither affect a change nor are affected by it.
-import type { Service, ServiceSpec } from '../../api';
+import type { LabFile, Service, ServiceSpec } from '../../api';
 import { isTerminal } from '../../api';
 import { attachmentsOf } from '../../diagnosis/observation';
+import { decodeUtf8File } from '../../formats/text';
+import { fromBase64 } from '../../simulation/runtime/base64';
 import type { ClusterView } from '../../stack/checks';
 import type { ComposeConfig, ComposeService } from '../../stack/compose/types';
 import { scopedName, stackLabel } from '../../stack/convert/namespace';
 import { joinedNetworks, networkName } from '../../stack/convert/objects';
 import { Relations } from '../connections/relations';
 import { isFileProxy } from '../connections/roles';
+import type { MountedFiles } from '../copy/mounted-files';
 
 /** A swarm with up to this many services is copied whole, so that tasks get the same nodes as in the original. */
 const fewServices = 100;
 
-/** Drops the services of a large swarm that have nothing to do with a stack, as it is or as it will be. */
-export function neighbourhood(cluster: ClusterView, config: ComposeConfig, stack: string): ClusterView {
+/**
+ * Drops the services of a large swarm that have nothing to do with a stack, as it is or as it will be.
+ * `contents` has the stack's configs and secrets in base64, and `mounted` its bound files.
+ */
+export function neighbourhood(
+  cluster: ClusterView,
+  config: ComposeConfig,
+  stack: string,
+  contents: ReadonlyMap<string, string> = new Map(),
+  mounted: MountedFiles = new Map(),
+): ClusterView {
   const { services = [], nodes = [] } = cluster;
   if (services.length <= fewServices) return cluster;
 
@@ -28,32 +40,56 @@ export function neighbourhood(cluster: ClusterView, config: ComposeConfig, stack
 
   const present = services.filter(isOwn).flatMap(attachmentsOf);
   const networks = new Set([...present.map(({ Target = '' }) => Target), ...joinedNetworks(config).map(idOf)]);
-  const future = Object.entries(config.services).map(([key, service]) => sketchOf(stack, key, service, idOf));
+  const files = [...contents.values()].map((data) => decodeUtf8File(fromBase64(data)));
+  for (const bound of mounted.values()) files.push(...Object.values(bound).map(textOfLabFile));
+  const future = Object.entries(config.services).map(([key, service]) => {
+    const configs = service.configs?.map(({ source }) => config.configs[source]?.name ?? source) ?? [];
+    return sketchOf(stack, key, service, { idOf, configs, files: hasFiles(service) ? files : [] });
+  });
 
-  // All neighbours matter if the stack's files may name them, or if they may leave no addresses for its tasks.
+  // All services on a network matter if they may leave no addresses for the stack's tasks.
   const wanted = Object.values(config.services);
   const demand = wanted.reduce((sum, { deploy }) => sum + 1 + 2 * Number(deploy?.replicas ?? nodes.length), 0);
-  const whole = [...networks].filter((id) => wanted.some(hasFiles) || freeAddresses(cluster, id) < demand);
-  return servicesNear(cluster, isOwn, whole, future);
+  const crowded = [...networks].filter((id) => freeAddresses(cluster, id) < demand);
+  return servicesNear(cluster, isOwn, crowded, future);
 }
 
 const hasFiles = ({ configs, secrets, volumes }: ComposeService): boolean =>
   Boolean(configs?.length || secrets?.length || volumes?.some(({ type }) => type === 'bind'));
 
+function textOfLabFile(file: LabFile): string {
+  if (typeof file === 'string') return file;
+
+  return file !== true && 'text' in file ? file.text : '';
+}
+
+interface Surroundings {
+  readonly idOf: (network: string) => string;
+  /** The names of the service's configs, and the texts of the files that it may mount. */
+  readonly configs: readonly string[];
+  readonly files: readonly string[];
+}
+
 /** Returns the parts of a service's future spec in which `Relations` looks for names. */
-function sketchOf(stack: string, key: string, service: ComposeService, idOf: (network: string) => string): Service {
+function sketchOf(
+  stack: string,
+  key: string,
+  service: ComposeService,
+  { idOf, configs, files }: Surroundings,
+): Service {
   const { image, hostname, environment, entrypoint, command, healthcheck, deploy, networks = {} } = service;
   const keys = Object.keys(networks);
   const Networks = (keys.length > 0 ? keys : ['default']).map((network) => ({
     Target: idOf(network),
     Aliases: [key, ...(networks[network]?.aliases ?? [])],
   }));
-  const Args = [Object.values(environment ?? {}), entrypoint, command, healthcheck?.test].flat().map(String);
+  const Args = [Object.values(environment ?? {}), entrypoint, command, healthcheck?.test, files].flat().map(String);
+  const Configs = configs.map((ConfigName) => ({ ConfigName, ConfigID: '' }));
 
   const Spec: ServiceSpec = {
     Name: scopedName(stack, key),
     Labels: { ...deploy?.labels, [stackLabel]: stack },
-    TaskTemplate: { ContainerSpec: { Image: image, Hostname: hostname, Args }, Networks },
+    TaskTemplate: { ContainerSpec: { Image: image, Hostname: hostname, Args, Configs }, Networks },
   };
   return { Spec } as Service;
 }
@@ -71,6 +107,10 @@ function freeAddresses({ networks = [], services = [], nodes = [], tasks }: Clus
   const reserved = 3;
   return 2 ** (32 - prefixLength) - reserved - attached.size - live.length - nodes.length;
 }
+
+/** The copy of a simulated swarm has such a proxy's settings, although no spec shows which services they name. */
+const isProxyWithBoundFiles = (service: Service): boolean =>
+  isFileProxy(service) && Boolean(service.Spec.TaskTemplate.ContainerSpec?.Mounts?.some(({ Type }) => Type === 'bind'));
 
 /**
  * Keeps the changed services, those on the `shared` networks (names or IDs), those that compete for ports or nodes, and
@@ -92,7 +132,6 @@ export function servicesNear(
   const changed = [...services.filter(isOwn), ...future];
   const related = relations.withNeeds(relations.withDependents(changed));
 
-  // The files of a proxy beside the change may be unknown here, and still be in the copy.
   const ownNetworks = new Set(changed.flatMap(attachmentsOf).map(({ Target }) => Target));
   const matters = (service: Service): boolean => {
     const { Spec, Endpoint } = service;
@@ -102,7 +141,9 @@ export function servicesNear(
       [...(Endpoint?.Ports ?? []), ...(Spec.EndpointSpec?.Ports ?? [])].length > 0 ||
       Object.values(Resources?.Reservations ?? {}).some(Boolean) ||
       (Placement?.MaxReplicas ?? 0) > 0 ||
-      Networks.some(({ Target = '' }) => near.has(Target) || (ownNetworks.has(Target) && isFileProxy(service)))
+      Networks.some(
+        ({ Target = '' }) => near.has(Target) || (ownNetworks.has(Target) && isProxyWithBoundFiles(service)),
+      )
     );
   };
   return { ...cluster, services: services.filter(matters) };

@@ -73,7 +73,8 @@ export const traefik = (more: Fields = {}, labels: Fields = {}) => ({
   ...more,
 });
 
-export const traefikWith = (flags: readonly string[], more: Fields = {}) => traefik({ command: [...traefik().command, ...flags], ...more });
+export const traefikWith = (flags: readonly string[], more: Fields = {}) =>
+  traefik({ command: [...traefik().command, ...flags], ...more });
 
 /** Returns an nginx behind the router `name`, which lacks the page /gone. `more` has labels after `traefik.http.`. */
 export function routedSite(name: string, router: Fields = {}, more: Fields = {}) {
