@@ -109,7 +109,7 @@ const faults: Readonly<Record<string, readonly [Services, Services, RegExp]>> = 
   ],
   'a published port that HAProxy does not bind': [
     { proxy: haproxy('app:80', { ports: ['80:80'] }), app: whoami() },
-    { proxy: haproxy('app:80', { ports: ['80:8080'] }) },
+    { proxy: haproxy('app:80', { ports: ['80:80', '81:8080'] }) },
     /port 8080. It listens on 80/,
   ],
   'an upstream of Caddy that changes its port': [

@@ -89,7 +89,11 @@ export function judgeUnpublished(copy: CopyView, { proxy, route }: ListedRoute, 
   const isForOutside = port === 80 || port === 443 || wasPublished || (isLabelled && route.servers.length > 0);
   if (hasPorts && isForOutside && !hasInsideClient(copy, service, port)) {
     const cause = say("{0} takes the request on port {1}, but doesn't publish that port.", service, port);
-    return fails('unpublished-port', cause, say('Add "{0}:{0}" to the ports of {1}.', port, service));
+    const isTaken = publishedPorts(proxy).some(({ published }) => published === port);
+    const fix = isTaken
+      ? say('Change the published port {0} of {1} to "{0}:{0}".', port, service)
+      : say('Add "{0}:{0}" to the ports of {1}.', port, service);
+    return fails('unpublished-port', cause, fix);
   }
 
   return partly(

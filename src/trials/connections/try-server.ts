@@ -6,7 +6,17 @@ import { hostAddresses } from '../../simulation/unix';
 import { isOwnHost } from './collect';
 import type { Hop, Outcome } from './connection';
 import type { CopyView, RunningTask } from './copy-view';
-import { fails, failsBy, partly, unknownSettings, unknownSetup, works, worksInPart, worstOf } from './outcomes';
+import {
+  fails,
+  failsBy,
+  notChecked,
+  partly,
+  unknownSettings,
+  unknownSetup,
+  works,
+  worksInPart,
+  worstOf,
+} from './outcomes';
 import { hasUnknownSetup } from './ports';
 import { tryName } from './try-name';
 

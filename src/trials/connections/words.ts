@@ -1,5 +1,5 @@
 // Sorts and formats the results of connection tests, for plans, the doctor and the editor's confirmation dialogs.
-import { causeCodesFor } from '../../diagnosis/causes';
+import { causeCodesFor, checksOfConnections } from '../../diagnosis/causes';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
@@ -102,16 +102,9 @@ export function connectionNotes(connections: readonly TriedConnection[]): Messag
   ];
 }
 
-const checkCodes: Readonly<Record<string, readonly string[]>> = {
-  'no-shared-network': ['no-shared-network'],
-  'wrong-network': ['proxy-network', 'wrong-network-label', 'no-shared-network'],
-  'unknown-name': ['unknown-name', 'ignored-name'],
-  'proxy-error': ['unknown-entry-point'],
-};
-
 /** Returns the codes that `check` and `doctor` use for a broken connection's problem. */
 export const connectionCodes = ({ code = '' }: TriedConnection): readonly string[] => [
-  ...new Set([...(checkCodes[code] ?? []), ...causeCodesFor('check', code), ...causeCodesFor('doctor', code)]),
+  ...new Set([...(checksOfConnections[code] ?? []), ...causeCodesFor('check', code), ...causeCodesFor('doctor', code)]),
 ];
 
 /** Converts a connection for JSON output. `words` formats its messages. */

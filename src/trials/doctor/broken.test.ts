@@ -63,8 +63,8 @@ describe("broken connections in the doctor's report", () => {
       });
       const { findings } = await reportOn(swarm, isExact ? { state: await swarm.client.lab.state() } : {});
       expect(troubles(findings)).toEqual([
-        expect.stringMatching(/^error crash-loop cron.*A server that it needs is down: cron → db/),
         expect.stringMatching(/^error no-suitable-node db/),
+        expect.stringMatching(/^error crash-loop cron.*A server that it needs is down: cron → db/),
       ]);
     },
   );

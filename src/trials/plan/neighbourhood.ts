@@ -1,5 +1,5 @@
 // Speeds up trials on large swarms, by leaving out the services that neither affect a change nor are affected by it.
-import type { LabFile, Service, ServiceSpec } from '../../api';
+import type { LabFiles, Service, ServiceSpec } from '../../api';
 import { isTerminal } from '../../api';
 import { attachmentsOf } from '../../diagnosis/observation';
 import { decodeUtf8File } from '../../formats/text';
@@ -43,7 +43,7 @@ export function neighbourhood(
   const files = [...contents.values()].map((data) => decodeUtf8File(fromBase64(data)));
   for (const bound of mounted.values()) files.push(...Object.values(bound).map(textOfLabFile));
   const future = Object.entries(config.services).map(([key, service]) => {
-    const configs = service.configs?.map(({ source }) => config.configs[source]?.name ?? source) ?? [];
+    const configs = service.configs?.map(({ source = '' }) => config.configs[source]?.name ?? source) ?? [];
     return sketchOf(stack, key, service, { idOf, configs, files: hasFiles(service) ? files : [] });
   });
 
@@ -57,10 +57,10 @@ export function neighbourhood(
 const hasFiles = ({ configs, secrets, volumes }: ComposeService): boolean =>
   Boolean(configs?.length || secrets?.length || volumes?.some(({ type }) => type === 'bind'));
 
-function textOfLabFile(file: LabFile): string {
+function textOfLabFile(file: LabFiles[string]): string {
   if (typeof file === 'string') return file;
 
-  return file !== true && 'text' in file ? file.text : '';
+  return (file && file !== true && 'text' in file && file.text) || '';
 }
 
 interface Surroundings {
