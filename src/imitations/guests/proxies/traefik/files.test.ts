@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Process } from '../../../../simulation/unix';
 import { FileSystem } from '../../../../simulation/unix/files/file-system';
-import { settingsFile } from './files';
+import { settingsFile, syntaxErrorIn } from './files';
 
 const toml = `defaultEntryPoints = [
   "http", # plain
@@ -29,3 +29,19 @@ it.each([toml, `\ufeff${toml.replaceAll('\n', '\r\n')}`])(
     });
   },
 );
+
+// Traefik 3.6 was started with each of these texts.
+it.each([
+  ['log:\n\tlevel: INFO\n', true],
+  ['log: {}\nlog: {}\n', true],
+  ['log:\n  level: ERROR\n   format: json\n', true],
+  ['log:\n  level: "ERROR\n', true],
+  ['log: {\nlevel: ERROR\n}\n', false],
+  ['log: {\n\tlevel: ERROR\n}\n', false],
+  ['log:\n  level: "ERROR"#x\n', false],
+  ['log: {}\n---\nx: 1\n', false],
+])('Traefik refuses the file %j: %s', (text, isRefused) => {
+  const fs: Process['fs'] = new FileSystem();
+  fs.write('/traefik.yml', text);
+  expect(syntaxErrorIn({ fs } as Process, '/traefik.yml') !== undefined).toBe(isRefused);
+});

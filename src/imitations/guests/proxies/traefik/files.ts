@@ -1,5 +1,4 @@
-import { loadAll } from 'js-yaml';
-import { parse as parseToml } from 'smol-toml';
+import { parse as parseToml, TomlError } from 'smol-toml';
 import { parse, YAMLParseError } from 'yaml';
 import { hiddenValue } from '../../../../formats/credentials';
 import { isAtOrBelow } from '../../../../formats/paths';
@@ -23,17 +22,20 @@ function named(value: unknown, name = ''): readonly Value[] {
   return inner.flatMap(([key, one]) => named(one, name === '' ? key : `${name}.${key}`));
 }
 
-/** Parses a file of settings. Throws if Traefik can't parse it either. */
 function parseSettings(path: string, text: string): unknown {
   if (path.endsWith('.toml')) return parseToml(text.trimStart(), { integersAsBigInt: 'asNeeded' });
+  return parse(text, { merge: true, logLevel: 'error' });
+}
 
-  try {
-    return parse(text, { merge: true, logLevel: 'error' });
-  } catch (error) {
-    if (error instanceof YAMLParseError && error.code === 'TAB_AS_INDENT') throw error;
-    // Go's parser is more lenient than the standard, much as this second one is.
-    return loadAll(text)[0];
-  }
+/** Matches the errors of strict YAML that Go's parser may accept. */
+const strictOnly = /^(?:Comments must be|Source contains multiple)/;
+const unclosed = /^(?:Flow (?:map|sequence) in block|Missing closing)/;
+
+function isLenientlyValid({ message }: YAMLParseError, text: string): boolean {
+  const count = (sign: string) => text.split(sign).length - 1;
+  const isBalanced = count('{') === count('}') && count('[') === count(']') && count('"') % 2 === 0;
+  // Go's parser lets brackets and quotes go on in lines with any indentation.
+  return strictOnly.test(message) || (unclosed.test(message) && isBalanced);
 }
 
 function readSettings({ fs }: Process, path: string, text = fs.read(path) ?? ''): unknown {
@@ -54,9 +56,9 @@ export function syntaxErrorIn({ fs }: Process, path: string): string | undefined
     // The placeholder for a hidden credential may have broken the file.
     if (text.includes(hiddenValue)) return undefined;
 
-    const { line, linePos, mark } = error as { line?: number; linePos?: { line: number }[]; mark?: { line: number } };
-    const number = line ?? linePos?.[0]?.line ?? (mark?.line ?? 0) + 1;
-    return `${path.endsWith('.toml') ? 'toml' : 'yaml'}: line ${number}: invalid syntax in ${path}`;
+    if (error instanceof TomlError) return `toml: line ${error.line}: invalid syntax in ${path}`;
+    if (!(error instanceof YAMLParseError) || isLenientlyValid(error, text)) return undefined;
+    return `yaml: line ${error.linePos?.[0].line}: invalid syntax in ${path}`;
   }
 }
 

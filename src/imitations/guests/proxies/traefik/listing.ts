@@ -20,7 +20,7 @@ import { expandChains, routerError, routesOf } from './routes';
 import { goRegex, normalizeTraefikName, partsOfRule } from './rule';
 import { backendAt, membersOf } from './services';
 import type { Setup } from './setup';
-import { hasTraefikOption } from './setup';
+import { hasTraefikOption, hasUnreadFile } from './setup';
 
 type Details = Omit<ProxyRoute, 'id' | 'name' | 'declaredAt' | 'owner'>;
 
@@ -57,7 +57,7 @@ export class Listing {
   }
 
   routes(): ProxyRoute[] {
-    if (!this.setup.isKnown) return [];
+    if (!this.setup.isKnown || hasUnreadFile(this.setup)) return [];
 
     const labelled = this.neighbours.services('a manager').flatMap((service) => this.#ofLabels(service));
     return [...labelled, ...this.#ofFiles('http'), ...this.#ofFiles('tcp')];

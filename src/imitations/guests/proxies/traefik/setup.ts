@@ -37,7 +37,8 @@ export interface Setup {
 
 type Setting = readonly [name: string, value: string];
 
-const bareFlag = /^--?[\w.[\]-]+$/;
+/** Matches a flag without a value. Traefik takes those below a name that the user chooses for switches. */
+const bareFlag = /^--?(?!-|entrypoints\.|certificatesresolvers\.)[\w.[\]-]+$/i;
 const switchValue = /^(?:true|false)$/i;
 
 /**
@@ -76,6 +77,9 @@ const variableSettings = ({ env }: Process): Setting[] =>
   [...env]
     .filter(([name]) => name.startsWith('TRAEFIK_'))
     .map(([name, value]) => [name.slice(8).toLowerCase().replaceAll('_', '.'), value]);
+
+/** Returns true if Traefik has a static configuration file that the simulation can't read. */
+export const hasUnreadFile = ({ file, isRead }: Setup): boolean => file !== undefined && !isRead;
 
 /** Infers Traefik's version from its settings and the image tag. Returns undefined if neither reveals it. */
 function versionOf(options: Options, image: string): number | undefined {

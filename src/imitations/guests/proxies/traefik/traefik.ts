@@ -32,7 +32,7 @@ import { expandChains, labelPrefix, routerError, routesOf, withProviderSuffix } 
 import { isClientInRange } from './rule';
 import { backendAt, membersOf, noteService, passesHealthCheck } from './services';
 import type { Options, Setup } from './setup';
-import { hasTraefikOption, isTraefikOptionOn, setupOf } from './setup';
+import { hasTraefikOption, hasUnreadFile, isTraefikOptionOn, setupOf } from './setup';
 import { apiRefusal, releaseOf, startLines } from './version';
 
 /** The valid fields of an entry point and of the Docker and Swarm providers, in Traefik 2 and 3. */
@@ -147,7 +147,7 @@ export class Traefik implements Server {
       const [, entryPoint, field] = /^(?:entrypoints\.([^.]+)|providers\.(?:docker|swarm))\.([^.]+)/.exec(name) ?? [];
       if (field && !fields.test(field))
         return `command traefik error: failed to decode configuration: field not found, node: ${field}\n`;
-      if (field !== 'address' || !/\d/.test(value)) continue;
+      if (field !== 'address' || !/\d|^true$/.test(value)) continue;
       const why = addresses.has(value)
         ? ` ${value}: bind: address already in use`
         : !value.includes(':') && `: address ${value}: missing port in address`;
@@ -207,12 +207,13 @@ export class Traefik implements Server {
     return this.#options.has('providers.docker.swarmmode');
   }
 
-  listens(port: number): boolean {
+  listens(port: number): boolean | undefined {
     // With no known settings, they may be in a file that the simulation lacks, so Traefik is assumed to use its usual
     // ports.
     if (port === 443 && this.#options.size === 0) return true;
     // In the simulation, `traefik healthcheck` always uses port 8080.
-    return [...this.#setup.entryPoints.values()].includes(port) || (port === 8_080 && this.#has('ping'));
+    if ([...this.#setup.entryPoints.values()].includes(port) || (port === 8_080 && this.#has('ping'))) return true;
+    return hasUnreadFile(this.#setup) ? undefined : false;
   }
 
   routes(): readonly ProxyRoute[] {
