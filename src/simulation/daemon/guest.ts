@@ -9,7 +9,7 @@ import type { Run } from '../unix/run-command';
 import type { Container, StartedServer } from './containers/container';
 import type { Neighbours } from './containers/network/neighbours';
 import type { Behaviour, ImageDefinition } from './images/definition';
-import type { Backend, ProxyRoute } from './proxy-routes';
+import type { ProxyRoute } from './proxy-routes';
 
 /** One imitated product. The daemon consults all guests, so each must answer only for its own commands and texts. */
 export interface Guest extends GuestPrograms {
@@ -142,13 +142,6 @@ export interface Server {
    * simulated time use this listing.
    */
   routes?(): readonly ProxyRoute[];
-  /** Lists the servers that a proxy's configuration passes requests to. */
-  backends?(): readonly Backend[];
-  /**
-   * Reads the services' labels once, and returns a function that looks up the route that the proxy derives from a
-   * label.
-   */
-  labelRoutes?(): (service: string, label: string) => LabelRoute | undefined;
   /** Answers a database client. Returns undefined for an unsupported protocol. */
   query?(port: number, query: DatabaseQuery): HttpReply | undefined;
   /** Strips the server's path prefix from a request, so that it matches the image's description. */
@@ -166,15 +159,6 @@ export interface Server {
   /** Runs the server's background work for as long as the container runs. Returns an exit code if the program ends. */
   work?(): Generator<Wait, number | undefined, void>;
 }
-
-export type { Backend };
-
-/** The route that a proxy derives from a service's label. It has no backends if the proxy answers by itself. */
-export type LabelRoute =
-  | { readonly backends: readonly Backend[] }
-  /** The error that the proxy logs for the label. */
-  | { readonly error: string }
-  | { readonly ignored: 'not enabled' | 'no access' };
 
 /** A server's response. `hops` record where it forwarded the request, and what came back. */
 export interface HttpReply {

@@ -1,6 +1,6 @@
 import type { Container } from '../../../../simulation/daemon/containers/container';
 import type { Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
-import type { Backend, HttpReply, Server } from '../../../../simulation/daemon/guest';
+import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
 import type { ProxyRoute, ProxyVisit } from '../../../../simulation/daemon/proxy-routes';
 import { beginVisit } from '../../../../simulation/daemon/proxy-routes';
 import { millisecond } from '../../../../simulation/runtime';
@@ -225,10 +225,6 @@ export class Caddy implements Server {
     if (port === adminPort) return client === '127.0.0.1';
     const open = this.#sites.filter((site) => client.startsWith('127.') || !isOnLoopback(site));
     return open.some(({ addresses }) => addresses.some((one) => one.port === port || (one.isSecure && port === 80)));
-  }
-
-  backends(): readonly Backend[] {
-    return readsLabels(this.process) ? [] : this.routes().flatMap(({ servers }) => servers);
   }
 
   routes(): readonly ProxyRoute[] {

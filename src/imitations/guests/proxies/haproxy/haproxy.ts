@@ -1,5 +1,5 @@
-import type { Backend, HttpReply, Server } from '../../../../simulation/daemon/guest';
-import type { ProxyRoute, ProxyVisit, ServerProtocol } from '../../../../simulation/daemon/proxy-routes';
+import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
+import type { Backend, ProxyRoute, ProxyVisit, ServerProtocol } from '../../../../simulation/daemon/proxy-routes';
 import { beginVisit, recordCall } from '../../../../simulation/daemon/proxy-routes';
 import { timestamp } from '../../../../simulation/runtime';
 import { hashText } from '../../../../simulation/runtime/hash';
@@ -207,10 +207,6 @@ export class Haproxy implements Server {
   listens(port: number, client?: string): boolean {
     this.#read(this.make?.());
     return this.#listening(port, client) !== undefined;
-  }
-
-  backends(): readonly Backend[] {
-    return this.routes().flatMap(({ servers }) => servers);
   }
 
   routes(): readonly ProxyRoute[] {

@@ -1,5 +1,5 @@
 import { percentDecoded } from '../../../../formats/percent';
-import type { Backend, HttpReply, Server } from '../../../../simulation/daemon/guest';
+import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
 import { usualPorts } from '../../../../simulation/daemon/images/catalogue/programs';
 import type { ProxyRoute } from '../../../../simulation/daemon/proxy-routes';
 import { beginVisit } from '../../../../simulation/daemon/proxy-routes';
@@ -107,10 +107,6 @@ export class Nginx implements Server {
 
   listens(port: number, client = '127.0.0.1'): boolean {
     return [...this.#servers(port), ...serversAt(port, this.#stream)].some((server) => isOpenTo(client, server));
-  }
-
-  backends(): readonly Backend[] {
-    return this.routes().flatMap(({ servers }) => servers);
   }
 
   routes(): readonly ProxyRoute[] {

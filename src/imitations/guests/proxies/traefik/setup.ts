@@ -37,8 +37,9 @@ export interface Setup {
 
 type Setting = readonly [name: string, value: string];
 
-/** Matches a flag without a value. Traefik takes those below a name that the user chooses for switches. */
-const bareFlag = /^--?(?!-|entrypoints\.|certificatesresolvers\.)[\w.[\]-]+$/i;
+const bareFlag = /^--?[\w.[\]-]+$/;
+/** Traefik takes the flags below a name that the user chooses for switches, unless they hold a list. */
+const takenForSwitch = /^--?(?:entrypoints|certificatesresolvers)\.(?!.*\.(?:middlewares|trustedips|resolvers)$)/i;
 const switchValue = /^(?:true|false)$/i;
 
 /**
@@ -51,7 +52,8 @@ function joinedFlags(argv: readonly string[]): string[] {
     const last = flags.at(-1);
     if (word.startsWith('-')) flags.push(word);
     else if (last === undefined) continue;
-    else if (bareFlag.test(last) && !switchValue.test(word)) flags[flags.length - 1] = `${last}=${word}`;
+    else if (bareFlag.test(last) && !takenForSwitch.test(last) && !switchValue.test(word))
+      flags[flags.length - 1] = `${last}=${word}`;
     else break;
   }
   return flags;

@@ -21,7 +21,6 @@ import { apiPage, providersPage } from './api';
 import { certificatesOf } from './certificates';
 import { splitCommaList } from './fields';
 import { folderFault, routesInFiles, syntaxErrorIn } from './files';
-import { labelRoutes } from './label-routes';
 import { Listing } from './listing';
 import type { Way } from './log';
 import { isStatusInRanges, TraefikLog } from './log';
@@ -225,10 +224,6 @@ export class Traefik implements Server {
     if (this.#listing?.time !== this.process.sim.now)
       this.#listing = new Listing(this.process, this.neighbours, this.#setup);
     return this.#listing;
-  }
-
-  labelRoutes() {
-    return labelRoutes(this.process, this.neighbours, this.#setup);
   }
 
   speaksTls(port: number): boolean {

@@ -3,7 +3,7 @@ import { settingList } from './known-settings';
 import { examplesOf } from './requests';
 
 it.each([
-  String.raw`^/api/v[0-9]+/(users|orders)(/.*)?$`,
+  '^/api/v[0-9]+/(users|orders)(/.*)?$',
   String.raw`^(?<name>[^.]+)\.shop\.test$`,
   String.raw`\.(?:php|phar)$`,
   String.raw`^/(?!admin)[A-F]{3,5}/\d{2}$`,
