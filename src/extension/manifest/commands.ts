@@ -97,6 +97,12 @@ export const commands = {
     enablement: 'swarmscope.real != true',
     changes: 'swarm',
   },
+  runAllStacks: {
+    title: ['Run All Stacks', '运行所有堆栈'],
+    icon: 'run-all',
+    enablement: 'swarmscope.real != true',
+    changes: 'swarm',
+  },
   deployStack: { title: ['Deploy Stack', '部署堆栈'], icon: 'rocket', changes: 'swarm' },
   planStack: { title: ['Plan Stack', '预演堆栈'], icon: 'checklist' },
   choosePlanCluster: {

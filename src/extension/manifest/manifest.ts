@@ -86,10 +86,10 @@ export function manifest() {
         },
       ],
     },
-    yamlValidation: ['yml', 'yaml'].map((ending) => ({
-      fileMatch: `*.swarmtest.${ending}`,
-      url: './media/schemas/scenario.json',
-    })),
+    yamlValidation: ['yml', 'yaml'].flatMap((ending) => [
+      { fileMatch: `*.swarmtest.${ending}`, url: './media/schemas/scenario.json' },
+      { fileMatch: `swarmscope.${ending}`, url: './media/schemas/project.json' },
+    ]),
     // Lesson cells have their own shell language, so that their long lines wrap.
     languages: [{ id: lessonLanguage, aliases: ['Swarm Shell'], configuration: './syntaxes/lesson-language.json' }],
     configurationDefaults: { [`[${lessonLanguage}]`]: { 'editor.wordWrap': 'on' } },

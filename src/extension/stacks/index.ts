@@ -19,6 +19,7 @@ import { StackLenses } from './lenses';
 import { StackPlans } from './plan';
 import { choosePlanCluster } from './plan-cluster';
 import { remove } from './remove';
+import { runAll } from './run-all';
 import { deployOrUpdate, runHere } from './run-here';
 
 export function registerStacks(app: App, documents: StackDocuments): void {
@@ -78,6 +79,7 @@ export function registerStacks(app: App, documents: StackDocuments): void {
     new StackLenses(app, documents),
     command('deployStack', (call) => deployOrUpdate(app, documents, call)),
     command('runHere', (call) => runHere(app, documents, call)),
+    command('runAllStacks', (call) => runAll(app, documents, call)),
     command('planStack', (call) => plans.run(call)),
     // If a plan's page passed its stack file, plan that file again at once on the new cluster.
     command('choosePlanCluster', async (call) => (await choosePlanCluster(app)) && call.file && plans.run(call), false),

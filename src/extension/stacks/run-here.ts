@@ -107,15 +107,16 @@ export async function deployOrUpdate(
 /**
  * Loads a stack file and fills in its missing parts. With `fillsAll`, everything that is missing gets an example value.
  */
-function loadCompleted(
+export function loadCompleted(
   { file, files }: StackOrigin,
   env: CompleteStack['env'],
   fillsAll: boolean,
+  exampleValues?: ReadonlyMap<string, string>,
 ): Promise<CompleteStack> {
   const name = pathOfUri(file);
   return completeStack(
     files.map(pathOfUri),
     { folder: path.dirname(name), env, read: readerFor(file) },
-    { fillsGaps: true, fillsAll, readsDotEnv: false },
+    { fillsGaps: true, fillsAll, readsDotEnv: false, exampleValues },
   );
 }

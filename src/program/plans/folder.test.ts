@@ -67,7 +67,7 @@ it('starts with a line for each stack, and has details only for those in trouble
   expect(status).toBe(1);
   expect(out).toMatch(/^Plan for 4 stacks: 1 would fail, and 1 more needs attention\n( {2}\w+ .*\n){4}\n/);
   expect(out.match(/^Stack \w+/gm)).toEqual(['Stack wiki', 'Stack blog']);
-  expect(out).toMatch(/blog_site.*edge/);
+  expect(out).toMatch(/blog_site.*\n +fix: .*edge/);
 });
 
 it('gives one stack its name, its override and its neighbours', async () => {

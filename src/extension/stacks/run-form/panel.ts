@@ -9,8 +9,9 @@ import { readFromPage } from './protocol';
 const body = `<main><form id="form">
 <h1 id="title"></h1>
 <section id="name"><h2 id="name-title" data-text="name"></h2><p data-text="aboutName"></p><input id="stack" aria-labelledby="name-title" spellcheck="false"></section>
+<section id="stacks"><h2 data-text="stacks"></h2><p data-text="aboutStacks"></p><ol id="stack-list"></ol><ul id="left-out" role="list"></ul></section>
 <section id="variables"><h2 data-text="variables"></h2><p data-text="aboutVariables"></p><div id="fields"></div></section>
-<section id="files"><h2 data-text="files"></h2><p data-text="aboutFiles"></p><ul role="list"></ul></section>
+<section id="files"><h2 data-text="files"></h2><p data-text="aboutFiles"></p><ul id="file-list" role="list"></ul></section>
 <section id="commands"><h2 data-text="commands"></h2><p data-text="aboutCommands"></p><pre tabindex="0"></pre></section>
 <div class="buttons"><button type="submit" class="primary" data-text="run"></button><button type="button" id="cancel" data-text="cancel"></button></div>
 </form></main>`;
@@ -32,21 +33,30 @@ export function askInForm(extension: vscode.Uri, form: Form): Promise<Answer | u
       const message = readFromPage(raw);
       if (message?.kind === 'ready') {
         const files = form.files.map((file) => vscode.workspace.asRelativePath(file));
-        const content: ToPage = { ...form, files, strings: strings() };
+        const content: ToPage = { ...form, files, strings: { ...strings(), ...(form.stacks && stringsForSeveral()) } };
         void panel.webview.postMessage(content);
         return;
       }
       if (message?.kind === 'run') resolve(message);
       if (message) panel.dispose();
     });
-    void showPage(panel.webview, extension, 'run-form', (options) => pageHtml(t('Run It Here'), body, options));
+    void showPage(panel.webview, extension, 'run-form', (options) =>
+      pageHtml(form.stacks ? form.title : t('Run It Here'), body, options),
+    );
   });
 }
+
+const stringsForSeveral = () => ({
+  aboutVariables: t('The stacks use these variables. Swarmscope remembers your values for the simulated swarm.'),
+  aboutCommands: t('The stacks expect more than the swarm has. On a real swarm, these commands do the same.'),
+});
 
 const strings = () => ({
   name: t('Name of the stack'),
   aboutName: t('All names in the stack start with this name.'),
   badName: t('Use letters, digits, "-" and "_". Start and end with a letter or digit.'),
+  stacks: t('Stacks'),
+  aboutStacks: t('Swarmscope deploys them to the simulated swarm in this order.'),
   variables: t('Variables'),
   aboutVariables: t('The file uses these variables. Swarmscope remembers your values for the simulated swarm.'),
   files: t('Missing files'),

@@ -13,6 +13,9 @@ export interface Form {
   readonly title: string;
   /** The stack's name, if the user may change it. */
   readonly stack?: string;
+  /** If several stacks will run: a line for each, and sentences about the files that won't. */
+  readonly stacks?: readonly string[];
+  readonly leftOut?: readonly string[];
   readonly fields: readonly Field[];
   /** The files that the stack refers to but that don't exist. */
   readonly files: readonly string[];

@@ -17,6 +17,11 @@ function rowOf({ name, value, isRequired, isHidden }: Field): HTMLElement {
   return label;
 }
 
+function fillList(id: string, lines: readonly string[] = []): void {
+  element(id).hidden = lines.length === 0;
+  element(id).replaceChildren(...lines.map((line) => make('li', '', line)));
+}
+
 window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
   applyStrings(data.strings);
   element('title').textContent = data.title;
@@ -28,7 +33,10 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
   element('fields').replaceChildren(...data.fields.map(rowOf));
   element('variables').hidden = data.fields.length === 0;
   element('files').hidden = data.files.length === 0;
-  form.querySelector('ul')!.replaceChildren(...data.files.map((file) => make('li', '', file)));
+  fillList('file-list', data.files);
+  element('stacks').hidden = data.stacks === undefined;
+  fillList('stack-list', data.stacks);
+  fillList('left-out', data.leftOut);
   element('commands').hidden = data.commands.length === 0;
   form.querySelector('pre')!.textContent = data.commands.join('\n');
   form.querySelector<HTMLElement>('#fields input, button')?.focus();

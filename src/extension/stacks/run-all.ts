@@ -1,0 +1,190 @@
+// *Run All Stacks*: deploys the stacks of the workspace to the simulated swarm, after one form for what is missing.
+import * as vscode from 'vscode';
+import { messageOf } from '../../api/errors';
+import type { EngineClient } from '../../client/engine-client';
+import { groupBy } from '../../formats/collections';
+import { combinedConfig } from '../../stack/project/together';
+import { missingPrerequisites } from '../../trials/fitting/prerequisites';
+import type { SentStep } from '../../trials/prepared/apply';
+import { applyChange } from '../../trials/prepared/apply';
+import { prepareDeployment } from '../../trials/prepared/deployment';
+import type { UnreadStack } from '../../trials/project/complete-stacks';
+import { completeStacks } from '../../trials/project/complete-stacks';
+import { t } from '../../views/model/l10n';
+import type { App } from '../app';
+import { userFilesFor } from '../cluster/user-files';
+import { throwUnlessComplete } from '../commands/change-texts';
+import { undoWrite } from '../commands/confirm-write';
+import type { StackDocuments } from '../stack-files/documents';
+import { simulationIdentity } from '../stack-files/variables';
+import { converge, showProgress } from '../ui/convergence';
+import { notifyProgress } from '../ui/notify';
+import { notifyWithUndo } from '../ui/undo';
+import { rememberAnswers } from './answers';
+import type { StackCall } from './call';
+import type { ChosenStack } from './choose-stack';
+import { servicesOfStack } from './deployment';
+import { throwRefusal } from './files';
+import { removeWithRetry } from './restore';
+import { askInForm } from './run-form/panel';
+import type { Field } from './run-form/protocol';
+import { loadCompleted } from './run-here';
+import { workspaceStacks } from './workspace-stacks';
+
+export interface RunAllResult {
+  /** The deployed stacks, in their order. */
+  readonly stacks: readonly string[];
+  readonly failed: readonly UnreadStack[];
+}
+
+type ReadStacks = Awaited<ReturnType<typeof readStacks>>;
+type ReadStack = ReadStacks['stacks'][number];
+
+/** A program passes `{ wait? }`, and gets example values for everything that is missing. */
+export async function runAll(app: App, documents: StackDocuments, call: StackCall): Promise<RunAllResult | undefined> {
+  if (app.real !== undefined)
+    throw new Error(t('Run All Stacks uses the simulated swarm. Disconnect from {0} first.', app.real));
+
+  // Bind the client now, because the editor may connect to a real swarm while the form is open.
+  const client = app.session.clientForCommand();
+  const found = await notifyProgress({ title: t('Looking for stacks'), cancellable: true }, async (_, signal) => {
+    const { chosen, leftOut } = await workspaceStacks(documents, signal);
+    const read = await readStacks(documents, chosen);
+    return signal.aborted ? undefined : { chosen, leftOut, ...read };
+  });
+  if (!found) return undefined;
+  if (found.stacks.length === 0)
+    throw new Error(
+      [t('This workspace has no stack that can run.'), ...found.unread.map(failureText), ...found.leftOut].join('\n'),
+    );
+
+  const { stacks, unread, leftOut } = found;
+  const questions = questionsFor(stacks);
+  const form = {
+    title: t('Run All Stacks'),
+    stacks: stacks.map(
+      ({ stack, files }) => `${stack}: ${files.map((file) => vscode.workspace.asRelativePath(file)).join(' + ')}`,
+    ),
+    leftOut: [...unread.map(failureText), ...leftOut],
+    fields: questions.map(({ field }) => field),
+    files: [...new Set(stacks.flatMap(({ gaps }) => gaps.files))],
+    commands: (await additionsFor(client, stacks)).flatMap(({ commands }) => commands),
+  };
+  const answer = call.isProgram ? undefined : await askInForm(app.context.extensionUri, form);
+  if (!answer && !call.isProgram) return undefined;
+
+  for (const stack of stacks) {
+    const typed = questions
+      .filter(({ users }) => users.includes(stack))
+      .map(({ variable, field }) => [variable, answer?.values[field.name] ?? field.value]);
+    if (typed.length === 0) continue;
+
+    const { source } = await documents.variables.of(stack, simulationIdentity);
+    const values = { ...source.values, ...Object.fromEntries(typed) };
+    await documents.variables.choose(stack, simulationIdentity, { ...source, values });
+  }
+  await rememberAnswers(app.context, { files: form.files, stacks: stacks.map(({ stack }) => stack) });
+
+  return deployAll(app, documents, client, await readStacks(documents, found.chosen), call);
+}
+
+const failureText = ({ stack, error }: UnreadStack): string => t('The stack {0} can’t run: {1}', stack, error);
+
+function readStacks({ variables }: StackDocuments, chosen: readonly ChosenStack[]) {
+  return completeStacks(chosen, async (stack, exampleValues) => {
+    const { env } = await variables.usable(stack, simulationIdentity);
+    const complete = await loadCompleted(stack, env, true, exampleValues);
+    await throwRefusal(complete.loaded, complete.env);
+    return complete;
+  });
+}
+
+const additionsFor = (client: EngineClient, stacks: readonly ReadStack[]) =>
+  missingPrerequisites(client, combinedConfig(stacks), ...stacks.map(({ stack }) => stack));
+
+/** Stacks share the field of a variable, unless they need different values, as for a published port. */
+function questionsFor(stacks: readonly ReadStack[]) {
+  const uses = stacks.flatMap((stack) => stack.gaps.variables.map((variable) => ({ ...variable, stack })));
+
+  return [...groupBy(uses, ({ name }) => name)].flatMap(([variable, all]) =>
+    [...groupBy(all, ({ example }) => example)].map(([value, same]) => {
+      const users = same.map(({ stack }) => stack);
+      const name =
+        same.length === all.length ? variable : `${variable} (${users.map(({ stack }) => stack).join(', ')})`;
+      const field: Field = { name, value, isRequired: same.some(({ isRequired }) => isRequired), isHidden: false };
+      return { variable, users, field };
+    }),
+  );
+}
+
+/** A stack that the engine refuses doesn't stop the others. */
+async function deployAll(
+  app: App,
+  { names }: StackDocuments,
+  plain: EngineClient,
+  { stacks, unread }: ReadStacks,
+  call: StackCall,
+): Promise<RunAllResult> {
+  const folders = vscode.workspace.workspaceFolders?.map(({ uri }) => uri.fsPath) ?? [];
+  const client = userFilesFor(app, folders).withFiles(plain);
+  const title = t('Deploying the stacks');
+  const removals: (() => Promise<unknown>)[] = [];
+  const sent: SentStep[] = [];
+  const ids: string[] = [];
+  const deployed: string[] = [];
+  const failed = [...unread];
+
+  if (!call.isProgram) await vscode.commands.executeCommand('swarmscope.showTopology');
+  await notifyProgress({ title, cancellable: true }, async (progress, signal) => {
+    for (const { add } of await additionsFor(plain, stacks)) removals.unshift(await add());
+
+    for (const source of stacks) {
+      if (signal.aborted) break;
+
+      const { stack, loaded, read } = source;
+      progress.report({ message: stack, increment: 100 / stacks.length });
+      try {
+        const running = await servicesOfStack(client, stack);
+        const change = await prepareDeployment(client, {
+          config: loaded.config,
+          stack,
+          read,
+          running,
+          createsFolders: true,
+        });
+        const applied = await applyChange(client, change, { stopsAtRefusal: true, pause: async () => {} });
+        sent.push(...applied.sent);
+        throwUnlessComplete(app, applied);
+
+        ids.push(...applied.result.map(({ id }) => id));
+        deployed.push(stack);
+        await names.remember(source, stack, simulationIdentity);
+      } catch (error) {
+        failed.push({ stack, error: messageOf(error) });
+      }
+    }
+  });
+  app.model.touchAll();
+  for (const failure of failed) app.log.error(failureText(failure));
+
+  const result = { stacks: deployed, failed };
+  if (call.wait) await converge(app, ids);
+  if (call.isProgram) return result;
+
+  const undo = async () => {
+    await undoWrite(app, client, sent, async () => {
+      for (const remove of removals) await removeWithRetry(remove);
+    });
+    app.model.touchAll();
+  };
+  const total = stacks.length + unread.length;
+  if (deployed.length === total) {
+    showProgress(app, ids, title, {
+      undo: { text: t('All stacks are deployed, and their services are ready.'), run: undo },
+    });
+  } else {
+    const lines = [t('Swarmscope has deployed {0} of {1} stacks.', deployed.length, total), ...failed.map(failureText)];
+    notifyWithUndo(app.log, lines.join(' '), undo, failed.length > 0 ? 'error' : 'information');
+  }
+  return result;
+}
