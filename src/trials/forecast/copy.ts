@@ -34,7 +34,8 @@ export function forecastScope(whole: ClusterView, requests: readonly WriteReques
   const specs = [...sent, ...reached.flatMap(({ Spec, PreviousSpec }) => [Spec, PreviousSpec ?? Spec])];
   const names = new Set(specs.map(({ Name }) => Name));
   const networks = specs.flatMap((Spec) => attachmentsOf({ Spec } as Service).flatMap(({ Target }) => Target ?? []));
-  const cluster = servicesNear(whole, ({ Spec }) => names.has(Spec.Name), [...networks, ...subjects]);
+  const future = specs.map((Spec) => ({ Spec }) as Service);
+  const cluster = servicesNear(whole, ({ Spec }) => names.has(Spec.Name), [...networks, ...subjects], future);
   // The API doesn't list a machine's folders, so the copy assumes that mounted folders exist, and the forecast says so.
   const mounts = specs.flatMap(({ TaskTemplate }) => TaskTemplate.ContainerSpec?.Mounts ?? []);
   const folders = mounts.flatMap(({ Type = 'bind', Source }) => (Type === 'bind' && Source) || []);

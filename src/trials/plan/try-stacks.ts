@@ -105,7 +105,7 @@ async function deployTogether(
     await copyMountedFiles(trial, files);
     const contents = new Map(inputs.flatMap((input) => [...input.contents]));
     const descriptions = new Map(stacks.flatMap(({ loaded, stack }) => [...descriptionsOf(loaded.config, stack)]));
-    const uncopied = await copyCluster(trial, nearStacks(cluster, stacks), contents, descriptions);
+    const uncopied = await copyCluster(trial, nearStacks(cluster, stacks, contents, files), contents, descriptions);
 
     // A description without tasks stands for a settled swarm, so let the copy settle first.
     if (!cluster.tasks && (await settle(trial, copySettleTimeout)) === undefined) {
@@ -134,8 +134,15 @@ async function deployTogether(
 }
 
 /** Returns the part of a swarm that any of the stacks can affect. */
-function nearStacks(cluster: ClusterView, stacks: readonly PlanOptions[]): ClusterView {
-  const near = new Set(stacks.flatMap(({ loaded, stack }) => neighbourhood(cluster, loaded.config, stack).services));
+function nearStacks(
+  cluster: ClusterView,
+  stacks: readonly PlanOptions[],
+  contents: ReadonlyMap<string, string>,
+  files: ReturnType<typeof mountedFiles>,
+): ClusterView {
+  const near = new Set(
+    stacks.flatMap(({ loaded, stack }) => neighbourhood(cluster, loaded.config, stack, contents, files).services),
+  );
   return { ...cluster, services: cluster.services?.filter((service) => near.has(service)) };
 }
 
