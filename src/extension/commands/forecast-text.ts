@@ -148,12 +148,17 @@ function remarkSections(plan: Plan): Section[] {
   ];
 }
 
-/** Lists the changed settings. It names every removed object, however many there are. */
+/** Lists the changed settings, mounts first. It names every removed object, however many there are. */
 function changeLines(changes: readonly Change[]): Section {
   const removed = changes.filter(({ change }) => change === 'remove').map(({ name }) => name);
-  const others = changes.flatMap(({ name, change, fields }) =>
-    change === 'create' ? t('{0} is created', name || t('the service')) : fields.map((field) => fieldLine(name, field)),
-  );
+  const created = changes.filter(({ change }) => change === 'create');
+  const edits = changes.flatMap(({ name, fields }) => fields.map((field) => ({ name, field })));
+  const isMount = ({ field }: (typeof edits)[number]) => Number(field.path[0] === 'volumes');
+  const others = [
+    ...edits.sort((a, b) => isMount(b) - isMount(a)).map(({ name, field }) => fieldLine(name, field)),
+    ...created.map(({ name }) => t('{0} is created', name || t('the service'))),
+  ];
+
   const removals =
     removed.length > maxLines
       ? [t('These are removed: {0}', removed.join(', '))]

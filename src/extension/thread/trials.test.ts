@@ -28,6 +28,8 @@ services:
     image: nginx
     deploy: { replicas: 3 }
     secrets: [key]
+    container_name: ignored
+    environment: { API_URL: 'http://nowhere:80' }
 secrets:
   key: { file: ./key.txt }
 `;
@@ -46,6 +48,7 @@ describe('a trial in a worker thread', () => {
     });
     const there = await trials.run('planAndCheck', given);
     expect(there).toEqual(await planAndCheck(given));
+    expect(there.flaws).not.toEqual([]);
     expect(there.rollouts[0]?.tasks).toHaveLength(3);
     expect(new Set(asked)).toEqual(new Set(['/key.txt']));
   });

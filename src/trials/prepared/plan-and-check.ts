@@ -1,11 +1,19 @@
 import { checkStacks, readContents } from '../../stack/checks';
+import { SourceDocument } from '../../stack/yaml/source';
 import { wordsFor } from '../change/result';
 import { newErrors, withFlaws } from '../plan/flaws';
 import type { Plan, PlanOptions } from '../plan/plan';
 import { planStack } from '../plan/plan';
 
 /** Plans a deployment, and adds the findings of `check`, except those with the codes in `ignore`. */
-export async function planAndCheck(options: PlanOptions, ignore: readonly string[] = []): Promise<Plan> {
+export async function planAndCheck(given: PlanOptions, ignore: readonly string[] = []): Promise<Plan> {
+  // A parsed document loses its methods on the way to the trials' thread, and the checks need them to locate findings.
+  const sources = given.loaded.sources.map((source) => ({
+    ...source,
+    document: new SourceDocument(source.document.text),
+  }));
+  const options = { ...given, loaded: { ...given.loaded, sources } };
+
   const { stack, loaded, cluster, read, signal } = options;
   const plan = await planStack(options);
   if (signal?.aborted) return plan;

@@ -1,4 +1,5 @@
 import { messageOf } from '../../api/errors';
+import { engineWords } from '../model/forms/plain-words';
 import { t } from '../model/l10n';
 import type { RowObject } from '../model/rows/rows';
 import { byName } from '../model/rows/rows';
@@ -513,7 +514,7 @@ export class DnsHost {
   }
 
   #fail(error: unknown): void {
-    this.#environment.post({ kind: 'failed', message: messageOf(error) });
+    this.#environment.post({ kind: 'failed', message: engineWords(messageOf(error)) });
   }
 }
 
