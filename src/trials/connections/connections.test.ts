@@ -13,7 +13,7 @@ import { readForReport } from '../doctor/read-for-report';
 import { planStack } from '../plan/plan';
 import type { TriedConnection } from './connection';
 import type { Services } from './testing/stacks';
-import { client, nginx, openSwarm, postgres, routed, stackOf, traefik, whoami } from './testing/stacks';
+import { client, nginx, openSwarm, postgres, routed, stackOf, traefik, traefikWith, whoami } from './testing/stacks';
 import { compareAroundChange } from './try-all';
 import { tryOnCopy } from './try-on-copy';
 import { connectionCounts, connectionLine, distinctBrokenConnections, sharedNameConnections } from './words';
@@ -278,7 +278,7 @@ const doubts: Readonly<Record<string, readonly [Services, readonly string[]]>> =
   ],
   'the unused port of a router that only redirects': [
     {
-      proxy: traefik(),
+      proxy: traefikWith(['--entrypoints.web.forwardedheaders.trustedips=192.0.2.1']),
       app: whoami(
         routed(9999, {
           'traefik.http.routers.app.middlewares': 'up',

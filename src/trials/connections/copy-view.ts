@@ -96,14 +96,19 @@ export class CopyView {
     const [proxy] = this.tasksOf(service);
     if (!proxy) return [];
 
-    const routes =
-      this.#routes.get(service) ??
-      this.proxyOf(service)
-        ?.routes?.()
-        .map((route) => ({ proxy, route })) ??
-      [];
+    const routes = this.#routes.get(service) ?? this.#list(proxy);
     this.#routes.set(service, routes);
     return routes;
+  }
+
+  #list(proxy: RunningTask): ListedRoute[] {
+    try {
+      const routes = this.proxyOf(proxy.service)?.routes?.() ?? [];
+      return routes.map((route) => ({ proxy, route }));
+    } catch {
+      // An error in an imitated proxy, caused by the user's settings, must not abort the other connection tests.
+      return [];
+    }
   }
 
   /** Returns the routes that proxies with known settings derive from a service's labels. */

@@ -24,7 +24,7 @@ export interface Exchange {
 const usualPort = (isTls: boolean): number => (isTls ? 443 : 80);
 
 /** Returns the TCP ports that lead from outside to a task. */
-export function publishedPorts({ container: { task, ports = [] } }: RunningTask) {
+function publishedPorts({ container: { task, ports = [] } }: RunningTask) {
   const onMesh = (task?.service?.ingressPorts ?? []).map(({ Protocol, TargetPort, PublishedPort }) => ({
     protocol: Protocol ?? 'tcp',
     target: TargetPort,
@@ -100,6 +100,20 @@ export function judgeUnpublished(copy: CopyView, { proxy, route }: ListedRoute, 
     'unpublished-port',
     say("{0} doesn't publish port {1}, so the request came from inside the swarm.", service, port),
   );
+}
+
+/** Matches the settings with which a proxy trusts a load balancer in front of it. */
+const frontSetting = /forwardedheaders|proxy_?protocol|trusted_proxies|(?:\$http_|hdr\()x.forwarded.proto/i;
+
+/** Returns true if another service, or a load balancer in front of the swarm, may serve a port for a proxy. */
+export function mayHaveFront(copy: CopyView, { service, container }: RunningTask, port: number): boolean {
+  const settings = [
+    ...container.argv,
+    ...(container.given.Env ?? []),
+    ...copy.filesOf(service).map(({ text }) => text),
+  ];
+  const isPublished = copy.running.flatMap(publishedPorts).some(({ published }) => published === port);
+  return isPublished || settings.some((text) => frontSetting.test(text));
 }
 
 /** Returns true if a tunnel or another service may send requests to a proxy's port. */

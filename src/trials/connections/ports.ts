@@ -18,8 +18,11 @@ const inertPlace =
 const traefikPlace = /^\/etc\/traefik$|traefik\.(?:toml|ya?ml)$/;
 
 const loopbackSetting = /(?:bind|listen|\s-[bhlps]\s)[^\n;#]{0,40}?(?:127\.\d|localhost|::1)/i;
-const loopbackFlag =
-  /\s(?:--?(?:bind|listen|host|web\.listen|server\.addr)[\w.-]*|-[blpS])[ =](?:127\.[\d.]+|localhost)(?::\d+)?(?:$|\s+-)/;
+/** Matches the commands of servers whose imitations don't read the address to listen on, and captures that address. */
+const addressFlag =
+  /(?:\bhttp\.server\b.*? (?:-b|--bind)|\bhttpd\b.*? -p|\bphp\b.*? -S|--web\.listen-address)[ =](\S+)/g;
+const memcachedFlag = / (?:-l|--listen)[ =](\S+)/g;
+const loopbackAddress = /^(?:127\.[\d.]+|localhost)(?::\d+)?$/;
 /** Matches a container's own address with a port, which it captures, or in a URL without one. */
 const ownAddress =
   /(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\])[: ](\d{2,5})\b|http:\/\/(?:localhost|127\.0\.0\.1)(?![:\w.])/g;
@@ -67,8 +70,6 @@ export function hasUnknownSetup(container: Container): boolean {
 
 /** Returns true if a container certainly listens on a port. Call it only if `hasUnknownSetup` is false. */
 export function surelyListens(container: Container, port: number): boolean {
-  // Not every imitated server reads the address in its command.
-  if (loopbackFlag.test(container.argv.join(' '))) return false;
   if (container.listeners?.has(port)) return true;
   const verdicts = sitesOf(container).map((site) => site.listens?.(port));
   if (verdicts.includes(true)) return true;
@@ -77,6 +78,14 @@ export function surelyListens(container: Container, port: number): boolean {
   const configured = configuredPorts(container, true);
   if (runsUnknownProgram(container) || (configured.length > 0 && !configured.includes(port))) return false;
   return !container.mounts.some(({ target }) => isSetting(target)) && !hasSettingsFile(container);
+}
+
+/** Returns true if a known server's command lets it listen only on its loopback address. */
+export function hasLoopbackFlag({ argv, definition, shellServers = [] }: Container): boolean {
+  const flags = [...argv.join(' ').matchAll(definition.name === 'memcached' ? memcachedFlag : addressFlag)];
+  return (
+    shellServers.length < 2 && flags.length > 0 && flags.every(([, address = '']) => loopbackAddress.test(address))
+  );
 }
 
 /** Returns true if a known server that refuses other containers takes a port's connections from its own. */

@@ -33,6 +33,11 @@ const behind = (setting: string, value: string, router = {}) =>
 const checked = (path: string) => routedSite('web', {}, { 'services.web.loadbalancer.healthcheck.path': path });
 const passing = (target: string) => nginx(`listen 80; location / { ${target}; }`);
 const redis = (address: string) => ({ image: 'redis:7', command: `redis-server --bind ${address}` });
+const python = (address: string) => ({
+  image: 'python:3.12-alpine',
+  command: `python -m http.server 8000 -b ${address}`,
+});
+const board = { rule: 'PathPrefix(`/api`)', priority: '100', service: 'api@internal' };
 const withFile = (text: string, path = '/app/settings.yml') => client({}, { files: { [path]: text } });
 const away = whoami({ networks: ['back'] });
 const api = { rule: 'Host(`web.test`) && PathPrefix(`/api`)' };
@@ -68,6 +73,26 @@ const faults: Readonly<Record<string, readonly [Services, Services, string]>> = 
     { proxy, web: routedSite('web'), api: routedSite('api', api) },
     { web: routedSite('web', { priority: '100' }) },
     'fails wrong-service',
+  ],
+  'two rules of equal priority': [
+    { proxy, web: routedSite('web'), www: routedSite('www') },
+    { www: routedSite('www', { rule: 'Host(`web.test`)' }) },
+    'fails wrong-service',
+  ],
+  "a dashboard that takes a service's requests": [
+    { proxy, api: routedSite('api', api) },
+    { proxy: traefik({ deploy: { ...proxy.deploy, ...routedSite('board', board).deploy } }) },
+    'fails wrong-service',
+  ],
+  'a redirect to a port that nothing serves': [
+    { proxy, web: behind('compress', 'true') },
+    { web: behind('redirectscheme.scheme', 'https') },
+    'fails no-route',
+  ],
+  "Python's file server on its loopback address": [
+    { app: client({ FILES_URL: 'http://files:8000' }), files: python('0.0.0.0') },
+    { files: python('127.0.0.1') },
+    'fails loopback-only',
   ],
   'two sites that share the name of a Traefik service': [
     { proxy, web: routedSite('web'), blog: routedSite('blog') },

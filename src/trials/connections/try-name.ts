@@ -27,7 +27,14 @@ import {
   worksInPart,
   worstOf,
 } from './outcomes';
-import { hasUnknownSetup, hintedPorts, listensOnlyOnLoopback, portsInsteadOf, surelyListens } from './ports';
+import {
+  hasLoopbackFlag,
+  hasUnknownSetup,
+  hintedPorts,
+  listensOnlyOnLoopback,
+  portsInsteadOf,
+  surelyListens,
+} from './ports';
 import { fitsProtocol } from './protocols';
 
 /** An address from a range for documentation. In the simulation it stands for a host outside the swarm. */
@@ -88,9 +95,8 @@ export function outcomeOfTrace(copy: CopyView, response: LabHttpResponse, target
 
   if (port === 0) return worksInPart;
   if (hasUnknownSetup(container)) return judgeUnknownServer(target, port);
-  if (outcome === 'answer') return surelyListens(container, port) ? works : worksInPart;
 
-  if (listensOnlyOnLoopback(container, port)) {
+  if (outcome === 'answer' ? hasLoopbackFlag(container) : listensOnlyOnLoopback(container, port)) {
     const cause = say(
       '{0} listens on port {1} only at its loopback address, which no other container reaches.',
       service,
@@ -98,6 +104,8 @@ export function outcomeOfTrace(copy: CopyView, response: LabHttpResponse, target
     );
     return fails('loopback-only', cause, say('Let {0} listen on 0.0.0.0.', service));
   }
+
+  if (outcome === 'answer') return surelyListens(container, port) ? works : worksInPart;
 
   const others = isStarting(container, copy.trial.clock * 1_000) ? [] : portsInsteadOf(container, port);
   if (others.length === 0)

@@ -9,8 +9,9 @@ import { traceConnection } from '../../simulation/engine/lab/http';
 import type { Outcome } from './connection';
 import type { CopyView, ListedRoute } from './copy-view';
 import type { Exchange } from './entrance';
-import { judgeUnpublished, redirectedRequest, sendRequest, urlOf } from './entrance';
+import { judgeUnpublished, mayHaveFront, redirectedRequest, sendRequest, urlOf } from './entrance';
 import { bestOf, fails, noKnownCause, notChecked, partly, rankOf, unknownSettings, works, worstOf } from './outcomes';
+import { mayBeTraefik } from './roles';
 import { outcomeOfTrace } from './try-name';
 import { errorAnswer, judgeCalls, tryServer } from './try-server';
 
@@ -119,7 +120,8 @@ function judgeLoop(trial: RouteTrial, exchange: Exchange, visit: ProxyVisit): Ou
 }
 
 /** Judges a request that the proxy never saw. */
-function judgeSilence(copy: CopyView, { proxy }: RouteTrial, exchange: Exchange, isRedirected: boolean): Outcome {
+function judgeSilence(copy: CopyView, trial: RouteTrial, exchange: Exchange, isRedirected: boolean): Outcome {
+  const { proxy, intended } = trial;
   const { request, published } = exchange;
   if (published !== undefined) {
     const trace = traceConnection(proxy.engine, undefined, proxy.engine.address, published);
@@ -127,11 +129,17 @@ function judgeSilence(copy: CopyView, { proxy }: RouteTrial, exchange: Exchange,
   }
   if (!isRedirected) return noKnownCause;
 
-  // A load balancer in front of the swarm may serve the redirect's target.
-  return partly(
-    'other-answer',
-    say("{0} redirects to {1}, which it doesn't serve itself.", proxy.service, shownUrl(exchange)),
+  const cause = say("{0} redirects to {1}, which it doesn't serve itself.", proxy.service, shownUrl(exchange));
+  const isForOutside = judgeUnpublished(copy, trial, request.port).result === 'fails';
+  if (!isForOutside || intended.length === 0 || mayHaveFront(copy, proxy, request.port))
+    return partly('no-route', cause);
+
+  const fix = say(
+    'Remove the redirect, or let {0} serve the route on port {1} and publish that port.',
+    proxy.service,
+    request.port,
   );
+  return fails('no-route', cause, fix);
 }
 
 /** Judges the last exchange. `wasTaken` is true if the route itself has redirected the request there. */
@@ -157,7 +165,9 @@ function judgeVisit(
 
   const isOwn = visit.route?.id === route.id;
   const calls = judgeCalls(copy, proxy, visit, isOwn ? isMeant : undefined);
-  const reached = calls.hops?.[0]?.service;
+  // The proxy's own pages, such as a dashboard, may take the requests of another service.
+  const isProxyPage = visit.end === 'answered' && visit.route?.owner === proxy.service && route.owner !== proxy.service;
+  const reached = isProxyPage && !redirectedRequest(proxy, exchange) ? proxy.service : calls.hops?.[0]?.service;
   const rivalry = !onlyRedirects && judgeRivals(copy, trial, shownUrl(exchange), visit, reached);
   if (rivalry) return { ...ifUnderstood(trial, visit, rivalry), hops: calls.hops };
 
@@ -180,7 +190,9 @@ function judgeRivals(
   reached: string | undefined,
 ): Outcome | undefined {
   const failure = (rival: string, service: string, cause: Message): Outcome => {
-    const fix = say('Give the route {0} a higher priority than {1}, or make their rules differ.', route.name, rival);
+    const fix = mayBeTraefik(copy.service(proxy.service))
+      ? say('Give the route {0} a higher priority than {1}, or make their rules differ.', route.name, rival)
+      : say('Give the routes {0} and {1} host names or paths that don’t overlap.', route.name, rival);
     return { ...fails('wrong-service', cause, fix), leadsTo: [service] };
   };
 
