@@ -133,7 +133,7 @@ export function portsInsteadOf(container: Container, port: number): number[] {
     );
     const fs = container.serverProcess()?.fs;
     const hasFolder = mounts.some(({ target }) => isSetting(target) && fs?.isFolder(target));
-    const isProxy = container.site?.backends !== undefined;
+    const isProxy = container.site?.routes !== undefined;
     if (texts.some((text) => setting.test(text)) || (hasFolder && !isProxy)) return [];
   }
   const sites = sitesOf(container);
