@@ -1,0 +1,120 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: stack files have variables of their own
+import { expect, it } from 'vitest';
+import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
+import { checkStacks } from '../../stack/checks';
+import { completeStack } from '../fitting/complete-stack';
+import { planStack } from '../plan/plan';
+import { planSucceeds } from '../plan/verdict';
+
+const configs = { external: { external: true }, real: { file: 'empty.conf' }, absent: { file: 'absent.conf' } };
+const secrets = { key: { external: true } };
+
+function complete(web: object, env: Record<string, string> = {}, fillsAll = true) {
+  const files = new Map([
+    ['/s/s.yml', JSON.stringify({ services: { web }, configs, secrets })],
+    ['/s/empty.conf', '# nothing yet\n'],
+  ]);
+  const read = async (path: string) => {
+    if (!files.has(path)) throw new Error('no such file');
+    return new TextEncoder().encode(files.get(path));
+  };
+  return completeStack(['s.yml'], { folder: '/s', env, read }, { fillsGaps: true, fillsAll });
+}
+
+const plan = async (web: object, env?: Record<string, string>) =>
+  planStack({ stack: 's', host, ...(await complete(web, env)) });
+
+const nginx = (source: string) => ({
+  image: 'nginx:1.27',
+  configs: [{ source, target: '/etc/nginx/nginx.conf' }],
+  command: ['sh', '-c', 'sleep 1; nginx -g "daemon off;"'],
+});
+const script = (text: string, more: object = {}) => ({
+  image: 'alpine',
+  command: ['sh', '-c', `${text} && sleep 1d`],
+  ...more,
+});
+const checks = (test: string) => ({ healthcheck: { test, interval: '1s', retries: 1 } });
+
+it.each<[string, string, object, Record<string, string>?]>([
+  ['an external config', 'stand-in', nginx('external')],
+  ['an example for a missing file', 'stand-in', nginx('absent')],
+  ['a real, empty config', 'fails', { ...nginx('real'), secrets: ['key'] }],
+  ['a real, empty config beside an example value', 'fails', { ...nginx('real'), environment: { TZ: '${TZ}' } }],
+  ['the contents of an external secret', 'stand-in', script('grep -q KEY /run/secrets/key', { secrets: ['key'] })],
+  ['a wrong path beside a secret', 'fails', script('cat /run/secrets/other', { secrets: ['key'] })],
+  ['a file in an assumed folder', 'stand-in', script('cat /data/x', { volumes: ['/srv/x:/data'] })],
+  ['a file outside an assumed folder', 'fails', script('cat /x', { volumes: ['/srv/x:/data'] })],
+  ['an example value', 'stand-in', script('test ${MODE} = live')],
+  ["the user's value", 'fails', script('test ${MODE} = live'), { MODE: 'mode' }],
+  ['an example env file', 'stand-in', script('test -n "$$MODE"', { env_file: 'absent.env' })],
+  [
+    'a missing password beside an example value',
+    'fails',
+    { image: 'postgres:17', environment: { POSTGRES_DB: '${DB}' } },
+  ],
+  ['a program that the command installs', 'missing-program', script('apk add fcgi', checks('cgi-fcgi'))],
+  ['a program that nothing installs', 'fails', script('true', checks('cgi-fcgi'))],
+  ['a rare program in a vendor’s image', 'missing-program', { image: 'grafana/grafana', ...checks('probe-it') }],
+  [
+    'a removed flag beside an example value',
+    'fails',
+    { image: 'traefik:v3', command: '--providers.docker.swarmmode --log.level=${LEVEL}' },
+  ],
+  ['a misspelt program', 'fails', { image: 'redis:7', ...checks('redis-clii ping') }],
+])('a task that fails on %s gives "%s"', async (_, expected, service, env) => {
+  const deploy = { restart_policy: { max_attempts: 1 } };
+  const { failures, notChecked = [] } = await plan({ ...service, deploy }, env);
+  expect(failures?.length ? ['fails'] : notChecked.map(({ code }) => code)).toContain(expected);
+});
+
+it('plan assumes the folders that templates expand to, but none for the ID of a task', async () => {
+  const mounting = (source: string) => ({
+    image: 'nginx',
+    volumes: [{ type: 'bind', source, target: '/data' }],
+    deploy: { replicas: 2 },
+  });
+
+  const sound = await plan(mounting('/srv/{{.Service.Name}}/{{ .Node.ID }}/{{.Task.Slot}}'));
+  expect(sound.failures).toEqual([]);
+  expect(sound.assumed).toContain('mkdir -p /srv/s_web/NODE_ID/2  # on each node');
+  expect((await plan(mounting('/srv/{{.Task.ID}}'))).failures).toHaveLength(1);
+});
+
+it('example values fit the units, numbers and declared names around their variables', async () => {
+  const { refusal, failures } = await plan({
+    image: 'nginx',
+    ports: ['80${PORT}:80'],
+    secrets: ['${SECRET}'],
+    logging: { driver: 'json-file', options: { 'max-size': '${SIZE}', 'max-file': '${FILES}' } },
+    stop_grace_period: '${GRACE}s',
+    deploy: { resources: { limits: { memory: '${MEMORY}M' } }, placement: { constraints: ['${LABEL} == a'] } },
+  });
+  expect([refusal, failures]).toEqual([undefined, []]);
+});
+
+it.each([
+  [{}, true],
+  [{ ROLE: 'worker' }, false],
+])('with the variables %j, a constraint that no node meets is only a doubt: %s', async (env, isDoubt) => {
+  const constraints = ['node.role==manager', 'node.role==${ROLE}'];
+  const found = await plan({ image: 'nginx', deploy: { placement: { constraints } } }, env);
+  expect([planSucceeds(found), found.notChecked?.some(({ code }) => code === 'stand-in')]).toEqual([isDoubt, isDoubt]);
+});
+
+it('a required variable may be empty, unless its operator has a colon', async () => {
+  const { missing } = await complete({ image: 'nginx', command: '${A?} ${B:?} ${C?}' }, { A: '', B: '' }, false);
+  expect(missing.variables).toEqual(['B', 'C']);
+});
+
+it.each([
+  ['0', false],
+  ['0.0', false],
+  ['0.25', true],
+])('a reservation of 0.5 CPUs is above the limit %s: %s', async (cpus, isAbove) => {
+  const { loaded } = await complete({
+    image: 'nginx',
+    deploy: { resources: { limits: { cpus }, reservations: { cpus: '0.5' } } },
+  });
+  expect(checkStacks([{ stack: loaded }]).some(({ code }) => code === 'reservation-above-limit')).toBe(isAbove);
+});
