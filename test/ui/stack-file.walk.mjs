@@ -144,6 +144,20 @@ async function fixProblems(workbench, step) {
     await workbench.page.locator('.monaco-hover:visible', { hasText: 'routing mesh' }).first().waitFor();
     await workbench.shot('hover-light');
   });
+
+  await step('a quick fix silences a finding on its line', async () => {
+    await workbench.press('Escape');
+    const isListed = async () => (await problems(workbench)).join(' ').includes('routing mesh');
+    assert.ok(await isListed());
+
+    const fix = await offered(workbench, 'Ignore "dnsrr-ingress-port" on this line');
+    await workbench.shot('ignore-light');
+    await fix.click();
+    await workbench.until(async () => !(await isListed()), 'the problem to go');
+
+    await workbench.press('Control+Z');
+    await workbench.until(isListed, 'the problem to return');
+  });
 }
 
 async function completeKeysAndSnippets(workbench, step) {
