@@ -8,21 +8,20 @@ import { guessStackName } from '../stack/language';
 import { readCluster } from '../stack/snapshot/read-swarm';
 import { shownRefusal, withFileValues } from '../trials/plan/credentials';
 import { variablesCausingRefusal } from '../trials/plan/unset-variables';
-import { stackArguments } from './arguments';
 import { printHelp } from './options/help';
 import { readCommandLine } from './options/read';
+import { fileTarget } from './plans/target';
 import { clusterOf, withSwarm } from './real-swarm';
-import { stackFiles, variablesOf } from './stack-files';
-import { isUsageError, printError, UsageError } from './usage';
+import { stackFiles, variablesOf, withProjectVariables } from './stack-files';
+import { isUsageError, printError } from './usage';
 
 export async function diff(args: readonly string[]): Promise<number> {
   const { values, positionals } = readCommandLine('diff', args);
   if (values.help) return printHelp('diff');
 
-  const { files, stack } = stackArguments(values, positionals);
-  if (files.length === 0) throw new UsageError("give at least one stack file: 'swarmscope diff STACK.yml'");
   try {
-    const env = variablesOf(values);
+    const { files, name: stack, variables } = (await fileTarget('diff', values, positionals)).target;
+    const env = withProjectVariables(variablesOf(values), variables);
     const loaded = await readStack(files, stackFiles.from(env));
     const { refusal } = beforeDeploy(loaded);
     if (refusal !== undefined) {

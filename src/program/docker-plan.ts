@@ -6,7 +6,7 @@ import { optionRow, twoColumns } from './options/help';
 import { suggestOption } from './options/read';
 import { commands } from './options/table';
 import type { Option } from './options/types';
-import { plan } from './plan';
+import { planWithoutProject } from './plan';
 import type { SwarmLocation } from './real-swarm';
 import { withSwarm } from './real-swarm';
 
@@ -122,7 +122,7 @@ async function run(given: readonly string[], place: SwarmLocation): Promise<numb
   if (stack === undefined || more.length > 0) return fail("'docker plan' requires 1 argument");
   if (files.length === 0) return fail('Specify a Compose file (with --compose-file)');
   const named = place.host === undefined ? ['--context', place.context ?? (await current())] : ['--host', place.host];
-  return plan([...named, '--stack', stack, ...passed, ...switches, '--', ...files]);
+  return planWithoutProject([...named, '--stack', stack, ...passed, ...switches, '--', ...files]);
 }
 
 async function current(): Promise<string> {

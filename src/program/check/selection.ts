@@ -1,5 +1,6 @@
 // Turns the arguments of `check` into the stacks that it checks.
 import path from 'node:path';
+import { subjectOf } from '../../stack/project/names';
 import type { Project, ProjectStack } from '../../stack/project/types';
 import { stackArguments } from '../arguments';
 import type { OptionValues } from '../options/read';
@@ -35,16 +36,13 @@ export async function selectStacks(
   const parts = values['compose-file'] ?? [];
   const { files, stack } = stackArguments(values, positionals);
   const names = files.length === 0 ? ['.'] : [...new Set(files.slice(parts.length))];
-  const groups = [parts, ...names.filter((name) => !isFolder(name)).map((file) => [file])];
+  const singles = names.filter((name) => !isFolder(name));
 
   const orNone = (error: unknown) => {
     onError(error);
     return [];
   };
-  const selections = await selectFiles(
-    groups.filter((group) => group.length > 0),
-    stack,
-  ).catch(orNone);
+  const selections = await selectFiles(parts, singles, stack).catch(orNone);
   const folders: Selection[] = [];
   for (const folder of names.filter(isFolder)) folders.push(...(await selectFolder(folder, stack).catch(orNone)));
   return [...selections, ...folders];
@@ -77,21 +75,34 @@ async function selectFolder(folder: string, name: string | undefined): Promise<S
 }
 
 /** Selects the stacks of named files: one selection for each project file above them, and one for the other files. */
-async function selectFiles(groups: readonly (readonly string[])[], name: string | undefined): Promise<Selection[]> {
+async function selectFiles(
+  parts: readonly string[],
+  singles: readonly string[],
+  name: string | undefined,
+): Promise<Selection[]> {
   const byProject = new Map<string | undefined, { project?: Project; stacks: Map<string, SelectedStack> }>();
   const listed = new Set<string>();
   const keyOf = (stack: SelectedStack) => JSON.stringify([stack.name, stack.files]);
 
-  for (const files of groups) {
+  for (const files of [parts, ...singles.map((file) => [file])]) {
+    if (files[0] === undefined) continue;
+
+    const first = path.resolve(files[0]);
     const { project, stacks: owners } = await projectAround(files, name);
     const entry = byProject.get(project?.file) ?? { project, stacks: new Map() };
     byProject.set(project?.file, entry);
 
     const asNamed = { files, name, variables: project?.variables, mayHaveBase: files.length === 1 };
-    if (owners.length === 0) entry.stacks.set(keyOf(asNamed), asNamed);
+    if (owners.length === 0) {
+      entry.stacks.set(keyOf(asNamed), asNamed);
+      // A file that the project doesn't list takes the place of its listed variant.
+      for (const other of project?.stacks ?? [])
+        if (subjectOf(other.files[0]) === subjectOf(first)) listed.add(keyOf(other));
+    }
+
     for (const owner of owners) {
-      // One file of a project's stack stands for the whole stack.
-      const isPart = files.length === 1 && files.every((file) => owner.files.includes(path.resolve(file)));
+      // One file of a project's stack stands for the whole stack, unless -c names the files.
+      const isPart = files !== parts && owner.files.includes(first);
       const stack = { ...(isPart ? shown(owner) : asNamed), name: name ?? owner.name, variables: owner.variables };
       entry.stacks.set(keyOf(stack), stack);
       listed.add(keyOf(owner));

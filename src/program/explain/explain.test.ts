@@ -8,7 +8,9 @@ import { explain } from './command';
 import { allExplanations } from './explanations';
 
 /** The codes of a plan are plain strings, so the compiler can't ask for their pages. */
-const codeInSource = /(?:\bcode: |\b(?:fails|\w*[dD]oubt|standing\w*)\(\s*)'([a-z-]+)'/g;
+const codeInSource = /(?:\bcode: |\b(?:fails|partly|\w*[dD]oubt|standing\w*)\(\s*)'([a-z-]+)'/g;
+/** The manual lists the codes of connections in the first column of a table. */
+const codeInManual = /(?<=^\| (?:`[a-z-]+`, )*`)[a-z-]+(?=`(?:,| \|))/gm;
 
 it('explain has a page for every code of check, doctor, lab and plan', () => {
   const trials = path.resolve(import.meta.dirname, '../../trials');
@@ -17,8 +19,10 @@ it('explain has a page for every code of check, doctor, lab and plan', () => {
     .filter((file) => file.endsWith('.ts') && !file.includes('test'))
     .flatMap((file) => [...fs.readFileSync(path.join(trials, file), 'utf8').matchAll(codeInSource)])
     .map(([, code = '']) => code);
+  const manual = fs.readFileSync(path.join(trials, '../../docs/network-troubles.md'), 'utf8');
   const codes = new Set([
     ...written,
+    ...(manual.match(codeInManual) ?? []),
     ...Object.keys(pages),
     ...causes.flatMap(({ lab, doctor }) => [...lab, ...doctor]),
   ]);

@@ -1,6 +1,6 @@
 import type { ShortPage } from './cause-pages';
 
-/** The pages of the other codes in a plan: why a connection fails, and the remarks that are no objections. */
+/** The pages of the other codes in a plan: a connection's result, and the remarks that are no objections. */
 export const planPages: Readonly<Record<string, ShortPage>> = {
   'no-task': {
     title: 'A connection’s server has no task',
@@ -13,9 +13,9 @@ export const planPages: Readonly<Record<string, ShortPage>> = {
     fix: 'Add a network that isn’t internal.',
   },
   'stale-alias': {
-    title: 'A node doesn’t know a new alias',
-    what: 'A node keeps a service’s former aliases while a task of that service runs.',
-    fix: 'Use the service’s name, or follow the fix in the plan.',
+    title: 'A node keeps a service’s former aliases',
+    what: 'After an update of a service’s aliases, a node may still resolve the old ones instead of the new ones.',
+    fix: 'Remove the service and create it again, or use another name.',
   },
   'loopback-only': {
     title: 'A server listens only on its loopback address',
@@ -41,6 +41,56 @@ export const planPages: Readonly<Record<string, ShortPage>> = {
     title: 'Requests from outside don’t reach a proxy',
     what: 'The route uses a port of the proxy that its service doesn’t publish.',
     fix: 'Publish that port, or move the route to a published one.',
+  },
+  'proxy-health-check': {
+    title: 'A proxy’s health check finds no server',
+    what: 'The proxy sends requests only to servers that pass its own health check.',
+    fix: 'Give that check a path and a port on which the server answers.',
+  },
+  'unknown-setting': {
+    title: 'A proxy’s setting isn’t simulated',
+    what: 'The request passes a setting that the copy doesn’t understand, so the connection is only partly checked.',
+    fix: 'Try the connection yourself after the deployment.',
+  },
+  'other-protocol': {
+    title: 'A server may speak another protocol',
+    what: 'The server listens on the port, but seems to speak another protocol than its client, such as FastCGI.',
+    fix: 'Make sure that both use the same protocol.',
+  },
+  'other-port': {
+    title: 'A server may listen on another port',
+    what: 'The image is unknown, and its PORT variable or health check has another port than its client uses.',
+    fix: 'Make sure that the server listens on the client’s port.',
+  },
+  'other-answer': {
+    title: 'An example request gets an error page',
+    what: 'The request that the copy made up doesn’t show whether the route works.',
+    fix: 'Try the connection yourself after the deployment.',
+  },
+  'no-request': {
+    title: 'No request was sent through a proxy',
+    what: 'The copy tried only the way from the proxy to the server, as for a route that isn’t one for HTTP.',
+    fix: 'Try the connection yourself after the deployment.',
+  },
+  'stand-in': {
+    title: 'A connection rests on an example value',
+    what: 'The connection fails with a value that the plan gave to an unset variable.',
+    fix: 'Give the real value with --variables.',
+  },
+  'no-proxy': {
+    title: 'No known proxy serves a route',
+    what: 'A service has a route in its labels, but no proxy in the copy reads them.',
+    fix: 'Plan the folder that also has the proxy’s stack, or name the swarm.',
+  },
+  'backup-server': {
+    title: 'A proxy’s backup server isn’t checked',
+    what: 'The proxy uses that server only when the others fail.',
+    fix: 'Try the connection yourself after the deployment.',
+  },
+  'too-many': {
+    title: 'There are too many connections to try',
+    what: 'The copy has reached its limit, so this connection isn’t checked.',
+    fix: 'Examine one stack at a time.',
   },
   'redirected-connection': {
     title: 'A connection leads to another service',

@@ -318,7 +318,7 @@ export const commands = {
       format: shared.format('json'),
     },
     notes: [
-      "Lines with - show the running stack, lines with + the files. By default, the stack has the name of its file. The swarm is only read. The exit status is 0 if nothing differs, 1 if something does, and 2 if the files or the swarm can't be read.",
+      "Lines with - show the running stack, lines with + the files. By default, the stack has the name in swarmscope.yml, or that of its file. The swarm is only read. The exit status is 0 if nothing differs, 1 if something does, and 2 if the files or the swarm can't be read.",
     ],
   },
 

@@ -11,6 +11,7 @@ import type { Diagnostic } from './diagnostic';
 import { checkDiscovery } from './discovery/check';
 import { StackNames } from './discovery/names';
 import { Neighbours } from './discovery/neighbours';
+import { checkSharedNames } from './discovery/shared-names';
 import { Report } from './report';
 import { dependsOnUnreadEntries } from './rules/compose-only';
 import { checkConstraints, checkPreferences } from './rules/constraints';
@@ -41,7 +42,6 @@ import { checkAllowLists, checkProxyNetworks, checkUpstreams } from './rules/pro
 import { checkRabbitHostnames } from './rules/rabbit-hostname';
 import { checkReferences } from './rules/references';
 import { checkRefusals } from './rules/refusals';
-import { checkSharedNames } from './rules/shared-names';
 import { checkSharedUpstreams } from './rules/shared-upstream';
 import { checkStrayCharacters } from './rules/stray-characters';
 import { checkSubnets } from './rules/subnets';

@@ -1,11 +1,11 @@
 import type { Message } from '../diagnostic';
 import { say } from '../diagnostic';
-import { runningTextsOn, stackTextsOn, usesName } from '../discovery/name-users';
-import type { Neighbours } from '../discovery/neighbours';
-import { ownServices } from '../discovery/neighbours';
 import type { Details, Report } from '../report';
+import type { FileContents } from '../rules/files';
 import type { StackView } from '../stack-view';
-import type { FileContents } from './files';
+import { runningTextsOn, stackTextsOn, usesName } from './name-users';
+import type { Neighbours } from './neighbours';
+import { ownServices } from './neighbours';
 
 interface SharedName extends Details {
   readonly host: string;
