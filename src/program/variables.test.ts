@@ -92,7 +92,9 @@ it.each([
 it.each(['{NONE: "$SHOP_X", NEW: "$SHOP_Y"}', '{DB_PASSWORD: "${SHOP_PW:-other}"}', '{DB_PASSWORD: ""}'])(
   "plan doesn't warn about an emptied value for %s",
   async (environment) => {
-    expect(await planOf(`image: "nginx:1", environment: ${environment}`)).toMatch(/would work(?![\s\S]*empties)/);
+    expect(await planOf(`image: "nginx:1", environment: ${environment}`)).toMatch(
+      /would (work|start)(?![\s\S]*empties)/,
+    );
   },
 );
 

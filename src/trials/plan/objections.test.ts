@@ -20,7 +20,7 @@ const sound: Plan = {
   settledAt: 0,
 };
 const about = { service: 'shop_db', services: ['shop_db'], message: 'The trouble.', fix: '' };
-const data = { ...about, volume: 'data', storage: 'place' as const, isCertain: false, summary: '' };
+const data = { ...about, volume: 'data', storage: 'anonymous' as const, isCertain: false, summary: '' };
 const flaw = { ...about, file: 'shop.yml', line: 3, severity: 'error', code: 'update-deadlock' } as const;
 const broken = { ...about, kind: 'reference', host: 'db', codes: ['no-shared-network'] } as const;
 const taken = { level: 'failure', code: 'wrong-service' } as const;
