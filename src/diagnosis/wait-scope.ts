@@ -54,7 +54,7 @@ export interface Lifetime {
 const permanentName = /(^|[_-])(worker|consumer|listener|scheduler|agent|daemon|server)s?$/;
 
 /**
- * Decides whether a service runs once or permanently, given its live task. The restart condition `on-failure` isn't
+ * Decides whether a service runs once or permanently, given one of its new tasks. The restart condition `on-failure` isn't
  * enough to decide, because servers often use it too.
  */
 export function lifetimeOf(service: Service, task: Task, tasks: readonly Task[], swarm: Observation): Lifetime {

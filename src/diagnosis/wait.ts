@@ -138,11 +138,13 @@ export class DeploymentWatch {
     }
     if (!followsPause && !awaitsOneShots) return { service, state, pause };
     // A task that started long before the wait doesn't belong to the awaited deployment.
-    const task = tasks.find((task) => isLive(task) && Date.parse(task.CreatedAt) > this.#began! - 5 * minute);
+    const recent = tasks.filter((task) => Date.parse(task.CreatedAt) > this.#began! - 5 * minute);
+    const live = recent.find(isLive);
+    const task = live ?? recent[0];
     const lifetime = task && awaitsOneShots ? lifetimeOf(service, task, tasks, swarm) : undefined;
-    if (lifetime?.runsOnce && state.running > 0 && (state.kind === 'well' || state.isYoung))
+    if (live && lifetime?.runsOnce && state.running > 0 && (state.kind === 'well' || state.isYoung))
       state = { ...state, kind: 'changing', isYoung: false, reason: say("runs once, and hasn't completed") };
-    return { service, state, pause, lifetime, hasNewTask: task !== undefined };
+    return { service, state, pause, lifetime, hasNewTask: live !== undefined };
   }
 
   #failureOf(entry: WatchedService, now: number, mayDepend: boolean): Failure | undefined {

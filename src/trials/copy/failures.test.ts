@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Task } from '../../api';
-import { serviceOf, swarmAt, taskOf } from '../../diagnosis/testing/timeline';
-import { precedentsOf } from './failures';
+import { at, serviceOf, swarmAt, taskOf } from '../../diagnosis/testing/timeline';
+import { hasUnclearExits, precedentsOf } from './failures';
 
 const service = serviceOf('app');
 const running = (since: number) => taskOf(service, 'running', since, since + 5);
@@ -26,4 +26,11 @@ it.each<[string, Task[], number, boolean]>([
 ])("a swarm's copy %s", (_, tasks, now, repeats) => {
   const observed = tasks.map((task) => ({ ...task, Endpoint: { Spec: {} } }));
   expect(precedentsOf(service, observed, swarmAt(now, [service], tasks)).length > 0).toBe(repeats);
+});
+
+it('exits with 0 stay unclear for a plan until a task is seen running', () => {
+  const isUnclearWith = (current: Task) =>
+    hasUnclearExits('app', { services: [service], tasks: [current, ...twice(0)], time: at(200) });
+  expect(isUnclearWith(taskOf(service, 'starting', 180, 185))).toBe(true);
+  expect(isUnclearWith(running(180))).toBe(false);
 });

@@ -6,9 +6,12 @@ import { minute } from '../../diagnosis/ends';
 import { hasFailed, historyOf } from '../../diagnosis/history';
 import type { Observation } from '../../diagnosis/observation';
 import { isJob, isRolledBack, stateSince, timeInState } from '../../diagnosis/observation';
+import { latestChange } from '../../diagnosis/read';
+import { isUnclear } from '../../diagnosis/slots';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import type { Outcome, Precedent, Trait } from '../../simulation/swarm/precedent';
 import { precedentFor, precedentOf } from '../../simulation/swarm/precedent';
+import type { ClusterView } from '../../stack/checks';
 
 /** A task of the original swarm, with its real timestamps but the copy's IDs in its spec. */
 export type ObservedTask = Task & { readonly Endpoint: Endpoint };
@@ -83,6 +86,16 @@ function lacksOnNode(task: Task, cause: readonly Trait[] | undefined, swarm: Obs
   const isLocalImage = cause?.includes('Image') && !task.Spec.ContainerSpec?.Image?.includes('@');
   const isMissing = isLocalImage || task.Status.Err?.includes('bind source path does not exist');
   return Boolean(isMissing) && timeInState(task, swarm) < 60 * minute;
+}
+
+/** True if a service's tasks keep exiting with 0, and nothing shows that this is periodic work. */
+export function hasUnclearExits(name: string, { services, tasks = [], time }: ClusterView): boolean {
+  const service = services?.find(({ Spec }) => Spec.Name === name);
+  if (!service) return false;
+
+  const own = tasks.filter(({ ServiceID }) => ServiceID === service.ID);
+  const { slots } = historyOf(service, own, { now: Date.parse(time ?? '') || latestChange(own) });
+  return slots.some(isUnclear);
 }
 
 function outcomeOf({ Spec, Status: { State, Err = '', ContainerStatus } }: Task): Outcome {

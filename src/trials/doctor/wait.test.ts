@@ -231,6 +231,13 @@ describe("waiting for a stack's deployment", () => {
     expect((await wait(swarm)).text.match(/.*one-shot.*/g)).toEqual([expect.stringMatching(/migrate.*worker/)]);
   });
 
+  it('waitForStack names the label for a service that had ended before its first poll', async () => {
+    const swarm = await testSwarm();
+    await swarm.create('app', { Labels, script: 'true', task: none });
+    await swarm.pass(30);
+    expect((await wait(swarm)).text).toContain('swarmscope.one-shot=false');
+  });
+
   it("waitForStack throws for a stack that doesn't exist", async () => {
     await expect(wait(await testSwarm())).rejects.toThrow('no stack shop');
   });
