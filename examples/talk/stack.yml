@@ -61,3 +61,6 @@ networks:
     driver: overlay
   proxy:
     driver: overlay
+
+# The database of this demo may start empty.
+# swarmscope-ignore no-volume

@@ -68,6 +68,9 @@ export function dataLeftBehind(
   for (const service of services) {
     const { name, before, wanted } = service;
     if (wanted.Mode?.ReplicatedJob || wanted.Mode?.GlobalJob) continue;
+    // A task that crashes and restarts during a deployment would have done so without it.
+    const onlyRestarts = !service.isReplaced && service.stopped.length > 0 && service.started.length > 0;
+    if (stack && onlyRestarts) continue;
 
     const held = before
       ? heldData(leavingHolders(service, before, tasksOf(before), cluster), cluster)
