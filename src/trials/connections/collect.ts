@@ -97,7 +97,7 @@ function upstreamsOf(copy: CopyView, { Spec: { Name } }: Service): Declared[] {
     if (route.dropped && route.servers.length === 0) return [{ kind: 'route', ...common, host: Name }];
 
     return route.servers
-      .filter(({ host }) => plainHost.test(host) && !isOwnHost(host))
+      .filter(({ host }) => plainHost.test(host))
       .map((server) => ({
         kind: 'upstream',
         ...common,

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import '../../imitations/guests/install';
+import { say } from '../../formats/message';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { neighbourhood } from '../plan/neighbourhood';
@@ -128,6 +129,14 @@ it.each(Object.entries(cases))('the comparison judges %s', async (_, { other, be
 
   const found = (await compare()).changes;
   expect(found.map(({ service, kind, level = '' }) => `${service} ${kind} ${level}`.trim())).toEqual(changes);
+});
+
+it('a connection that fails by an example value is not checked, and another of that service still fails', async () => {
+  const { trial, deploy } = await openSwarm();
+  const compare = await compareAroundChange(trial, undefined, undefined, () => [{ value: '8080', what: say('PORT') }]);
+  await deploy({ app: client({ A_URL: 'http://api:8080', B_URL: 'http://api:18080' }), api });
+
+  expect((await compare()).connections.map(({ result }) => result)).toEqual(['not checked', 'fails']);
 });
 
 it('the copy of a large swarm keeps the services that a stack can touch, and all on a crowded network', async () => {

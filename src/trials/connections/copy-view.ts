@@ -13,7 +13,6 @@ import type { Outcome } from './connection';
 import type { TextFile } from './files';
 import { textFilesOf } from './files';
 import { SwarmNames } from './names';
-import { hasUnknownSetup } from './ports';
 
 export interface RunningTask {
   readonly service: string;
@@ -111,13 +110,10 @@ export class CopyView {
     }
   }
 
-  /** Returns the routes that proxies with known settings derive from a service's labels. */
+  /** Returns the routes that proxies derive from a service's labels. */
   routesOwnedBy(service: string): readonly ListedRoute[] {
     this.#routesByOwner ??= groupBy(
-      [...this.#running.keys()].flatMap((proxy) => {
-        const routes = this.routesOf(proxy);
-        return routes[0] && !hasUnknownSetup(routes[0].proxy.container) ? routes : [];
-      }),
+      [...this.#running.keys()].flatMap((proxy) => this.routesOf(proxy)),
       ({ route }) => route.owner,
     );
     return this.#routesByOwner.get(service) ?? [];

@@ -9,7 +9,7 @@ import { connectionsOf } from './collect';
 import type { Outcome } from './connection';
 import type { CopyView, ListedRoute, RunningTask } from './copy-view';
 import { fails, partly, works } from './outcomes';
-import { someClient } from './ports';
+import { isOnHostNetwork, someClient } from './ports';
 import { isTunnel } from './roles';
 
 /** A request that has been sent to a proxy. */
@@ -34,7 +34,7 @@ function publishedPorts({ container: { task, ports = [] } }: RunningTask) {
 }
 
 function publishedPort(proxy: RunningTask, port: number): number | undefined {
-  if (proxy.container.sandbox?.endpoints.some(({ networkName }) => networkName === 'host')) return port;
+  if (isOnHostNetwork(proxy.container)) return port;
 
   return publishedPorts(proxy).find(({ target }) => target === port)?.published;
 }

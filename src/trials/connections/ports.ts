@@ -108,6 +108,9 @@ export function hintedPorts({ given, config }: Container) {
   };
 }
 
+export const isOnHostNetwork = ({ sandbox }: Container): boolean =>
+  sandbox?.endpoints.some(({ networkName }) => networkName === 'host') ?? false;
+
 const isSetting = (path: string): boolean => settingsPlace.test(path) && !inertPlace.test(path);
 const hasSettingsFile = ({ task }: Container): boolean => [...(task?.files?.keys() ?? [])].some(isSetting);
 

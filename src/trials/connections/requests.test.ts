@@ -94,6 +94,16 @@ const faults: Readonly<Record<string, readonly [Services, Services, string]>> = 
     { files: python('127.0.0.1') },
     'fails loopback-only',
   ],
+  'an upstream at localhost': [
+    { proxy: passing('proxy_pass http://app'), app: whoami() },
+    { proxy: passing('proxy_pass http://127.0.0.1:3000') },
+    'fails own-localhost',
+  ],
+  'a volume that may hold other settings of Traefik': [
+    { proxy, web: routedSite('web') },
+    { proxy: traefik({ volumes: [...proxy.volumes, { type: 'volume', source: 'v', target: '/etc/traefik' }] }) },
+    'partly unknown-setting',
+  ],
   'two sites that share the name of a Traefik service': [
     { proxy, web: routedSite('web'), blog: routedSite('blog') },
     { blog: routedSite('blog', { service: 'blog' }, { 'services.web.loadbalancer.server.port': '80' }) },

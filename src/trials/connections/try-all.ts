@@ -12,6 +12,8 @@ import { compareConnections } from './compare';
 import type { Connection, Outcome, TriedConnection } from './connection';
 import { connectionKey } from './connection';
 import { CopyView } from './copy-view';
+import type { ExampleValues } from './invented';
+import { withoutInventedFailure } from './invented';
 import { notChecked, unknownSetup } from './outcomes';
 import { tryConnection } from './try';
 
@@ -101,6 +103,7 @@ export async function compareAroundChange(
   trial: TrialCluster,
   scope: ServiceScope = () => true,
   isAssumed: (connection: Connection) => boolean = () => false,
+  examplesOf: ExampleValues = () => [],
 ): Promise<() => Promise<ComparedConnections>> {
   // Any connection may change, as through a shared middleware. Those in the scope come first, because of the limit.
   const ordered = (copy: CopyView) => {
@@ -113,7 +116,8 @@ export async function compareAroundChange(
 
   return async () => {
     const now = await whenListening(trial, old);
-    const after = await tryEach(now, ordered(now), untouchedOutcomes(old, before, now));
+    const tried = await tryEach(now, ordered(now), untouchedOutcomes(old, before, now));
+    const after = tried.map((connection) => withoutInventedFailure(connection, examplesOf));
     const isOwn = (connection: Connection) => touches(now, scope, connection);
     return compareConnections({ copy: old, tried: before }, { copy: now, tried: after }, isOwn, isAssumed);
   };

@@ -54,6 +54,14 @@ export function tryRoute(copy: CopyView, { service, router }: Connection): Outco
 
   const outcomes = [...groupBy(listed, ({ proxy }) => proxy)].flatMap(([proxy, routes]): Outcome[] => {
     const outcome = worstOf(routes.map((one) => tryOnProxy(copy, one, service)));
+
+    // A file that the copy lacks may replace the proxy's settings, so a failure says nothing.
+    if (hasUnknownSetup(proxy.container)) {
+      const { cause } = unknownSetup(proxy.service);
+      const partial = { ...outcome, isPartial: true, code: 'unknown-setting', cause, proxy: proxy.service };
+      return outcome.result === 'works' ? [partial] : [];
+    }
+
     const isForOther = outcome.result === 'fails' && routes.some((one) => mayBeForOtherProxy(copy, one, service));
     return isForOther ? [] : [{ ...outcome, proxy: proxy.service }];
   });
@@ -78,7 +86,8 @@ function mayBeForOtherProxy(copy: CopyView, listed: ListedRoute, service: string
   }
   if (!listed.route.dropped) return false;
 
-  const asked = new Set(copy.routesOwnedBy(service).map((other) => other.proxy.service));
+  const known = copy.routesOwnedBy(service).filter((other) => !hasUnknownSetup(other.proxy.container));
+  const asked = new Set(known.map((other) => other.proxy.service));
   if (others.some(({ Spec }) => !asked.has(Spec.Name))) return true;
 
   // A plan for an empty swarm doesn't know what runs on an external network that this proxy isn't on.

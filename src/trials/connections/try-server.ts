@@ -1,7 +1,9 @@
 // Judges the way from a proxy to the servers behind it.
 import { shownText } from '../../formats/credentials';
 import { say } from '../../formats/message';
+import { mainProcessOf } from '../../simulation/daemon/containers/processes/main-process';
 import type { Backend, ProxyCall, ProxyVisit } from '../../simulation/daemon/proxy-routes';
+import { traceConnection } from '../../simulation/engine/lab/http';
 import { hostAddresses } from '../../simulation/unix';
 import { isOwnHost } from './collect';
 import type { Hop, Outcome } from './connection';
@@ -17,7 +19,7 @@ import {
   worksInPart,
   worstOf,
 } from './outcomes';
-import { hasUnknownSetup } from './ports';
+import { hasUnknownSetup, isOnHostNetwork } from './ports';
 import { tryName } from './try-name';
 
 /** Tries the hop from a proxy to one server. */
@@ -29,7 +31,7 @@ export function tryServer(copy: CopyView, proxy: RunningTask, server: Backend): 
     const cause = say('{0} drops the route: {1}.', service, shownText(error));
     return fails('proxy-error', cause, fix ?? say('Correct the settings of {0}.', service));
   }
-  if (isOwnHost(host)) return worksInPart;
+  if (isOwnHost(host)) return tryOwnContainer(proxy, server);
 
   const outcome = tryName(copy, proxy, { host, port, protocol });
   if (!kept || outcome.result !== 'works' || !outcome.leadsTo) return outcome;
@@ -46,6 +48,25 @@ export function tryServer(copy: CopyView, proxy: RunningTask, server: Backend): 
     ...(copy.trial.isExact || ranBefore(copy, proxy) ? failsBy(stale) : unknownSetup(service)),
     leadsTo: outcome.leadsTo,
   };
+}
+
+/** Tries a server at `localhost`, which is the proxy's own container unless that is on the host's network. */
+function tryOwnContainer({ service, engine, container }: RunningTask, { host, port = 0 }: Backend): Outcome {
+  if (traceConnection(engine, container, '127.0.0.1', port).outcome === 'answer') return worksInPart;
+
+  const isAlone =
+    mainProcessOf(container).kind === 'server' &&
+    !container.shellServers?.length &&
+    !container.given.Entrypoint?.length;
+  if (port === 0 || !isAlone || isOnHostNetwork(container)) {
+    return notChecked(say("The copy doesn't know whether {0} listens on port {1}.", host, port));
+  }
+
+  return fails(
+    'own-localhost',
+    say('{0} is the container of {1} itself, where nothing listens on port {2}.', host, service, port),
+    say("Use the name of the server's service instead of {0}.", host),
+  );
 }
 
 /**

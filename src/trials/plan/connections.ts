@@ -5,8 +5,9 @@ import type { Message } from '../../formats/message';
 import type { ClusterView } from '../../stack/checks';
 import type { ComparedConnections, ConnectionChange } from '../connections/compare';
 import type { Connection, TriedConnection } from '../connections/connection';
+import type { ExampleValues } from '../connections/invented';
 import type { ServiceScope } from '../connections/try-all';
-import { compareAroundChange, inStack } from '../connections/try-all';
+import { compareAroundChange } from '../connections/try-all';
 import {
   connectionCodes,
   connectionData,
@@ -47,10 +48,10 @@ export interface PlannedConnections {
 }
 
 interface WatchOptions {
-  readonly stack?: string | undefined;
   readonly cluster?: ClusterView | undefined;
-  /** The changed services. The default is the services of `stack`. */
-  readonly scope?: ServiceScope | undefined;
+  /** The changed services. */
+  readonly scope: ServiceScope;
+  readonly examplesOf?: ExampleValues;
 }
 
 /**
@@ -59,7 +60,7 @@ interface WatchOptions {
  */
 export async function watchGroups(
   trial: TrialCluster,
-  { stack, cluster, scope = inStack(stack) }: WatchOptions,
+  { cluster, scope, examplesOf }: WatchOptions,
   words: (message: Message) => string,
 ): Promise<(groups: readonly ReadonlySet<string>[]) => Promise<PlannedConnections[]>> {
   const variables = new Map(cluster?.services?.map(({ Spec }) => [Spec.Name, Spec.TaskTemplate.ContainerSpec?.Env]));
@@ -73,7 +74,7 @@ export async function watchGroups(
           pair.startsWith(`${declaredAt}=`) && pair.includes(hiddenValue) && !pair.includes(host, declaredAt.length),
       ) ?? false;
 
-  const compare = await compareAroundChange(trial, scope, isHidden);
+  const compare = await compareAroundChange(trial, scope, isHidden, examplesOf);
   return async (groups) => {
     const compared = await compare();
     const connections = groupBy(compared.connections, (connection) => groupOf(connection, groups));
@@ -91,7 +92,7 @@ function groupOf({ service, leadsTo = [], proxy = service }: TriedConnection, gr
   return group ?? groups[0];
 }
 
-export function plannedConnections(
+function plannedConnections(
   { connections, changes }: ComparedConnections,
   words: (message: Message) => string,
 ): PlannedConnections {

@@ -1,0 +1,29 @@
+// Withdraws the failure of a connection that rests on an example value, which a plan gave to an unset variable.
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import type { TriedConnection } from './connection';
+import { notChecked } from './outcomes';
+
+/** Returns the example values in a service's settings. `what` names the real value. */
+export type ExampleValues = (service: string) => readonly { readonly value: string; readonly what: Message }[];
+
+const wordSeparator = /[^\w-]+/;
+const asWords = (text: string): string => ` ${text.split(wordSeparator).filter(Boolean).join(' ')} `;
+
+/** Returns the names, ports and URLs that a cause is about. */
+const factsOf = ({ values }: Message): string[] =>
+  values.flat().flatMap((value) => (typeof value === 'object' ? factsOf(value) : String(value)));
+
+export function withoutInventedFailure(tried: TriedConnection, examplesOf: ExampleValues): TriedConnection {
+  const { result, cause, service, proxy = service, leadsTo = [] } = tried;
+  if (result !== 'fails' || !cause) return tried;
+
+  const facts = factsOf(cause).map(asWords);
+  const example = [service, proxy, ...leadsTo]
+    .flatMap((name) => examplesOf(name))
+    .find(({ value }) => value !== '' && facts.some((fact) => fact.includes(asWords(value))));
+  if (!example) return tried;
+
+  const reason = say('It fails with an example in place of the real {0}.', [example.what]);
+  return { ...tried, ...notChecked(reason, 'stand-in'), fix: undefined };
+}
