@@ -20,7 +20,7 @@ import { KeepAlive } from '../../common/upstreams';
 import { healthyServers, noteEnd, noteUnknown } from '../trial/visits';
 import type { Caddyfile, CaddySite, Directive } from './caddyfile';
 import { globalOptionsOf, readCaddyfiles, unknownDirective } from './caddyfile';
-import { enterBlock, hasUnknownTls, unknownGlobalOptions } from './known';
+import { enterBlock, hasUnknownTls, isRewrite, unknownGlobalOptions } from './known';
 import { collectedCaddyfiles, hasOtherIngress, lacksSwarmAccess, readsLabels, unknownLabelSettings } from './labels';
 import { caddyRoutes } from './listing';
 import { matchesSiteHost, matchesWildcards, matchingDirectives, reachedDirectives, withMatchers } from './matchers';
@@ -417,6 +417,8 @@ export class Caddy implements Server {
         keepsOrder,
       );
       if (found) return { ...found, headers: { ...found.headers, ...set } };
+      // The real request would go on with the path that the block gave it.
+      if (isStripped || inner.lines.some(isRewrite)) visit?.unknown.add(inner.name);
     }
     const [failure] = all('error');
     if (failure) return { ...reply(Number(failure.rest.at(-1)) || 500, {}), isError: true };

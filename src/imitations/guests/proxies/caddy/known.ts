@@ -98,7 +98,7 @@ export function enterBlock(visit: ProxyVisit, block: readonly Directive[], reque
   return kept;
 }
 
-const isRewrite = ({ words: [name] }: Directive): boolean =>
+export const isRewrite = ({ words: [name] }: Directive): boolean =>
   name === 'rewrite' || name === 'uri' || name === 'try_files';
 
 /** Returns the directives of which several match, if the simulation doesn't know which of them Caddy takes. */

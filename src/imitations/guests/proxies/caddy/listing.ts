@@ -86,8 +86,7 @@ function addParts(parts: RequestParts, [kind, ...values]: readonly string[]): vo
   const [name = '', value = anyWord] = filled;
 
   if (kind === 'path') {
-    const prefixes = values.filter((path) => path.indexOf('*') === path.length - 1).map((path) => path.slice(0, -1));
-    parts.paths.push(...prefixes, ...filled.map((path) => path.replace(/^\/?/, '/')));
+    for (const path of values) parts.addPrefix(path.replace(/\*$/, '').replaceAll('*', anyWord).replace(/^\/?/, '/'));
   } else if (kind === 'path_regexp') parts.addPathPattern(values.at(-1) ?? '');
   else if (kind === 'host') parts.hosts.push(...filled);
   else if (kind === 'method') parts.methods.push(...values);

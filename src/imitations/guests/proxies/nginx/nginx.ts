@@ -151,7 +151,7 @@ export class Nginx implements Server {
       return fits((name) => name === best);
     };
     return (
-      fits((name) => name.toLowerCase() === host) ??
+      fits((name) => name.toLowerCase() === host || name === `.${host}`) ??
       longest(
         (name) =>
           (name.startsWith('*.') && host.endsWith(name.slice(1))) ||
