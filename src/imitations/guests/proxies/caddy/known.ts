@@ -1,6 +1,7 @@
 // The directives of Caddy that the simulation imitates, or that can't affect a route. A trial request names all others.
 import type { ProxyVisit } from '../../../../simulation/daemon/proxy-routes';
 import type { HttpRequest } from '../../../../simulation/unix';
+import type { Files } from '../../../../simulation/unix/files';
 import { settingList } from '../trial/known-settings';
 import { noteUnknown } from '../trial/visits';
 import type { CaddySite, Directive } from './caddyfile';
@@ -13,19 +14,23 @@ const knownText = String.raw`(?:[^{]|\{(?:host|hostport|path|query|scheme|uri)\}
 const isListed = settingList(String.raw`
   handle= handle_path= route= handle_errors respond respond.* error abort root file_server file_server.* templates
   {redir,rewrite,try_files}=${knownText} uri=(?:strip_prefix\s/|strip_suffix\s|replace\s)[^*{]* metrics
-  header header.* request_header encode encode.* log* skip_log tracing* request_body request_body.max_size vars vars.*
-  tls tls.{protocols,ciphers,curves} basic{_,}auth basic{_,}auth.* bind=0\.0\.0\.0
+  header header.* request_header encode=(?:\s?(?:gzip|zstd))* encode.{gzip,zstd,minimum_length}=\d* vars vars.*
+  log log.output=stdout|stderr|discard|file\s.+ log.output.roll_* log.format=json|console log.level=debug|info|warn|error
+  request_body request_body.max_size=\d+(?:[kmg]i?)?b?
+  tls=internal|\S+[@\s]\S+| tls.protocols=(?:\s?tls1\.[23])+ basic{_,}auth basic{_,}auth.*=\S{59,}|\(.* bind=0\.0\.0\.0
   forward_auth=${upstreams} forward_auth.{uri,copy_headers*,header_up} reverse_proxy{,.to}=${upstreams}
-  reverse_proxy.{header_up,header_down,flush_interval,trusted_proxies,lb_retries,lb_try_*,fail_duration,max_fails}
+  reverse_proxy.header_{up,down}=.+ reverse_proxy.trusted_proxies=private_ranges|[\d\s./]+
+  reverse_proxy.{lb_retries,max_fails}=\d+ reverse_proxy.flush_interval=-1|\d+m?s
+  reverse_proxy.{lb_try_duration,lb_try_interval,fail_duration}=TIME
   reverse_proxy.lb_policy=(?:random|first|(?:weighted_)?round_robin|least_conn|\w+_hash|header|cookie)\b.*
   reverse_proxy.health_{uri,path}=/.* reverse_proxy.health_port=\d+ reverse_proxy.health_status=\d\d\d|\dxx
   reverse_proxy.health_{interval,timeout}=TIME reverse_proxy.dynamic=a(?:\s.*)? reverse_proxy.dynamic.{name,port,refresh}
-  reverse_proxy.transport=http reverse_proxy.transport.{keepalive*,*_buffer,compression}
-  reverse_proxy.transport.*_timeout=TIME`);
+  reverse_proxy.transport=http reverse_proxy.transport.{keepalive,compression}=off|TIME
+  reverse_proxy.transport.{dial,read,write,response_header}_timeout=TIME`);
 
 const isListedGlobally = settingList(`
-  debug email admin admin.* log log.* metrics metrics.* grace_period persist_config local_certs skip_install_trust
-  acme_ca key_type auto_https=off|disable_redirects http_port=80 https_port=443
+  debug email admin admin.* log log.* metrics metrics.* grace_period=TIME persist_config=off local_certs skip_install_trust
+  acme_ca auto_https=off|disable_redirects http_port=80 https_port=443
   servers servers.{metrics,trusted_proxies*,client_ip_headers,timeouts} servers.timeouts.*=TIME`);
 
 const isListedCondition = settingList(String.raw`
@@ -55,10 +60,11 @@ export function hasUnknownTls(
   { host, isSecure, mayBeSecure }: CaddySite['addresses'][number],
   directives: readonly Directive[],
   options: readonly Directive[],
+  fs: Files,
 ): boolean {
   const given = directives.find(({ words }) => words[0] === 'tls')?.words.slice(1) ?? [];
   if (!isSecure) return mayBeSecure || given.length > 0;
-  if (given.length === 2) return false;
+  if (given.length === 2) return !given.every((path) => fs.exists(path));
 
   const has = (line: string) => options.some(({ words }) => words.join(' ') === line);
   if (has('auto_https off')) return true;

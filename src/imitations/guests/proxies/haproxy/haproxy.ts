@@ -13,7 +13,7 @@ import { forwardToUpstreams } from '../../common/forward';
 import { WeightedRoundRobin } from '../../common/round-robin';
 import { askedPath, healthCheckRequest } from '../../common/site';
 import { healthyServers, noteEnd, noteUnknown } from '../trial/visits';
-import { unknownKeywords } from './known';
+import { startRisks, unknownKeywords } from './known';
 import { haproxyRoutes, isBackend, loopbackAddress, routeIdentity } from './listing';
 import type { Line, Section } from './rules';
 import {
@@ -122,6 +122,7 @@ function withCookie(
 export class Haproxy implements Server {
   #sections: readonly Section[] = [];
   #text: string | undefined;
+  #startRisks: readonly string[] | undefined;
   readonly #turns = new WeightedRoundRobin();
   readonly #addresses = new Addresses();
   /** The number of requests so far, keyed by `PROXY/SERVER`. */
@@ -229,6 +230,8 @@ export class Haproxy implements Server {
   #noteFrontend(visit: ProxyVisit, frontend: Section): void {
     const global = this.#sections.flatMap(({ kind, lines }) => (kind === 'global' ? lines : []));
     noteUnknown(visit, unknownKeywords([...global, ...this.#withDefaults(frontend)]));
+    this.#startRisks ??= startRisks(this.#sections, this.process.fs);
+    noteUnknown(visit, this.#startRisks);
     if (this.#hasMoreFiles) visit.unknown.add('-f');
 
     // The simulation doesn't tell named sections of defaults apart.
@@ -250,7 +253,7 @@ export class Haproxy implements Server {
       const { address, options } = server;
       const name = wordAfter(options, 'resolvers');
       const resolvers = this.#sections.find((section) => section.kind === 'resolvers' && section.name === name);
-      if (name) noteUnknown(visit, resolvers ? unknownKeywords(resolvers.lines) : ['resolvers']);
+      if (resolvers) noteUnknown(visit, unknownKeywords(resolvers.lines));
       if (options.includes('ssl') && wordAfter(options, 'verify') !== 'none') visit.unknown.add('server verify');
       // The real HAProxy may start before its server has a name.
       if (address && onlyLookup(server)) visit.unknown.add('init-addr');
@@ -395,15 +398,16 @@ export class Haproxy implements Server {
    * address is stale, since a request would find the failure anyway.
    */
   #status(backend: Section, server: Checked, isShown: boolean, visit?: ProxyVisit): string {
-    const { address, port, options, isStale } = server;
+    const { address, options, isStale } = server;
     if (options.includes('disabled')) return 'MAINT';
     if (!address) return isStale && options.includes('check') ? 'DOWN' : 'MAINT (resolution)';
     if (!options.includes('check')) return 'no check';
     // A check on another port usually targets a helper that isn't simulated, such as Patroni, so the server's own port
-    // is checked instead.
-    const isOwn = (Number(wordAfter(options, 'port')) || port) === port;
-    const check = isOwn ? this.#setting(backend, 'option', 'httpchk') : undefined;
-    if (!check && !isShown) return 'UP';
+    // is checked instead. A trial request asks the real port, because its sender knows how far to trust the answer.
+    const wantedPort = Number(wordAfter(options, 'port')) || server.port;
+    const port = visit ? wantedPort : server.port;
+    const check = port === wantedPort ? this.#setting(backend, 'option', 'httpchk') : undefined;
+    if (!check && !isShown && port === server.port) return 'UP';
     const sent = this.#setting(backend, 'http-check', 'send') ?? [];
     const path = wordAfter(sent, 'uri') ?? check?.find((word) => word.startsWith('/')) ?? '/';
     // Many imitated servers know only GET, so only a trial request uses HAProxy's own method.
@@ -414,7 +418,7 @@ export class Haproxy implements Server {
         'host',
       ) ?? address;
     const asked = { ...healthCheckRequest(path, host), ...(visit && { method }) };
-    const outcome = recordCall(visit, { purpose: 'health', server, address, path }, () =>
+    const outcome = recordCall(visit, { purpose: 'health', server: { ...server, port }, address, path }, () =>
       this.process.http(address, port, asked),
     );
     if (outcome.kind !== 'answer') return 'DOWN';

@@ -85,6 +85,7 @@ export function regexOrNoMatch(text: string): RegExp {
 const methodSuffix = /^[\w.]+?_(beg|end|reg|dom|sub|dir)\b/;
 const knownMethod = /^(?:beg|end|reg|dom|sub|dir|str|found|bool)$/;
 const comparison = /^(?:eq|ge|gt|le|lt|\d*:\d+)$/;
+const negation = /^[!\s]+/;
 const conditionTerm = /!?\s*\{[^}]*\}|(?:! )?\S+/g;
 /** Matches the samples whose values follow from a route's own request. A real client may have others for the rest. */
 const routeSample = /^(?:ssl_fc|dst_port|always_|path|url(?!_)|method)/;
@@ -104,11 +105,18 @@ function alternativesOf(words: readonly string[]): string[][] {
 }
 
 function testsOfTerm(term: string, { lines }: Section): (readonly string[])[] {
-  const name = term.replace(/^[!\s]+/, '');
+  const name = term.replace(negation, '');
   const named = lines.filter(({ words }) => words[0] === 'acl' && words[1] === name).map(({ words }) => words.slice(2));
   const own = name.startsWith('{') ? name.slice(1, -1) : (builtIn[name] ?? name.replace(/^METH_/, 'method '));
   return named.length > 0 ? named : [own.trim().split(/\s+/)];
 }
+
+/** Returns the names in a rule's condition that no `acl` line defines. Those in capitals may be predefined. */
+export const undefinedAcls = (words: readonly string[], { lines }: Section): string[] =>
+  alternativesOf(words)
+    .flat()
+    .map((term) => term.replace(negation, ''))
+    .filter((name) => /^[a-z]/.test(name) && !lines.some((line) => line.words[0] === 'acl' && line.words[1] === name));
 
 /** Returns all tests that a rule's condition refers to. */
 export const testsOfCondition = (words: readonly string[], section: Section): (readonly string[])[] =>
@@ -187,7 +195,7 @@ export class Passage {
     const value = this.#sample(sample);
     const isExact =
       sample !== 'src' && knownMethod.test(sign ?? 'str') && !values.some((word) => comparison.test(word));
-    if (!isExact) this.visit?.unknown.add(sample);
+    if (!isExact) this.visit?.unknown.add(sample.replace(/[(,].*/, ''));
     if (rest.includes('-f')) this.ignores('-f');
     if (values.length === 0) return value !== '' && (sign === 'found' || value !== '0');
     const isSmall = rest.includes('-i');

@@ -14,8 +14,8 @@ const isListed = settingList(String.raw`
   root alias index try_files autoindex* error_page default_type charset* expires etag stub_status empty_gif
   allow deny satisfy auth_basic auth_basic_user_file auth_request auth_request_set limit_req* limit_conn*
   {access,error}_log log_* rewrite_log open_*_cache* server_tokens add_header add_trailer sub_filter* gzip* gunzip
-  sendfile* tcp_* aio keepalive_* reset_timedout_connection chunked_transfer_encoding *_hash_{bucket,max}_size
-  client_{max_body,body_buffer,header_buffer}_size large_client_header_buffers *_temp_path absolute_redirect
+  sendfile* tcp_* aio keepalive_* reset_timedout_connection chunked_transfer_encoding *_hash_{bucket,max}_size=64|\d{3,}
+  client_{max_body,body_buffer,header_buffer}_size large_client_header_buffers=.*[km] *_temp_path absolute_redirect
   underscores_in_headers ignore_invalid_headers set_real_ip_from real_ip_* http2 http3 resolver
   *_timeout=TIME|[1-9]\d* ssl_{certificate,certificate_key,trusted_certificate,ciphers,prefer_server_ciphers}
   ssl_{dhparam,ecdh_curve,session_*,stapling*,buffer_size,early_data} ssl_protocols=.*TLSv1\.[23].*
@@ -27,7 +27,7 @@ const isListed = settingList(String.raw`
 
 const isListedInUpstream = settingList(String.raw`
   server=\S+(?:\s(?:backup|down|resolve|(?:weight|max_fails|fail_timeout|max_conns)=\d\w*))*
-  zone keepalive* least_conn ip_hash hash random resolver resolver_timeout`);
+  zone keepalive*=[1-9]\w* least_conn ip_hash hash random resolver resolver_timeout`);
 
 /** Matches the parts of PCRE that JavaScript accepts with another meaning. */
 const pcreOnly = /\\[AzZhKQ]|\[:\w+:\]/;

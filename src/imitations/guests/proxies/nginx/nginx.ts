@@ -22,6 +22,7 @@ import { checkHttp } from './mistakes';
 import type { Question, Scope } from './request';
 import { directiveArguments, expandNginxVariables, inheritedDirectives, nginxRegex, storeCaptures } from './request';
 import { fixedPages, nginxHeaderNames, nginxStatusPage, plainRequest, withHeaders } from './response';
+import { startRisks } from './start-risks';
 import { Upstreams } from './upstreams';
 
 /** Returns the configuration file given with `nginx -c`, or the default file. */
@@ -56,6 +57,7 @@ export class Nginx implements Server {
   readonly #isExtended: boolean;
   readonly #access: Access;
   readonly #told = new Set<string>();
+  #startRisks: readonly string[] | undefined;
   #listing: ReadonlyMap<Directive, ProxyRoute> | undefined;
 
   /** Throws nginx's error message if it can't start. */
@@ -123,7 +125,8 @@ export class Nginx implements Server {
   #noteLocation({ visit, scope = [], server, isPart, status }: Question, location: Directive | undefined): void {
     if (!visit) return;
 
-    noteUnknown(visit, unknownDirectives(scope));
+    this.#startRisks ??= startRisks([this.#http], this.process.fs);
+    noteUnknown(visit, [...unknownDirectives(scope), ...this.#startRisks]);
     if (isPart || status) return;
 
     const name = routeName(server, location);

@@ -5,6 +5,7 @@ import type { Neighbours } from '../../../../simulation/daemon/containers/networ
 import type { Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
 import { healthCheckRequest } from '../../common/site';
+import { isReleaseFrom } from './version';
 
 export interface EngineAccess {
   /** The engine that answers Traefik, or undefined if none does. */
@@ -22,6 +23,7 @@ export function engineAccess(
   neighbours: Neighbours,
   endpoint: string,
   isSwarm: boolean,
+  image: string,
 ): EngineAccess {
   const [, host, port = 2375] = tcpEndpoint.exec(endpoint) ?? [];
   if (host === undefined) return socketAccess(process, neighbours, endpoint || usualEndpoint, isSwarm);
@@ -44,8 +46,12 @@ export function engineAccess(
   const serving = proxies.filter((proxy) =>
     isSwarm ? listsServices(proxy, neighbours) : proxyPasses(proxy, 'GET', '/containers/json'),
   );
-  if (serving.length === 0) return { asked: undefined, isSure: true };
-  return { asked: 'a manager', isSure: serving.length === proxies.length };
+
+  // Release 3.6.12 has no routes unless it may inspect the tasks' nodes. The first such release isn't known.
+  const lacksNodes =
+    isSwarm && isReleaseFrom('3.0', image) && !serving.some((proxy) => proxyPasses(proxy, 'GET', '/nodes'));
+  if (serving.length === 0 || (lacksNodes && isReleaseFrom('3.6.12', image))) return { asked: undefined, isSure: true };
+  return { asked: 'a manager', isSure: serving.length === proxies.length && !lacksNodes };
 }
 
 function socketAccess({ machine }: Process, neighbours: Neighbours, endpoint: string, isSwarm: boolean): EngineAccess {

@@ -68,6 +68,17 @@ export function faultOfLabel(label: string): string | undefined {
   return needsFields ? `${group} cannot be a standalone element` : undefined;
 }
 
+const typedValues: Readonly<Record<string, RegExp>> = { '#': /^-?\d+$/, '?': /^(?:true|false|[01tf])$/i };
+
+/** Returns true if a field of a group takes a number or a boolean, and this value is none. `key` is lower case. */
+export function hasWrongType(group: string, key: string, value: string): boolean {
+  const [first, ...rest] = key.split('.');
+  const field = groups.get(group)?.find(({ name }) => name.toLowerCase() === first);
+  if (!field) return false;
+
+  return field.mark ? typedValues[field.mark]?.test(value) === false : hasWrongType(field.name, rest.join('.'), value);
+}
+
 /**
  * Returns a group's configured fields as the API shows them. The keys of `options` are lower case and start with
  * `prefix`.

@@ -16,7 +16,7 @@ import type { Listener } from '../trial/requests';
 import { noteUnknown } from '../trial/visits';
 import { unknownOptions, unknownStaticOptions, withoutProvider } from './known';
 import type { Protocol, Router, Routes } from './routes';
-import { expandChains, routerError, routesOf } from './routes';
+import { expandChains, mayExist, routerError, routesOf, withProviderSuffix } from './routes';
 import { goRegex, normalizeTraefikName, partsOfRule } from './rule';
 import { backendAt, membersOf } from './services';
 import type { Setup } from './setup';
@@ -171,9 +171,27 @@ export class Listing {
 
     const conflictOf = (error: string) =>
       routes.complaints.find(({ serviceName, middlewareName }) => error.includes(`"${serviceName ?? middlewareName}@`));
-    const error = routerError(router, routes, this.process, this.setup);
+    const error = routerError(router, routes, this.process, this.setup) ?? this.#missingHelper(router, routes);
     const conflict = error && conflictOf(error);
     return conflict ? `${error} (${conflict.message})` : error;
+  }
+
+  /** Returns Traefik's error if nothing defines a router's transport, or the service for its error pages. */
+  #missingHelper({ service, middlewares }: Router, routes: Routes): string | undefined {
+    const missing = (given: string | undefined, user: string, defined: { has(name: string): boolean }) => {
+      const name = given && withProviderSuffix(given, user);
+      if (!name || name.endsWith('@internal') || defined.has(name)) return undefined;
+      return mayExist(name, routes, this.setup.options) ? undefined : name;
+    };
+
+    for (const name of expandChains(routes, middlewares)) {
+      const pages = missing(routes.middlewares.get(name)?.get('errors.service'), name, routes.services);
+      if (pages) return `the service "${pages}" does not exist`;
+    }
+
+    const given = routes.services.get(service)?.options.get('loadbalancer.serverstransport');
+    const transport = missing(given, service, routes.transports);
+    return transport && `servers transport not found ${transport}`;
   }
 
   #requestsFor({ rule, fits }: Router, copies: readonly Router[]): RouteRequest[] {

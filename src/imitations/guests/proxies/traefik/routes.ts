@@ -64,6 +64,8 @@ export interface Routes {
   readonly swarmFault: DroppedRoute | undefined;
   /** The providers that may have more than the simulation can read, each with the setting or path that causes this. */
   readonly unread: ReadonlyMap<string, string>;
+  /** The names of the `serversTransports`, which only files can define. */
+  readonly transports: ReadonlySet<string>;
   /** The TLS options of the routers that name none. */
   readonly defaultTls: Options;
   /** True if the routes are for trial requests, which pass whatever the simulation doesn't know. */
@@ -112,6 +114,7 @@ export const labelPrefix = ({ version, image }: Setup): string =>
   `traefik.${version >= 300 && refusesMixedLabels(image) ? 'swarm' : 'docker'}`;
 
 const otherProvider = /^providers\.(?!docker|swarm|file|providersthrottle)(\w+)/;
+const transportOption = /^traefik\.\w+\.serverstransports\.([^.]+)/i;
 const defaultTlsOption = /^traefik\.tls\.options\.default\.(.+)/i;
 
 type Provider = '@docker' | '@swarm';
@@ -129,7 +132,7 @@ function seenBy(
 ) {
   const name = provider.slice(1);
   const isSwarm = provider === '@swarm' || /^true$/i.test(setting('swarmmode'));
-  const { asked, isSure } = engineAccess(process, neighbours, setting('endpoint'), isSwarm);
+  const { asked, isSure } = engineAccess(process, neighbours, setting('endpoint'), isSwarm, found.setup.image);
   if (!isSure) found.unread.set(name, `providers.${name}.endpoint`);
   if (!asked) return { seen: [] };
 
@@ -159,6 +162,7 @@ class Gathered {
   readonly complaints: Complaint[] = [];
   readonly skipped = new Map<string, DroppedRoute>();
   readonly unread = new Map<string, string>();
+  readonly transports = new Set<string>();
   readonly defaultTls = new Map<string, string>();
   swarmFault: DroppedRoute | undefined = { reason: 'no access' };
   /** The definitions that different services and containers gave to each name, by kind and name. */
@@ -404,6 +408,9 @@ function addFiles(process: Process, found: Gathered): void {
     for (const [label, value] of Object.entries(labels)) {
       const [, key] = defaultTlsOption.exec(label) ?? [];
       if (key) found.defaultTls.set(key, value);
+
+      const [, transport] = transportOption.exec(label) ?? [];
+      if (transport) found.transports.add(`${transport}@file`);
     }
   }
 }
@@ -454,7 +461,7 @@ function faultOfTcpRule({ rule, tls }: Router): string | undefined {
 }
 
 /** Returns true if a trial request has to assume that a missing middleware or service exists on the real swarm. */
-function mayExist(name: string, { isTrial, unread }: Routes, options: Options): boolean {
+export function mayExist(name: string, { isTrial, unread }: Routes, options: Options): boolean {
   const provider = name.slice(name.lastIndexOf('@') + 1);
   // A copy of a swarm lacks the containers that run outside its services.
   const readsContainers =

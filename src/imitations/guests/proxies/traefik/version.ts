@@ -29,9 +29,11 @@ export function apiRefusal(image: string, minApiVersion: string): string | undef
     : undefined;
 }
 
+export const isReleaseFrom = (first: string, image: string): boolean =>
+  releaseOf(image).version.localeCompare(first, 'en', { numeric: true }) >= 0;
+
 /** Returns true from release 3.2.2 on, which skips a service that has both `traefik.docker.*` and `traefik.swarm.*`. */
-export const refusesMixedLabels = (image: string): boolean =>
-  releaseOf(image).version.localeCompare('3.2.2', 'en', { numeric: true }) >= 0;
+export const refusesMixedLabels = (image: string): boolean => isReleaseFrom('3.2.2', image);
 
 /** Returns the program for `traefik version`, or undefined for other commands. */
 export function traefikVersion(

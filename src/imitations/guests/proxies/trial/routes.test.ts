@@ -45,6 +45,8 @@ describe('Traefik', () => {
         secure: ['R.entrypoints=secure', 'R.tls=true'],
         plain: ['R.entrypoints=secure'],
         lost: ['R.middlewares=none'],
+        carried: ['S.serverstransport=none@file'],
+        typo: ['S.sticky.cookie.secure=yes'],
         inner: ['zone=in'],
         one: [],
         two: ['R.rule=Host(`one.test`)'],
@@ -64,6 +66,8 @@ describe('Traefik', () => {
       secure: 'forward s_secure/ 200',
       plain: 'no route',
       lost: 'dropped: middleware "none@swarm" does not exist',
+      carried: 'dropped: servers transport not found none@file',
+      typo: 'forward s_typo/ 200, unknown services.typo.loadbalancer.sticky.cookie.secure',
       inner: 'dropped: constraints',
       one: expect.stringContaining('tied'),
       two: expect.stringContaining('tied'),
@@ -118,6 +122,9 @@ describe('Traefik', () => {
       ...routed({ web: [] }),
     });
     expect(proxy.tryAll()).toEqual({ web: 'forward s_web/ 200' });
+
+    await proxy.change({ engine: { ...engine('manager'), environment: { ...environment, NODES: 0 } } });
+    expect(proxy.tryAll()).toEqual({ web: 'dropped: no access' });
 
     await proxy.change({ engine: engine('worker') });
     expect(proxy.tryAll()).toEqual({ web: 'dropped: no access' });
@@ -188,6 +195,19 @@ describe('nginx', () => {
   });
 
   it.each([
+    ['proxy_buffer_size 128k; proxy_buffers 4 256k; proxy_busy_buffers_size 256k;', ''],
+    ['proxy_buffer_size 128k;', ', unknown proxy_buffer_size'],
+    ['limit_req zone=none; gzip_comp_level 12;', ', unknown limit_req, unknown gzip_comp_level'],
+  ])('names what may stop the real nginx in another location with "%s"', async (lines, named) => {
+    const proxy = await openProxy({
+      web: whoami(),
+      proxy: nginx(`location / { proxy_pass http://web; } location /b { ${lines} }`),
+    });
+
+    expect(proxy.tryAll()).toEqual({ ':80 /': `forward s_web/ 200${named}` });
+  });
+
+  it.each([
     ['proxy_pass http://web/;', 'traefik/whoami'],
     ['fastcgi_pass web:9000;', 'php:8.3-fpm'],
   ])('gives advice for "%s" that keeps the route and follows new tasks', async (pass, image) => {
@@ -242,6 +262,15 @@ describe('HAProxy', () => {
       odd: 'forward s_web/odd 200, unknown timeout connect, unknown server send-proxy',
       web: 'forward s_site/ 404',
     });
+  });
+
+  it('checks health on another port, and names what may stop the real HAProxy', async () => {
+    const proxy = await openProxy({
+      web: whoami(),
+      proxy: haproxy('listen in; bind :80; server a web:80 check port 81; backend other; stick on src'),
+    });
+
+    expect(proxy.tryAll()).toEqual({ in: 'health s_web/ refused, forward s_web/ 200, unknown stick' });
   });
 
   it.each([
