@@ -324,7 +324,8 @@ export class Caddy implements Server {
       ...request,
       headers: { ...request.headers, 'x-forwarded-proto': site?.isSecure ? 'https' : 'http' },
     };
-    if (visit && site && hasUnknownTls(site, site.directives, this.#currentListing().options, this.process.fs)) visit.unknown.add('tls');
+    if (visit && site && hasUnknownTls(site, site.directives, this.#currentListing().options, this.process.fs))
+      visit.unknown.add('tls');
 
     const served = site && this.#serve(site.directives, asked);
     if (!served) noteEnd(visit, 'no route');

@@ -436,12 +436,15 @@ export class Haproxy implements Server {
     const enabled = this.#places(backend, manner.includes('dynamic')).filter(
       ({ address, options }) => address && !options.includes('disabled'),
     );
+    // A backup server would hide from a trial request that all primary servers fail their checks.
+    const primary = enabled.filter(({ isBackup }) => !isBackup);
+    const candidates = visit && primary.length > 0 ? primary : enabled;
     // A health check that arrives at this proxy triggers no further checks.
     const places = request.isProbe
       ? enabled
       : healthyServers(
           visit,
-          enabled,
+          candidates,
           (server, checks) => !isOut(this.#status(backend, server, server.isStale, checks)),
         );
     const [, sent] = cookiesOf(request).find(([name]) => name === cookie) ?? [];

@@ -249,7 +249,7 @@ describe('HAProxy', () => {
         backend api; http-request replace-path /api(.*) /v1\\1; server a web:80 check; server b web:81 backup
         backend hidden; server a site:80
         backend office; http-request deny unless { src 10.9.0.0/16 }; server a web:80
-        backend ill; option httpchk GET /healthz; server a site:80 check
+        backend ill; option httpchk GET /healthz; server a site:80 check; server b web:80 backup
         backend odd; timeout connect 5; server a web:80 send-proxy
         backend web; option httpchk GET /up; server a site:80 check inter 2s`),
     });
