@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { causes } from '../../diagnosis/causes';
 import { pages } from '../../stack/checks';
 import { run } from '../testing/run';
+import { causePages } from './cause-pages';
 import { explain } from './command';
 import { allExplanations } from './explanations';
 
@@ -30,7 +31,7 @@ it('explain has a page for every code of check, doctor, lab and plan', () => {
 
   expect(written).toContain('no-way-out');
   expect([...codes].filter((code) => !all.has(code))).toEqual([]);
-  expect([...all.values()].filter(({ markdown }) => /undefined|\{\d\}|\[object/.test(markdown))).toEqual([]);
+  expect(JSON.stringify(causePages)).not.toMatch(/undefined|\{\d\}|\[object/);
 });
 
 it('explain prints a page as text, Markdown or JSON, with the other codes of its cause', async () => {
