@@ -1,0 +1,84 @@
+// Finds harmless directives whose values or combinations may keep the real nginx from starting. They concern all routes.
+import type { Files } from '../../../../simulation/unix/files';
+import { normalizePath } from '../../../../simulation/unix/files/file-system';
+import { settingList } from '../trial/known-settings';
+import type { Directive } from './conf';
+import { namedArgument, nginxDirectivesNamed } from './conf';
+import type { Scope } from './request';
+import { directiveArguments } from './request';
+
+const size = String.raw`\d+[kmg]?`;
+const time = String.raw`(?:\d+(?:ms|[smhdwy]))*\d*`;
+const values = String.raw`
+  *_size=${size} *_buffers=\d+\s${size} *_timeout=${time}(?:\s${time})? gzip_comp_level=[1-9] gzip_min_length=${size}
+  gzip_http_version=1\.[01] gzip_proxied=(?:\s?(?:off|any|expired|no-cache|no-store|private|auth|no_last_modified|no_etag))+
+  {allow,deny,set_real_ip_from}=all|\d+(?:\.\d+){3}(?:/(?:[12]?\d|3[0-2]))?|[\da-f]*:[\da-f:]+(?:/\d+)?
+  expires=off|max|epoch|\$\w+|(?:modified\s)?[-+@]?${time} satisfy=all|any server_tokens=on|off|build aio=off|threads
+  limit_req_zone=\S+\szone=\w+:${size}\srate=[1-9]\d*r/[sm] limit_req=(?:\s?(?:zone=\w+|(?:burst|delay)=[1-9]\d*|nodelay))+
+  limit_conn=\w+\s[1-9]\d* limit_{req,conn}_status=[45]\d\d {keepalive_requests,*_tries}=\d+ proxy_http_version=1\.[01]
+  *_next_upstream=(?:\s?(?:error|timeout|invalid_header|http_(?:50[0234]|40[34]|429)|non_idempotent|off))+
+  ssl_protocols=(?:\s?(?:SSLv[23]|TLSv1(?:\.[123])?))+ ssl_session_cache=(?:\s?(?:off|none|builtin(?::\d+)?|shared:\w+:${size}))+`;
+const hasValidValue = settingList(values);
+const hasValueRule = settingList(values.replace(/=\S*/g, ''));
+
+const mayRepeat = settingList(`
+  server server_name listen location upstream map geo split_clients types if set rewrite return break include index
+  allow deny error_page {access,error}_log log_format add_* *_header *_headers *_param *_types *_path *_zone *_cookie_*
+  limit_{req,conn} set_real_ip_from sub_filter auth_request_set proxy_redirect *_cache_{valid,bypass} *_no_cache
+  ssl_certificate* ssl_protocols gzip_{disable,proxied}`);
+const readsFile = settingList('ssl_{certificate,certificate_key,trusted_certificate,dhparam}');
+const writesFile = settingList(
+  '{access,error}_log=/(?!dev/|proc/|var/log/nginx/[^/]*$).* *_{cache,temp}_path=/(?!var/cache/nginx/[^/]*$).*',
+);
+const usesCache = /^(?:proxy|fastcgi|uwsgi)_cache$/;
+const bufferSetting = /^(proxy|fastcgi|uwsgi)_(?:buffers|buffer_size|busy_buffers_size|\w*temp_file\w*)$/;
+const nesting = /^(?:if|limit_except|location|server)$/;
+const pageSize = 4_096;
+
+/** Returns the names of the risky directives in the innermost block of a scope, and in the blocks within it. */
+export function startRisks(scope: Scope, fs: Files): string[] {
+  const seen = new Set<string>();
+  return (scope[0] ?? []).flatMap((directive) => {
+    const { name, block } = directive;
+    if (block && nesting.test(name)) return startRisks([block, ...scope], fs);
+
+    const isDuplicate = seen.has(name) && !mayRepeat(name);
+    seen.add(name);
+    return isDuplicate || !isAccepted(directive, scope, fs) ? name : [];
+  });
+}
+
+function isAccepted({ name, args }: Directive, scope: Scope, fs: Files): boolean {
+  const [first = ''] = args;
+  const hasZone = (definer: string, key: string, zone: string) =>
+    nginxDirectivesNamed(scope.at(-1), definer).some((line) => namedArgument(line.args, key).startsWith(`${zone}:`));
+
+  if (hasValueRule(name) && !hasValidValue(name, args.join(' '))) return false;
+  if (readsFile(name)) return fs.exists(normalizePath(first, '/etc/nginx'));
+  if (writesFile(name, first)) return fs.isFolder(normalizePath(`${first}/..`));
+  if (name === 'add_header') return (args[2] ?? 'always') === 'always';
+  if (name === 'limit_req') return hasZone('limit_req_zone', 'zone', namedArgument(args, 'zone'));
+  if (name === 'limit_conn') return hasZone('limit_conn_zone', 'zone', first);
+  if (usesCache.test(name)) return first === 'off' || hasZone(`${name}_path`, 'keys_zone', first);
+
+  const [, module] = bufferSetting.exec(name) ?? [];
+  return module === undefined || buffersFit(module, scope);
+}
+
+function bytesOf(text: string | undefined): number | undefined {
+  if (text === undefined) return undefined;
+  return Number.parseInt(text, 10) * 1_024 ** ('kmg'.indexOf(text.slice(-1).toLowerCase()) + 1);
+}
+
+/** Returns true if the buffers of a module such as `proxy` have the proportions that nginx demands. */
+function buffersFit(module: string, scope: Scope): boolean {
+  const given = (name: string, at = 0) => bytesOf(directiveArguments(scope, `${module}_${name}`)?.[at]);
+  const count = given('buffers') ?? 8;
+  const each = given('buffers', 1) ?? pageSize;
+  const forHeaders = given('buffer_size') ?? pageSize;
+  const largest = Math.max(each, forHeaders);
+  const busy = given('busy_buffers_size') ?? 2 * largest;
+  const others = [busy, given('temp_file_write_size') ?? largest, given('max_temp_file_size') || largest];
+
+  return forHeaders >= 1_024 && busy <= (count - 1) * each && others.every((bytes) => bytes >= largest);
+}
