@@ -115,6 +115,30 @@ it('invents no clash between stacks, and reports a real one', async () => {
   expect((await planJson(at())).verdicts).toContain('wiki fails');
 });
 
+it('invents values for labels that fit the proxy', async () => {
+  const router = '\n        - traefik.http.routers.blog';
+  edit('blog/stack.yml', 'enable=true', `enable=$IS_ON${router}.entrypoints=$DOOR${router}.middlewares=$GUARDS`);
+  edit('blog/stack.yml', 'external: true', 'external: true\n    name: $SHARED');
+  expect((await planJson(at('blog'))).routes).toEqual(['blog_site works']);
+
+  write('common.env', 'DOMAIN=test\nDOOR=nowhere\n');
+  expect((await planJson(at('blog'))).routes).toEqual(['blog_site fails']);
+});
+
+it.each(['/srv/nas/traefik.yml:/traefik.yml', '/srv/nas/traefik:/etc/traefik'])(
+  "--assume takes the repository's settings of Traefik for %s",
+  async (mount) => {
+    const stack = fs.readFileSync(at('proxy/stack.yml'), 'utf8').replace(/^ *(?:command:|- --).*\n/gm, '');
+    write('proxy/stack.yml', stack.replace('volumes: [', `volumes: ["${mount}", `));
+    write('proxy/traefik.yml', 'entryPoints: {web: {address: ":80"}}\nproviders: {swarm: {network: edge}}\n');
+    expect((await planJson(at())).routes).toContain('blog_site not checked');
+
+    const { routes, report } = await planJson(at(), '--assume');
+    expect(routes).toContain('blog_site works');
+    expect(report.assumed[0]).toContain('on the nodes is a copy of');
+  },
+);
+
 it("keeps the user's text literal in Markdown", async () => {
   edit('blog/stack.yml', 'image:', '<img src=x>:');
   const { out } = await run(plan, '--format', 'markdown', at('blog'));

@@ -1,4 +1,5 @@
 // Plans stacks on one copy, and adds the registries' answers and the findings of `check`.
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { userLogins } from '../../client/node/user-logins';
 import type { LoginLookup } from '../../client/registry-login';
@@ -18,6 +19,7 @@ import { planStack, planStacks } from '../../trials/plan/plan';
 import { imagesOf, queryRegistries } from '../../trials/plan/registry';
 import type { UnreadStack } from '../../trials/project/complete-stacks';
 import { completeStacks } from '../../trials/project/complete-stacks';
+import { isTraefikSettings, withTraefikSettings } from '../../trials/project/proxy-examples';
 import { engineOf } from '../arguments';
 import type { OptionValues } from '../options/read';
 import { withSwarm } from '../real-swarm';
@@ -79,19 +81,29 @@ export async function planTogether(
   return { plans, unread: unread.filter(isWanted) };
 }
 
-function readStacks(wanted: readonly Source[], { values, surroundings, neighbours }: PlanRequest) {
+async function readStacks(wanted: readonly Source[], { values, surroundings, project, neighbours }: PlanRequest) {
   // If the cluster says which services run, those are the neighbours.
   const others = (surroundings.cluster?.services ? [] : neighbours)
     .filter(({ name }) => !wanted.some(({ stack }) => stack === name))
     .map((other): Source => ({ ...targetOf(other), stack: other.name, isNeighbour: true }));
 
+  const settings = values.assume && !surroundings.cluster && project ? await traefikSettingsIn(project) : undefined;
+
   // The neighbours come first, so that a clash with one of them shows in a plan.
   return completeStacks([...others, ...wanted], async (source, exampleValues) => {
-    if (source.known && !exampleValues) return source.known;
-
     const filling = source.isNeighbour ? { fillsGaps: true, fillsAll: true } : { fillsAll: values.assume };
-    return readTrialStack(source, surroundings, { ...filling, exampleValues });
+    const known = exampleValues ? undefined : source.known;
+    const stack = known ?? (await readTrialStack(source, surroundings, { ...filling, exampleValues }));
+    return settings === undefined ? stack : withTraefikSettings(stack, settings, existsSync);
   });
+}
+
+/** Returns the file with Traefik's settings, if the search has seen exactly one. */
+async function traefikSettingsIn({ leftOut }: Project): Promise<string | undefined> {
+  const found: string[] = [];
+  for (const { path: file } of leftOut.filter(({ kind }) => kind === 'other'))
+    if (isTraefikSettings(await stackFiles.read(file).then(decodeTextFile, () => ''))) found.push(file);
+  return found.length === 1 ? found[0] : undefined;
 }
 
 function neighbourLine({ stack, files, loaded }: ReadStack): string {

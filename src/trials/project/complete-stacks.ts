@@ -2,6 +2,7 @@ import { messageOf } from '../../api/errors';
 import { inDeploymentOrder } from '../../stack/project/together';
 import type { CompleteStack, CompletionOptions } from '../fitting/complete-stack';
 import { distinctExamples } from './examples';
+import { proxyExamples, proxyNamesIn } from './proxy-examples';
 
 export interface UnreadStack {
   readonly stack: string;
@@ -27,9 +28,10 @@ export async function completeStacks<Source extends { readonly stack: string }, 
   }
 
   const distinct = distinctExamples([...read.values()]);
+  const proxy = proxyNamesIn([...read.values()]);
   for (const [source, stack] of read) {
-    const values = distinct.get(stack);
-    if (values) read.set(source, { ...source, ...(await complete(source, values)) });
+    const values = new Map([...(distinct.get(stack) ?? []), ...(proxy ? proxyExamples(stack, proxy) : [])]);
+    if (values.size > 0) read.set(source, { ...source, ...(await complete(source, values)) });
   }
   return { stacks: inDeploymentOrder([...read.values()]), unread };
 }

@@ -12,8 +12,7 @@ interface Claim {
 }
 
 const inRouterName = /^traefik\.\w+\.routers\.[^.=]*$/;
-const startOfHost = /\bHost\w*\(`$|^caddy(?:_\d+)?=$/;
-const endOfHost = /^(?:`|$)/;
+const startOfHost = /\bHost\w*\(`$|^caddy(?:_\d+)?=$|=Host:$/;
 const firstSparePort = 8_200;
 
 /** Returns other example values for the stacks whose examples give them a port, host or router that is taken. */
@@ -49,25 +48,28 @@ function publishedPorts({ config }: LoadedStack): string[] {
   return [...new Set(ports.flatMap(({ published }) => published?.toString() ?? []))];
 }
 
-function* claimsOf({ loaded, env, examples }: CompleteStack): Generator<Claim> {
+/** Yields each use of an example value with the text around it. A mapping's entry reads `key=value`, as in a list. */
+export function* exampleUses({ loaded, examples }: CompleteStack) {
   for (const source of loaded.sources) {
     for (const { path, text } of source.templates) {
-      // Labels in a mapping are read like those in a list.
       const key = typeof path.at(-1) === 'string' ? `${path.at(-1)}=` : '';
-      const label = `${key}${valueAt(source.value, path)}`;
+      const expanded = `${key}${valueAt(source.value, path)}`;
 
       for (const { name: variable, start, end } of variablesIn(text)) {
         if (!examples.variables.includes(variable)) continue;
-
-        const before = key + text.slice(0, start);
-        const example = env[variable] ?? '';
-        if (path[2] === 'ports' && publishedPorts(loaded).includes(example))
-          yield { variable, kind: 'port', value: example };
-        else if (inRouterName.test(before))
-          yield { variable, kind: 'router', value: `${label.split('.')[3]} ${before}` };
-        else if (startOfHost.test(before) && endOfHost.test(text.slice(end)))
-          yield { variable, kind: 'host', value: label.slice(label.indexOf('=')) };
+        yield { variable, path, expanded, before: key + text.slice(0, start), after: text.slice(end) };
       }
     }
+  }
+}
+
+function* claimsOf(stack: CompleteStack): Generator<Claim> {
+  for (const { variable, path, expanded, before } of exampleUses(stack)) {
+    const example = stack.env[variable] ?? '';
+    if (path[2] === 'ports' && publishedPorts(stack.loaded).includes(example))
+      yield { variable, kind: 'port', value: example };
+    else if (inRouterName.test(before))
+      yield { variable, kind: 'router', value: `${expanded.split('.')[3]} ${before}` };
+    else if (startOfHost.test(before)) yield { variable, kind: 'host', value: expanded.slice(expanded.indexOf('=')) };
   }
 }

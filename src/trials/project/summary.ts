@@ -115,7 +115,8 @@ function troubleOf(plan: Plan, gate: Gate): SummaryItem[] {
   const rulings = rulingsOn(plan, gate).filter(
     ({ objection, entry }) => objection.level !== 'doubt' || marks.has(entry),
   );
-  const evidenceOf = (entry: object) => plan.failures?.find((failure) => failure === entry)?.evidence;
+  const evidenceOf = (entry: object) =>
+    entry === plan ? plan.refusalNotes : plan.failures?.find((failure) => failure === entry)?.evidence;
   const errors = flawsOf(plan, 'error').filter((flaw) => !rulings.some(({ entry }) => entry === flaw));
 
   return [
