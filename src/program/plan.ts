@@ -89,6 +89,8 @@ async function planFolder(project: Project, call: Call): Promise<Outcome> {
   const { neighbours } = project;
   const surroundings = await surroundingsOf(values, project);
   const sources = project.stacks.map((stack) => ({ ...targetOf(stack), stack: stack.name }));
+  if (process.stderr.isTTY && sources.length > 1)
+    process.stderr.write(`Deploying ${sources.length} stacks to a simulated swarm…\n`);
   const { plans, unread } = await planTogether(sources, { ...call, surroundings, project, neighbours });
 
   const files = new Map([...project.stacks, ...neighbours].map((stack) => [stack.name, targetOf(stack).files]));

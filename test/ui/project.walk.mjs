@@ -57,7 +57,7 @@ export default async function walk(workbench, step) {
       const text = await workbench.dialogText('Deploy the stack shop');
       assert.match(text, /shop\/stack.yml, shop\/prod.yml[\s\S]*common.env/);
       await workbench.dialog('Deploy the stack shop', 'Cancel');
-      await workbench.runCommand('Swarmscope: Return to the Simulation');
+      await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');
     } finally {
       engine.kill();
     }
