@@ -390,7 +390,10 @@ describe('findings suggest no command that would do harm', () => {
       "the fix for an ambiguous name doesn't take a site off its proxy's network",
       [
         deploy('blog', {
-          services: { web: { image: 'nginx', networks: ['edge'] } },
+          services: {
+            web: { image: 'nginx', networks: ['edge'] },
+            feed: { image: 'nginx', networks: ['edge'], environment: { BACKEND_URL: 'http://web' } },
+          },
           networks: { edge: { external: true } },
         }),
       ],
