@@ -11,7 +11,7 @@ import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import { isFailure } from '../../simulation/swarm/precedent';
 import { scopedName } from '../../stack/convert/namespace';
 import { taggedImage } from '../../stack/deploy/image';
-import { mayComplete } from '../copy/failures';
+import { hasUnclearExits, mayComplete } from '../copy/failures';
 import { passwordDoubts, writerDoubts } from '../data/doubts';
 import { healthCheckMount, imageOf, queriesRegistry } from './deployment';
 import type { ChangeContext, ChangedService, Evidence, TrialService } from './evidence';
@@ -79,6 +79,15 @@ export function* doubtsOf(
         'earlier-failure',
         name,
         say('whether the new tasks of {0} avoid the failure that its tasks had in the swarm', name),
+      );
+    if (cluster && hasUnclearExits(name, cluster))
+      yield specificDoubt(
+        'earlier-failure',
+        name,
+        say(
+          "whether {0} does periodic work, or its image's health check stops it. The label swarmscope.one-shot decides it",
+          name,
+        ),
       );
   }
   const isReal = cluster && !state;
