@@ -6,7 +6,11 @@ import Docker from 'dockerode';
 import { repo } from '../host/host.mjs';
 import { connect, serve } from './real-engine.mjs';
 
-export const options = { folder: path.join(repo, 'examples/repository'), settings: { 'swarmscope.speed': 10 } };
+export const options = {
+  folder: path.join(repo, 'examples/repository'),
+  viewport: { width: 1366, height: 768 },
+  settings: { 'swarmscope.speed': 10 },
+};
 
 export default async function walk(workbench, step) {
   const at = (name) => path.join(workbench.folder, name);
@@ -32,6 +36,7 @@ export default async function walk(workbench, step) {
     await form.locator('button.primary').click();
     await workbench.notification('All stacks are deployed');
     await workbench.row('Services', /shop.*4\/4/);
+    await workbench.row('Services', /wiki.*1\/1/);
     await workbench.shot('running');
   });
 

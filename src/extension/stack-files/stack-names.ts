@@ -29,7 +29,10 @@ export class StackNames implements vscode.Disposable {
 
   /** Returns a file's stack name from the project file, or else the one that it has on the current swarm. */
   known(file: vscode.Uri): string | undefined {
-    const remembered = this.#here().find(([uri]) => uri === file.toString())?.[1];
+    // A name without a deployment counts everywhere, because a plan may be for another swarm than the current one.
+    const onlyNamed = this.#all().filter(([, , , isOnlyNamed]) => isOnlyNamed);
+    const remembered = [...this.#here(), ...onlyNamed].find(([uri]) => uri === file.toString())?.[1];
+
     const declared = this.declared(file);
     return declared.find((name) => name === remembered) ?? declared[0] ?? remembered;
   }

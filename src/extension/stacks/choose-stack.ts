@@ -7,7 +7,7 @@ import { projectFileNames } from '../../stack/project/types';
 import { t } from '../../views/model/l10n';
 import { inSlices } from '../slices';
 import type { StackDocuments } from '../stack-files/documents';
-import { declaredStacks, projectAbove, originInProject, workspaceProjects } from '../stack-files/projects';
+import { declaredStacks, originInProject, projectAbove, workspaceProjects } from '../stack-files/projects';
 import { notify } from '../ui/notify';
 import type { StackCall } from './call';
 import type { StackOrigin } from './files';
@@ -39,7 +39,7 @@ export async function chooseStack(
   if (stack === undefined) return undefined;
 
   const origin = originInProject(project, file, stack);
-  if (origin.declared || call.isProgram) return { ...origin, stack };
+  if (origin.declared || (call.isProgram && call.file)) return { ...origin, stack };
 
   const last = documents.names.fileOf(stack);
   const lastFiles = last && (await withBase(last));
