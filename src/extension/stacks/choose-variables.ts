@@ -7,7 +7,7 @@ import { t } from '../../views/model/l10n';
 import type { StackVariables, SwarmIdentity, Variables } from '../stack-files/variables';
 import { projectVariablesOf } from '../stack-files/variables';
 import type { StackSource } from './files';
-import { baseName, originOf, loadFile } from './files';
+import { baseName, loadFile, originOf } from './files';
 
 /** Prompts for the source of a stack file's variables on one swarm. Returns false if the user cancels. */
 export async function chooseVariables(

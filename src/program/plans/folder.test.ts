@@ -104,11 +104,16 @@ it("lets --variables override the project's variables", async () => {
 it('invents no clash between stacks, and reports a real one', async () => {
   for (const stack of ['blog', 'wiki']) {
     edit(`${stack}/stack.yml`, `${stack}.rule=Host(\`${stack}.\${DOMAIN}`, '$ROUTER.rule=Host(`$SITE_HOST');
-    edit(`${stack}/stack.yml`, '    deploy:', '    ports: ["$SITE_PORT:80"]\n    deploy:');
+    edit(
+      `${stack}/stack.yml`,
+      '    deploy:',
+      '    ports: ["$SITE_PORT:80"]\n    volumes: ["$SITE_DATA/db:/data"]\n    deploy:',
+    );
   }
   expect(await planJson(at())).toMatchObject({
     status: 0,
     routes: ['blog_site works', 'shop_web works', 'wiki_pages works'],
+    report: { assumed: expect.arrayContaining(['export SITE_DATA=/srv/site-data-wiki']) },
   });
 
   write('common.env', 'SITE_PORT=8080\n');
@@ -138,6 +143,14 @@ it.each(['/srv/nas/traefik.yml:/traefik.yml', '/srv/nas/traefik:/etc/traefik'])(
     expect(report.assumed[0]).toContain('on the nodes is a copy of');
   },
 );
+
+it('--assume puts Traefik on a manager, unless its constraints name a role', async () => {
+  edit('proxy/stack.yml', 'node.role==manager', 'node.role==worker');
+  expect((await planJson(at('blog'), '--assume')).routes).toEqual(['blog_site fails']);
+
+  edit('proxy/stack.yml', 'node.role==worker', 'node.hostname!=swarm-1');
+  expect((await planJson(at('blog'), '--assume')).routes).toEqual(['blog_site works']);
+});
 
 it("keeps the user's text literal in Markdown", async () => {
   edit('blog/stack.yml', 'image:', '<img src=x>:');

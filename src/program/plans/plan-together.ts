@@ -19,7 +19,7 @@ import { planStack, planStacks } from '../../trials/plan/plan';
 import { imagesOf, queryRegistries } from '../../trials/plan/registry';
 import type { UnreadStack } from '../../trials/project/complete-stacks';
 import { completeStacks } from '../../trials/project/complete-stacks';
-import { isTraefikSettings, withTraefikSettings } from '../../trials/project/proxy-examples';
+import { isTraefikSettings, withTraefikOnManager, withTraefikSettings } from '../../trials/project/proxy-examples';
 import { engineOf } from '../arguments';
 import type { OptionValues } from '../options/read';
 import { withSwarm } from '../real-swarm';
@@ -87,14 +87,17 @@ async function readStacks(wanted: readonly Source[], { values, surroundings, pro
     .filter(({ name }) => !wanted.some(({ stack }) => stack === name))
     .map((other): Source => ({ ...targetOf(other), stack: other.name, isNeighbour: true }));
 
-  const settings = values.assume && !surroundings.cluster && project ? await traefikSettingsIn(project) : undefined;
+  const fitsProxy = values.assume && !surroundings.cluster && project !== undefined;
+  const settings = fitsProxy ? await traefikSettingsIn(project) : undefined;
 
   // The neighbours come first, so that a clash with one of them shows in a plan.
   return completeStacks([...others, ...wanted], async (source, exampleValues) => {
     const filling = source.isNeighbour ? { fillsGaps: true, fillsAll: true } : { fillsAll: values.assume };
     const known = exampleValues ? undefined : source.known;
     const stack = known ?? (await readTrialStack(source, surroundings, { ...filling, exampleValues }));
-    return settings === undefined ? stack : withTraefikSettings(stack, settings, existsSync);
+    if (!fitsProxy) return stack;
+
+    return withTraefikOnManager(settings === undefined ? stack : withTraefikSettings(stack, settings, existsSync));
   });
 }
 

@@ -7,15 +7,16 @@ import type { CompleteStack } from '../fitting/complete-stack';
 /** Something that only one service of a swarm can have, and that an example value decides. */
 interface Claim {
   readonly variable: string;
-  readonly kind: 'port' | 'host' | 'router';
+  readonly kind: 'port' | 'host' | 'router' | 'folder';
   readonly value: string;
 }
 
 const inRouterName = /^traefik\.\w+\.routers\.[^.=]*$/;
 const startOfHost = /\bHost\w*\(`$|^caddy(?:_\d+)?=$|=Host:$/;
+const startOfSource = /^(?:source=)?$/;
 const firstSparePort = 8_200;
 
-/** Returns other example values for the stacks whose examples give them a port, host or router that is taken. */
+/** Returns other example values for the stacks whose examples give them a port, host, router or folder that is taken. */
 export function distinctExamples<Stack extends CompleteStack & { readonly stack: string }>(
   stacks: readonly Stack[],
 ): Map<Stack, Map<string, string>> {
@@ -36,6 +37,7 @@ export function distinctExamples<Stack extends CompleteStack & { readonly stack:
 
       while (ports.includes(String(port))) port++;
       if (kind === 'port') values.set(variable, String(port++));
+      else if (kind === 'folder') values.set(variable, `${env[variable]}-${stack}`);
       else values.set(variable, kind === 'host' ? `${claimant}.${env[variable]}` : stack);
     }
     if (values.size > 0) changed.set(named, values);
@@ -68,6 +70,8 @@ function* claimsOf(stack: CompleteStack): Generator<Claim> {
     const example = stack.env[variable] ?? '';
     if (path[2] === 'ports' && publishedPorts(stack.loaded).includes(example))
       yield { variable, kind: 'port', value: example };
+    else if (path[2] === 'volumes' && startOfSource.test(before) && example.startsWith('/'))
+      yield { variable, kind: 'folder', value: expanded.slice(before.length).split(':')[0] ?? '' };
     else if (inRouterName.test(before))
       yield { variable, kind: 'router', value: `${expanded.split('.')[3]} ${before}` };
     else if (startOfHost.test(before)) yield { variable, kind: 'host', value: expanded.slice(expanded.indexOf('=')) };

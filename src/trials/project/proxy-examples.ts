@@ -102,3 +102,21 @@ export function withTraefikSettings<Stack extends CompleteStack>(
   }
   return { ...stack, assumed, loaded: { ...loaded, config: { ...loaded.config, services, configs } } };
 }
+
+/** Puts a Traefik that may run anywhere on a manager. Its real swarm may have no workers, unlike an invented one. */
+export function withTraefikOnManager<Stack extends CompleteStack>(stack: Stack): Stack {
+  const { loaded } = stack;
+  const services = { ...loaded.config.services };
+  const assumed = [...stack.assumed];
+
+  for (const [name, proxy] of proxiesOf(loaded)) {
+    const constraints = proxy.deploy?.placement?.constraints ?? [];
+    const hasSocket = proxy.volumes?.some(({ target }) => target?.endsWith('docker.sock'));
+    if (!hasSocket || constraints.some((constraint) => constraint.includes('node.role'))) continue;
+
+    const placement = { ...proxy.deploy?.placement, constraints: [...constraints, 'node.role==manager'] };
+    services[name] = { ...proxy, deploy: { ...proxy.deploy, placement } };
+    assumed.unshift(`# the service ${name} runs only on managers, although no constraint says so`);
+  }
+  return { ...stack, assumed, loaded: { ...loaded, config: { ...loaded.config, services } } };
+}
