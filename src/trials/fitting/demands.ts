@@ -14,6 +14,8 @@ export interface Demand {
   readonly perMachine: number;
   /** The number of machines needed: more than one if the tasks can't share a machine. */
   readonly machines: number;
+  /** The ports that each task occupies on its machine, such as `53/udp`. */
+  readonly hostPorts: readonly string[];
   readonly reserves: Reserved;
   readonly plugins: readonly EnginePlugin[];
 }
@@ -41,13 +43,17 @@ export function demandsOf(config: ComposeConfig): Demand[] {
     const processors = (platformsOf(service.image ?? '') ?? []).map(kernelName);
     const constraints = [...written, ...processors.map((name) => `node.platform.arch==${name}`)];
     const tasks = tasksOf(service);
-    const isAlone = service.ports?.some(({ mode, published }) => mode === 'host' && published);
-    const perMachine = isAlone ? 1 : most || Number.POSITIVE_INFINITY;
+    const hostPorts = (service.ports ?? [])
+      .filter(({ mode, published }) => mode === 'host' && published)
+      .map(({ published, protocol }) => `${published}/${protocol || 'tcp'}`);
+    const perMachine = hostPorts.length > 0 ? 1 : most || Number.POSITIVE_INFINITY;
     const machines = Math.min(maxMachines, tasks, Math.max(1, Math.ceil(tasks / perMachine)));
     try {
       const reserves = reservedByTask(service);
       const plugins = pluginsOf([service], config);
-      return [{ constraints: parseConstraints(constraints), tasks, perMachine, machines, reserves, plugins }];
+      return [
+        { constraints: parseConstraints(constraints), tasks, perMachine, machines, hostPorts, reserves, plugins },
+      ];
     } catch {
       return [];
     }

@@ -163,9 +163,17 @@ export function machinesFor(demands: readonly Demand[]): Machine[] {
     return !isWorse;
   };
   for (const demand of demands) {
+    // Services with the same host port need different machines, so their labels must not end up on one.
+    const rivals = demands.filter(
+      (other) =>
+        other !== demand &&
+        other.hostPorts.some((port) => demand.hostPorts.includes(port)) &&
+        count(other) <= other.machines,
+    );
     for (let missing = demand.machines - count(demand); missing > 0; missing--) {
       const { constraints } = demand;
       const changed = machines.findIndex((machine) => {
+        if (rivals.some((rival) => machineMeetsConstraints(machine, rival.constraints))) return false;
         const better = machineMeetsConstraints(machine, constraints)
           ? undefined
           : adaptToConstraints(machine, constraints);

@@ -73,13 +73,14 @@ const settingsPath = /\/etc\/|conf|^\/docker-entrypoint|\.(?:cnf|cfg|ini|ya?ml|t
 /** True if the program that failed reads an invention, and its error shows no other cause. */
 function isRead(invention: Invention, task: FailedTask): boolean {
   const { container, image, end } = task;
-  const isMissing = missingProgramIn(end) !== undefined;
+  const missing = missingProgramIn(end);
+  const isMissing = missing !== undefined;
   if (end.reason === 'engine-error' && !isMissing) return false;
 
   // An example tag may select another version of the image, with other settings and programs.
   const isUnhealthy = end.reason === 'unhealthy';
   const isExplained = isMissing || isRefusedSetting(task);
-  if (isValueOf(invention, ['image'])) return isExplained;
+  if (isValueOf(invention, ['image'])) return isExplained && !(missing && isMisspelt(missing, image));
 
   const line = isUnhealthy ? (container.Healthcheck?.Test ?? []).join(' ') : commandLineOf(container);
   const folder = container.Dir || image?.workingDir || '/';
@@ -120,6 +121,11 @@ const installer =
 const programFolder = /\/s?bin(?:\/|$)|^\/(?:docker-entrypoint\.d|custom-cont-init\.d)/;
 /** The programs whose absence from an image the catalogue records on purpose, as so many health checks call them. */
 const commonPrograms: ReadonlySet<string> = new Set(['sh', 'bash', 'curl', 'wget', 'nc']);
+const isMisspelt = (program: string, image: ImageDefinition | undefined): boolean =>
+  !commonPrograms.has(program) && closestSpelling(program, [...(image?.tools ?? []), ...commonPrograms]) !== undefined;
+
+/** Matches a shell's error for a program at a relative path, and captures the path. */
+const relativeProgram = /(\.\/[^\s:]+): (?:Permission denied|Is a directory|not found)$/;
 const programFamily = /^[a-z]+[-_]/;
 
 /** Returns the program that the task missed, if the real container may have it although our list doesn't. */
@@ -129,6 +135,10 @@ export function unlistedProgram(
   isListWhole: boolean,
 ): string | undefined {
   const { container, image, end } = task;
+  // We also invent the working folder of an undescribed image, so a relative path may mean another file there.
+  const relative = relativeProgram.exec(end.output)?.[1];
+  if (relative && image?.unknown && !container.Dir && !isListWhole) return relative;
+
   const program = missingProgramIn(end)?.split('/').at(-1);
   if (!program || !image || quotedCommandLine.test(end.output)) return undefined;
 
@@ -150,8 +160,7 @@ export function unlistedProgram(
   if (inventions.some((invention) => 'target' in invention && bringsPrograms(invention.target))) return program;
 
   const { tools = [] } = image;
-  if (isListWhole || commonPrograms.has(program) || closestSpelling(program, [...tools, ...commonPrograms]))
-    return undefined;
+  if (isListWhole || commonPrograms.has(program) || isMisspelt(program, image)) return undefined;
   // The list for an official image lacks only its server's rarer helpers, such as pg_controldata.
   const family = programFamily.exec(program)?.[0];
   const mayHaveIt = image.name.includes('/') || (family && tools.some((tool) => tool.startsWith(family)));

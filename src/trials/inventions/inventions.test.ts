@@ -2,7 +2,9 @@
 import { expect, it } from 'vitest';
 import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
 import { checkStacks } from '../../stack/checks';
+import { emptyConfig } from '../../stack/compose/load';
 import { completeStack } from '../fitting/complete-stack';
+import { fittingCluster } from '../fitting/fitting-cluster';
 import { planStack } from '../plan/plan';
 import { planSucceeds } from '../plan/verdict';
 
@@ -61,6 +63,12 @@ it.each<[string, string, object, Record<string, string>?]>([
     'fails',
     { image: 'traefik:v3', command: '--providers.docker.swarmmode --log.level=${LEVEL}' },
   ],
+  [
+    'a relative path in an undescribed image',
+    'missing-program',
+    script('./app', { image: 'acme/app', volumes: ['/srv/x:/app/uploads'] }),
+  ],
+  ['a misspelt program beside an example tag', 'fails', { image: 'nginx:${TAG}', command: 'ngnix' }],
   ['a misspelt program', 'fails', { image: 'redis:7', ...checks('redis-clii ping') }],
 ])('a task that fails on %s gives "%s"', async (_, expected, service, env) => {
   const deploy = { restart_policy: { max_attempts: 1 } };
@@ -100,6 +108,18 @@ it.each([
   const constraints = ['node.role==manager', 'node.role==${ROLE}'];
   const found = await plan({ image: 'nginx', deploy: { placement: { constraints } } }, env);
   expect([planSucceeds(found), found.notChecked?.some(({ code }) => code === 'stand-in')]).toEqual([isDoubt, isDoubt]);
+});
+
+it.each([
+  [53, 2],
+  [54, 1],
+])('the labels of services with the host ports 53 and %i are assumed on %i nodes', (port, nodes) => {
+  const labelled = (label: string, published: number) => ({
+    ports: [{ mode: 'host', published, target: 53 }],
+    deploy: { placement: { constraints: [`node.labels.${label}==yes`] } },
+  });
+  const { assumed } = fittingCluster({ ...emptyConfig, services: { a: labelled('a', 53), b: labelled('b', port) } });
+  expect(assumed).toHaveLength(nodes);
 });
 
 it('a required variable may be empty, unless its operator has a colon', async () => {

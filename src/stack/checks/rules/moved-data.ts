@@ -1,3 +1,4 @@
+import { unsetText } from '../../compose/interpolate';
 import type { Path } from '../../yaml/values';
 import { changePartTo } from '../change-to';
 import { say } from '../diagnostic';
@@ -8,6 +9,9 @@ import type { StackView } from '../stack-view';
 /** Reports mounts at an image's old data folder, for image versions that moved their data and exit on such a mount. */
 export function checkMovedData(view: StackView, report: Report): void {
   for (const [name, service] of view.services) {
+    // An unset variable in the tag leaves the version unknown.
+    if (service.image?.includes(unsetText)) continue;
+
     const { refuses = [], volumes: [place] = [] } = describedImage(service) ?? {};
     for (const { mounts = [], unless = '', from = '' } of refuses) {
       const index = (service.volumes ?? []).findIndex(({ target = '' }) => mounts.includes(target.replace(/\/$/, '')));

@@ -148,6 +148,7 @@ export const dataCases = {
       marks: '/var/lib/postgresql/data',
       fine: services(
         'x: {image: "postgres:17", volumes: ["data:/var/lib/postgresql/data"]}',
+        'z: {image: "postgres:$UNSET", volumes: ["/srv:/var/lib/postgresql/data"]}',
         'y: {image: "postgres:18", volumes: ["more:/var/lib/postgresql"]}',
       ).concat('volumes: {data: {}, more: {}}\n'),
     },
