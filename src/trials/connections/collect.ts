@@ -93,8 +93,9 @@ function upstreamsOf(copy: CopyView, { Spec: { Name } }: Service): Declared[] {
   const inFiles = copy.routesOf(Name).filter(({ route }) => route.owner === undefined);
 
   return inFiles.flatMap(({ proxy, route }): Declared[] => {
-    const common = { service: Name, router: route.name, declaredAt: route.declaredAt };
-    if (route.dropped && route.servers.length === 0) return [{ kind: 'route', ...common, host: Name }];
+    const common = { service: Name, declaredAt: route.declaredAt };
+    if (route.dropped && route.servers.length === 0)
+      return [{ kind: 'route', ...common, host: Name, router: route.name }];
 
     return route.servers
       .filter(({ host }) => plainHost.test(host))

@@ -14,9 +14,9 @@ export interface Connection {
   readonly port?: number | undefined;
   /** The target port in the container. Set only for a published port. */
   readonly targetPort?: number | undefined;
-  /** The name of the proxy's route, such as a Traefik router or an nginx location. */
+  /** The name of the route, such as that of a Traefik router. Set only for a route. */
   readonly router?: string | undefined;
-  /** Tells apart the routes in a proxy's files, whose names may be equal. Set only for an upstream. */
+  /** Tells apart the routes in a proxy's files. Set only for an upstream. */
   readonly routeID?: string | undefined;
 }
 

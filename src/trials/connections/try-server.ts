@@ -142,12 +142,15 @@ export function hopTo(copy: CopyView, { host, port }: Backend, service: string |
   return owner ? { port, service: owner } : { host, port, service };
 }
 
+/** Hides a token in a path. The rule for credentials knows paths only as parts of URLs. */
+const shownPath = (path: string): string => shownText(`http://host${path}`).replace('http://host', '');
+
 const isErrorStatus = (status: number): boolean => status >= 400 && status !== 401 && status !== 403;
 
 export const errorAnswer = (service: string, path: string, status: number): Outcome =>
   partly(
     'other-answer',
-    say('{0} itself answers the request for {1}, with status {2}.', service, shownText(path), status),
+    say('{0} itself answers the request for {1}, with status {2}.', service, shownPath(path), status),
   );
 
 function judgeLogin(copy: CopyView, proxy: RunningTask, { server }: ProxyCall): Outcome {
@@ -164,7 +167,7 @@ function judgeLogin(copy: CopyView, proxy: RunningTask, { server }: ProxyCall): 
 /** Judges a health check that failed in the copy. It counts only if the real server would give the same answer. */
 function judgeHealthCheck(copy: CopyView, proxy: RunningTask, call: ProxyCall, isUnderstood: boolean): Outcome {
   const { server, outcome: answer, visit } = call;
-  const path = shownText(call.path);
+  const path = shownPath(call.path);
   const reached = tryServer(copy, proxy, server);
   if (reached.result === 'fails' && reached.cause) {
     return { ...reached, cause: say('The health check of {0} fails. {1}', proxy.service, [reached.cause]) };

@@ -109,6 +109,7 @@ export const connectionCodes = ({ code = '' }: TriedConnection): readonly string
 
 /** Converts a connection for JSON output. `words` formats its messages. */
 export function connectionData(connection: TriedConnection, words: (message: Message) => string = english) {
-  const { cause, fix, ...rest } = connection;
+  // A route's ID quotes its proxy's settings, which may hold a token.
+  const { cause, fix, routeID: _, ...rest } = connection;
   return { ...rest, title: words(connectionTitle(connection)), cause: cause && words(cause), fix: fix && words(fix) };
 }
