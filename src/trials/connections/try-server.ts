@@ -107,7 +107,7 @@ export function judgeCalls(
   const forwarded = forward && isMeant(forward.server) ? judgeForward(copy, proxy, forward) : works;
 
   const logins = calls.filter(({ purpose }) => purpose === 'login').map((call) => judgeLogin(copy, proxy, call));
-  const checks = calls.filter(({ purpose, server }) => purpose === 'health' && isMeant(server));
+  const checks = calls.filter(({ purpose }) => purpose === 'health');
   const health = checks.map((call) => judgeHealthCheck(copy, proxy, call, unknown.size === 0));
 
   const outcome = worstOf([unknownSettings(proxy.service, [...unknown]), ...logins, forwarded, ...health]);
