@@ -97,7 +97,7 @@ export default async function test(swarm, step, workbench) {
     await workbench.answer('Number of tasks', '2');
     assert.match(await workbench.dialogText('Change the service'), /No service goes down/);
     await workbench.dialog('Change the service', 'Continue');
-    await swarm.replicas('shop_web', '2/2');
+    await workbench.notification('shop_web scaled to 2');
     assert.equal(await forceUpdate(), '17987854321234567');
     assert.ok((await running('shop_web')).includes(task));
   });

@@ -76,6 +76,8 @@ export default async function walk(workbench, step) {
       },
     );
 
+    const hasTasks = (count) =>
+      workbench.until(() => run('docker service ls').includes(`${count}/${count}`), `${count} tasks`);
     const scale = async (count) => {
       await workbench.runCommand('Swarmscope: Scale Service…', 'vault_db');
       await workbench.answer('Number of tasks', count);
@@ -83,29 +85,26 @@ export default async function walk(workbench, step) {
     };
 
     await step('Enter sends a harmless change, and opens the details of a harmful one', async () => {
-      for (const theme of ['dark', 'light']) {
+      for (const [theme, count] of Object.entries({ dark: '4', light: '5' })) {
         await workbench.themeOfShots(theme);
         await workbench.runCommand('View: Close All Editors');
-        await workbench.runCommand('Swarmscope: Create Volume…');
-        await workbench.answer('Name of the volume', theme);
-        assert.match(await workbench.dialogText(`Create ${theme}?`), /No service goes down/);
+        assert.match(await scale(count), /No service goes down/);
         await workbench.shot(`harmless-${theme}`);
         await workbench.press('Enter');
-        await workbench.until(() => run('docker volume ls').includes(theme), 'the new volume');
+        await hasTasks(count);
 
-        assert.match(await scale('0'), /goes down: its 3 tasks stop.*volume vault_data on swarm-1.*replicas: 3 → 0/s);
+        assert.match(await scale('0'), /goes down: its . tasks stop.*volume vault_data on swarm-1.*replicas: . → 0/s);
         await workbench.shot(`harmful-${theme}`);
         await workbench.press('Enter');
         await workbench.webview('a:has-text("Apply to")');
         await workbench.shot(`details-${theme}`);
-        assert.match(run('docker service ls'), /3\/3/);
+        assert.ok(run('docker service ls').includes(`${count}/${count}`));
       }
     });
 
     await step('the button on the page of details applies the change', async () => {
       await (await workbench.webview('a:has-text("Apply to")')).getByText('Apply to').click();
-      await workbench.notification('vault_db scaled to 0');
-      assert.match(run('docker service ls'), /0\/0/);
+      await hasTasks(0);
     });
 
     await step('after a reload, the editor reconnects to the real swarm read-only and notifies the user', async () => {
