@@ -93,6 +93,8 @@ function measure(checkout: string, args: readonly string[]) {
 
   const usages = Array.from({ length: rounds }, (): NodeJS.ResourceUsage => {
     const { status, output } = spawnSync(process.execPath, ['-r', reporter, program, ...args], {
+      // Each checkout has its own cache of compiled code, which its first run fills.
+      env: { ...process.env, XDG_CACHE_HOME: path.join(__dirname, checkout === '.' ? 'cache' : 'cache-earlier') },
       stdio: ['ignore', 'ignore', 'inherit', 'pipe'],
     });
     if (status !== 0) throw new Error(`${program} ${args.join(' ')} ends with ${status}`);

@@ -6,6 +6,7 @@ import { bareName } from '../../stack/checks/discovery/names';
 export class SwarmNames {
   /** Services by `SCOPE NAME`. The scope is a network's ID, a stack's name after a slash, or empty for a full name. */
   readonly #owners = new Map<string, Service[]>();
+  readonly #all = new Set<string>();
   #routed: ReadonlySet<string> | undefined;
 
   constructor(readonly services: readonly Service[]) {
@@ -23,6 +24,7 @@ export class SwarmNames {
   }
 
   #add(scope: string, name: string, service: Service): void {
+    this.#all.add(name.toLowerCase());
     const key = `${scope} ${name.toLowerCase()}`;
     const owners = this.#owners.get(key);
     if (!owners) this.#owners.set(key, [service]);
@@ -50,9 +52,11 @@ export class SwarmNames {
    * else with that full name.
    */
   meant(client: Service, host: string): readonly Service[] {
+    const name = bareName(host);
+    if (!this.#all.has(name) && !name.includes('.')) return [];
+
     const near = this.near(client, host);
     if (near.length > 0) return near;
-    const name = bareName(host);
     const far = this.#owners.get(`/${stackOf(client)} ${name}`) ?? this.#owners.get(` ${name}`);
     // Public DNS names have no underscore, so the last part of `db.shop_back` must be a network's name.
     const short = /^(.+)\.[^.]*_[^.]*$/.exec(name)?.[1];

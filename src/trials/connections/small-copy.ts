@@ -9,23 +9,42 @@ import type { OriginalSwarm } from './original';
 import { hasOtherAliases } from './original';
 
 /** A simulated node gets slow with many volumes, so a large copy has more workers. */
-const servicesPerWorker = 75;
+const servicesPerWorker = 40;
 
 /** Returns the copy's machines: a manager and workers, because only a node's role changes what a proxy can see. */
 export function machinesFor(services: readonly Service[]) {
   const mounts = services.flatMap(({ Spec }) => Spec.TaskTemplate.ContainerSpec!.Mounts ?? []);
   const folders = [...new Set(mounts.flatMap(({ Type, Source }) => (Type === 'bind' && Source) || []))];
-  return Array.from({ length: 1 + Math.ceil(services.length / servicesPerWorker) }, () => ({ folders }));
+  return Array.from({ length: 1 + Math.ceil(services.length / servicesPerWorker) }, (_, index) => ({
+    name: `swarm-${index + 1}`,
+    folders,
+  }));
 }
 
 /**
- * Reduces a spec to the parts that affect its connections, with one task. A task that may mount the engine's socket
- * runs on a node of the same role as in the real swarm.
+ * Places a service that may mount the engine's socket on a node of its real role. The others fill one worker after
+ * another: related services follow each other, so that few nodes have to join each network.
  */
-function reduced(swarm: OriginalSwarm, service: Service, Networks = attachmentsOf(service)): ServiceSpec {
+function constraintsOf(swarm: OriginalSwarm, service: Service, index: number): string[] {
+  const { TaskTemplate, EndpointSpec } = service.Spec;
+  if (TaskTemplate.ContainerSpec?.Mounts?.some(({ Type }) => Type === 'bind')) {
+    const [task] = swarm.tasksOf(service);
+    return [`node.role==${swarm.cluster.nodes?.find(({ ID }) => ID === task?.NodeID)?.Spec.Role ?? 'manager'}`];
+  }
+
+  const hasHostPort = EndpointSpec?.Ports?.some(({ PublishMode }) => PublishMode === 'host');
+  return hasHostPort ? [] : [`node.hostname==swarm-${2 + Math.floor(index / servicesPerWorker)}`];
+}
+
+/** Reduces a spec to the parts that affect its connections, with one task. `index` is its position in the copy. */
+function reduced(
+  swarm: OriginalSwarm,
+  service: Service,
+  index: number,
+  Networks = attachmentsOf(service),
+): ServiceSpec {
   const { Name, Labels, EndpointSpec, UpdateConfig, TaskTemplate } = service.Spec;
   const tasks = swarm.tasksOf(service);
-  const role = swarm.cluster.nodes?.find(({ ID }) => ID === tasks[0]?.NodeID)?.Spec.Role ?? 'manager';
   const wanted = isJob(service) ? 1 : replicasOf(service);
   // A service with changed aliases gets two replicas, because the engine keeps an old alias only if old and new tasks
   // overlap.
@@ -42,7 +61,7 @@ function reduced(swarm: OriginalSwarm, service: Service, Networks = attachmentsO
     TaskTemplate: {
       ContainerSpec: { ...TaskTemplate.ContainerSpec!, Mounts, Healthcheck: { Test } },
       Networks,
-      Placement: { Constraints: Mounts?.some(({ Type }) => Type === 'bind') ? [`node.role==${role}`] : [] },
+      Placement: { Constraints: constraintsOf(swarm, service, index) },
     },
   };
 }
@@ -74,9 +93,14 @@ export async function copyServices(
     }),
     secrets: [...secrets].map((Name) => ({ Spec: { Name } }) as Secret),
     configs: [...configs].map((Name) => swarm.relations.config(Name) ?? ({ Spec: { Name } } as Config)),
-    services: services.map((service) => {
+    services: services.map((service, index) => {
       const { ID, Version, CreatedAt, UpdatedAt, PreviousSpec } = service;
-      const Spec = reduced(swarm, service, renamed.has(service) ? PreviousSpec!.TaskTemplate.Networks : undefined);
+      const Spec = reduced(
+        swarm,
+        service,
+        index,
+        renamed.has(service) ? PreviousSpec!.TaskTemplate.Networks : undefined,
+      );
       return { ID, Version, CreatedAt, UpdatedAt, Spec, Endpoint: { Spec: {} } };
     }),
   });

@@ -1,6 +1,5 @@
 // Tries a running swarm's connections on a small copy, which holds only the services that they need.
 import type { ProfileName, Service, Task } from '../../api';
-import { isRunning } from '../../diagnosis/observation';
 import { logOf } from '../../diagnosis/requests';
 import { say } from '../../formats/message';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
@@ -10,6 +9,7 @@ import type { Declared } from './collect';
 import { connectionsInSpec } from './collect';
 import type { TriedConnection } from './connection';
 import { connectionKey } from './connection';
+import { CopyView } from './copy-view';
 import { maxCopiedServices, OriginalSwarm } from './original';
 import { notChecked } from './outcomes';
 import { isFileProxy } from './roles';
@@ -43,7 +43,8 @@ export async function tryOnCopy(options: CopyTrialOptions): Promise<TriedConnect
     const trial = await TrialCluster.open({ host, profile, state, nodes: machinesFor(copied) });
     try {
       if (!state) await copyServices(trial, swarm, copied);
-      const failing = copied.filter((service) => isFailing(trial, service));
+      const started = new CopyView(trial);
+      const failing = copied.filter((service) => isFailing(started, service));
       const upstreams = await Promise.all(failing.filter(isFileProxy).map((proxy) => lostUpstreamOf(trial, proxy)));
       // Replace each program that doesn't stay up with a plain server, so that the connections of a crashing client can
       // be tried too.
@@ -73,8 +74,10 @@ function tasksIn({ swarm: { store } }: TrialCluster, { Spec }: Service): Task[] 
   return [...store.tasksOfService(store.named('service', Spec.Name)?.ID ?? '').values()];
 }
 
-const isFailing = (trial: TrialCluster, service: Service): boolean =>
-  tasksIn(trial, service).length > 0 && !tasksIn(trial, service).some(isRunning);
+/** Returns true if none of a service's tasks runs. It asks the containers, because a task's status lags. */
+function isFailing(copy: CopyView, service: Service): boolean {
+  return tasksIn(copy.trial, service).length > 0 && copy.tasksOf(service.Spec.Name).length === 0;
+}
 
 /** Matches the errors with which nginx and HAProxy refuse to start, and captures the name that doesn't resolve. */
 const lostUpstream = /(?:host not found in upstream "|could not resolve address ')([\w.-]+)/;

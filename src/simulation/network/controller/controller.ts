@@ -1,6 +1,7 @@
 import type { EndpointResource, NetworkResource, SubnetStatus } from '../../../api';
 import type { Micros, Random } from '../../runtime';
 import { stripPrefixLength } from '../address';
+import { cidrsOverlap } from '../ipam';
 import { formatPrefix, parsePrefix } from '../ipam/prefix';
 import type {
   BackendAffinity,
@@ -248,7 +249,10 @@ export class Controller implements NetworkController, SandboxHost {
   routeAddress(sandboxID: string, address: string, stays?: BackendAffinity): Route | undefined {
     for (const sandbox of this.#sandboxes.values()) {
       if (sandbox.id !== sandboxID) continue;
-      for (const network of sandbox.networks) {
+      // A search takes long on a large network, so it begins with those whose subnets have the address.
+      const lacksAddress = ({ subnets }: LocalNetwork) =>
+        Number(!subnets.some(({ subnet }) => cidrsOverlap(subnet, `${address}/32`)));
+      for (const network of [...sandbox.networks].sort((a, b) => lacksAddress(a) - lacksAddress(b))) {
         const route = isNodeLocal(network)
           ? this.#localAddress(network, sandbox.containerName, address)
           : network.scope === 'swarm'

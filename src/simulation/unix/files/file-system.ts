@@ -582,7 +582,7 @@ export class FileSystem {
   }
 
   #mountAt(path: string): MountedFiles | undefined {
-    return this.#mounts.find(({ target }) => path === target || path.startsWith(`${target}/`));
+    return this.#mounts.find(({ target }) => (path[target.length] ?? '/') === '/' && path.startsWith(target));
   }
 
   /** Maps a path into its mount, or to undefined if it crosses a symlink. With `link`, a final one isn't followed. */

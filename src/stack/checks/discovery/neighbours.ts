@@ -56,7 +56,8 @@ export class Neighbours {
     const others = this.stacksBeside(besides).flatMap((stack) => neighboursInStack(stack, network));
     const own = ownServices(besides, this.cluster);
     const running = (this.cluster?.services ?? []).filter((service) => !own.has(service));
-    return [...others, ...running.flatMap((service) => neighboursInCluster(service, network, this.cluster!))];
+    const id = this.cluster?.networks?.find(({ Name }) => Name === network)?.Id;
+    return [...others, ...running.flatMap((service) => neighboursInCluster(service, network, id))];
   }
 }
 
@@ -82,9 +83,8 @@ function neighboursInStack(stack: StackView, network: string): Neighbour[] {
   });
 }
 
-function neighboursInCluster(service: Service, network: string, cluster: ClusterView): Neighbour[] {
+function neighboursInCluster(service: Service, network: string, id: string | undefined): Neighbour[] {
   const attachments = service.Spec.TaskTemplate.Networks ?? service.Spec.Networks ?? [];
-  const id = cluster.networks?.find((candidate) => candidate.Name === network)?.Id;
   const own = attachments.find(({ Target }) => Target === network || (id !== undefined && Target === id));
   if (!own) return [];
   const from = service.Spec.Labels?.[stackLabel] ?? service.Spec.Name;
@@ -95,12 +95,14 @@ function neighboursInCluster(service: Service, network: string, cluster: Cluster
 
 /** Returns the running services that belong to an earlier deployment of this stack. */
 export function ownServices(stack: StackView, cluster: ClusterView | undefined): ReadonlySet<Service> {
+  if (stack.name !== undefined)
+    return new Set(cluster?.services?.filter(({ Spec }) => Spec.Labels?.[stackLabel] === stack.name));
+
   const byStack = new Map<string, Service[]>();
   for (const service of cluster?.services ?? []) {
     const label = service.Spec.Labels?.[stackLabel];
     if (label !== undefined) byStack.set(label, [...(byStack.get(label) ?? []), service]);
   }
-  if (stack.name !== undefined) return new Set(byStack.get(stack.name));
   // If the stack's name is unknown, a running stack counts as this stack when all its services are in the file.
   const isOwn = (label: string, { Spec }: Service) => Spec.Name.slice(label.length + 1) in stack.config.services;
   const own = [...byStack].filter(([label, services]) => services.every((service) => isOwn(label, service)));
