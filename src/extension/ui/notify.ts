@@ -39,10 +39,10 @@ export function notify(severity: Severity, text: string, ...buttons: string[]): 
 
 /**
  * Shows a progress notification in place of the previous notification. The work starts at once, and its signal aborts
- * on *Cancel*.
+ * on *Cancel*. Work that ends within `delay` milliseconds shows nothing.
  */
 export function notifyProgress<T>(
-  options: { readonly title: string; readonly cancellable?: boolean },
+  { delay, ...options }: { readonly title: string; readonly cancellable?: boolean; readonly delay?: number },
   work: (progress: Progress, signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
   const abort = new AbortController();
@@ -67,7 +67,11 @@ export function notifyProgress<T>(
       },
     );
   };
-  queue = queue.then(hidePrevious).then(show, show);
+  const enqueue = (): void => {
+    if (!isOver) queue = queue.then(hidePrevious).then(show, show);
+  };
+  if (delay) setTimeout(enqueue, delay);
+  else enqueue();
   return result;
 }
 
