@@ -144,11 +144,12 @@ it.each(['/srv/nas/traefik.yml:/traefik.yml', '/srv/nas/traefik:/etc/traefik'])(
   },
 );
 
-it('--assume puts Traefik on a manager, unless its constraints name a role', async () => {
+it('--assume drops Traefik’s empty flags and puts it on a manager, unless its constraints name a role', async () => {
   edit('proxy/stack.yml', 'node.role==manager', 'node.role==worker');
   expect((await planJson(at('blog'), '--assume')).routes).toEqual(['blog_site fails']);
 
   edit('proxy/stack.yml', 'node.role==worker', 'node.hostname!=swarm-1');
+  edit('proxy/stack.yml', 'command:', `command:\n      - --api=true\n      - \${MORE_FLAGS:-}`);
   expect((await planJson(at('blog'), '--assume')).routes).toEqual(['blog_site works']);
 });
 

@@ -19,7 +19,7 @@ import { planStack, planStacks } from '../../trials/plan/plan';
 import { imagesOf, queryRegistries } from '../../trials/plan/registry';
 import type { UnreadStack } from '../../trials/project/complete-stacks';
 import { completeStacks } from '../../trials/project/complete-stacks';
-import { isTraefikSettings, withTraefikOnManager, withTraefikSettings } from '../../trials/project/proxy-examples';
+import { isTraefikSettings, withTraefikSettings, withWorkingTraefik } from '../../trials/project/proxy-examples';
 import { engineOf } from '../arguments';
 import type { OptionValues } from '../options/read';
 import { withSwarm } from '../real-swarm';
@@ -97,7 +97,7 @@ async function readStacks(wanted: readonly Source[], { values, surroundings, pro
     const stack = known ?? (await readTrialStack(source, surroundings, { ...filling, exampleValues }));
     if (!fitsProxy) return stack;
 
-    return withTraefikOnManager(settings === undefined ? stack : withTraefikSettings(stack, settings, existsSync));
+    return withWorkingTraefik(settings === undefined ? stack : withTraefikSettings(stack, settings, existsSync));
   });
 }
 

@@ -103,20 +103,29 @@ export function withTraefikSettings<Stack extends CompleteStack>(
   return { ...stack, assumed, loaded: { ...loaded, config: { ...loaded.config, services, configs } } };
 }
 
-/** Puts a Traefik that may run anywhere on a manager. Its real swarm may have no workers, unlike an invented one. */
-export function withTraefikOnManager<Stack extends CompleteStack>(stack: Stack): Stack {
+/**
+ * Removes two obstacles that come from what a plan doesn't know. The real swarm may have no workers, unlike an invented
+ * one. And Traefik reads no flag after an empty word, which an unset variable leaves.
+ */
+export function withWorkingTraefik<Stack extends CompleteStack>(stack: Stack): Stack {
   const { loaded } = stack;
   const services = { ...loaded.config.services };
   const assumed = [...stack.assumed];
 
   for (const [name, proxy] of proxiesOf(loaded)) {
-    const constraints = proxy.deploy?.placement?.constraints ?? [];
-    const hasSocket = proxy.volumes?.some(({ target }) => target?.endsWith('docker.sock'));
-    if (!hasSocket || constraints.some((constraint) => constraint.includes('node.role'))) continue;
+    let { command, deploy } = proxy;
+    if (command?.includes('')) {
+      command = command.filter((word) => word !== '');
+      assumed.unshift(`# variables fill the empty words in the command of ${name}`);
+    }
 
-    const placement = { ...proxy.deploy?.placement, constraints: [...constraints, 'node.role==manager'] };
-    services[name] = { ...proxy, deploy: { ...proxy.deploy, placement } };
-    assumed.unshift(`# the service ${name} runs only on managers, although no constraint says so`);
+    const constraints = deploy?.placement?.constraints ?? [];
+    const hasSocket = proxy.volumes?.some(({ target }) => target?.endsWith('docker.sock'));
+    if (hasSocket && !constraints.some((constraint) => constraint.includes('node.role'))) {
+      deploy = { ...deploy, placement: { ...deploy?.placement, constraints: [...constraints, 'node.role==manager'] } };
+      assumed.unshift(`# the service ${name} runs only on managers, although no constraint says so`);
+    }
+    services[name] = { ...proxy, command, deploy };
   }
   return { ...stack, assumed, loaded: { ...loaded, config: { ...loaded.config, services } } };
 }
