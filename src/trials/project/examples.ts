@@ -74,6 +74,6 @@ function* claimsOf(stack: CompleteStack): Generator<Claim> {
       yield { variable, kind: 'folder', value: expanded.slice(before.length).split(':')[0] ?? '' };
     else if (inRouterName.test(before))
       yield { variable, kind: 'router', value: `${expanded.split('.')[3]} ${before}` };
-    else if (startOfHost.test(before)) yield { variable, kind: 'host', value: expanded.slice(expanded.indexOf('=')) };
+    else if (startOfHost.test(before)) yield { variable, kind: 'host', value: example };
   }
 }
