@@ -6,6 +6,7 @@ import type { Message } from '../../formats/message';
 import { lowestCapacity, RolloutRecorder, timeWithoutTasks } from '../copy/rollout';
 import type { TrialCluster } from '../copy/trial-cluster';
 import { waitingTasks } from '../copy/waiting-tasks';
+import { inventionsOf } from '../inventions/inventions';
 import type { ObjectChange } from '../plan/changes';
 import { changesBetween, objectsOf } from '../plan/changes';
 import { watchGroups } from '../plan/connections';
@@ -63,9 +64,13 @@ export async function tryChange(
   const listed = parts.filter(({ isBackground }) => !isBackground);
   const inScope = new Set(listed.flatMap(({ services }) => [...services]));
   const scope = ({ Spec }: Service) => inScope.has(Spec.Name);
+  const examplesOf = (service: string) => {
+    const own = parts.find(({ services }) => services.has(service))?.context;
+    return own ? inventionsOf(service, {}, own).filter((invention) => invention.kind === 'value') : [];
+  };
   const connectionsAfter = context.skipsConnections
     ? undefined
-    : await watchGroups(trial, { cluster: context.snapshot ?? cluster, scope }, wordsFor(context));
+    : await watchGroups(trial, { cluster: context.snapshot ?? cluster, scope, examplesOf }, wordsFor(context));
   const recorder = new RolloutRecorder(trial);
   recorder.begin();
 

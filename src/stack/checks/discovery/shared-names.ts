@@ -1,3 +1,5 @@
+import type { Service } from '../../../api';
+import type { ClusterView } from '../cluster/cluster-view';
 import type { Message } from '../diagnostic';
 import { say } from '../diagnostic';
 import type { Details, Report } from '../report';
@@ -120,7 +122,24 @@ function isUsedOn(
 
   // The file replaces the stack's own running services.
   const { cluster } = neighbours;
+  const users = cluster ? runningUsers(cluster, real, host) : [];
+  if (users.length === 0) return false;
+
   const own = ownServices(view, cluster);
-  const services = cluster?.services?.filter((service) => !own.has(service));
-  return usesName(runningTextsOn({ ...cluster, services }, real), host, real);
+  return users.some((service) => !own.has(service));
+}
+
+/** The running services that use a name on a network. The doctor asks the same question for each stack. */
+const usersInSwarm = new WeakMap<ClusterView, Map<string, readonly Service[]>>();
+
+function runningUsers(cluster: ClusterView, network: string, host: string): readonly Service[] {
+  const known = usersInSwarm.get(cluster) ?? new Map<string, readonly Service[]>();
+  const question = `${network} ${host}`;
+  const uses = (services: readonly Service[]) =>
+    usesName(runningTextsOn({ ...cluster, services }, network), host, network);
+  const { services = [] } = cluster;
+  const users = known.get(question) ?? (uses(services) ? services.filter((service) => uses([service])) : []);
+
+  usersInSwarm.set(cluster, known.set(question, users));
+  return users;
 }
