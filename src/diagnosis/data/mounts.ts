@@ -53,7 +53,7 @@ function holdsCacheOrLogs({ Type, Source = '', Target = '' }: Mount, container: 
   const name = Source.startsWith(prefix) ? Source.slice(prefix.length) : (Source.split('/').findLast(Boolean) ?? '');
 
   if (cacheName.test(name) || cacheFolder.test(Target)) return true;
-  if (Type === 'volume' && isRedisCache(container)) return true;
+  if (Type === 'volume' && isRedisCache(container, Source !== '')) return true;
 
   if (`${Target}/`.startsWith('/var/log/')) return true;
   if (storesLogs(container)) return false;

@@ -35,16 +35,23 @@ const logStores = /kafka|zookeeper|redpanda|mssql|loki|victoria-?logs/;
 export const storesLogs = ({ Image = '' }: ContainerSpec): boolean => logStores.test(Image);
 
 const appendOnlyFlag = /--appendonly[ ="']+yes/i;
+const emptySaveFlag = /--save[\s"']*(?:--|$)/;
 const otherPersistence = /--save \d|\.conf/;
 
 export const isAppendOnlyRedis = (container: ContainerSpec): boolean =>
   redisServers.has(serverNameOf(container)) && appendOnlyFlag.test(commandLineOf(container));
 
-/** Redis counts as a cache unless its command may turn on persistence. */
-export const isRedisCache = (container: ContainerSpec): boolean =>
-  redisServers.has(serverNameOf(container)) &&
-  !isAppendOnlyRedis(container) &&
-  !otherPersistence.test(commandLineOf(container));
+/**
+ * True if a Redis keeps nothing that must last in a volume. Redis saves snapshots by default, so a named volume holds
+ * data unless the command turns them off.
+ */
+export function isRedisCache(container: ContainerSpec, isNamedVolume: boolean): boolean {
+  if (!redisServers.has(serverNameOf(container))) return false;
+
+  const command = commandLineOf(container);
+  if (appendOnlyFlag.test(command) || otherPersistence.test(command)) return false;
+  return !isNamedVolume || emptySaveFlag.test(command);
+}
 
 /** Matches a command that starts the image's server. The same images also run clients, such as a nightly dump. */
 const serverCommand =

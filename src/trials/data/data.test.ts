@@ -71,6 +71,8 @@ describe('all tools agree on where a mount keeps its data', () => {
     ['bound-volume', 'node', app('disk:/data')],
     ['folder', 'node', app('/srv/data:/data')],
     ['folder-that-ends-in-efs', 'node', app('/srv/prefs:/data')],
+    ['stock-redis', 'node', { image: 'redis:7', volumes: ['other:/data'] }],
+    ['forgetful-redis', 'disposable', { image: 'redis:7', command: '--save ""', volumes: ['other:/data'] }],
     ['saving-redis', 'node', { image: 'redis:7', command: '--appendonly yes', volumes: ['other:/data'] }],
     ['database-without-volume', 'unmounted', postgres],
     ['mount-point', 'unknown', app('/mnt/ssd:/data')],
