@@ -89,7 +89,7 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
     '#operation #stopping #removed context',
   ],
   '../imitations/guests/proxies/consul/consul.ts Consul': ['#pairs #changed #peers #servers #index #isLed', 'process'],
-  '../imitations/guests/proxies/docker-flow/proxy.ts FlowProxy': ['#services', 'process'],
+  '../imitations/guests/proxies/docker-flow/proxy.ts FlowProxy': ['#services', 'process neighbours'],
   'unix/files/file-system.ts FileSystem': [
     '#mounts #own #folders #facts #ownLinks',
     '#base #tree #made onChange beforeChange live writer #given #now #born #firstLinks #readOnly',
