@@ -43,7 +43,7 @@ export default async function test(swarm, step) {
     const changes = { mounts: '["/etc/hosts:/etc/node:ro"]' };
     const { status, out } = await plan(changes);
     assert.equal(status, 0, out);
-    assert.match(out, /1 connection works/);
+    assert.match(out, /1 connection is partly checked/);
     assert.equal(await resolvesAfter(changes), true);
   });
 

@@ -16,7 +16,7 @@ import { planAndCheck } from '../../trials/prepared/plan-and-check';
 import type { Write } from '../../trials/prepared/prepare';
 import { prepareChange, preparedRequests } from '../../trials/prepared/prepare';
 import { withForceUpdate, withReplicaCount } from '../../views/model/forms/spec';
-import { forecastText } from './forecast-text';
+import { forecastText, isDangerous } from './forecast-text';
 
 // Only the original swarm gets this image catalogue. The forecast's copy must infer from the tasks that the image
 // fails.
@@ -278,4 +278,23 @@ it("a large swarm's forecast includes the affected services, and shortens long l
   expect(await dialog(node('swarm-2', { Availability: 'drain' }))).toContain(
     'doesn’t come back.\n… and 7 more, of s3, s4, s5, s6, s7, s8, s9',
   );
+});
+
+it('the dialog promises nothing about a service outside its copy, and Enter does not send that change', async () => {
+  await open([service('web', 1)]);
+  const change = await prepareChange(
+    swarm.client,
+    update('web', (spec) => withReplicaCount(spec, 2)),
+  );
+  const cluster = await readCluster(swarm.client);
+  const forecast = await forecastRequests({ cluster, requests: preparedRequests(change), host: nodeTimers });
+
+  const whole = { swarm: 'prod', changes: [], forecast };
+  expect(forecastText(whole)).toContain('No service goes down.');
+  expect(isDangerous(whole)).toBe(false);
+
+  const uncopied = { kind: 'specific', code: 'uncopied', services: ['web'], message: 'what happens to web' } as const;
+  const partial = { ...whole, forecast: { ...forecast, notChecked: [uncopied] } };
+  expect(forecastText(partial)).not.toMatch(/No service goes down|No data stays behind/);
+  expect(isDangerous(partial)).toBe(true);
 });
