@@ -25,7 +25,7 @@ export interface Slot {
   readonly failures: readonly Task[];
 }
 
-/** What some tasks have done, such as those of one spec. */
+/** Summarizes the history of several tasks, such as those of one spec. */
 export interface TrackRecord {
   /**
    * `ran`: a task has lasted or done its work, and none has failed. `recovered`: each failure is over. `failed`: one
@@ -47,7 +47,7 @@ export const historyOf = (service: Service, tasks: readonly Task[], swarm: Obser
 
 export type { History };
 
-/** Reads each task only when somebody asks about it, because most services have no task that matters. */
+/** Reads each task only when a caller asks about it, because most services have no task that matters. */
 class History {
   /** The slots, including those that the service no longer wants. A job has only those of its latest iteration. */
   readonly slots: readonly Slot[];

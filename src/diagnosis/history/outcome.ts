@@ -37,11 +37,11 @@ export type Outcome =
   /** It has completed one round of periodic work, or the health check of its image has stopped it. */
   | 'unclear';
 
-/** What one task has done. */
+/** Describes the history of one task. */
 export interface Run {
   readonly task: Task;
   readonly outcome: Outcome;
-  /** The milliseconds for which its program ran. If nobody saw it start, they include the pull of its image. */
+  /** The milliseconds for which its program ran. If no poll saw it start, they include the pull of its image. */
   readonly duration: number;
 }
 
