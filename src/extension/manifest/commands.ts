@@ -105,6 +105,7 @@ export const commands = {
   },
   deployStack: { title: ['Deploy Stack', '部署堆栈'], icon: 'rocket', changes: 'swarm' },
   planStack: { title: ['Plan Stack', '预演堆栈'], icon: 'checklist' },
+  previewConnections: { title: ['Preview Connections', '预览连接'], icon: 'open-preview' },
   choosePlanCluster: {
     title: ['Choose the Swarm for Plans…', '选择预演所用的集群…'],
     icon: 'server-environment',
@@ -129,12 +130,12 @@ export const commands = {
   pauseNode: { title: ['Pause Node', '暂停节点'], icon: 'debug-pause', changes: 'swarm' },
   activateNode: { title: ['Activate Node', '启用节点'], icon: 'play', changes: 'swarm' },
   promoteNode: {
-    title: ['Promote Node to Manager', '提升节点为管理者'],
+    title: ['Promote Node to Manager', '提升为管理节点'],
     icon: 'arrow-up',
     changes: 'swarm',
   },
   demoteNode: {
-    title: ['Demote Node to Worker', '降级节点为工作者'],
+    title: ['Demote Node to Worker', '降级为工作节点'],
     icon: 'arrow-down',
     changes: 'swarm',
   },
@@ -295,7 +296,7 @@ export const commands = {
   },
   connectReal: { title: ['Connect to a Real Swarm…', '连接到真实集群…'], icon: 'plug', palette: whenDesktop },
   openTwin: {
-    title: ['Open a Copy of This Swarm', '打开此集群的副本'],
+    title: ['Open a Copy of This Swarm', '在模拟环境中打开此集群'],
     icon: 'copy',
     enablement: 'swarmscope.real',
     palette: 'swarmscope.real',
@@ -333,7 +334,7 @@ export const commands = {
     changes: 'swarm',
   },
   showExperiments: { title: ['Guided Experiments', '引导式实验'], icon: 'beaker', enablement: whenSimulated },
-  runChaos: { title: ['Run Chaos on a Copy…', '在副本上制造混沌…'], icon: 'flame', palette: 'more' },
+  runChaos: { title: ['Run Chaos on a Copy…', '在模拟环境中制造混沌…'], icon: 'flame', palette: 'more' },
   addFault: {
     title: ['Break Something… (Partition, Crash, Packet Loss)', '制造故障…（网络分区、崩溃、丢包）'],
     icon: 'zap',

@@ -111,8 +111,8 @@ export function manifest() {
     untrustedWorkspaces: {
       supported: 'limited',
       description: texts.add('untrustedWorkspaces', [
-        'Swarmscope ignores the workspace’s aliases, and its other settings that could cause a command, a write or a connection.',
-        'Swarmscope 会忽略工作区的别名，以及其他可能引发命令、写入或连接的设置。',
+        'In an untrusted workspace, Swarmscope ignores the workspace’s aliases and any other setting that could run a command, write a file or open a connection.',
+        '在不受信任的工作区中，Swarmscope 会忽略工作区的别名，以及其他可能引发命令、写入或连接的设置。',
       ]),
       restrictedConfigurations: Object.entries<Setting>(settings).flatMap(([name, setting]) =>
         needsTrust(setting) ? `swarmscope.${name}` : [],
@@ -122,7 +122,7 @@ export function manifest() {
       supported: 'limited',
       description: texts.add('virtualWorkspaces', [
         'In a desktop editor, the Swarm terminal and scripts use local files, not those of a virtual folder.',
-        '在计算机上，Swarm 终端和脚本使用本机上的文件，而不是虚拟文件夹中的文件。',
+        '在桌面版编辑器中，Swarm 终端和脚本使用本机上的文件，而不是虚拟文件夹中的文件。',
       ]),
     },
   };
@@ -142,7 +142,7 @@ function property(name: SettingName, setting: Setting, texts: Texts) {
   const { text, choices } = settingTexts[name];
   const [english, chinese] = text;
   const description: Text = setting.cluster
-    ? [`${english} Start over to apply a change.`, `${chinese}更改在重新开始后生效。`]
+    ? [`${english} A change takes effect when you run the command *Start Over…*.`, `${chinese}更改在运行命令“重新开始…”后生效。`]
     : text;
   return {
     ...schema(setting),

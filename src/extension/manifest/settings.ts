@@ -92,12 +92,12 @@ export const settingTexts: {
   },
   managers: {
     group: 'swarm',
-    text: ['Number of managers among the nodes, starting with `swarm-1`.', '管理者的数量，从 `swarm-1` 开始。'],
+    text: ['Number of managers among the nodes, starting with `swarm-1`.', '管理节点的数量，从 `swarm-1` 开始。'],
   },
   nodeCpus: {
     group: 'swarm',
     text: [
-      'Processors of each simulated node. The scheduler places tasks according to their CPU reservations.',
+      'Number of CPUs of each simulated node. The scheduler places tasks according to their CPU reservations.',
       '每个模拟节点的处理器数量。集群按任务对处理器的预留来安排任务。',
     ],
   },
@@ -111,14 +111,14 @@ export const settingTexts: {
   initialSwarm: {
     group: 'swarm',
     text: [
-      'Start with a swarm. Turn this off to try `docker swarm init` and `docker swarm join` yourself.',
+      'Join the simulated nodes into a swarm at the start. Turn this off to try `docker swarm init` and `docker swarm join` yourself.',
       '启动时即组成集群。关闭此项可自行尝试 `docker swarm init` 和 `docker swarm join`。',
     ],
   },
   era: {
     group: 'swarm',
     text: [
-      'Generation of Docker, which decides how containers find each other.',
+      'Generation of Docker to simulate. It determines how containers find each other.',
       'Docker 的世代，决定容器之间如何互相发现。',
     ],
     choices: {
@@ -140,7 +140,7 @@ export const settingTexts: {
   },
   registry: {
     group: 'engine',
-    text: ['Images that nodes can pull.', '节点可以拉取的镜像。'],
+    text: ['Controls which images the simulated nodes can pull.', '节点可以拉取的镜像。'],
     choices: {
       any: ['Every image name exists', '任何镜像名称都存在'],
       strict: ['Only common images exist; nodes can’t pull others', '只有常见镜像存在，节点无法拉取其他镜像'],
@@ -150,21 +150,21 @@ export const settingTexts: {
   speed: {
     group: 'time',
     text: [
-      'Speed of a new swarm, in simulated seconds per second. `0` is as fast as possible.',
+      'Speed of a new swarm’s clock, in simulated seconds per real second. With `0`, the clock runs as fast as possible.',
       '新集群的速度，即每秒的模拟秒数。`0` 表示尽可能快。',
     ],
   },
   seed: {
     group: 'time',
     text: [
-      'Seed for random numbers, such as IDs and the order of answers. The same seed and the same actions produce the same swarm.',
+      'Seed for random numbers, such as IDs and the order of DNS answers. The same seed and the same actions produce the same swarm.',
       '随机数的种子，用于 ID 和应答顺序等。相同的种子和相同的操作会得到相同的集群。',
     ],
   },
   aliases: {
     group: 'terminal',
     text: [
-      'Aliases in the Swarm terminal, such as `drit` for `docker exec -it`. You can also use the command *Edit Aliases…*.',
+      'Your own aliases for the Swarm terminal, such as `drit` for `docker exec -it`. You can also change them with the command *Edit Aliases…*.',
       'Swarm 终端中的别名，例如用 `drit` 代表 `docker exec -it`。也可以使用命令*编辑别名…*。',
     ],
   },
@@ -203,14 +203,14 @@ export const settingTexts: {
   'stackFiles.patterns': {
     group: 'stack',
     text: [
-      'More files to check as stack files, such as `**/deploy/*.yml`. Without this setting, Swarmscope checks Compose files that have "stack" or "swarm" in their name, or a key for swarms, such as `placement`. `deploy:` alone isn’t enough.',
+      'Glob patterns of more files to check as stack files, such as `**/deploy/*.yml`. Without this setting, Swarmscope checks Compose files that have "stack" or "swarm" in their name, or that use a key which only a swarm needs, such as `placement`. The key `deploy` alone isn’t enough.',
       '另外作为堆栈文件检查的文件，例如 `**/deploy/*.yml`。即使没有此设置，Swarmscope 也会检查名称中带有“stack”或“swarm”、或含有集群专用键（如 `placement`）的 Compose 文件。仅有 `deploy:` 并不足够。',
     ],
   },
   saveCluster: {
     group: 'storage',
     text: [
-      'Save the swarm, so that it survives reloads and crashes. If this is off, each window starts with a new swarm.',
+      'Save the simulated swarm, so that it survives reloads and crashes of the editor. If this is off, each window starts with a new swarm.',
       '保存集群，使其在重新加载和崩溃后仍然存在。若不保存，集群会重新开始。',
     ],
   },

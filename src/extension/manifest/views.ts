@@ -81,7 +81,7 @@ const welcomes: readonly { readonly view: string; readonly when: string; readonl
     when: `swarmscope.state == running && ${inNoSwarm} && ${simulated} && config.swarmscope.era == '1.12'`,
     contents: [
       'This node is not a manager of a swarm.\n[Create a Swarm](command:swarmscope.initSwarm)\n[Start Over](command:swarmscope.startOver)',
-      '该节点不是集群的管理者。\n[创建集群](command:swarmscope.initSwarm)\n[重新开始](command:swarmscope.startOver)',
+      '该节点不是集群的管理节点。\n[创建集群](command:swarmscope.initSwarm)\n[重新开始](command:swarmscope.startOver)',
     ],
   },
   {
@@ -104,21 +104,21 @@ const welcomes: readonly { readonly view: string; readonly when: string; readonl
     view: 'services',
     when: 'swarmscope.state == running && swarmscope.time == past',
     contents: [
-      'This moment has no services.\n[Back to Now](command:swarmscope.backToNow)',
+      'The swarm had no services at this point in its history.\n[Back to Now](command:swarmscope.backToNow)',
       '此时刻没有服务。\n[回到现在](command:swarmscope.backToNow)',
     ],
   },
   {
     view: 'services',
     when: 'swarmscope.state == running && swarmscope.time != past && swarmscope.file',
-    contents: ['The swarm of this file has no services.', '该文件中的集群没有服务。'],
+    contents: ['The swarm in this file has no services.', '该文件中的集群没有服务。'],
   },
   {
     view: 'nodes',
     when: `swarmscope.state == failed && ${simulated}`,
     contents: [
       'The simulation is not running.\n[Open Again](command:swarmscope.openAgain)\n[Show Log](command:swarmscope.showLog)\n[Start Over](command:swarmscope.startOver)',
-      '集群未在运行。\n[重新打开](command:swarmscope.openAgain)\n[显示日志](command:swarmscope.showLog)\n[重新开始](command:swarmscope.startOver)',
+      '模拟未在运行。\n[重新打开](command:swarmscope.openAgain)\n[显示日志](command:swarmscope.showLog)\n[重新开始](command:swarmscope.startOver)',
     ],
   },
   {
@@ -158,7 +158,7 @@ const welcomes: readonly { readonly view: string; readonly when: string; readonl
     when: `swarmscope.state == running && ${inNoSwarm} && swarmscope.real`,
     contents: [
       'This engine is not a manager of a swarm.\n[Create a Swarm](command:swarmscope.initSwarm)\n[Return to the Simulation](command:swarmscope.disconnectReal)',
-      '此引擎不是集群的管理者。\n[创建集群](command:swarmscope.initSwarm)\n[返回模拟集群](command:swarmscope.disconnectReal)',
+      '此引擎不是集群的管理节点。\n[创建集群](command:swarmscope.initSwarm)\n[返回模拟集群](command:swarmscope.disconnectReal)',
     ],
   },
 ];

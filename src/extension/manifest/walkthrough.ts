@@ -34,8 +34,8 @@ const steps: Readonly<Record<string, Step>> = {
   scale: {
     title: ['Scale a service', '伸缩服务'],
     description: [
-      'Choose a service and a number of tasks. The scheduler places each new task on a node that has few tasks.',
-      '选择一个服务和任务数量。调度器会将新任务放到任务较少的节点上。',
+      'Choose a service and a number of replicas. The scheduler places each new task on a node that has few tasks.',
+      '选择一个服务和副本数量。调度器会将新任务放到任务较少的节点上。',
     ],
     button: { label: ['Scale a Service', '伸缩服务'], command: 'scaleService' },
     alt: ['A service grows from three to six tasks', '服务从三个任务增加到六个'],
