@@ -1,9 +1,10 @@
+import type { MapConnection, MapService } from '../../trials/map/connection-map';
 import type { Cause } from '../dns/protocol';
 import type { NetworkItem, NodeItem, ServiceItem } from './model/items';
 
 /** Messages between the topology's webview and its host. The webview's messages are untrusted. */
 
-const views = ['nodes', 'networks', 'table'] as const;
+export const views = ['connections', 'nodes', 'networks', 'table'] as const;
 export type View = (typeof views)[number];
 
 /** The availabilities that a dragged node can be dropped on. */
@@ -62,6 +63,31 @@ export interface EmptyState {
   readonly action?: Action;
 }
 
+/** A connection with translated texts. */
+export interface ShownConnection extends MapConnection {
+  readonly id: number;
+  readonly title: string;
+  readonly cause?: string | undefined;
+  readonly fix?: string | undefined;
+}
+
+/** The notes and settings of a map. */
+export interface MapState {
+  readonly note?: string | undefined;
+  /** The buttons beside the note. */
+  readonly actions?: readonly Action[] | undefined;
+  /** True if the results may no longer hold. The map fades, and its note becomes a warning. */
+  readonly isOld?: boolean | undefined;
+  /** True while the first results are on their way. */
+  readonly isPending?: boolean | undefined;
+  /** The time at which a real swarm was copied, as `Date.now()` gives it. */
+  readonly copiedAt?: number | undefined;
+  /** A stack that doesn't fold by itself. */
+  readonly openStack?: string | undefined;
+  /** True if the host can't open the line that declares a connection. */
+  readonly hasNoFiles?: boolean | undefined;
+}
+
 export type ToPage =
   /** Resets the webview for a new cluster. */
   | {
@@ -72,7 +98,15 @@ export type ToPage =
       /** True if queries and requests can be traced. */
       readonly traces: boolean;
       readonly empty?: EmptyState;
+      /** True if the webview shows only the map and its table. */
+      readonly isMapOnly?: boolean;
     }
+  /** A slice of the next map's connections. */
+  | { readonly kind: 'connections'; readonly start: number; readonly connections: readonly ShownConnection[] }
+  /** Shows the connections that were sent. Without `services`, only the state changes. */
+  | { readonly kind: 'map'; readonly state: MapState; readonly services?: readonly MapService[] }
+  /** Switches the view. A default applies only until the user has done something in the webview. */
+  | { readonly kind: 'view'; readonly view: View; readonly isDefault?: boolean }
   | {
       readonly kind: 'things';
       readonly nodes: readonly NodeItem[];
@@ -105,6 +139,9 @@ export type FromPage =
   | { readonly kind: 'select'; readonly key: number }
   | { readonly kind: 'menu'; readonly key: number }
   | { readonly kind: 'run'; readonly key: number; readonly action: string }
+  /** Opens the line that declares a connection. */
+  | { readonly kind: 'declaration'; readonly id: number }
+  | { readonly kind: 'mapAction'; readonly action: string }
   | { readonly kind: 'empty' }
   | { readonly kind: 'diagnose' }
   | { readonly kind: 'drop'; readonly key: number; readonly on: Drop }
@@ -126,7 +163,10 @@ function isText(value: unknown, longest: number): value is string {
 /** Validates a message from the webview. Returns undefined if it is invalid. */
 export function readFromPage(message: unknown): FromPage | undefined {
   if (typeof message !== 'object' || message === null) return undefined;
-  const { kind, key, action, on, service, network, from, question, format, data } = message as Record<string, unknown>;
+  const { kind, id, key, action, on, service, network, from, question, format, data } = message as Record<
+    string,
+    unknown
+  >;
   switch (kind) {
     case 'ready':
     case 'taken':
@@ -138,6 +178,10 @@ export function readFromPage(message: unknown): FromPage | undefined {
       return isKey(key) ? { kind, key } : undefined;
     case 'run':
       return isKey(key) && isText(action, 100) ? { kind, key, action } : undefined;
+    case 'declaration':
+      return isKey(id) ? { kind, id } : undefined;
+    case 'mapAction':
+      return isText(action, 100) ? { kind, action } : undefined;
     case 'drop': {
       const known = drops.find((drop) => drop === on);
       return isKey(key) && known ? { kind, key, on: known } : undefined;

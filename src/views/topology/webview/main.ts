@@ -172,7 +172,7 @@ function show(next: View): void {
   tableHost.hidden = !table;
   canvas.scroller.hidden = table;
   for (const id of ['smaller', 'larger', 'fit', 'svg', 'png']) element<HTMLButtonElement>(id).disabled = table;
-  if (view !== 'table' && canvas.showing.view !== view) {
+  if (view !== 'table' && view !== 'connections' && canvas.showing.view !== view) {
     canvas.showing.view = view;
     canvas.motion.clear();
     canvas.scroller.scrollTop = 0;

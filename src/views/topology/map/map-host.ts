@@ -1,0 +1,82 @@
+// Sends connections to the topology's webview, which lays out their map.
+import type { Message } from '../../../formats/message';
+import { formatMessage } from '../../../formats/message';
+import type { TriedConnection } from '../../../trials/connections/connection';
+import { connectionData, openReason } from '../../../trials/connections/words';
+import type { MapService } from '../../../trials/map/connection-map';
+import { t } from '../../model/l10n';
+import type { MapState, ShownConnection, ToPage } from '../protocol';
+import { pageStrings } from '../strings';
+
+export interface MapContent extends MapState {
+  readonly connections: readonly TriedConnection[];
+  readonly services: readonly MapService[];
+}
+
+/** Translating and packing this many connections takes two or three milliseconds. */
+const connectionsPerMessage = 150;
+
+export class MapHost {
+  readonly #post: (message: ToPage) => void;
+  #content: MapContent | undefined;
+  /** The ID of the first connection. IDs aren't reused, so a click on an earlier map never opens a wrong line. */
+  #firstID = 0;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(post: (message: ToPage) => void) {
+    this.#post = post;
+  }
+
+  /** Starts a webview that shows only the map and its table. */
+  beginAlone(): void {
+    this.#post({ kind: 'begin', strings: pageStrings(), real: '', traces: false, isMapOnly: true });
+    this.#sendFrom(0);
+  }
+
+  /** Shows a map. The same `connections` array is sent only once. */
+  show(content: MapContent): void {
+    const earlier = this.#content;
+    this.#content = content;
+
+    if (earlier?.connections !== content.connections) {
+      this.#firstID += earlier?.connections.length ?? 0;
+      this.#sendFrom(0);
+    } else if (this.#timer === undefined && JSON.stringify(stateOf(earlier)) !== JSON.stringify(stateOf(content))) {
+      this.#post({ kind: 'map', state: stateOf(content) });
+    }
+  }
+
+  /** Returns the connection with an ID from the webview. */
+  connection(id: number): TriedConnection | undefined {
+    return this.#content?.connections[id - this.#firstID];
+  }
+
+  /** Stops sending, and forgets the map. */
+  dispose(): void {
+    clearTimeout(this.#timer);
+    this.#firstID += this.#content?.connections.length ?? 0;
+    this.#content = undefined;
+  }
+
+  #sendFrom(start: number): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    if (!this.#content) return;
+
+    const { connections, services } = this.#content;
+    const end = start + connectionsPerMessage;
+    const slice = connections.slice(start, end).map((one, at) => shownConnection(one, this.#firstID + start + at));
+    this.#post({ kind: 'connections', start, connections: slice });
+
+    if (end < connections.length) this.#timer = setTimeout(() => this.#sendFrom(end));
+    else this.#post({ kind: 'map', state: stateOf(this.#content), services });
+  }
+}
+
+const stateOf = ({ connections: _, services: __, ...state }: MapContent): MapState => state;
+const translate = (message: Message): string => formatMessage(message, t);
+
+function shownConnection(connection: TriedConnection, id: number): ShownConnection {
+  const data = connectionData(connection, translate);
+  return { ...data, id, cause: connection.isPartial ? translate(openReason(connection)) : data.cause };
+}
