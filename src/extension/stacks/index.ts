@@ -16,6 +16,7 @@ import { chooseVariables } from './choose-variables';
 import { StackDifferences } from './differences';
 import { baseName } from './files';
 import { StackLenses } from './lenses';
+import { openPlace } from './open-place';
 import { StackPlans } from './plan';
 import { choosePlanCluster } from './plan-cluster';
 import { remove } from './remove';
@@ -98,6 +99,9 @@ export function registerStacks(app: App, documents: StackDocuments): void {
     documents.names.onDidChange(() => updateStackFileKey(documents, vscode.window.activeTextEditor)),
     command('nameStack', rename, false),
     command('openStackFile', open, false),
+    vscode.commands.registerCommand('swarmscope.openPlace', (place?: unknown) =>
+      openPlace(app, documents, place).catch((error: unknown) => void showError(app.log, error)),
+    ),
     new vscode.Disposable(app.model.onDidChange(({ services }) => services.size > 0 && updateStacksKey())),
     vscode.window.onDidChangeActiveTextEditor((editor) => updateStackFileKey(documents, editor)),
     vscode.workspace.onDidSaveTextDocument(() => updateStackFileKey(documents, vscode.window.activeTextEditor)),

@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import { beforeDeploy, stackLabel } from '../../stack';
 import type { Plan } from '../../trials/plan/plan';
 import { imagesOf, resolveImages } from '../../trials/plan/registry';
+import { withoutPageData } from '../../trials/plan/report';
 import { defaultedValues } from '../../trials/plan/unset-variables';
 import { warningTexts } from '../../trials/plan/verdict';
 import { t } from '../../views/model/l10n';
@@ -69,7 +70,7 @@ export class StackPlans implements vscode.Disposable {
       const found = await this.#try(files, inputs, call, signal);
       return signal.aborted ? undefined : found;
     });
-    if (!planned || call.isProgram) return planned?.plan;
+    if (!planned || call.isProgram) return planned && withoutPageData(planned.plan);
 
     const { plan } = planned;
     if (warningTexts(plan).defaulted.length > 0) {

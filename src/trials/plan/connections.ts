@@ -1,4 +1,5 @@
 // Tries a stack's connections before and after its deployment, and formats the results for the plan.
+import { stackOf } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
 import { hiddenValue } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
@@ -17,6 +18,7 @@ import {
   isNewlyBroken,
 } from '../connections/words';
 import type { TrialCluster } from '../copy/trial-cluster';
+import type { MapService } from '../map/connection-map';
 
 export interface BrokenConnection extends Pick<TriedConnection, 'kind' | 'service' | 'host' | 'leadsTo' | 'question'> {
   /** True if the deployment breaks the connection, or adds it in a broken state. */
@@ -45,6 +47,8 @@ export interface PlannedConnections {
    * reasons why some aren't fully checked.
    */
   readonly connectionNotes?: readonly string[];
+  /** The same results without words, and the services at their ends, for maps. No output includes this field. */
+  readonly compared?: ComparedConnections & { readonly services: readonly MapService[] };
 }
 
 interface WatchOptions {
@@ -74,21 +78,31 @@ export async function watchGroups(
           pair.startsWith(`${declaredAt}=`) && pair.includes(hiddenValue) && !pair.includes(host, declaredAt.length),
       ) ?? false;
 
+  const former = trial.all('service');
   const compare = await compareAroundChange(trial, scope, isHidden, examplesOf);
   return async (groups) => {
     const compared = await compare();
     const connections = groupBy(compared.connections, (connection) => groupOf(connection, groups));
     const changes = groupBy(compared.changes, ({ connection }) => groupOf(connection, groups));
 
-    return groups.map((group) =>
-      plannedConnections({ connections: connections.get(group) ?? [], changes: changes.get(group) ?? [] }, words),
+    const stacks = new Map(
+      [...former, ...trial.all('service')].map((service) => [service.Spec.Name, stackOf(service)]),
     );
+
+    return groups.map((group) => {
+      const own = { connections: connections.get(group) ?? [], changes: changes.get(group) ?? [] };
+      const ends = [...own.connections, ...own.changes.map(({ connection }) => connection)].flatMap(servicesOn);
+      const services = [...new Set([...group, ...ends])].map((name) => ({ name, stack: stacks.get(name) }));
+      return { ...plannedConnections(own, words), compared: { ...own, services } };
+    });
   };
 }
 
+const servicesOn = ({ service, leadsTo = [], proxy = service }: TriedConnection) => [service, ...leadsTo, proxy];
+
 /** Returns the group of the service that declares a connection, or else of its server or proxy, or else the first. */
-function groupOf({ service, leadsTo = [], proxy = service }: TriedConnection, groups: readonly ReadonlySet<string>[]) {
-  const [group] = [service, ...leadsTo, proxy].flatMap((name) => groups.filter((names) => names.has(name)));
+function groupOf(connection: TriedConnection, groups: readonly ReadonlySet<string>[]) {
+  const [group] = servicesOn(connection).flatMap((name) => groups.filter((names) => names.has(name)));
   return group ?? groups[0];
 }
 

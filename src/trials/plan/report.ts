@@ -3,9 +3,24 @@ import { defaultGate, rulingsOn } from './objections';
 import type { Plan } from './plan';
 import { outagesOf, planSucceeds } from './verdict';
 
+/** Removes the fields that only maps and pages need. */
+export function withoutPageData({ compared: _, ...plan }: Plan): Plan {
+  return plan.withExamples ? { ...plan, withExamples: withoutPageData(plan.withExamples) } : plan;
+}
+
 /** Returns a plan's JSON form, with the verdict, outages and assumptions first. */
 export function planReport(plan: Plan, gate: Gate = defaultGate): object {
-  const { stack, refusal, failures, leftData = [], doubts, notChecked = [], assumed, assumedImages, ...rest } = plan;
+  const {
+    stack,
+    refusal,
+    failures,
+    leftData = [],
+    doubts,
+    notChecked = [],
+    assumed,
+    assumedImages,
+    ...rest
+  } = withoutPageData(plan);
   const { connections = [], brokenConnections: _, connectionNotes: __, ...details } = rest;
   const verdict = planSucceeds(plan) ? 'works' : 'fails';
   const outages = outagesOf(plan);

@@ -1,0 +1,93 @@
+// Opens a line for the links of maps, plans and the diagnosis.
+import * as vscode from 'vscode';
+import { stackOf } from '../../diagnosis/observation';
+import { isRecord } from '../../formats/collections';
+import type { Connection } from '../../trials/connections/connection';
+import type { LinePart } from '../../trials/project/declaration';
+import { declarationInText, declarationOf } from '../../trials/project/declaration';
+import { t } from '../../views/model/l10n';
+import type { App } from '../app';
+import { inspectUri } from '../documents/inspect';
+import type { StackDocuments } from '../stack-files/documents';
+import { chooseStack } from './choose-stack';
+import { fileBeside, loadFile, readerFor } from './files';
+
+const kinds: readonly Connection['kind'][] = ['port', 'route', 'upstream', 'reference'];
+const lineNumber = /:\d+$/;
+
+/** Takes `{ file, line }` with a URI as text, or `{ connection }` of a running service. */
+export async function openPlace(app: App, documents: StackDocuments, argument: unknown): Promise<void> {
+  const { file, line, connection } = isRecord(argument) ? argument : {};
+  if (typeof file === 'string')
+    return openLine(vscode.Uri.parse(file), { line: numberIn(line) ?? 1, start: 0, end: 0 });
+
+  const declared = readConnection(connection);
+  if (declared) await openDeclaration(app, documents, declared);
+}
+
+export const rangeOfPart = ({ line, start, end }: LinePart) => new vscode.Range(line - 1, start, line - 1, end);
+
+/** Selects a part of a line, in a group other than the active one, so that the page with the link stays visible. */
+export async function openLine(file: vscode.Uri, part: LinePart | undefined): Promise<void> {
+  const { visibleTextEditors, tabGroups } = vscode.window;
+  const shown = visibleTextEditors.find(({ document }) => document.uri.toString() === file.toString());
+  const group = shown ?? tabGroups.all.find(({ isActive }) => !isActive);
+
+  const viewColumn = group?.viewColumn ?? vscode.ViewColumn.Beside;
+  await vscode.window.showTextDocument(file, { viewColumn, selection: part && rangeOfPart(part) });
+}
+
+const numberIn = (value: unknown) => (Number.isInteger(value) && Number(value) > 0 ? Number(value) : undefined);
+
+function readConnection(value: unknown): Connection | undefined {
+  if (!isRecord(value)) return undefined;
+
+  const { service, declaredAt, host } = value;
+  const kind = kinds.find((known) => known === value.kind);
+  if (!kind || typeof service !== 'string' || typeof declaredAt !== 'string' || typeof host !== 'string')
+    return undefined;
+
+  const router = typeof value.router === 'string' ? value.router : undefined;
+  return {
+    kind,
+    service,
+    declaredAt,
+    host,
+    router,
+    port: numberIn(value.port),
+    targetPort: numberIn(value.targetPort),
+  };
+}
+
+async function openDeclaration(app: App, documents: StackDocuments, connection: Connection): Promise<void> {
+  const service = app.model.objects.services.values().find(({ Spec }) => Spec.Name === connection.service);
+  if (!service) throw new Error(t('The service is gone.'));
+
+  const stack = stackOf(service);
+  const found = stack && (await inStackFiles(documents, stack, connection).catch(() => undefined));
+  if (found) return openLine(found.uri, found);
+
+  const uri = inspectUri({ type: 'service', id: service.ID, name: service.Spec.Name });
+  const spec = await vscode.workspace.openTextDocument(uri);
+  await openLine(uri, inSpec(connection, spec.getText()));
+}
+
+/** Throws if the stack's files are unknown or unreadable. */
+async function inStackFiles(documents: StackDocuments, stack: string, connection: Connection) {
+  const chosen = await chooseStack(documents, { stack, isProgram: true });
+  if (!chosen) return undefined;
+
+  const { env } = await documents.variables.of(chosen);
+  const loaded = await loadFile(chosen, env);
+  const declaration = await declarationOf(connection, { stack, loaded, read: readerFor(chosen.file) });
+  return declaration && { ...declaration, uri: fileBeside(chosen.file, declaration.file) };
+}
+
+function inSpec(connection: Connection, json: string): LinePart | undefined {
+  const { kind, declaredAt, targetPort } = connection;
+  const name = declaredAt.replace(lineNumber, '');
+  const marks = kind === 'port' ? [`"TargetPort": ${targetPort},`] : [`"${name}=`, `"${name}"`];
+
+  const isMarked = (line: string) => marks.some((mark) => line.includes(mark));
+  return declarationInText(connection, json, isMarked) ?? declarationInText(connection, json);
+}
