@@ -1,5 +1,6 @@
 import type * as vscode from 'vscode';
 import type { EngineClient } from '../client/engine-client';
+import type { LiveConnections } from '../views/connections/live-connections';
 import type { ClusterModel } from '../views/model/cluster-model';
 import type { OpenCluster, Session } from '../views/session';
 import type { TimeTravel } from '../views/timeline/time-travel';
@@ -17,6 +18,7 @@ export interface App {
   /** The active cluster's client. Its requests wait until the cluster is open. */
   readonly client: EngineClient;
   readonly model: ClusterModel;
+  readonly connections: LiveConnections;
   /**
    * Selects the point in the simulation's history that the views show. `model.clock.present` is set while they show the
    * past.

@@ -9,7 +9,8 @@ import { copiedFrom } from './cluster/copy-mark';
 import { rememberConnection, resumeConnection } from './cluster/last-connection';
 import { hasMachine } from './cluster/reach';
 import { needNewCluster } from './cluster/settings';
-import { rememberPace, simulationOpener } from './cluster/simulation';
+import { rememberPace, simulationOpener, timers } from './cluster/simulation';
+import { backgroundTrials } from './thread/trials';
 import { setIsReal } from './ui/errors';
 import { notify } from './ui/notify';
 
@@ -32,7 +33,11 @@ export function createApp(context: vscode.ExtensionContext): App {
   const changed = new vscode.EventEmitter<void>();
   const labChanged = new vscode.EventEmitter<string>();
   const switching = new vscode.EventEmitter<void>();
-  const { client, model, travel } = createViewContext(session, (path) => labChanged.fire(path));
+  const { client, model, travel, connections } = createViewContext(
+    session,
+    (path) => labChanged.fire(path),
+    (trial) => backgroundTrials.run('tryLiveConnections', trial, timers),
+  );
   const active = new ActiveSwarm({
     session,
     model,
@@ -63,6 +68,8 @@ export function createApp(context: vscode.ExtensionContext): App {
     changed,
     labChanged,
     switching,
+    connections,
+    { dispose: () => backgroundTrials.close() },
     { dispose: stop },
     { dispose: () => clearTimeout(checkpoint) },
   );
@@ -75,6 +82,7 @@ export function createApp(context: vscode.ExtensionContext): App {
     client,
     model,
     travel,
+    connections,
     onDidChange: changed.event,
     onDidChangeLab: labChanged.event,
     onWillSwitch: switching.event,

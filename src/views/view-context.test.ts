@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { openSimulation } from '../client/simulation';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
+import { runInThisThread } from './connections/testing/run-trial';
 import { statusText } from './model/status';
 import { Session } from './session';
 import { createViewContext } from './view-context';
@@ -13,7 +14,7 @@ it('the views reconnect to the only manager after it is powered on again or unlo
     simulated: true,
     close: () => simulation.close(),
   }));
-  const { model, client } = createViewContext(session, () => {});
+  const { model, client } = createViewContext(session, () => {}, runInThisThread);
   await model.start();
   await client.lab.power('swarm-1', 'off');
   await expect.poll(() => [model.nodeName, model.swarm]).toEqual(['swarm-2', 'worker']);

@@ -1,4 +1,6 @@
 import type { EngineClient } from '../client/engine-client';
+import { LiveConnections } from './connections/live-connections';
+import type { RunTrial } from './connections/live-trial';
 import { ClusterModel } from './model/cluster-model';
 import type { Session } from './session';
 import { TimeTravel } from './timeline/time-travel';
@@ -8,20 +10,29 @@ export interface ViewContext {
   readonly client: EngineClient;
   readonly model: ClusterModel;
   readonly travel: TimeTravel;
+  readonly connections: LiveConnections;
   /** The name of a real swarm; undefined for a simulation. */
   readonly real?: string | undefined;
 }
 
-/** Creates the model and time travel for a session. `labChanged` receives the path of each `/lab` write. */
-export function createViewContext(session: Session, labChanged: (path: string) => void): ViewContext {
+/** Creates the models and time travel for a session. `labChanged` receives the path of each `/lab` write. */
+export function createViewContext(
+  session: Session,
+  labChanged: (path: string) => void,
+  runTrial: RunTrial,
+): ViewContext {
   const client = session.client();
   const model = new ClusterModel(client);
+  const reload = () => connections.resetDuring(model.reload());
   session.onLabChange = (path) => {
     // Don't refresh a real swarm's model for changes by the simulation's terminals, which keep running while that swarm
     // is shown.
     if (model.state === 'running' && !model.simulated) return labChanged(path);
-    if (/^\/lab\/(fork|rewind|reset|journal|branches)/.test(path)) void model.reload().catch(() => model.touchAll());
-    else model.touchAll();
+    if (/^\/lab\/(fork|rewind|reset|journal|branches)/.test(path)) void reload().catch(() => model.touchAll());
+    else {
+      model.touchAll();
+      connections.labChanged(path);
+    }
     labChanged(path);
   };
   const travel = new TimeTravel({
@@ -32,7 +43,8 @@ export function createViewContext(session: Session, labChanged: (path: string) =
       await model.refresh();
       labChanged('/lab/moment');
     },
-    restart: () => model.reload(),
+    restart: reload,
   });
-  return { client, model, travel };
+  const connections = new LiveConnections({ model, client, travel, runTrial });
+  return { client, model, travel, connections };
 }

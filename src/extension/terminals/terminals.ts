@@ -38,7 +38,10 @@ export class Terminals implements vscode.Disposable {
       await app.start();
       const response = await (await app.session.engine(node))(request);
       // Refresh everything after a write, because the model gets no events for other nodes' containers.
-      if (request.method !== 'GET' && request.method !== 'HEAD' && !app.real) app.model.touchAll();
+      if (request.method !== 'GET' && request.method !== 'HEAD' && !app.real) {
+        app.model.touchAll();
+        app.connections.labChanged(request.path);
+      }
       return response;
     });
     this.#state = workspaceState.get<State>(STATE) ?? { open: [] };

@@ -8,6 +8,7 @@ import { whatIf } from '../../trials/doctor/what-if';
 import { forecastRequests } from '../../trials/forecast/forecast-requests';
 import { planAndCheck } from '../../trials/prepared/plan-and-check';
 import { runTest } from '../../trials/scenario/run-scenario';
+import { tryLiveConnections } from '../../views/connections/live-trial';
 
 /** The functions that the worker thread for plans and forecasts can run, by name. */
 export const trialFunctions = {
@@ -19,6 +20,7 @@ export const trialFunctions = {
   probeCopy,
   runTest,
   tryChaos,
+  tryLiveConnections,
   tryUpdate,
   whatIf,
 };

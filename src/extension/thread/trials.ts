@@ -110,3 +110,6 @@ export class TrialThread {
 }
 
 export const trials = new TrialThread();
+
+/** Tries the running swarm's connections. It has its own thread, so that a forecast never waits for it. */
+export const backgroundTrials = new TrialThread();

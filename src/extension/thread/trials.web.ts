@@ -11,3 +11,5 @@ export const trials: Pick<TrialThread, 'run' | 'prepare' | 'close'> = {
   prepare() {},
   async close() {},
 };
+
+export const backgroundTrials = trials;

@@ -1,8 +1,10 @@
 /** The site's web worker. It runs the simulated swarm, its shells, the views' hosts and the lessons. */
 import type { FrozenModule } from '../../simulation/engine/listeners/former/frozen';
 import { frozenModuleLoader } from '../../simulation/engine/listeners/former/frozen';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import type { LibraryFactory } from '../../simulation/unix/library/library';
 import { provideShellLibrary } from '../../simulation/unix/library/library';
+import { tryLiveConnections } from '../../views/connections/live-trial';
 import { fillMessagePlaceholders, useTranslator } from '../../views/model/l10n';
 import { Session } from '../../views/session';
 import { fromFile, toFile } from '../../views/sharing/file';
@@ -83,7 +85,11 @@ class Site {
   #saveTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(session: Session, { lessons, files }: Content) {
-    this.#context = createViewContext(session, (path) => this.#views.changed(path));
+    this.#context = createViewContext(
+      session,
+      (path) => this.#views.changed(path),
+      (trial) => tryLiveConnections(trial, nodeTimers),
+    );
     this.#terminals = new Terminals(session, new Map(Object.entries(files)), (node, text) =>
       post({ kind: 'output', node, text }),
     );

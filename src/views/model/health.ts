@@ -5,6 +5,7 @@ import { runsNow } from '../../diagnosis/observation';
 import { shortfallOf } from '../../diagnosis/room';
 import { isLive } from '../../diagnosis/slots';
 import { say } from '../../formats/message';
+import type { TriedConnection } from '../../trials/connections/connection';
 import type { ClusterState } from './cluster-state';
 import type { Connection } from './connection';
 import { shortfallText } from './resources';
@@ -56,6 +57,7 @@ export class Health {
   readonly #states = new Map<string, ServiceState>();
   readonly #due = new Set<string>();
   readonly #unsettled = new Set<string>();
+  #broken: ReadonlyMap<string, readonly TriedConnection[]> = new Map();
   #timer: ReturnType<typeof setTimeout> | undefined;
   /**
    * A cache of the resources that pending tasks lack, by service, node and reservation. Any change in the cluster
@@ -78,6 +80,19 @@ export class Health {
   /** Returns the worst error or warning of a service. */
   of(id: string): ServiceFinding | undefined {
     return this.#states.get(id)?.findings.find(({ severity }) => severity !== 'note');
+  }
+
+  /** Returns the broken connections that a service declares. */
+  brokenConnectionsOf({ Spec }: Service): readonly TriedConnection[] {
+    return this.#broken.get(Spec.Name) ?? [];
+  }
+
+  /** Stores the broken connections by service name. Returns true if they differ from the stored ones. */
+  setBrokenConnections(broken: ReadonlyMap<string, readonly TriedConnection[]>): boolean {
+    const before = [...this.#broken.values()].flat();
+    const after = [...broken.values()].flat();
+    this.#broken = broken;
+    return after.length !== before.length || after.some((connection, index) => connection !== before[index]);
   }
 
   get sick(): number {

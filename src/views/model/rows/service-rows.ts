@@ -2,6 +2,7 @@ import type { Service } from '../../../api';
 import type { ServiceState } from '../../../diagnosis';
 import { isUpdating } from '../../../diagnosis/observation';
 import { formatMessage } from '../../../formats/message';
+import { brokenHover, brokenRowText } from '../../connections/broken';
 import { assumedImageAdvice } from '../assumed-images';
 import type { ClusterModel } from '../cluster-model';
 import { formatPorts, portColumn } from '../forms/ports';
@@ -60,6 +61,10 @@ export const byServiceName = (a: Service, b: Service): number => byName(a.Spec.N
 /** Returns true if a service has an error or a warning. The badge counts these services. */
 export const isSick = ({ health }: ClusterModel, { ID }: Service): boolean => health.of(ID) !== undefined;
 
+/** Returns true if a service is sick or has a broken connection. */
+export const needsAttention = (model: ClusterModel, service: Service): boolean =>
+  isSick(model, service) || model.health.brokenConnectionsOf(service).length > 0;
+
 /** Returns all services sorted by name, sick services first. */
 export const sickFirst = (model: ClusterModel): Service[] =>
   model.objects.services
@@ -110,7 +115,7 @@ export function serviceRow(model: ClusterModel, service: Service, note?: string)
     label: service.Spec.Name,
     description: joinDescription(
       replicasOf(model, service),
-      serviceProblemText(model, service) ?? note,
+      serviceTroubleText(model, service) || note,
       portsOf(service),
       endpointText(model, service),
       shortImage(service.Spec.TaskTemplate.ContainerSpec?.Image ?? ''),
@@ -128,6 +133,11 @@ export function serviceProblemText({ health }: ClusterModel, service: Service): 
   const isStarting = state?.kind === 'changing' && !isUpdating(service);
   const reason = (isStarting ? undefined : state?.reason) ?? health.of(service.ID)?.reason;
   return reason && formatMessage(reason, t);
+}
+
+/** Summarizes a service's own problem and its broken connections. */
+export function serviceTroubleText(model: ClusterModel, service: Service): string {
+  return joinDescription(serviceProblemText(model, service), brokenRowText(model.health.brokenConnectionsOf(service)));
 }
 
 /** Describes what a service's name resolves to. Skips the ingress network, which has no DNS. */
@@ -148,7 +158,7 @@ export function serviceIcon(model: ClusterModel, service: Service): RowIcon {
   if (state?.kind === 'sick')
     return { name: service.UpdateStatus?.State.endsWith('paused') ? 'debug-pause' : 'error', color: colors.bad };
   if (isUpdating(service)) return { name: 'sync', color: colors.busy };
-  if (model.health.of(service.ID)) return { name: 'warning', color: colors.warn };
+  if (needsAttention(model, service)) return { name: 'warning', color: colors.warn };
   // The icon shows the endpoint mode, since a narrow view truncates the description.
   const name = service.Spec.EndpointSpec?.Mode === 'dnsrr' ? 'list-unordered' : 'layers';
   if (state?.kind === 'changing') return { name, color: colors.busy };
@@ -183,5 +193,6 @@ export function serviceTooltip(model: ClusterModel, id: string): string {
     ),
     [t('Update'), UpdateStatus && joinDescription(updateWord(UpdateStatus.State), UpdateStatus.Message)],
   ] as const;
-  return factsMarkdown(Spec.Name, lines, isAssumed ? assumedImageAdvice() : '');
+  const broken = brokenHover(model.health.brokenConnectionsOf(service), !model.simulated);
+  return broken + factsMarkdown(Spec.Name, lines, isAssumed ? assumedImageAdvice() : '');
 }

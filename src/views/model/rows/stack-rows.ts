@@ -7,12 +7,12 @@ import type { Row, RowIcon, RowSource } from './rows';
 import { byName, colors, joinDescription } from './rows';
 import {
   byServiceName,
-  isSick,
+  needsAttention,
   ServiceRows,
   serviceIcon,
-  serviceProblemText,
   serviceRow,
   serviceTaskCounts,
+  serviceTroubleText,
 } from './service-rows';
 
 const PREFIX = 'stack:';
@@ -78,9 +78,9 @@ export class StackRows implements RowSource {
   }
 
   #sickText(stack: string, services: readonly Service[]): string {
-    const sick = services.filter((service) => isSick(this.model, service)).sort(byServiceName);
+    const sick = services.filter((service) => needsAttention(this.model, service)).sort(byServiceName);
     return joinDescription(
-      ...sick.map((service) => `${shortName(stack, service.Spec.Name)}: ${serviceProblemText(this.model, service)}`),
+      ...sick.map((service) => `${shortName(stack, service.Spec.Name)}: ${serviceTroubleText(this.model, service)}`),
     );
   }
 

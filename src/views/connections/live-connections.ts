@@ -1,0 +1,345 @@
+import type { LabFault, Service } from '../../api';
+import { messageOf } from '../../api/errors';
+import type { EngineClient } from '../../client/engine-client';
+import { withTimeout } from '../../diagnosis/requests';
+import { groupBy } from '../../formats/collections';
+import { formatMessage } from '../../formats/message';
+import type { TriedConnection } from '../../trials/connections/connection';
+import { connectionKey } from '../../trials/connections/connection';
+import { age } from '../model/age';
+import type { ClusterModel } from '../model/cluster-model';
+import { t } from '../model/l10n';
+import type { TimeTravel } from '../timeline/time-travel';
+import { isBroken, servicesOn } from './broken';
+import type { RunTrial } from './live-trial';
+import { SwarmFacts } from './swarm-facts';
+import { TrialInputReader } from './trial-input';
+
+export interface ConnectionsState {
+  /**
+   * `unknown`: this swarm has no results yet. `outdated`: the swarm or the displayed moment has changed since the last
+   * trial, or the manager doesn't answer. `failed`: the swarm couldn't be copied.
+   */
+  readonly status: 'unknown' | 'current' | 'outdated' | 'failed';
+  readonly tried: readonly TriedConnection[];
+  /** The sentences that say where the results come from and how old they are. A current simulation has none. */
+  readonly note: string;
+}
+
+export interface LiveConnectionsOptions {
+  readonly model: ClusterModel;
+  readonly client: EngineClient;
+  readonly travel?: TimeTravel;
+  readonly runTrial: RunTrial;
+}
+
+interface Results {
+  readonly tried: readonly TriedConnection[];
+  readonly failure?: string | undefined;
+  /** The revision, the moment, the services and the wall time at the start of the trial. */
+  readonly revision: number;
+  readonly moment: string | undefined;
+  readonly services: ReadonlyMap<string, Service>;
+  readonly began: number;
+}
+
+/** In wall milliseconds. */
+const delays = {
+  /** A trial starts when the swarm has been quiet for this long, but at most `longest` after the first change. */
+  quiet: 300,
+  longest: 2_000,
+  /** The interval for looking at the results' age, and at the clock after a fault. */
+  tick: 1_000,
+  timeout: 60_000,
+};
+
+/**
+ * The simulated milliseconds after a fault or its healing at which the connections are tried again. The nodes' gossip
+ * needs that time to notice, and no event reports it.
+ */
+const gossipDelays = [10_000, 30_000, 90_000, 360_000];
+
+/** Matches the `/lab` writes that change faults, or a machine's power or files. */
+const disturbingPath = /^\/lab\/(faults|nodes)/;
+
+const noConnections: readonly TriedConnection[] = [];
+const faultsMark = (faults: readonly LabFault[]): string => faults.map(({ id }) => id).join();
+
+/**
+ * The connections of the displayed swarm, for the map, the rows, the notifications and the DNS panel. It runs one trial
+ * at a time, and only after a change that can affect a result.
+ */
+export class LiveConnections {
+  readonly #options: LiveConnectionsOptions;
+  readonly #facts: SwarmFacts;
+  readonly #listeners = new Set<() => void>();
+  readonly #subscriptions: ((() => void) | undefined)[];
+  #reader: TrialInputReader;
+  #state: ConnectionsState = { status: 'unknown', tried: noConnections, note: '' };
+  #results: Results | undefined;
+  /** Counts the changes that need a new trial. */
+  #revision = 0;
+  #moment: string | undefined;
+  #faults = '';
+  /** The simulated times of the trials that still follow the last fault. */
+  #followUps: number[] = [];
+  /** The wall times of the first and the last change that no trial has seen. */
+  #burst: { readonly first: number; readonly last: number } | undefined;
+  #restsUntil = 0;
+  #loads = 0;
+  #running: AbortController | undefined;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  /** The callers of `whenCurrent`. Each gets its revision as soon as the facts are complete. */
+  readonly #waiting = new Set<{ revision?: number; readonly done: (state: ConnectionsState) => void }>();
+  #isDisposed = false;
+
+  constructor(options: LiveConnectionsOptions) {
+    const { model, client, travel } = options;
+    this.#options = options;
+    this.#facts = new SwarmFacts(model);
+    this.#reader = new TrialInputReader(model, client);
+    this.#subscriptions = [
+      model.onDidChange(({ services }) => this.#onModelChange(services)),
+      travel?.onDidChange(() => this.#onModelChange([])),
+    ];
+    this.#reset();
+  }
+
+  get state(): ConnectionsState {
+    return this.#state;
+  }
+
+  onDidChange(listener: () => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  /** Returns the connections that a service declares. */
+  of(serviceName: string): readonly TriedConnection[] {
+    return this.#state.tried.filter(({ service }) => service === serviceName);
+  }
+
+  /** Resolves when the results include all changes before this call, or when no trial is possible. Never rejects. */
+  async whenCurrent(): Promise<ConnectionsState> {
+    const { model, travel } = this.#options;
+    // The model reports its own failure as an outage.
+    if (travel?.moment === undefined) await model.refresh().catch(() => {});
+    if (this.#isDisposed) return this.#state;
+    if (this.#results?.failure !== undefined) this.#invalidate();
+
+    return new Promise((done) => {
+      this.#waiting.add({ done });
+      this.#stepIn(0);
+    });
+  }
+
+  /** Follows a `/lab` write, because faults have no events. */
+  labChanged(path: string): void {
+    const { client, model } = this.#options;
+    if (disturbingPath.test(path)) this.#onFault();
+    else if (model.simulated && this.#moment === undefined) {
+      // Another window's fault arrives as a change of the clock.
+      client.lab.faults().then(
+        (faults) => faultsMark(faults) !== this.#faults && this.#onFault(),
+        () => {},
+      );
+    }
+  }
+
+  /** Forgets all results, and starts no trial while the model loads another history. */
+  async resetDuring(loading: Promise<void>): Promise<void> {
+    this.#loads++;
+    this.#reset();
+    await loading.finally(() => {
+      this.#loads--;
+      this.#stepIn(0);
+    });
+  }
+
+  #reset(): void {
+    this.#running?.abort();
+    this.#running = undefined;
+    this.#results = undefined;
+    this.#followUps = [];
+    this.#faults = '';
+    this.#restsUntil = 0;
+    this.#reader = new TrialInputReader(this.#options.model, this.#options.client);
+    this.#facts.reset();
+    this.#publish();
+    this.#stepIn(0);
+  }
+
+  dispose(): void {
+    this.#isDisposed = true;
+    clearTimeout(this.#timer);
+    this.#running?.abort();
+    for (const unsubscribe of this.#subscriptions) unsubscribe?.();
+    for (const { done } of this.#waiting) done(this.#state);
+  }
+
+  #onModelChange(services: Iterable<string>): void {
+    const { model, travel } = this.#options;
+    this.#facts.touch(services);
+    if (model.state !== 'running' && (this.#results || this.#running)) this.#reset();
+
+    if (travel?.moment !== this.#moment) {
+      this.#moment = travel?.moment;
+      this.#invalidate();
+      this.#publish();
+    }
+
+    // The model judges the services after it has reported their change.
+    this.#stepIn(0);
+  }
+
+  #onFault(): void {
+    const now = Date.parse(this.#options.model.now());
+    this.#followUps = gossipDelays.map((delay) => now + delay);
+    this.#invalidate();
+    this.#publish();
+    this.#stepIn(0);
+  }
+
+  #invalidate(): void {
+    this.#revision++;
+    this.#burst = { first: this.#burst?.first ?? Date.now(), last: Date.now() };
+  }
+
+  #stepIn(delay: number | undefined): void {
+    clearTimeout(this.#timer);
+    if (delay !== undefined && !this.#isDisposed) this.#timer = setTimeout(() => this.#stepIn(this.#step()), delay);
+  }
+
+  /** Takes in the changes, and starts a trial if one is due. Returns the delay of the next step, if one is needed. */
+  #step(): number | undefined {
+    const { model, travel } = this.#options;
+    if (this.#facts.update() || this.#takeFollowUps()) this.#invalidate();
+    this.#publish();
+    if (!this.#facts.isComplete) return 0;
+
+    const isPossible = model.state === 'running' && !model.connection.outage && travel?.limit === undefined;
+    for (const waiter of this.#waiting) {
+      waiter.revision ??= this.#revision;
+      if (isPossible && (this.#results?.revision ?? -1) < waiter.revision) continue;
+
+      this.#waiting.delete(waiter);
+      waiter.done(this.#state);
+    }
+
+    const isLoading = this.#loads > 0 || travel?.going || travel?.following;
+    if (!isPossible || isLoading || this.#running) return undefined;
+    if (this.#results?.revision === this.#revision) {
+      return model.simulated && this.#followUps.length === 0 ? undefined : delays.tick;
+    }
+
+    const delay = this.#nextStart() - Date.now();
+    if (delay > 0) return delay;
+
+    void this.#runTrial();
+    return undefined;
+  }
+
+  #takeFollowUps(): boolean {
+    const now = Date.parse(this.#options.model.now());
+    const count = this.#followUps.length;
+    this.#followUps = this.#followUps.filter((time) => time > now);
+    return this.#followUps.length < count;
+  }
+
+  #nextStart(): number {
+    if (!this.#burst || !this.#results || this.#waiting.size > 0) return 0;
+
+    const { first, last } = this.#burst;
+    return Math.max(this.#restsUntil, Math.min(last + delays.quiet, first + delays.longest));
+  }
+
+  async #runTrial(): Promise<void> {
+    const abort = new AbortController();
+    const services = new Map(this.#facts.services.map(({ service }) => [service.Spec.Name, service]));
+    const basis = { revision: this.#revision, moment: this.#moment, services, began: Date.now() };
+    this.#running = abort;
+    this.#burst = undefined;
+
+    const outcome = await withTimeout(delays.timeout, (signal) => this.#tryAll(signal), abort.signal).catch(
+      (error: unknown) => ({
+        tried: noConnections,
+        failure: t("The connections couldn't be tried: {0}", messageOf(error)),
+      }),
+    );
+    if (abort.signal.aborted) return;
+
+    // A change may have caused the failure, as leaving a moment cancels its requests. The next trial decides.
+    const isOvertaken = basis.revision !== this.#revision || basis.moment !== this.#options.travel?.moment;
+    if (outcome.failure === undefined || !isOvertaken || this.#waiting.size > 0)
+      this.#results = { ...basis, ...outcome };
+
+    // A swarm that changes all the time gets at most half of a core.
+    this.#restsUntil = Date.now() + (Date.now() - basis.began);
+    this.#running = undefined;
+    this.#stepIn(0);
+  }
+
+  async #tryAll(signal: AbortSignal): Promise<Pick<Results, 'tried' | 'failure'>> {
+    const { services } = this.#facts;
+    if (services.length === 0) return { tried: noConnections };
+
+    const earlier = this.#results?.moment === this.#moment ? this.#state.tried : [];
+    const knownFailures = earlier.filter(isBroken).map(connectionKey);
+    const input = await this.#reader.read(services);
+    signal.throwIfAborted();
+    this.#faults = faultsMark(input.faults);
+
+    const { tried, failure } = await this.#options.runTrial({ ...input, knownFailures, signal });
+    return { tried, failure: failure && t('Not checked: {0}', formatMessage(failure, t)) };
+  }
+
+  #publish(): void {
+    const { model } = this.#options;
+    const old = this.#state;
+    const state = this.#describe();
+    const isNews = state.status !== old.status || state.tried !== old.tried || state.note !== old.note;
+    if (isNews) this.#state = state;
+
+    if (model.health.setBrokenConnections(this.#brokenByService())) model.redraw();
+    if (isNews) for (const listener of [...this.#listeners]) listener();
+  }
+
+  #describe(): ConnectionsState {
+    const { model, travel } = this.#options;
+    if (travel?.limit !== undefined) {
+      return {
+        status: 'failed',
+        tried: noConnections,
+        note: t("The connections couldn't be tried: {0}", travel.limit),
+      };
+    }
+    if (!this.#results) return { status: 'unknown', tried: noConnections, note: '' };
+
+    const { tried, failure, revision, began } = this.#results;
+    if (failure !== undefined) return { status: 'failed', tried, note: failure };
+
+    const origin = model.simulated ? '' : originText(began);
+    const outdated = (why: string) => ({ status: 'outdated', tried, note: `${why} ${origin}`.trim() }) as const;
+    if (model.connection.outage) return outdated(t("Outdated: the swarm can't be read."));
+    if (revision !== this.#revision) return outdated(t('Outdated: trying the connections again…'));
+    return { status: 'current', tried, note: origin };
+  }
+
+  /** A row can't mark a result as outdated, so it loses a failure when the moment or a service on its way changes. */
+  #brokenByService(): Map<string, TriedConnection[]> {
+    const results = this.#results;
+    if (!results || results.moment !== this.#moment) return new Map();
+
+    const isUnchanged = (name: string) => {
+      const tried = results.services.get(name);
+      return tried?.Version.Index === this.#options.model.objects.services.get(tried?.ID ?? '')?.Version.Index;
+    };
+    const broken = results.tried.filter((one) => isBroken(one) && servicesOn(one).every(isUnchanged));
+    return groupBy(broken, ({ service }) => service);
+  }
+}
+
+function originText(began: number): string {
+  if (Date.now() - began < 60_000) return t('Tried on a copy of the swarm less than a minute ago.');
+  return t('Tried on a copy of the swarm {0} ago.', age(new Date(began).toISOString(), new Date().toISOString()));
+}

@@ -1,0 +1,84 @@
+// Collects the input of a trial from the model's lists. A real swarm's manager is only asked for its configs.
+import type { Config, LabFault, NetworkResource, Node, Service, Task } from '../../api';
+import type { EngineClient } from '../../client/engine-client';
+import { withTimeout } from '../../diagnosis/requests';
+import type { ClusterModel } from '../model/cluster-model';
+import type { ServiceFacts } from './swarm-facts';
+
+export interface SwarmLists {
+  readonly nodes: readonly Node[];
+  readonly networks: readonly NetworkResource[];
+  readonly services: readonly Service[];
+  readonly tasks: readonly Task[];
+  readonly configs: readonly Config[];
+  /** The lines of a simulated swarm's state, if its copy is exact. */
+  readonly state: readonly string[];
+}
+
+export interface TrialInput {
+  /** Returns the next part of the lists. Passing them to another thread at once would stall the sender. */
+  readonly nextPart: () => Promise<Partial<SwarmLists> | undefined>;
+  /** The names of the services that start or update. */
+  readonly changing: readonly string[];
+  readonly faults: readonly LabFault[];
+}
+
+/** The most tasks of a simulated swarm that gets an exact copy. That copy is slower, but only it has the faults. */
+const maxExactTasks = { sound: 500, withFaults: 5_000 };
+const itemsPerPart = 50;
+/** The timeout for the list of configs, in milliseconds. Without that list, the proxies aren't checked. */
+const configsTimeout = 5_000;
+
+export class TrialInputReader {
+  /** The configs by ID. Their contents never change. */
+  #configs = new Map<string, Config>();
+
+  constructor(
+    private readonly model: ClusterModel,
+    private readonly client: EngineClient,
+  ) {}
+
+  async read(facts: readonly ServiceFacts[]): Promise<TrialInput> {
+    const { objects, simulated } = this.model;
+    const { lab } = this.client;
+    const services = facts.map(({ service }) => service);
+    const nodes = objects.nodes.values();
+    const networks = objects.networks.values();
+
+    const [configs, faults, machines] = await Promise.all([
+      this.#configsOf(services),
+      simulated ? lab.faults() : [],
+      simulated ? lab.nodes() : [],
+    ]);
+    const limit = faults.length > 0 ? maxExactTasks.withFaults : maxExactTasks.sound;
+    const state = simulated && objects.tasks.size <= limit ? await lab.state() : [];
+
+    // The managers list a dead node's tasks as running until they miss its heartbeats.
+    const poweredOff = new Set(machines.filter(({ power }) => power === 'off').map(({ ID }) => ID));
+    const tasks = facts.flatMap((own) => own.tasks).filter(({ NodeID }) => !poweredOff.has(NodeID));
+
+    const parts = partsOf({ nodes, networks, services, tasks, configs, state });
+    const changing = facts.filter(({ isChanging }) => isChanging).map(({ service }) => service.Spec.Name);
+    return { nextPart: async () => parts.next().value, changing, faults };
+  }
+
+  async #configsOf(services: readonly Service[]): Promise<Config[]> {
+    const references = services.flatMap(({ Spec }) => Spec.TaskTemplate.ContainerSpec?.Configs ?? []);
+    const used = [...new Set(references.map(({ ConfigID = '' }) => ConfigID))];
+
+    if (!used.every((id) => this.#configs.has(id))) {
+      const listed = await withTimeout(configsTimeout, () => this.client.configs.list()).catch(() => undefined);
+      if (listed) this.#configs = new Map(listed.map((config) => [config.ID, config]));
+    }
+
+    return used.flatMap((id) => this.#configs.get(id) ?? []);
+  }
+}
+
+function* partsOf(lists: SwarmLists): Generator<Partial<SwarmLists>, undefined> {
+  for (const [name, list] of Object.entries(lists)) {
+    for (let start = 0; start < list.length; start += itemsPerPart) {
+      yield { [name]: list.slice(start, start + itemsPerPart) };
+    }
+  }
+}
