@@ -41,7 +41,7 @@ export const traceCauses = {
     page: pages.nodes,
     explain: ({ from, to, port }) =>
       say(
-        'Port {2}/udp (VXLAN) is closed between {0} and {1}. Names resolve, but requests hang. A ping to a virtual IP proves nothing: {0} answers it itself.',
+        'Port {2}/udp (VXLAN) is closed between {0} and {1}. Names resolve, but requests hang. A ping to a virtual IP still works, because {0} answers it locally.',
         from,
         to,
         port,
@@ -64,7 +64,7 @@ export const traceCauses = {
     page: pages.nodes,
     explain: ({ from, to, network }) =>
       say(
-        'The network {2} is encrypted, and its ESP packets don’t pass between {0} and {1}. A ping to a virtual IP proves nothing: {0} answers it itself.',
+        'The network {2} is encrypted, and its ESP packets don’t pass between {0} and {1}. A ping to a virtual IP still works, because {0} answers it locally.',
         from,
         to,
         network,
@@ -79,7 +79,7 @@ export const traceCauses = {
     page: pages.nodes,
     explain: ({ from, to, largest }) =>
       say(
-        'The path from {0} to {1} drops packets above {2} bytes. Short answers arrive, and long ones hang.',
+        'The path from {0} to {1} drops packets above {2} bytes. Small responses arrive, but large ones hang.',
         from,
         to,
         largest,
@@ -111,7 +111,7 @@ export const traceCauses = {
     check: ['idle-connection'],
     page: pages.balancers,
     explain: ({ service, seconds }) =>
-      say('The virtual IP of {0} drops a connection that is silent for {1} s.', service, seconds),
+      say('The virtual IP of {0} drops a connection that is idle for {1} s.', service, seconds),
     fix: ({ service, seconds }) =>
       say(
         'Connect to tasks.{0}, use endpoint_mode: dnsrr, or set the sysctl net.ipv4.tcp_keepalive_time below {1}.',
@@ -123,7 +123,7 @@ export const traceCauses = {
     page: pages.proxies,
     explain: ({ proxy, address, backend }) =>
       say(
-        '{0} keeps its connection to the virtual IP {1} open. A virtual IP balances connections, not requests, so the task at {2} gets them all.',
+        '{0} keeps its connection to the virtual IP {1} open. A virtual IP balances connections, not requests, so the task at {2} gets all requests.',
         proxy,
         address,
         backend,
@@ -133,7 +133,12 @@ export const traceCauses = {
   'outdated-task-list': {
     page: pages.proxies,
     explain: ({ proxy, seconds, address }) =>
-      say('{0} lists tasks only every {1} s, and the task at {2} has stopped since then.', proxy, seconds, address),
+      say(
+        'The proxy {0} refreshes its list of tasks only every {1} s, and the task at {2} has stopped since then.',
+        proxy,
+        seconds,
+        address,
+      ),
     fix: ({ proxy, setting }) =>
       say('Update with order: start-first, and let {0} use the virtual IP: {1}', proxy, setting),
   },
@@ -141,8 +146,17 @@ export const traceCauses = {
     check: ['proxy-network', 'wrong-network-label'],
     page: pages.proxies,
     explain: ({ proxy, service, network }) =>
-      say('{0} took the address of {1} on the network {2}, but isn’t on that network.', proxy, service, network),
-    fix: ({ setting }) => say('Put both on one network, and give its full name: {0}', setting),
+      say(
+        'The proxy {0} chose the address of {1} on the network {2}, but isn’t on that network.',
+        proxy,
+        service,
+        network,
+      ),
+    fix: ({ setting }) =>
+      say(
+        "Put the proxy and the service on the same network, and give the proxy that network's full name: {0}",
+        setting,
+      ),
   },
   'cached-address': {
     check: ['stale-upstream'],
@@ -174,7 +188,7 @@ export const traceCauses = {
     page: pages.addresses,
     explain: ({ address, subnet, network }) =>
       say(
-        '{0} is in the subnet {1} of the network {2}, where no container has it. Packets to it never leave that network.',
+        'The address {0} is in the subnet {1} of the network {2}, but no container has it. Packets to this address never leave that network.',
         address,
         subnet,
         network,
@@ -210,7 +224,7 @@ export const traceCauses = {
     page: pages.addresses,
     explain: ({ name, network, services }) =>
       say(
-        'Several services have the name {0} on the network {1}: {2}. Clients reach any of them.',
+        'Several services have the name {0} on the network {1}: {2}. A client may reach any of them.',
         name,
         network,
         services.join(', '),
@@ -224,17 +238,27 @@ export const traceCauses = {
   'no-registry-auth': {
     page: pages.addresses,
     explain: ({ node, image, service }) =>
-      say('{0} can’t pull {1}: the registry asks for a login, and {2} has none that it accepts.', node, image, service),
+      say(
+        '{0} can’t pull {1}: the registry requires a login, and the service {2} has no valid one.',
+        node,
+        image,
+        service,
+      ),
     fix: () => say('Run docker login, then deploy or update with --with-registry-auth.'),
   },
   'stale-record': {
     doctor: ['stale-name'],
     page: pages.nodes,
     explain: ({ node, service, address }) =>
-      say('{0} missed the end of a task of {1}, and still gives out its address {2}.', node, service, address),
+      say(
+        "The node {0} didn't learn that a task of {1} has stopped, and its DNS still returns the task's address {2}.",
+        node,
+        service,
+        address,
+      ),
     fix: ({ node }: { node: string }) =>
       say(
-        'If the record stays for minutes, restart the engine of {0}. That stops all its containers, and a task that moves leaves its local volumes behind: systemctl restart docker',
+        'If the stale DNS record stays for minutes, restart the engine of {0}. That stops all its containers, and a task that moves leaves its local volumes behind: systemctl restart docker',
         node,
       ),
   },
@@ -243,7 +267,7 @@ export const traceCauses = {
     page: pages.addresses,
     explain: ({ fullName, name, ndots }) =>
       say(
-        '{0} exists, but musl (Alpine) tries no search domain for {1} with ndots:{2}. glibc (Debian) does.',
+        "The name {0} exists, but Alpine's resolver (musl) doesn't add a search domain to {1} with ndots:{2}. Debian's resolver (glibc) does.",
         fullName,
         name,
         ndots,
@@ -265,8 +289,8 @@ function entry<Facts extends unknown[]>(
   return { page: pages.doctor, ...codes, explain, fix };
 }
 
-const readOutput = say('Look for the error in its output.');
-const tryAgain = say('Correct that, and try again.');
+const readOutput = say("Look for the error in the service's logs.");
+const tryAgain = say('Fix the error, and try again.');
 const addManagers = say(
   'Run three managers. A promoted node can control the swarm and holds all its secrets, and tasks that are constrained to workers leave it.',
 );
@@ -289,45 +313,47 @@ const observed = {
   ),
   'exit-loop': entry(
     (service: string) =>
-      say("{0} keeps exiting with 0: its command ends, or its image's health check stops it.", service),
+      say("{0} keeps exiting with 0: either its command finishes, or its image's health check stops it.", service),
     say(
-      'A server needs a command that stays in the foreground. Work that repeats needs a longer restart delay, and work that runs once needs the restart condition on-failure.',
+      'A server needs a command that stays in the foreground. A periodic job needs a longer restart delay, and a one-time job needs the restart condition on-failure.',
     ),
   ),
   unhealthy: entry(
     (service: string) => say('The health check of {0} fails, so the engine stops its tasks.', service),
-    say("Read the check's output on the task's node. Correct the check, or give it a longer start period."),
+    say("Read the health check's output on the task's node. Correct the check, or give it a longer start period."),
   ),
   'image-missing': entry(
     (image: string, service: string, nodes: string) =>
       say("The image {0} of {1} can't be pulled on {2}.", image, service, nodes),
-    say('Check the name and the tag. For a private registry, log in and pass the login to the nodes.'),
+    say(
+      'Check the name and the tag of the image. For a private registry, log in and deploy with --with-registry-auth.',
+    ),
     { check: ['gone-image', 'local-image'] },
   ),
   'disk-full': entry(
     (nodes: string, service: string) =>
       say("The containers of {0} can't start on {1}, because the disk is full.", service, nodes),
-    (nodes) => say('Free some space on {0}. See there what Docker has stored.', nodes),
+    (nodes) => say('Free some disk space on {0}. Check on that node how much space Docker uses.', nodes),
   ),
   'bind-path-missing': entry(
     (nodes: string, service: string, path: string) =>
       say("{0} has a bind mount of {1}, which doesn't exist on {2}.", service, path, nodes),
     (nodes) =>
       say(
-        'Copy the file or folder to {0}, or constrain the service to the nodes that have it. A config reaches all nodes.',
+        'Copy the file or folder to {0}, or constrain the service to the nodes that have it. Or use a Docker config, which is available on all nodes.',
         nodes,
       ),
   ),
   'start-failed': entry(
     (service: string, nodes: string) => say("The containers of {0} can't start on {1}.", service, nodes),
-    say("Correct the cause that the task's error names."),
+    say("Read the task's error message, and fix its cause."),
   ),
   'start-stalled': entry(
     (_node: string, service: string, state: string, minutes: number) =>
       minutes < 120
-        ? say('A task of {0} has been "{1}" for {2} minutes.', service, state, minutes)
-        : say('A task of {0} has been "{1}" for {2} hours.', service, state, Math.floor(minutes / 60)),
-    (node) => say("Look for a pull or a mount that hangs in the engine's log on {0}.", node),
+        ? say('A task of {0} has been in the state "{1}" for {2} minutes.', service, state, minutes)
+        : say('A task of {0} has been in the state "{1}" for {2} hours.', service, state, Math.floor(minutes / 60)),
+    (node) => say("Check the engine's log on {0} for an image pull or a mount that hangs.", node),
   ),
   'no-suitable-node': entry(
     (service: string, count: number, reason: Message) =>
@@ -339,11 +365,11 @@ const observed = {
   ),
   'no-address': entry(
     (service: string, count: number) => say('{0} gets no network address for {1} of its tasks.', service, count),
-    say("Look for a full or overlapping subnet. The leader's engine logs the allocator's error."),
+    say("Look for a full or overlapping subnet. The engine's log on the leader shows why no address was assigned."),
   ),
   'tasks-missing': entry(
     (service: string, count: number) => say('{0} has no task for {1} of its replicas.', service, count),
-    say('Start its tasks again. If it should always run, give it the restart condition "any".'),
+    say('Restart the service. If it should always run, give it the restart condition "any".'),
   ),
   'mutual-wait': entry(
     (services: string) => say('These services wait for each other, and none becomes ready: {0}.', services),
@@ -363,7 +389,7 @@ const observed = {
       ),
     (_service, _volumes, home, node) =>
       say(
-        'Constrain it to {0}, or copy the data to {1}. Data that it has written on {1} since then stays there.',
+        'Constrain the service to {0}, or copy the data to {1}. Data that it has written on {1} since then stays there.',
         home,
         node,
       ),
@@ -382,7 +408,7 @@ const observed = {
   ),
   'broken-connection': entry(
     (connection: Message, cause: Message) => say('{0} fails. {1}', [connection], [cause]),
-    say('Correct the name, the port or the networks.'),
+    say('Correct the host name, the port or the networks.'),
   ),
   'runs-nowhere': entry(
     (service: string) => say('The global service {0} runs nowhere: no node meets its constraints.', service),
@@ -401,18 +427,18 @@ const observed = {
     { check: ['update-deadlock'] },
   ),
   'rolled-back': entry(
-    (service: string) => say('The last update of {0} was rolled back, so it runs the version before.', service),
-    say('Find the cause before you deploy it again.'),
+    (service: string) => say('The last update of {0} was rolled back, so it runs the previous version.', service),
+    say('Find out why the update failed before you deploy it again.'),
   ),
   'node-down': entry((node: string) => say('The node {0} is down.', node), startNode),
   'node-replaced': entry(
-    (node: string) => say('{0} has joined again, and its old entry is still listed.', node),
-    say('Remove the old entry.'),
+    (node: string) => say('{0} has joined the swarm again, and its old entry is still in the node list.', node),
+    say("Remove the node's old entry from the node list."),
   ),
   'labels-lost': entry(
     (node: string, labels: string) =>
       say('{0} has left the swarm and joined again, so it has lost its labels: {1}.', node, labels),
-    say('Give the new entry its labels again. Then remove the old one.'),
+    say('Add the labels to the rejoined node again. Then remove its old entry from the node list.'),
   ),
   'manager-down': entry(
     (node: string, isDown: boolean) =>
@@ -421,7 +447,9 @@ const observed = {
   ),
   'quorum-lost': entry(
     () =>
-      say('The managers have lost their quorum. Tasks keep running, but the swarm replaces none and takes no change.'),
+      say(
+        "The managers have lost their quorum. Tasks keep running, but the swarm can't replace failed tasks or accept changes.",
+      ),
     say(
       'Bring managers back until more than half reach each other on 2377/tcp. Only if they are gone for good, back up /var/lib/docker/swarm and make this manager the only one.',
     ),
@@ -438,7 +466,7 @@ const observed = {
     () => say('This node has no connection to its swarm.'),
     say("Check that the managers run, and read this engine's log."),
   ),
-  'swarm-locked': entry(() => say('This manager is locked.'), say('Unlock it with the unlock key.')),
+  'swarm-locked': entry(() => say('This manager is locked.'), say('Unlock the manager with the unlock key.')),
   'certificate-expiry': entry(
     (day: string, hasExpired: boolean) =>
       hasExpired
@@ -448,7 +476,7 @@ const observed = {
   ),
   'no-ingress': entry(
     () => say('The swarm has no ingress network, so Docker refuses services that publish a port on the routing mesh.'),
-    say('Create it again, unless you publish all ports in host mode.'),
+    say('Create the ingress network again, unless you publish all ports in host mode.'),
   ),
   // The message and the fix come from the engine bug's own entry in `rules/engine-faults.ts`.
   'engine-fault': entry(
@@ -459,23 +487,23 @@ const observed = {
   'vip-failed': entry(
     (nodes: string) => say('Requests from {0} to a virtual IP get lost.', nodes),
     say(
-      'Look for a balancer without net.ipv4.ip_forward, a kernel without xt_ipvs, or a stale record. Or use endpoint_mode: dnsrr.',
+      "Check whether net.ipv4.ip_forward is off in the network's load balancer, the kernel lacks xt_ipvs, or a DNS record is stale. Or use endpoint_mode: dnsrr.",
     ),
   ),
   'mesh-failed': entry(
     (nodes: string) => say('The routing mesh fails on {0}.', nodes),
     say(
-      'Look for a firewall that removed the chain DOCKER-INGRESS, a LAN within the subnet of ingress, or an ingress_sbox without net.ipv4.ip_forward.',
+      'Check whether a firewall removed the iptables chain DOCKER-INGRESS, your LAN overlaps the ingress subnet, or net.ipv4.ip_forward is off in the namespace ingress_sbox.',
     ),
   ),
   'probe-leftovers': entry(
     (names: string) => say('An earlier probe has left objects behind: {0}.', names),
-    say('Remove them, unless that probe is still running.'),
+    say('Remove the leftover objects, unless their probe is still running.'),
   ),
   'probe-failed': entry(() => say("The probe didn't finish."), tryAgain),
   'wait-timeout': entry(
     (service: string, progress: Message) => say("{0} isn't ready yet: {1}.", service, [progress]),
-    say('Look at its tasks. If it only needs more time, raise --timeout.'),
+    say("Look at the service's tasks. If it only needs more time, raise --timeout."),
   ),
   'what-if-failed': entry(() => say("The swarm couldn't be copied."), tryAgain),
 };

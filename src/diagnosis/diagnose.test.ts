@@ -75,7 +75,7 @@ describe('the diagnosis of a failing service', () => {
     [
       'a crash and restarts disabled',
       { script: 'exit 2', task: { RestartPolicy: { Condition: 'none' } } },
-      /^error task-failed.*no further task/,
+      /^error task-failed.*no more restarts/,
     ],
     ['a failing job task', { script: 'exit 2', Mode: { ReplicatedJob: {} } }, /^error crash-loop/],
     [
@@ -157,7 +157,7 @@ describe('the diagnosis of a failing service', () => {
     await swarm.pass(20);
     await swarm.create('app', reserve(2 ** 30));
     await swarm.pass(20);
-    await finds(swarm, /^error no-suitable-node.*needs 1GiB; swarm-2 has the most, 300MiB free/);
+    await finds(swarm, /^error no-suitable-node.*needs 1GiB, but the best node, swarm-2, has only 300MiB free/);
   });
 
   it.each<[string, ServiceOptions, RegExp]>([

@@ -49,7 +49,10 @@ export function failuresByEnd(
     ),
     nodes: shortList(all.map((task) => nodeNameOf(swarm, task)).sort()),
     severity: isHistory ? 'note' : isSure ? 'error' : 'warning',
-    evidence: [...taskEvidence(last, swarm), ...(isGivenUp ? [say('The restart policy starts no further task.')] : [])],
+    evidence: [
+      ...taskEvidence(last, swarm),
+      ...(isGivenUp ? [say('The restart policy allows no more restarts.')] : []),
+    ],
   };
 }
 

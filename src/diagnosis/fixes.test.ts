@@ -397,7 +397,7 @@ describe('findings suggest no command that would do harm', () => {
           networks: { edge: { external: true } },
         }),
       ],
-      /^warning ambiguous-name.*loses its proxy.*\$ swarmscope plan --stack STACK FILE$/,
+      /^warning ambiguous-name.*from its proxy.*\$ swarmscope plan --stack STACK FILE$/,
     ],
     [
       'no command is suggested that removes the constraint of a service with data',
@@ -414,7 +414,7 @@ describe('findings suggest no command that would do harm', () => {
           take(swarm, [`docker node update --availability drain ${(await containerOf(swarm.client, 'app')).node}`]),
         60,
       ],
-      /^error image-missing.*The name is right.*registry answers.*\$ docker pull redis:7@sha256:\w+$/,
+      /^error image-missing.*name is right.*registry is reachable.*\$ docker pull redis:7@sha256:\w+$/,
     ],
     [
       'no command is suggested that creates an empty folder if another node has the data',

@@ -87,7 +87,10 @@ function replaceTasks(view: ServiceView, fix: Message, flags: string): Advice {
 
   const constraint = quoteIfNeeded(`node.hostname==${hostnameOf(home)}`);
   return {
-    fix: joinSentences(fix, say('The constraint keeps it on {0}, which has its data in {1}.', hostnameOf(home), data)),
+    fix: joinSentences(
+      fix,
+      say('The constraint keeps the service on {0}, which has its data in {1}.', hostnameOf(home), data),
+    ),
     command: `docker service update ${flags} --constraint-add ${constraint} ${name}`,
   };
 }
@@ -117,7 +120,7 @@ export const stopFirst = (flags: string): SpecChange => ({
   flags: `--update-order stop-first ${flags}`,
   key: 'deploy.update_config.order',
   value: 'stop-first',
-  effect: say('From then on, each replica is down while its task is replaced.'),
+  effect: say('With this setting, each replica is down while its task is replaced.'),
 });
 
 /** Extends a fix with a restart of all tasks, in a way that never lets two tasks use the same data at once. */
@@ -127,7 +130,11 @@ export function restartFix(view: ServiceView, fix: Message): Advice {
 
   const isRunning = slots.some(({ tasks }) => tasks.some((task) => runsNow(task, swarm)));
   if (!isRunning || !sharesDataInUpdates(service))
-    return replaceTasks(view, joinSentences(fix, isRunning && say('Its running tasks are replaced too.')), '--force');
+    return replaceTasks(
+      view,
+      joinSentences(fix, isRunning && say("The service's running tasks are replaced too.")),
+      '--force',
+    );
 
   const change = changeFix(view, fix, stopFirst('--force'));
   if (stackOf(service) === undefined) return change;
@@ -148,7 +155,7 @@ export function unpinFix(view: ServiceView, fix: Message, constraint: string): A
   if (sources.length > 0 && !isGlobal(view.service))
     return {
       fix: say(
-        'Bring back a node that meets {0}. Before you change the constraint, copy the data in {1} to the new node.',
+        'Bring back a node that meets the constraint {0}. Before you change the constraint, copy the data in {1} to the new node.',
         constraint,
         shortList(sources),
       ),
@@ -156,6 +163,9 @@ export function unpinFix(view: ServiceView, fix: Message, constraint: string): A
   return changeFix(view, fix, {
     flags: `--constraint-rm ${quoteIfNeeded(constraint)}`,
     key: 'deploy.placement.constraints',
-    effect: say('Without {0}, its tasks may run on any node that meets the other constraints.', constraint),
+    effect: say(
+      "Without the constraint {0}, the service's tasks may run on any node that meets the other constraints.",
+      constraint,
+    ),
   });
 }

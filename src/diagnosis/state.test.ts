@@ -113,7 +113,7 @@ describe("the cause and the fix in a service's finding", () => {
       /^error crash-loop.*Log: panic: full/,
     ],
     ['a task that is killed every minute', { script: 'sleep 60; exit 137' }, 210, /^error crash-loop/],
-    ['a crash with an empty log', { script: 'exit 2' }, 40, /wrote nothing.*\$ undefined$/],
+    ['a crash with an empty log', { script: 'exit 2' }, 40, /wrote no logs.*\$ undefined$/],
     [
       'a missing bind-mounted file',
       bind('/srv/nginx.conf'),
@@ -136,6 +136,6 @@ describe("the cause and the fix in a service's finding", () => {
     await swarm.pass(10);
     expect(await found(swarm)).toMatch(/^error update-paused.*previous version failed too.*\$ undefined$/);
     await swarm.pass(60);
-    expect(await found(swarm)).toMatch(/^error update-paused.*lists no task that shows it.*\$ undefined$/);
+    expect(await found(swarm)).toMatch(/^error update-paused.*task history doesn't show that.*\$ undefined$/);
   });
 });

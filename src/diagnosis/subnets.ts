@@ -111,7 +111,7 @@ export function networkReplacementFix(
     : {
         fix: joinSentences(
           fix,
-          say('In the stack file, give the network a new name and that subnet, and run plan before you deploy.'),
+          say('In the stack file, give the network a new name and the new subnet, and run plan before you deploy.'),
         ),
         command: planCommand(stack),
       };

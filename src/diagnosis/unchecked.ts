@@ -15,13 +15,13 @@ import { stateOf } from './state';
 export function uncheckedMessages(swarm: Observation, services: readonly Service[]): Message[] {
   const open = [...groupBy(swarm.unread ?? [], ({ why }) => english(why)).values()].map((group) =>
     say(
-      'Requests that failed ({0}). Try them by hand: {1}',
+      'Some API requests failed ({0}). Try them by hand: {1}',
       [group[0]!.why],
       shortList(group.map(({ command }) => command)),
     ),
   );
   if (!swarm.services || !swarm.tasks)
-    return [say('Services and their tasks. Ask again when a manager can list them.'), ...open];
+    return [say("Services and their tasks weren't checked. Try again when a manager can list them."), ...open];
   const list = (names: readonly string[], text: (names: string) => Message) =>
     names.length > 0 && open.push(text(shortList(names.toSorted())));
 
@@ -33,7 +33,7 @@ export function uncheckedMessages(swarm: Observation, services: readonly Service
     states.filter(test).map(({ service }) => service.Spec.Name);
   list(
     namesOf(({ kind }) => kind === 'changing'),
-    (names) => say('Services that are still starting or updating: {0}. Ask again in a minute.', names),
+    (names) => say('Services that are still starting or updating: {0}. Check again in a minute.', names),
   );
   list(
     namesOf(
@@ -45,16 +45,19 @@ export function uncheckedMessages(swarm: Observation, services: readonly Service
     ),
     (names) =>
       say(
-        'Services that ended with 0 and count as one-shot: {0}. If one of them is a server, it is down: give it the label {1}=false.',
+        'These services exited with 0 and count as one-shot jobs: {0}. If one of them should keep running, give it the label {1}=false.',
         names,
         oneShotLabel,
       ),
   );
   list(restartedNodes(swarm).map(hostnameOf), (names) =>
-    say('Names on other nodes, because an engine seems to have just restarted: {0}. Ask again in a minute.', names),
+    say(
+      "DNS records of other nodes weren't checked, because an engine seems to have just restarted: {0}. Check again in a minute.",
+      names,
+    ),
   );
   list((swarm.nodes ?? []).filter((node) => node.Status.State !== 'ready' && !isDown(node)).map(hostnameOf), (names) =>
-    say("Nodes that haven't reported to the leader yet: {0}. Ask again in a minute.", names),
+    say("Nodes that haven't reported to the leader yet: {0}. Check again in a minute.", names),
   );
 
   const used = new Set(services.flatMap(attachmentsOf).map(({ Target }) => Target));
@@ -66,17 +69,23 @@ export function uncheckedMessages(swarm: Observation, services: readonly Service
     unheard.map(({ Name }) => Name),
     (names) =>
       say(
-        'Names on {0}. Ask a manager that runs a task there, or run "docker network inspect -v" on such a node.',
+        'DNS records on the network {0} weren\'t checked. Connect to a manager that runs a task there, or run "docker network inspect -v" on such a node.',
         names,
       ),
   );
 
   const history = swarm.self?.Cluster?.Spec?.Orchestration?.TaskHistoryRetentionLimit ?? 5;
   if (history >= 0 && history < 3)
-    open.push(say('Crash loops: the swarm keeps too few old tasks. Run "docker swarm update --task-history-limit 5".'));
+    open.push(
+      say(
+        'Crash loops can\'t be detected, because the swarm keeps too few old tasks. Run "docker swarm update --task-history-limit 5".',
+      ),
+    );
   if (expiryOf(swarm.trustRoot ?? '') === undefined)
     open.push(
-      say('The end of the root certificate. On a real swarm, run "docker swarm ca | openssl x509 -noout -enddate".'),
+      say(
+        'The expiry date of the root certificate wasn\'t checked. On a real swarm, run "docker swarm ca | openssl x509 -noout -enddate".',
+      ),
     );
   return open;
 }

@@ -61,25 +61,27 @@ export function registerStatusBar(app: App): void {
         : app.readOnly
           ? t('Swarmscope only reads {0}. Click to allow changes.', markdownCode(app.realLabel ?? real))
           : t(
-              'Swarmscope may change {0}. Click to make the connection read only.',
+              'Swarmscope may change {0}. Click to make the connection read-only.',
               markdownCode(app.realLabel ?? real),
             ),
     ];
     const past = model.clock?.present;
-    if (guest) lines.push(t('Another window has this swarm: change it there, or close that window.'));
+    if (guest) lines.push(t('Another window controls this swarm. Make your change there, or close that window.'));
     if (file) lines.push(t('This swarm comes from a file. You can look at it, but not change it.'));
     if (past) {
       lines.push(
         t(
-          'This is the **past**. You can look at it, but not change it. The present is {0}.',
+          'You are viewing the swarm’s **past**. You can look at it, but not change it. The current simulated time is {0}.',
           markdownCode(formatDateTime(past)),
         ),
       );
     }
     if (model.clock) {
-      lines.push(t('Swarm time: {0}', markdownCode(formatDateTime(model.now()))));
+      lines.push(t('Simulated time: {0}', markdownCode(formatDateTime(model.now()))));
       if (!past)
-        lines.push(model.clock.paused ? t('Time is paused.') : t('Time runs: {0}', speedText(model.clock.speed)));
+        lines.push(
+          model.clock.paused ? t('Time is paused.') : t('Simulation speed: {0}', speedText(model.clock.speed)),
+        );
     }
     if (outage) lines.unshift(`**${escapeMarkdown(outage.text)}**`);
     else if (model.state === 'failed') lines.push(markdownCode(model.failure));

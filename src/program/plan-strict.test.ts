@@ -95,7 +95,7 @@ describe('connection checks in swarmscope plan', () => {
     const left = await planned(shop({ ...silent, ...apart }));
     expect([left.status, left.out]).toEqual([
       1,
-      expect.stringMatching(/whether shop_api.* can do without the names.* db/),
+      expect.stringMatching(/whether shop_api.* still works without the names.* db/),
     ]);
     const pruned = { ...shop(), services: { api: shop(silent).services.api } };
     expect((await planned(pruned, ['--strict', '--prune'])).status).toBe(0);
@@ -118,7 +118,7 @@ describe('plan --strict', () => {
     expect([brought.status, brought.err]).toEqual([1, expect.stringContaining('brings in an error of check')]);
     const more = { services: { ...edge('start-first').services, web: { image: 'nginx' } } };
     const old = await (await running(edge('start-first')))(more);
-    expect([old.status, old.out]).toEqual([0, expect.stringContaining('never end')]);
+    expect([old.status, old.out]).toEqual([0, expect.stringContaining('never finish')]);
   });
 
   it('plan --strict fails if a default would replace a running value, and prints neither value', async () => {

@@ -84,7 +84,7 @@ it.each([
 ])('plan warns that an unset variable in %s would empty a running value', async (environment, variable, name) => {
   const lines = (await planOf(`image: "nginx:1", environment: ${environment}`)).split('\n');
   expect(lines[1]).toContain(
-    `${variable} isn’t set, so it empties a value that is set now: shop_db environment.${name}.`,
+    `${variable} isn’t set, so a value of the running stack becomes empty: shop_db environment.${name}.`,
   );
   expect(output).not.toContain('hunter22');
 });

@@ -84,7 +84,7 @@ export default async function test(swarm, step, workbench) {
 
   await step('the views show stale data while the manager is frozen, and recover when it resumes', async () => {
     await manager.freeze();
-    await showsOldData('Manager silent');
+    await showsOldData('Manager not responding');
     await workbench.shot('frozen-dark');
     await manager.thaw();
     await recovers();
@@ -100,7 +100,7 @@ export default async function test(swarm, step, workbench) {
 
   await step('the views show stale data after the quorum is lost, and Refresh explains why', async () => {
     await Promise.all(others.map((node) => node.powerOff()));
-    await showsOldData('No quorum|No leader|Manager silent');
+    await showsOldData('No quorum|No leader|Manager not responding');
     await workbench.statusItem('No quorum');
     await workbench.clearNotifications();
     await workbench.runCommand('Swarmscope: More…', 'Refresh');
@@ -114,7 +114,7 @@ export default async function test(swarm, step, workbench) {
   await step('a window reloaded without quorum offers Diagnose, and recovers when the quorum returns', async () => {
     await workbench.reload();
     await workbench.statusItem('No quorum · never read');
-    await workbench.row('Nodes', 'never read');
+    await workbench.row('Nodes', 'no data yet');
     await workbench.runCommand('Swarmscope: Show Topology');
     await (await banner()).waitFor();
     await workbench.shot('reloaded-dark');

@@ -8,7 +8,7 @@ export default async function walk(workbench, step) {
   await step('the views and welcome texts are in Chinese', async () => {
     await workbench.openContainer('Swarmscope');
     await workbench.row('节点', 'swarm-1');
-    assert.match((await workbench.rowTexts('节点'))[0], /管理者/);
+    assert.match((await workbench.rowTexts('节点'))[0], /管理节点/);
     assert.match(await workbench.welcome('服务'), /还没有服务[\s\S]*创建服务/);
     await workbench.row('网络', 'ingress');
     await workbench.shot('empty');

@@ -92,12 +92,12 @@ export default async function walk(workbench, step) {
       fs.writeFileSync(`${journal()}.opening`, `${t} ${crc32(JSON.stringify(entries[0]))}`.padEnd(32));
     });
     const leaveOut = async () => {
-      const toast = await workbench.notification('didn’t get past POST /services/create');
+      const toast = await workbench.notification('got stuck at this change: POST /services/create');
       await workbench.shot('stuck');
-      await toast.getByText('Open Without It').click();
+      await toast.getByText('Skip This Change').click();
     };
     await Promise.all([opened, leaveOut()]);
-    await workbench.notification('have no effect in the restored swarm');
+    await workbench.notification('couldn’t be applied to the restored swarm');
     await networks('at-once');
     await workbench.shot('left-out');
     await workbench.clearNotifications();
@@ -107,7 +107,7 @@ export default async function walk(workbench, step) {
     const owner = () => fs.readFileSync(`${journal()}.lock`, 'utf8');
     const before = owner();
     const second = await workbench.secondWindow('Swarmscope');
-    await second.locator('.notification-toast', { hasText: 'Another window has this swarm' }).waitFor();
+    await second.locator('.notification-toast', { hasText: 'Another window controls this swarm' }).waitFor();
     const shown = (name) => second.locator('.monaco-list[aria-label="Networks"] .monaco-list-row', { hasText: name });
     await shown('at-once').waitFor();
     assert.equal(owner(), before, 'only the first one writes');
@@ -117,8 +117,8 @@ export default async function walk(workbench, step) {
 
     // The swarm keeps its speed after a takeover. When the owning window closes, the first window gets the swarm back.
     await workbench.runCommand('Swarmscope: Swarm Time…');
-    await workbench.pick('Time of the swarm', /Speed…/);
-    await workbench.pick('Speed of the swarm’s time', '10×');
+    await workbench.pick('Simulated time', /Speed…/);
+    await workbench.pick('Speed of simulated time', '10×');
     const status = (page, text) =>
       page.locator('.statusbar .statusbar-item', { hasText: /nodes/ }).filter({ hasText: text }).first();
     await status(workbench.page, '10×').waitFor();
@@ -140,7 +140,7 @@ export default async function walk(workbench, step) {
       fs.writeFileSync(journal(), later);
     });
     await networks('ingress');
-    await workbench.notification('The saved swarm stays as it is');
+    await workbench.notification('The saved swarm can’t be opened');
     await workbench.shot('other-form');
     assert.equal(await workbench.rows('Networks', 'at-once').count(), 0);
     assert.equal(fs.readFileSync(journal(), 'utf8'), later);

@@ -170,17 +170,17 @@ async function watchChanges(workbench, step) {
       await frame.locator('#watch-toggle').click();
       await (await more('#cache')).selectOption('none');
       await frame.locator('#name').click();
-      await ask('http://web/', 'which leads to 4 tasks');
+      await ask('http://web/', 'which forwards to 4 tasks');
       assert.match(
         await frame.locator('.picture').innerText(),
-        /web\s+virtual address on backend\s+[\d.]+ web\s+[\d.]+\s+web\.1\s+swarm-\d/,
+        /web\s+virtual IP on backend\s+[\d.]+ web\s+[\d.]+\s+web\.1\s+swarm-\d/,
       );
       assert.equal(await frame.locator('#answer [data-owner=web]').count(), 1);
       await workbench.shot('picture');
       await frame.locator('#watch-toggle').click();
       await workbench.rowAction('Services', /^web/, 'Scale Service…');
       await workbench.answer('Number of tasks', '3');
-      await frame.locator('#summary', { hasText: 'which leads to 3 tasks' }).waitFor();
+      await frame.locator('#summary', { hasText: 'which forwards to 3 tasks' }).waitFor();
       await frame.locator('#watch .removed .target').waitFor();
       await workbench.shot('live');
       await frame.locator('#watch-toggle').click();
@@ -201,7 +201,7 @@ async function applyFixes(workbench, step) {
       await workbench.themeOfShots('dark');
       const frame = await panel();
       await ask('stoer', 'stoer doesn’t resolve');
-      await frame.getByRole('button', { name: 'Ask for store' }).click();
+      await frame.getByRole('button', { name: 'Look Up store' }).click();
       await frame.locator('.cause', { hasText: 'No shared network' }).waitFor();
       assert.deepEqual(await workbench.accessibility('body', frame), []);
       await workbench.shot('cause');
@@ -216,7 +216,7 @@ async function applyFixes(workbench, step) {
       await workbench.notification('web is on the network data');
       await workbench.clearNotifications();
       await workbench.shot('connected');
-      await ask('web', 'the virtual address of web');
+      await ask('web', 'the virtual IP of web');
     },
   );
 
@@ -234,7 +234,7 @@ async function applyFixes(workbench, step) {
     await (await panel()).locator('#summary.good', { hasText: /^edge resolves to [\d.]+ \(edge\.1/ }).waitFor();
     await ask('web', 'web doesn’t resolve from edge.1');
     await workbench.rowMenu('Services', /^web/, 'Ask DNS…');
-    await (await panel()).locator('#summary.good', { hasText: 'the virtual address of web' }).waitFor();
+    await (await panel()).locator('#summary.good', { hasText: 'the virtual IP of web' }).waitFor();
   });
 }
 
@@ -287,7 +287,7 @@ async function queryRealSwarm(workbench, step) {
   const { panel, ask } = panelActions(workbench);
 
   await step(
-    'on a real swarm, the DNS panel shows the expected answer, and Ask for Real needs write access',
+    'on a real swarm, the DNS panel shows the expected answer, and Ask the Real Swarm needs write access',
     async () => {
       const socketPath = path.join(workbench.dataDir, 'dns.sock');
       const engine = await serve(socketPath);
@@ -297,7 +297,7 @@ async function queryRealSwarm(workbench, step) {
         const TaskTemplate = { ContainerSpec: { Image: 'nginx' }, Networks: [{ Target: 'shop' }] };
         await docker.createService({ Name: 'api', TaskTemplate, Mode: { Replicated: { Replicas: 2 } } });
         const frame = await panel();
-        const button = frame.getByRole('button', { name: 'Ask for Real' });
+        const button = frame.getByRole('button', { name: 'Ask the Real Swarm' });
         for (const [access, theme] of [
           ['Read only', 'light'],
           ['Allow changes', 'dark'],
@@ -308,19 +308,19 @@ async function queryRealSwarm(workbench, step) {
             async () => (await frame.locator('#from option', { hasText: 'api' }).count()) === 2,
             'api',
           );
-          await ask('api', 'which leads to 2 tasks');
-          await frame.locator('#findings h2', { hasText: 'Expected, from a copy of' }).waitFor();
+          await ask('api', 'which forwards to 2 tasks');
+          await frame.locator('#findings h2', { hasText: 'Expected answer, from a simulated copy of' }).waitFor();
           await frame.locator('#age', { hasText: /Answered \d+ s ago/ }).waitFor();
           await workbench.until(async () => (await button.isDisabled()) === (access === 'Read only'), 'the button');
           await workbench.shot('expected');
         }
         await button.click();
-        await workbench.dialog('Ask the DNS of the real swarm', 'Ask for Real');
-        await frame.locator('#real-answer', { hasText: 'Both answers agree' }).waitFor();
+        await workbench.dialog('Ask the DNS of the real swarm', 'Ask the Real Swarm');
+        await frame.locator('#real-answer', { hasText: 'The real answer matches the expected one' }).waitFor();
         assert.equal((await docker.listServices()).length, 1, 'the job is removed');
         await workbench.shot('real');
         await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');
-        await frame.locator('#summary', { hasText: 'the virtual address of web' }).waitFor();
+        await frame.locator('#summary', { hasText: 'the virtual IP of web' }).waitFor();
       } finally {
         engine.kill();
       }

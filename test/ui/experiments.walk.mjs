@@ -23,7 +23,7 @@ export default async function walk(workbench, step) {
       await workbench.runCommand('Swarmscope: Guided Experiments');
       await shows('#name', 'Lose a worker');
       await (await page()).locator('#break').click();
-      await shows('#outcomes .seen', 'the node is Down');
+      await shows('#outcomes .seen', 'mark it as Down');
       await shows('#outcomes .seen', 'has all its tasks again');
       await workbench.shot('worker');
       await (await page()).locator('#heal').click();
@@ -45,7 +45,7 @@ export default async function walk(workbench, step) {
 
   await step('a chaos run with a given seed ends with a report', async () => {
     await (await page()).locator('#chaos').click();
-    await workbench.pick('Duration in swarm time', '10 minutes');
+    await workbench.pick('Duration in simulated time', '10 minutes');
     await workbench.answer('Seed', '7');
     const report = await workbench.webview('td');
     await report.locator('h2', { hasText: 'Faults' }).waitFor();

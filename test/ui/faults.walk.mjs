@@ -40,7 +40,7 @@ export default async function walk(workbench, step) {
     'a node cut off from gossip is listed under Faults, and differs from the others in Compare Nodes',
     async () => {
       await breakFromMenu('Nodes', 'swarm-3', /^Cut Node Off/);
-      await workbench.pick('Traffic that swarm-3 loses', 'Gossip (port 7946)');
+      await workbench.pick('Traffic to block on swarm-3', 'Gossip (port 7946)');
       await workbench.notification('swarm-3 is cut off: Gossip (port 7946)');
       await workbench.row('Faults', 'swarm-3 is cut off');
       await workbench.rowAction('Services', /^web/, 'Scale Service…');
@@ -61,11 +61,11 @@ export default async function walk(workbench, step) {
 
   await step('the Faults view lists dropped large packets, a stale address and a faulty checksum offload', async () => {
     await breakFromMenu('Nodes', 'swarm-2', /^Drop Large Packets/);
-    await workbench.pick('Packets that get lost', 'Above 1400 bytes');
+    await workbench.pick('Choose which packets are dropped', 'Above 1400 bytes');
     await workbench.row('Faults', 'The path to swarm-2 drops large packets');
-    await workbench.runCommand('Swarmscope: Break Something…', /^End a task and keep/);
+    await workbench.runCommand('Swarmscope: Break Something…', /^Stop a task and leave/);
     await workbench.pick('Choose a container', /^web\.1/);
-    await workbench.row('Faults', 'web.1 left a stale address');
+    await workbench.row('Faults', 'web.1 left a stale DNS record');
     await workbench.runCommand('Swarmscope: Break Something…');
     await workbench.shot('network');
     await workbench.pick('Choose a fault', /checksum offload/);
@@ -78,10 +78,10 @@ export default async function walk(workbench, step) {
 
   await step('the Faults view lists slow and failing pulls, and Heal Everything clears all faults', async () => {
     await workbench.runCommand('Swarmscope: Break Something…');
-    await workbench.pick('Choose a fault', 'Slow pulls…');
-    await workbench.pick('Speed of pulls', '10 times as slow');
-    await workbench.row('Faults', 'Pulls are slow');
-    await workbench.runCommand('Swarmscope: Break Something…', /^Fail pulls/);
+    await workbench.pick('Choose a fault', 'Slow down image pulls…');
+    await workbench.pick('Speed of image pulls', '10 times as slow');
+    await workbench.row('Faults', 'Image pulls are slow');
+    await workbench.runCommand('Swarmscope: Break Something…', /^Make pulls/);
     await workbench.pick('Image whose pulls fail', /^nginx/);
     await workbench.row('Faults', /Pulls of nginx.* fail/);
     await workbench.shot('pulls');
@@ -90,7 +90,7 @@ export default async function walk(workbench, step) {
   });
 
   await step('a node without IPVS is listed under Faults until it is healed', async () => {
-    await workbench.runCommand('Swarmscope: Break Something…', /^Take IPVS/);
+    await workbench.runCommand('Swarmscope: Break Something…', /^Disable IPVS/);
     await workbench.pick(/node/i, /^swarm-3/);
     await workbench.row('Faults', 'swarm-3 has no IPVS');
     await workbench.runCommand('Swarmscope: Heal Everything');

@@ -53,7 +53,7 @@ async function newUserJourneys(workbench, step) {
       await fix.waitFor();
       await workbench.shot('no-network');
       await fix.click();
-      await panel.locator('#summary.good', { hasText: 'the virtual address of web, which leads to 1 task' }).waitFor();
+      await panel.locator('#summary.good', { hasText: 'the virtual IP of web, which forwards to 1 task' }).waitFor();
     });
     assert.equal(actions, 5);
     await workbench.shot('answered');
@@ -180,7 +180,7 @@ async function operatorJourneys(workbench, step) {
       'the service filter can show only unhealthy services, and an empty result offers to clear it',
       async () => {
         await workbench.viewAction('Services', 'Filter Services');
-        await workbench.pick('Type a name, an image', 'Only sick services');
+        await workbench.pick('Type a name, an image', 'Only failing services');
         await shows(sick.filter((name) => name !== 'shop_checkout'));
         await workbench.viewAction('Services', 'Clear the Filter');
         await workbench.viewAction('Services', 'Filter Services');

@@ -85,13 +85,13 @@ export default async function walk(workbench, step) {
       await workbench.shot('paused');
       await workbench.viewAction('Nodes', 'Step Time');
       await (await workbench.statusItem(/nodes.*paused/)).click();
-      await workbench.question('Time of the swarm');
+      await workbench.question('Simulated time');
       await workbench.shot('time-actions');
       await workbench.quickRow(/Step by/).click();
       await workbench.answer('Duration, such as', '20s');
       await rowLike(workbench, 'Services', /^web 5\/5/);
       await workbench.runCommand('Swarmscope: Swarm Time…', /Speed/);
-      await workbench.question('Speed of the swarm’s time');
+      await workbench.question('Speed of simulated time');
       await workbench.shot('speeds');
       await workbench.quickRow(/^2×/).click();
       await workbench.statusItem('2×');

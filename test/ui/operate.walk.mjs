@@ -88,7 +88,7 @@ async function createServices(workbench, step) {
     await workbench.notification(/api (keeps crashing|exited)/);
     assert.equal((await workbench.notifications()).length, 1);
     await workbench.row('Services', /^api.*exits with 1, 3 times/);
-    await workbench.page.getByLabel('1 sick service').first().waitFor();
+    await workbench.page.getByLabel('1 failing service').first().waitFor();
     assert.match((await workbench.tooltip('Services', /^api/)).text, /Next step[\s\S]*Show Logs[\s\S]*no database/);
     await workbench.shot('sick');
   });
@@ -99,7 +99,7 @@ async function manageSecrets(workbench, step) {
 
   await step('Update Settings adds a secret, a volume and a health check to a service', async () => {
     await run('Create Secret…');
-    await workbench.answer('Services use it by this name', 'key');
+    await workbench.answer('Name that services use to refer to the secret or config', 'key');
     await workbench.pick('Choose the source', 'Type one line');
     await workbench.answer('Content, as one line', 'one');
     await workbench.row(data, /^key\s*no service uses it/);
@@ -117,7 +117,7 @@ async function manageSecrets(workbench, step) {
       '--secret-add key --mount-add type=volume,source=files,target=/files --health-cmd true web',
     );
     await workbench.quick.getByLabel('Copy the docker Command').first().click();
-    await workbench.notification('The command is copied');
+    await workbench.notification('The command was copied to the clipboard');
     await workbench.shot('form');
     await workbench.pick('Press Enter to finish', 'Apply the changes');
     await workbench.row(data, /^files\s*used by web/);

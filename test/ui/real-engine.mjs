@@ -18,6 +18,6 @@ export async function serve(socket) {
 export async function connect(workbench, socket, access = 'Allow changes') {
   await workbench.runCommand('Swarmscope: Connect to a Real Swarm…', /Enter an address/);
   await workbench.answer('Address of a manager', `unix://${socket}`);
-  await workbench.pick('Choose the access', access);
+  await workbench.pick('Choose whether Swarmscope may change', access);
   await workbench.statusItem('REAL');
 }

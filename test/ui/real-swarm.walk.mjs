@@ -67,7 +67,7 @@ export default async function walk(workbench, step) {
         await hasLens('Variables: environment only');
         await workbench.lens('Plan');
         const page = await workbench.webview('.verdict');
-        await page.locator('p.bad', { hasText: 'DB_PASSWORD isn’t set, so it empties' }).waitFor();
+        await page.locator('p.bad', { hasText: 'DB_PASSWORD isn’t set, so a value of the running stack' }).waitFor();
         await workbench.shot('plan');
         await page.getByText('Variables: environment only').click();
         await workbench.pick('Variables of vault-stack.yml', /prod\.env/);
@@ -123,7 +123,7 @@ export default async function walk(workbench, step) {
 
   await step('Edit Aliases doesn’t copy the workspace’s aliases into the user’s settings', async () => {
     await workbench.runCommand('Swarmscope: Edit Aliases…', /New alias/);
-    await workbench.answer('Word that you will type', 'mine');
+    await workbench.answer('Name of the alias, as you will type it', 'mine');
     await workbench.answer('Command behind mine', 'docker ps');
     await workbench.quickRow('mine').waitFor();
     await workbench.press('Escape');

@@ -10,7 +10,7 @@ export default async function walk(site, step) {
   const press = (name) => page.getByRole('button', { name }).click();
 
   await step("the website's introduction fits on one line, and docker service ls fits the terminal", async () => {
-    await site.shows('dns', 'which leads to 5 tasks');
+    await site.shows('dns', 'which forwards to 5 tasks');
     const about = await page.getByText('A simulated Docker Swarm in this tab').boundingBox();
     assert.ok(about.height < 24, `the sentence is ${about.height} pixels high`);
     await press('List the services');
@@ -21,7 +21,7 @@ export default async function walk(site, step) {
   await step('"Add three tasks" updates the topology, and the DNS answer marks the new tasks', async () => {
     await press('Add three tasks');
     await site.shows('topology', '16 tasks');
-    await site.shows('dns', 'Changed since you asked: 5 tasks → 8 tasks');
+    await site.shows('dns', 'The answer has changed since you asked: 5 tasks → 8 tasks');
     assert.equal(await page.frameLocator('#dns').locator('.target.new').count(), 3);
     await site.shot('scaled');
   });

@@ -10,7 +10,7 @@ export default async function walk(site, step) {
     'the website opens with the example running and its name resolved, without accessibility findings',
     async () => {
       await site.shows('topology', '13 tasks');
-      await site.shows('dns', 'the virtual address of demo_go-demo, which leads to 5 tasks');
+      await site.shows('dns', 'the virtual IP of demo_go-demo, which forwards to 5 tasks');
       await site.shot('first');
       assert.deepEqual(await site.accessibility(), []);
     },
@@ -50,7 +50,7 @@ export default async function walk(site, step) {
       await dns.getByRole('button', { name: 'Scale demo_go-demo…' }).click();
       await page.locator('.screen', { hasText: 'docker service scale demo_go-demo=' }).waitFor();
       await site.type('2 -d');
-      await dns.locator('#summary', { hasText: 'leads to 2 tasks' }).waitFor();
+      await dns.locator('#summary', { hasText: 'forwards to 2 tasks' }).waitFor();
       await site.shot('watch');
       await page.getByRole('button', { name: 'Timeline' }).click();
       await site.shows('timeline', 'Present');

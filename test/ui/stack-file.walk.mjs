@@ -114,7 +114,7 @@ async function fixProblems(workbench, step) {
       );
       await workbench.openFile('shop-stack.prod.yml');
       const shown = async () => (await problems(workbench)).join(' ');
-      await workbench.until(async () => /Also in 1 more: api/.test(await shown()), 'the merged message');
+      await workbench.until(async () => /The same applies to 1 more: api/.test(await shown()), 'the merged message');
       assert.doesNotMatch(await shown(), /has no image/);
       await workbench.goTo(3, 38);
       const fix = await offered(workbench, 'Change to "127.0.0.1" in 2 places');

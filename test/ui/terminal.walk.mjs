@@ -93,7 +93,7 @@ async function manageAccess(workbench, step) {
   await step("the status bar item's menu switches the docker command to another node", async () => {
     await workbench.clearNotifications();
     await (await workbench.statusItem('swarm-1')).click();
-    await workbench.quickRow(/Programs on this machine can use swarm-1/).click();
+    await workbench.quickRow(/Docker clients on this machine can use swarm-1/).click();
     await workbench.question('The docker command in new terminals uses swarm-1');
     await workbench.shot('terminal-actions');
     await workbench.quickRow(/Choose another node/).click();
@@ -155,7 +155,7 @@ async function useRealEngine(workbench, step) {
       await workbench.shot('contexts');
       await workbench.quickRow(/Enter an address/).click();
       await workbench.answer('Address of a manager', `unix://${socket}`);
-      await workbench.pick('Choose the access', 'Read only');
+      await workbench.pick('Choose whether Swarmscope may change', 'Read only');
       await workbench.statusItem('REAL');
       await rowLike(workbench, 'Nodes', /^swarm-1 0 tasks/);
       await workbench.terminalType('echo "jobs $(jobs -p | wc -l), services $(docker service ls -q | wc -l)"');
@@ -171,7 +171,7 @@ async function useRealEngine(workbench, step) {
       await rowLike(workbench, 'Nodes', /^swarm-1/);
       await workbench.shot('lost');
       server = await serve(socket);
-      await workbench.notification('answers again');
+      await workbench.notification('is reachable again');
       await workbench.statusItem('3 nodes');
     });
 

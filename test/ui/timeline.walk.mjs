@@ -52,7 +52,7 @@ export default async function walk(workbench, step) {
   await step('Show in Timeline jumps to a moment of a task, and filters the timeline to that task', async () => {
     await (await workbench.row('Services', /^web/)).click();
     await workbench.rowMenu('Services', 'web.1', 'Show in Timeline');
-    await workbench.question('Choose a moment of web.1');
+    await workbench.question('Choose an event in the history of web.1');
     await workbench.shot('history');
     await workbench.quickRow('web.1: Starting').click();
     await workbench.statusItem('PAST');
@@ -80,14 +80,14 @@ export default async function walk(workbench, step) {
       await workbench.notification('The swarm continues from');
       assert.deepEqual(await services(), []);
       await workbench.shot('forked');
-      await workbench.notificationButton('The swarm continues from', 'Return to It');
+      await workbench.notificationButton('The swarm continues from', 'Return to the Previous History');
       await workbench.row('Services', /^web/);
     },
   );
 
   await step('an old history can be removed from the timeline', async () => {
     await (await panel()).locator('#branches').selectOption({ label: 'Remove old histories…' });
-    await workbench.pick('Choose the histories to remove', /^left at/);
+    await workbench.pick('Choose the histories to remove', /^ends at/);
     await workbench.dialog('Remove this history?', 'Remove');
     await (await panel()).locator('#branches').waitFor({ state: 'hidden' });
     await workbench.row('Services', /^web/);

@@ -33,9 +33,14 @@ export function ambiguousName(swarm: Observation): Finding[] {
         subject: aboutNetwork(network),
         host: name,
         message,
-        evidence: [say('Each of them has the name or alias {0} on that network.', name)],
+        evidence: [say('Each of these services has the name or alias {0} on that network.', name)],
         ...editFix(
-          joinSentences(fix, say('A service that leaves the network loses its proxy and its other connections there.')),
+          joinSentences(
+            fix,
+            say(
+              'A service that leaves the network loses all its connections on that network, including the one from its proxy.',
+            ),
+          ),
           'STACK',
         ),
         services: group.map(({ service }) => service.ID),

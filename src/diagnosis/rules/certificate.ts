@@ -17,7 +17,9 @@ export function certificate({ trustRoot = '', now, nodes }: Observation): Findin
       ...causeOf('certificate-expiry', time.slice(0, 10), end < now),
       severity: end < now ? 'error' : 'warning',
       subject: theSwarm,
-      evidence: [say("Valid until {0}; the engine's time is {1}.", time, new Date(now).toISOString())],
+      evidence: [
+        say("The certificate is valid until {0}. The engine's clock shows {1}.", time, new Date(now).toISOString()),
+      ],
       // A rotation ends only when every node has its new certificate.
       command: nodes?.every(({ Status }) => Status.State === 'ready') ? 'docker swarm ca --rotate' : undefined,
     },

@@ -33,7 +33,8 @@ const otherEncryption: EngineFault = {
     ['29.0.0', '29.2.0'],
   ],
   affects: (network, faulty, others) => isEncrypted(network) && faulty > 0 && others > 0,
-  message: (networks) => say('Encrypted networks carry nothing between some of these engine versions: {0}.', networks),
+  message: (networks) =>
+    say('Encrypted networks carry no traffic between some of these engine versions: {0}.', networks),
   fix: say('Run the same engine version on all nodes, preferably 29.2.1 or later.'),
 };
 
@@ -45,7 +46,11 @@ const lostPeers: EngineFault = {
     ['28.2.0', '28.2.2'],
   ],
   affects: ({ Driver }, faulty, others) => Driver === 'overlay' && faulty > 0 && faulty + others > 1,
-  message: (networks) => say('Some engines lose tasks of other nodes after updates. Affected networks: {0}.', networks),
+  message: (networks) =>
+    say(
+      'After a service update, some engine versions lose track of tasks on other nodes. Affected networks: {0}.',
+      networks,
+    ),
   fix: say('Upgrade these engines to 28.3.0 or later, or from 25.0.11 to 25.0.15.'),
 };
 
@@ -54,7 +59,7 @@ const noLocalNames: EngineFault = {
   report: 'moby/moby#51491',
   releases: [['29.0.0', '29.0.0']],
   affects: ({ Driver }, faulty) => /^(?:bridge|macvlan|ipvlan)$/.test(Driver) && faulty > 0,
-  message: (networks) => say('Engine 29.0.0 resolves no container names outside of overlays: {0}.', networks),
+  message: (networks) => say("Engine 29.0.0 doesn't resolve container names on local networks: {0}.", networks),
   fix: say('Upgrade these engines to 29.2.1 or later.'),
 };
 
@@ -112,7 +117,7 @@ export function engineFaults({ nodes = [], networks = [], tasks = [] }: Observat
         ...findingOf(fault, shortList(hit.map(({ Name }) => Name))),
         severity: 'warning',
         subject: theSwarm,
-        evidence: [...versions, say('Known fault: {0}', fault.report)],
+        evidence: [...versions, say('Known Docker bug: {0}', fault.report)],
         services: [...new Set(hit.flatMap(({ Id }) => usesOf.get(Id)!.map(({ service }) => service)))],
       },
     ];
@@ -122,5 +127,7 @@ export function engineFaults({ nodes = [], networks = [], tasks = [] }: Observat
 /** Reports engine 29.0.0 as unchecked, because a manager doesn't list the local networks of other nodes. */
 export function uncheckedEngines({ nodes = [] }: Observation): Message[] {
   const names = shortList(nodes.filter((node) => has(node, noLocalNames)).map(hostnameOf));
-  return names ? [say("Local networks on {0}, where engine 29.0.0 doesn't resolve names. Upgrade it.", names)] : [];
+  return names
+    ? [say("Local networks on {0} weren't checked. Engine 29.0.0 doesn't resolve names on them, so upgrade it.", names)]
+    : [];
 }

@@ -64,7 +64,10 @@ export function gossip(swarm: Observation): Finding[] {
     if (evidence.length === 0) return [];
     const finding = gossipBlocked(node, evidence);
     if (absent.has(node) || missing.length === expected.length) return [finding];
-    const message = say("The gossip hasn't brought the names of some tasks on {0}.", hostnameOf(node));
+    const message = say(
+      "The names of some tasks on {0} haven't reached this manager through gossip.",
+      hostnameOf(node),
+    );
     return [
       {
         ...finding,
@@ -80,7 +83,7 @@ export function gossip(swarm: Observation): Finding[] {
   return [
     gossipBlocked(self, [
       say(
-        '{0} hears from none of the other nodes: {1}. They may be cut off from each other too.',
+        '{0} receives no gossip from the other nodes: {1}. They may be cut off from each other too.',
         hostnameOf(self),
         shortList(others.map(hostnameOf).sort()),
       ),
@@ -102,7 +105,7 @@ function absentPeers(nodes: readonly Node[], swarm: Observation): Set<Node> {
 }
 
 export const gossipFix = (node: Node) => ({
-  fix: say('{0}. Test it from another node.', [traceCauses['gossip-port-closed'].fix()]),
+  fix: say('{0}. Test the port from another node.', [traceCauses['gossip-port-closed'].fix()]),
   command: `nc -zv -w 5 ${addressesOf(node)[0] ?? 'ADDRESS'} 7946`,
   cause: node.ID,
 });
@@ -113,7 +116,7 @@ function gossipBlocked(node: Node, evidence: readonly Message[]): Finding {
     severity: 'error',
     subject: aboutNode(node),
     message: say(
-      "{0} is cut off from the gossip, so its tasks and those of other nodes can't find each other.",
+      "{0} is cut off from gossip traffic, so its tasks and those of other nodes can't find each other.",
       hostnameOf(node),
     ),
     evidence,

@@ -21,8 +21,8 @@ export function noManager({ self }: Observation): Finding[] {
       return [
         {
           ...common,
-          message: say("This node is a worker, and workers can't show the swarm."),
-          fix: say('Ask a manager: {0}', managers),
+          message: say("This node is a worker, and only managers can list the swarm's nodes and services."),
+          fix: say('Connect to a manager instead: {0}', managers),
         },
       ];
     }
@@ -31,7 +31,7 @@ export function noManager({ self }: Observation): Finding[] {
         {
           ...common,
           message: say("This engine isn't part of a swarm."),
-          fix: say('Choose the engine of a manager.'),
+          fix: say('Connect to a manager node.'),
           command: 'docker context ls',
         },
       ];

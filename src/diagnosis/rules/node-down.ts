@@ -23,7 +23,7 @@ function findingOf(node: Node, swarm: Observation): Finding {
   const state = [addressesOf(node)[0], node.Status.State, node.Status.Message, node.ManagerStatus?.Reachability];
   const evidence = [verbatim(state.filter(Boolean).join(', '))];
   if (isDown(node) && stranded.length > 0)
-    evidence.push(say('It ran tasks of {0}.', shortList(stranded.map(({ Spec }) => Spec.Name).sort())));
+    evidence.push(say('The node ran tasks of {0}.', shortList(stranded.map(({ Spec }) => Spec.Name).sort())));
 
   const successor = successorOf(node, swarm);
   const command = isDown(node) && !successor ? 'sudo systemctl start docker' : undefined;
@@ -40,7 +40,8 @@ function findingOf(node: Node, swarm: Observation): Finding {
     };
   }
   if (node.ManagerStatus) {
-    if (labels.length > 0) evidence.push(say('It has joined again, without its labels: {0}.', labels.join(', ')));
+    if (labels.length > 0)
+      evidence.push(say('The node has joined the swarm again, without its labels: {0}.', labels.join(', ')));
     const managers = nodes.flatMap(({ ManagerStatus }) => ManagerStatus ?? []);
     const left = managers.filter(({ Reachability }) => Reachability !== 'unreachable').length;
     evidence.push(

@@ -27,13 +27,15 @@ export function staleName(swarm: Observation): Finding[] {
         severity: 'error',
         subject: aboutNetwork(network),
         message: say(
-          'On {0}, a stale record of {1} points to a task that has gone, so some connections fail.',
+          'On the network {0}, a stale DNS record of {1} points to a task that no longer exists, so some connections fail.',
           network.Name,
           shortList(names),
         ),
         evidence: stale
           .slice(0, 5)
-          .map(({ EndpointIP, Name }, index) => say('{0} belonged to {1} on {2}.', EndpointIP, Name, hosts[index]!)),
+          .map(({ EndpointIP, Name }, index) =>
+            say('The address {0} belonged to the task {1} on {2}.', EndpointIP, Name, hosts[index]!),
+          ),
         ...restartEngine(swarm),
         services: (swarm.services ?? []).filter(({ Spec }) => names.has(Spec.Name)).map(({ ID }) => ID),
         cause: swarm.nodes?.find((node) => isDown(node) && hosts.every((host) => addressesOf(node).includes(host)))?.ID,
@@ -51,13 +53,13 @@ function restartEngine(swarm: Observation): Advice {
   if (managers.length > 1 && 2 * remaining <= managers.length)
     return {
       fix: say(
-        'A restart of the engine of {0} removes the record, but the swarm would lose its quorum. First bring back or add a manager.',
+        'Restarting the engine on {0} would remove the stale DNS record, but the swarm would lose its quorum. First bring back or add a manager.',
         node,
       ),
     };
 
   return {
-    fix: say('{0}. Other nodes may have the record too.', [traceCauses['stale-record'].fix({ node })]),
+    fix: say('{0}. Other nodes may have the stale DNS record too.', [traceCauses['stale-record'].fix({ node })]),
     command: 'sudo systemctl restart docker',
   };
 }

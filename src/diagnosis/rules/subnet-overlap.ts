@@ -30,7 +30,9 @@ export function subnetOverlap(swarm: Observation): Finding[] {
               subnet,
               network.Name,
             ),
-            evidence: [say('It covers {0}.', shortList(covered.map(({ label }) => label).sort(), 3))],
+            evidence: [
+              say('The subnet contains these addresses: {0}.', shortList(covered.map(({ label }) => label).sort(), 3)),
+            ],
             ...networkReplacementFix(network, 'subnet-hides-address'),
             services: servicesOn(network, swarm),
           },

@@ -29,7 +29,7 @@ export const crash: ServiceRule = (view) => {
     ...(limit
       ? changeFix(
           view,
-          say('The program was killed, probably at its memory limit of {0}. Raise the limit.', formatSize(limit)),
+          say('The process was killed, probably at its memory limit of {0}. Raise the limit.', formatSize(limit)),
           {
             flags: `--limit-memory ${formatSize(2 * limit)}`,
             key: 'deploy.resources.limits.memory',
@@ -51,19 +51,24 @@ function adviceFor({ last, count }: Failures, status: number, view: ServiceView)
   if (host && log?.some((line) => line.includes('exec format error'))) return { fix: platformFix(last, host) };
   if (status === 255 && count === 1) {
     const fix = say(
-      'Either the program failed, or {0} rebooted: the engine reports 255 then. After a reboot, a service with the restart condition "none" needs a new start.',
+      'Either the process failed, or {0} rebooted, which also gives exit code 255. After a reboot, you have to restart a service with the restart condition "none" yourself.',
       node,
     );
     return !hasError && last.Spec.RestartPolicy?.Condition === 'none' ? restartFix(view, fix) : { fix };
   }
   if (hasError) return { fix: say('Correct the error that the log shows.'), command };
-  if (status === 137) return { fix: say('The program was killed. Check whether {0} ran out of memory.', node) };
+  if (status === 137) return { fix: say('The process was killed. Check whether {0} ran out of memory.', node) };
   if (last.Spec.LogDriver?.Name === 'none')
     return { fix: say('The service discards its output (log driver "none"). Choose another driver to see the error.') };
   if (!log && swarm.logs)
-    return { fix: say("The swarm can't show its output. Look for it on {0}, or where its log driver sends it.", node) };
+    return {
+      fix: say(
+        "The swarm can't show the service's logs. Look for them on {0}, or where its log driver sends them.",
+        node,
+      ),
+    };
   if (log && !log.some((line) => line.trim()))
-    return { fix: say('The program wrote nothing. Run its command by hand, with the same environment and mounts.') };
+    return { fix: say('The process wrote no logs. Run its command by hand, with the same environment and mounts.') };
   return { command };
 }
 
@@ -78,7 +83,7 @@ function overlapOf(last: Task, { service, slots, swarm }: ServiceView): Message[
   return old && data && sharesDataInUpdates(service)
     ? [
         say(
-          'With start-first, the old task on {0} still uses {1}. The order stop-first avoids that.',
+          'With start-first, the old task on {0} still uses {1}. The update order stop-first avoids that.',
           nodeNameOf(swarm, old),
           data,
         ),
@@ -94,13 +99,13 @@ function platformFix(task: Task, node: Node): Message {
   const platforms = imagePlatforms(task);
   return platforms.length > 0
     ? say(
-        "The image is labelled {0}, but its program doesn't run on {1}. Build the program for {2}. A script needs #! in its first line.",
+        "The image declares the platform {0}, but its executable doesn't run on {1}. Build it for {2}. If it is a script, its first line must start with #!.",
         shortList(platforms),
         nodePlatform(node),
         buildTargets(task, [node]),
       )
     : say(
-        'The image is probably built for another platform than {0}. Build it for {1}. A script needs #! in its first line.',
+        'The image is probably built for another platform than {0}. Build it for {1}. If its command is a script, the first line must start with #!.',
         nodePlatform(node),
         buildTargets(task, [node]),
       );

@@ -21,7 +21,7 @@ export function ranBeforeEvidence(task: Task, { service, history }: ServiceView)
   if (isServer(service) || isLabelledOneShot(service) || history.earlierUptime(task) === 0) return [];
   return [
     say(
-      'An earlier version kept running. If this one is meant to end, give the service the label {0}=true.',
+      'An earlier version of the service kept running. If the new version is meant to exit, give the service the label {0}=true.',
       oneShotLabel,
     ),
   ];
@@ -44,7 +44,7 @@ export const earlyExit: ServiceRule = (view) => {
     reason: exitsWith(0, found),
     evidence: [...evidence, ...ranBeforeEvidence(last, view)],
     task: last.ID,
-    ...(publishesPorts(view.service) && { fix: say('Give it a command that stays in the foreground.') }),
+    ...(publishesPorts(view.service) && { fix: say('Give the service a command that stays in the foreground.') }),
   };
 };
 
@@ -61,8 +61,10 @@ export const prunedEnds: ServiceRule = (view) => {
       severity: found.severity,
       reason: say('restarts'),
       message: say('The swarm restarts the tasks of {0}, and its task history is too short to show why.', view.name),
-      evidence: [say('Restarts that the wait has seen: at least {0}', found.count), ...found.evidence],
-      fix: say('Let the swarm keep ended tasks and their logs, and ask again.'),
+      evidence: [say('Restarts seen while waiting: at least {0}', found.count), ...found.evidence],
+      fix: say(
+        'Raise the task history limit, so that the swarm keeps stopped tasks and their logs. Then diagnose again.',
+      ),
       // The command must not lower a limit. A negative limit keeps all tasks.
       command: limit >= 0 && limit < 5 ? 'docker swarm update --task-history-limit 5' : undefined,
     }
@@ -80,13 +82,13 @@ function unclearEnds({ name, history, slots, swarm }: ServiceView): Symptom | un
     severity: ends.length > 1 && !suggestsRepeats(last) ? 'warning' : 'note',
     reason: say('periodic, or unhealthy'),
     message: say(
-      "{0} exits with 0 and starts again. The swarm doesn't show whether that is periodic work, or whether its image's health check stops it.",
+      "{0} exits with 0 and starts again. The swarm doesn't show whether it is a periodic job, or whether its image's health check stops it.",
       name,
     ),
     evidence: taskEvidence(last, swarm),
     task: last.ID,
     fix: say(
-      'Give it the label {0}=true if its tasks are meant to end, or {0}=false if they should keep running.',
+      'Give the service the label {0}=true if its tasks are meant to exit, or {0}=false if they should keep running.',
       oneShotLabel,
     ),
   };
@@ -107,8 +109,11 @@ function repeats({ name, slots }: ServiceView): Symptom | undefined {
     code: 'exit-loop',
     severity: 'note',
     reason: say('repeats'),
-    message: say('{0} ends and starts again within a minute. That suits periodic work, but not a server.', name),
+    message: say(
+      '{0} exits and restarts within a minute. That is normal for a periodic job, but not for a server.',
+      name,
+    ),
     evidence: [],
-    fix: say('If it is a server, give it a command that stays in the foreground.'),
+    fix: say('If the service is a server, give it a command that stays in the foreground.'),
   };
 }

@@ -19,8 +19,11 @@ export function withRestart(view: ServiceView, symptom: Symptom): Symptom {
   if (returned)
     return {
       ...symptom,
-      evidence: [...symptom.evidence, say('It uses {0}, which has started since the last attempt.', returned)],
-      ...restartFix(view, say('It probably failed while {0} was down. Start it again.', returned)),
+      evidence: [
+        ...symptom.evidence,
+        say('The service depends on {0}, which has started since the service last tried to run.', returned),
+      ],
+      ...restartFix(view, say('The service probably failed while {0} was down. Start it again.', returned)),
     };
   const attempts = last.Spec.RestartPolicy?.MaxAttempts;
   if (!attempts || isJob(view.service)) return symptom;
@@ -28,11 +31,11 @@ export function withRestart(view: ServiceView, symptom: Symptom): Symptom {
     view,
     joinSentences(
       symptom.fix,
-      say('Its attempts are used up (max_attempts: {0}), so restart it afterwards.', attempts),
+      say('The service has used up its restart attempts (max_attempts: {0}), so restart it after the fix.', attempts),
     ),
   );
   return symptom.command
-    ? { ...symptom, fix: joinSentences(fix, command !== undefined && say('For that, run: {0}', command)) }
+    ? { ...symptom, fix: joinSentences(fix, command !== undefined && say('To restart the service, run: {0}', command)) }
     : { ...symptom, fix, command };
 }
 

@@ -55,15 +55,19 @@ export const missingTasks: ServiceRule = (view) => {
           ...(task.Status.State === 'shutdown'
             ? [say('The swarm stops a task when its node reboots, fails or is drained.')]
             : []),
-          say('The restart policy (condition {0}) starts no further task.', condition),
+          say('The restart policy (condition {0}) allows no more restarts.', condition),
         ]
       : [],
     ...(condition !== 'any' && isServer(service)
       ? changeFix(
           view,
           publishesPorts(service)
-            ? say('It publishes a port, so it should always run. Let the swarm restart it.')
-            : say('Its label says that it should always run. Let the swarm restart it.'),
+            ? say(
+                'The service publishes a port, so it should always run. Change its restart policy, so that the swarm restarts it.',
+              )
+            : say(
+                "The service's label says that it should always run. Change its restart policy, so that the swarm restarts it.",
+              ),
           {
             flags: `${sharesDataInUpdates(service) ? '--update-order stop-first ' : ''}--restart-condition any`,
             key: 'deploy.restart_policy.condition',
@@ -96,7 +100,7 @@ const quitSymptom = (task: Task, view: ServiceView): Symptom => ({
   ),
   evidence: [...taskEvidence(task, view.swarm), ...ranBeforeEvidence(task, view)],
   task: task.ID,
-  fix: say('Give it a command that stays in the foreground.'),
+  fix: say('Give the service a command that stays in the foreground.'),
 });
 
 /** True if the orchestrator hasn't yet noticed that the task has ended. */

@@ -60,7 +60,7 @@ function obstacleOf(task: Task, needs: Requirements, candidates: readonly Candid
     if (!successor || labels.length === 0) continue;
     return {
       reason: say('{0} has lost its labels', hostnameOf(node)),
-      fix: say('Give the new entry its labels again.'),
+      fix: say('Add the labels to the rejoined node again.'),
       command: labelCommand(labels, successor),
       cause: node.ID,
     };
@@ -81,7 +81,7 @@ function obstacleOf(task: Task, needs: Requirements, candidates: readonly Candid
     );
     return {
       reason: say('its image is only for {0}', platforms),
-      fix: say('Build it for {0}, or add a node with the platform {1}.', targets, platforms),
+      fix: say('Build the image for {0}, or add a node with the platform {1}.', targets, platforms),
     };
   }
   const { node, failed } = nearest;
@@ -91,7 +91,7 @@ function obstacleOf(task: Task, needs: Requirements, candidates: readonly Candid
     return node.Status.State === 'ready'
       ? {
           reason,
-          fix: say('Let {0} take tasks again.', hostname),
+          fix: say('Set the availability of {0} to active.', hostname),
           command: `docker node update --availability active ${quoteIfNeeded(hostname)}`,
         }
       : { reason, fix: say('Start {0} and its engine.', hostname), cause: node.ID };
@@ -113,7 +113,7 @@ function obstacleOf(task: Task, needs: Requirements, candidates: readonly Candid
       return {
         reason,
         fix: say(
-          'Add a node, or run fewer replicas. With a higher limit, tasks on one node would write to {0} at once, which destroys a database.',
+          'Add a node, or run fewer replicas. With a higher limit of replicas per node, tasks on one node would write to {0} at once, which corrupts a database.',
           shared,
         ),
       };
@@ -143,12 +143,13 @@ function unmetConstraint(all: readonly string[], candidates: readonly Candidate[
   const label = (node: string) =>
     `docker node update --label-add ${quoteIfNeeded(`${key}=${value}`)} ${quoteIfNeeded(node)}`;
   const data = shortList(localSources(view.service));
-  if (!data) return { reason, fix: say('Give a node the label, or remove the constraint.'), command: label('NODE') };
+  if (!data)
+    return { reason, fix: say('Add the required label to a node, or remove the constraint.'), command: label('NODE') };
   const ran = view.slots.flatMap(({ tasks }) => tasks.find(hadContainer) ?? []);
   const homes = [...new Set(ran.map((task) => nodeNameOf(view.swarm, task)))];
   return {
     reason,
-    fix: say("Give the label to the node that has the data in {0}. Another node doesn't have it.", data),
+    fix: say("Add the label to the node that has the data in {0}. The other nodes don't have that data.", data),
     command: label(homes.length === 1 ? homes[0]! : 'NODE'),
   };
 }
@@ -194,7 +195,10 @@ function shortage(
         reason: task.NodeID
           ? say("{0} doesn't offer {1}", hostnameOf(best.node), kind)
           : say('no node offers {0}', kind),
-        fix: say('List {0} under node-generic-resources in daemon.json of a node that has it, or reserve none.', kind),
+        fix: say(
+          'List {0} under node-generic-resources in daemon.json of a node that has it, or remove the reservation.',
+          kind,
+        ),
       };
     const hostname = hostnameOf(best.node);
     return {
@@ -204,14 +208,14 @@ function shortage(
             reason: say('no node has {0}', text(need)),
             evidence: [
               say(
-                'It needs {0}; {1} has the most, {2} free.',
+                'The task needs {0}, but the best node, {1}, has only {2} free.',
                 text(need),
                 hostname,
                 text(Math.max(0, free(best.info))),
               ),
             ],
           }),
-      ...changeFix(view, say('Reserve less, or add a node with enough resources.'), {
+      ...changeFix(view, say('Lower the reservation, or add a node with enough resources.'), {
         flags,
         key: `deploy.resources.reservations.${key}`,
       }),

@@ -43,7 +43,7 @@ export const slowStart: ServiceRule = ({ name, slots, swarm }) => {
       ? {
           evidence: [healthCheckEvidence(task), ...taskEvidence(task, swarm)],
           task: task.ID,
-          fix: say("Its health check hasn't passed yet. Read the check's output on {0}.", node),
+          fix: say("The task's health check hasn't passed yet. Read the check's output on {0}.", node),
           command: healthCommandOf(task),
         }
       : { evidence: taskEvidence(task, swarm), command: 'journalctl -u docker -n 100' }),

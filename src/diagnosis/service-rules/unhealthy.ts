@@ -9,7 +9,7 @@ import { localhostAdvice } from '../localhost';
 import { isJob } from '../observation';
 import type { ServiceRule, ServiceView } from '../slots';
 
-const labelHint = say('If its tasks are meant to end, give the service the label {0}=true.', oneShotLabel);
+const labelHint = say("If the service's tasks are meant to exit, give it the label {0}=true.", oneShotLabel);
 
 /** Finds tasks that the engine stops because their health check fails. */
 export const unhealthy: ServiceRule = (view) => {
@@ -24,7 +24,7 @@ export const unhealthy: ServiceRule = (view) => {
     reason: isInferred ? say('probably unhealthy') : say('unhealthy'),
     message: isInferred
       ? say(
-          'The health check of {0} probably fails: its tasks end with 0 once the check has had time to fail.',
+          'The health check of {0} probably fails: its tasks exit with 0 at about the time when a failing check would stop them.',
           view.name,
         )
       : cause.message,
@@ -53,7 +53,7 @@ function stoppedForGood({ service, history, slots, swarm }: ServiceView) {
   return {
     last: run.task,
     severity: failed ? ('error' as const) : ('warning' as const),
-    evidence: [...taskEvidence(run.task, swarm), say('The restart policy starts no further task.')],
+    evidence: [...taskEvidence(run.task, swarm), say('The restart policy allows no more restarts.')],
   };
 }
 

@@ -29,13 +29,13 @@ export function dailyAliases(): DailyAlias[] {
   return [
     alias('drls', t('Lists the services'), 'docker service ls'),
     alias('drps SERVICE', t('Lists the current tasks of a service'), 'docker service ps -f desired-state=running "$@"'),
-    alias('drfailed SERVICE', t('Lists failed tasks with their whole errors'), `${failures} "$@" | grep .`, {
+    alias('drfailed SERVICE', t('Lists failed tasks with their full error messages'), `${failures} "$@" | grep .`, {
       powershell: `${failures} @args | Where-Object { $_ }`,
     }),
     alias('drlogs SERVICE', t('Follows the logs of a service'), 'docker service logs --follow --tail 50 "$@"'),
     alias(
       'drsh SERVICE [SHELL]',
-      t('Opens a shell in a task on this node, or names the nodes that have one'),
+      t('Opens a shell in a task on this node, or lists the nodes that run the service'),
       `local id="$(${container('$1')})"; if [ -n "$id" ]; then docker exec -it "$id" "\${2:-sh}"; else echo ${notHere}; ${places} "$1"; return 1; fi`,
       {
         fish: `set -l id (${container('$argv[1]')}); set -a argv sh; if test -n "$id"; docker exec -it $id $argv[2]; else; echo ${notHere}; ${places} $argv[1]; return 1; end`,
@@ -48,7 +48,7 @@ export function dailyAliases(): DailyAlias[] {
     alias('drrollback SERVICE', t('Undoes the last update'), 'docker service rollback "$@"'),
     alias(
       'drvip SERVICE',
-      t('Prints the virtual addresses of a service'),
+      t('Prints the virtual IPs of a service'),
       `docker service inspect --format '{{range .Endpoint.VirtualIPs}}{{.Addr}} {{end}}' "$@"`,
     ),
     alias(
@@ -63,6 +63,6 @@ export function dailyAliases(): DailyAlias[] {
       t('Moves the tasks of a node to other nodes'),
       'docker node update --availability drain "$@"',
     ),
-    alias('dractive NODE', t('Lets a node take tasks again'), 'docker node update --availability active "$@"'),
+    alias('dractive NODE', t('Lets a node accept tasks again'), 'docker node update --availability active "$@"'),
   ];
 }

@@ -38,7 +38,7 @@ async function confirmAliasText(text: string): Promise<string | undefined> {
   const right = t('Use {0}', mistake.right);
   const keep = t('Keep It as It Is');
   const why = t(
-    '"{0}" prints a table, and "{1}" gets all its words, such as REPOSITORY and latest. Add -q to print only the IDs.',
+    '"{0}" prints a table, so "{1}" receives every word of it as an argument, such as REPOSITORY. Add -q to print only the IDs.',
     mistake.list,
     mistake.command,
   );
@@ -53,14 +53,14 @@ async function edit(name: string | undefined): Promise<void> {
     name ??
     (await vscode.window.showInputBox({
       title,
-      prompt: t('Word that you will type'),
+      prompt: t('Name of the alias, as you will type it'),
       placeHolder: 'drit',
       validateInput: (value) => (/^[\w.+-]+$/.test(value) ? undefined : t('Letters, digits, and . _ + - only')),
     }));
   if (called === undefined) return;
   const text = await vscode.window.showInputBox({
     title,
-    prompt: t('Command behind {0}. With "$1" or "$@" in it, it becomes a function.', called),
+    prompt: t('Command that {0} runs. If it contains "$1" or "$@", the alias becomes a shell function.', called),
     placeHolder: 'docker exec -it',
     value: new Map(Object.entries({ ...suggestedAliases(), ...own })).get(called) ?? '',
     validateInput: (value) => (value.trim() === '' ? t('A command, such as docker exec -it') : undefined),

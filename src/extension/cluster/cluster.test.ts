@@ -160,8 +160,8 @@ describe("the editor's session with a cluster", () => {
     await session.clientForCommand().nodes.list();
     const present = { 'user-agent': 'Swarmscope' };
     expect(heard).toEqual([moment, present, present, moment, {}, {}]);
-    await expect(command.services.remove('web')).rejects.toThrow('shows another swarm now');
-    await expect(command.containers.list()).rejects.toThrow('shows another swarm now');
+    await expect(command.services.remove('web')).rejects.toThrow('switched to another swarm');
+    await expect(command.containers.list()).rejects.toThrow('switched to another swarm');
     expect(heard).toHaveLength(6);
   });
 

@@ -21,7 +21,7 @@ export function rememberConnection(state: vscode.Memento, place: RealTarget | un
 async function placeOf(label: string, isAddress: boolean): Promise<RealTarget> {
   if (isAddress) return { label, endpoint: { host: label } };
   const context = (await listDockerContexts()).find(({ name }) => name === label);
-  if (!context) throw new Error(t('Its context doesn’t exist any more, or its address needs a password.'));
+  if (!context) throw new Error(t('The Docker context no longer exists, or the swarm’s address needs a password.'));
   return { label, endpoint: context.endpoint };
 }
 

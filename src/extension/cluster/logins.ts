@@ -41,7 +41,7 @@ export async function loginsFor(
     const key = JSON.stringify([realLabel, swarm, server]);
     let sends = withRegistryAuth ?? choices()[key] ?? (isProgram ? false : undefined);
     if (sends === false) continue;
-    const without = t('Continue Without It');
+    const without = t('Continue Without Login');
     const login = await read(image).catch(messageOf);
     if (typeof login === 'string') {
       if (isProgram) throw new Error(login);
@@ -52,7 +52,7 @@ export async function loginsFor(
     if (sends === undefined) {
       const send = t('Send Login');
       const detail = t(
-        'The swarm stores it, and its nodes pull private images with it. Swarmscope remembers your answer for this swarm and registry.',
+        'The swarm stores your registry login, and its nodes pull private images with it. Swarmscope remembers your answer for this swarm and registry.',
       );
       const question = t('Send your login for {0} to the real swarm {1}?', login.registry, real);
       const chosen = await vscode.window.showWarningMessage(question, { modal: true, detail }, send, without);

@@ -19,7 +19,7 @@ export interface Access {
 }
 
 const readOnlyText = (label: string): string =>
-  t('The connection to {0} is read only. To allow changes, click READ ONLY in the status bar.', label);
+  t('The connection to {0} is read-only. To allow changes, click READ ONLY in the status bar.', label);
 
 /** Wraps a transport so that it refuses changes while the access is read only. */
 export function withAccess(transport: Transport, access: Access): Transport {

@@ -59,7 +59,7 @@ export function notifyNotReplayed(requests: readonly string[]): void {
   void notify(
     'warning',
     t(
-      'Some changes from before the last stop have no effect in the restored swarm: {0}',
+      'Some changes from your last session couldn’t be applied to the restored swarm: {0}',
       requests.slice(0, 3).join('; '),
     ),
   );

@@ -156,7 +156,7 @@ async function restore(
 ): Promise<HostedSimulation> {
   const abort = new AbortController();
   const stopped = options.file === undefined ? undefined : await findStuckEntry(file);
-  const skip = t('Open Without It');
+  const skip = t('Skip This Change');
   let report: (share: number) => void = () => {};
   const progress = (share: number) => report(share);
   const opened = openInBackground(
@@ -183,9 +183,10 @@ async function restore(
       return settled;
     });
     if (stopped) {
-      const text = t('Last time, restoring the swarm didn’t get past {0}.', stopped.name);
+      const text = t('Last time, restoring the swarm got stuck at this change: {0}.', stopped.name);
       void notify('warning', text, skip).then((chosen) => {
-        if (chosen && isOpen) void notify('information', t('The swarm has opened meanwhile, so nothing was left out.'));
+        if (chosen && isOpen)
+          void notify('information', t('The swarm has finished loading in the meantime, so no change was skipped.'));
         else if (chosen) abort.abort(skip);
       });
     }
@@ -198,7 +199,7 @@ async function restore(
       void notify(
         'warning',
         t(
-          'The saved swarm stays as it is: {0}. This window starts with a new one, which it doesn’t save.',
+          'The saved swarm can’t be opened, and stays as it is: {0}. This window starts with a new swarm, which won’t be saved.',
           error.message,
         ),
       );
@@ -225,7 +226,7 @@ async function openFollower(
 ): Promise<OpenCluster> {
   const { lines, read } = await readNewLines(file);
   const simulation = await openInBackground({ paused: true, journal: lines, beside: file });
-  const why = t('Another window has this swarm: change it there, or close that window.');
+  const why = t('Another window controls this swarm. Make your change there, or close that window.');
   log.info('another window has the swarm of this place; this one shows it');
   const takeOver = async (force: boolean): Promise<boolean> => {
     if (takeover.held) return true;
@@ -238,7 +239,7 @@ async function openFollower(
   const shown = mirrorJournal(asReadOnlyCluster(simulation, why), simulation, file, read, async () => {
     // A window that was closed must not take over a swarm.
     if (!(await isWindowAlive()) || !(await takeOver(false).catch(() => false))) return false;
-    void notify('information', t('The other window was closed: this one has the swarm now.'));
+    void notify('information', t('The other window was closed, so this window now controls the swarm.'));
     return true;
   });
   return { ...shown, takeOver: async () => void (await takeOver(true)) };
@@ -282,20 +283,25 @@ async function claim(
     if (release) return { file, release };
   } catch (error) {
     log.warn(`nothing can be written to ${file}: ${error}`);
-    const text = t('Can’t save the swarm: {0}. It lasts until you close this window.', fileErrorText(error as Error));
+    const text = t(
+      'Can’t save the swarm: {0}. The swarm will be lost when you close this window.',
+      fileErrorText(error as Error),
+    );
     void notify('warning', text);
     return { file };
   }
   if (fresh) {
     void notify(
       'warning',
-      t('This window starts with a new swarm that it doesn’t save, because another window has the saved one.'),
+      t('Another window is using the saved swarm, so this window starts with a new swarm, which won’t be saved.'),
     );
     return undefined;
   }
   const over = t('Take Over');
   const startNew = t('New Swarm Here');
-  const text = t('Another window has this swarm. This one shows it, and takes over when the other one is closed.');
+  const text = t(
+    'Another window controls this swarm. This window only shows it, and takes over when the other window is closed.',
+  );
   void notify('information', text, over, startNew).then((chosen) => {
     if (chosen === over) void vscode.commands.executeCommand('swarmscope.takeOver');
     if (chosen === startNew) void vscode.commands.executeCommand('swarmscope.startOver', {});

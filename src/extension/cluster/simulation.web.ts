@@ -99,7 +99,7 @@ export const simulationOpener: typeof machine.simulationOpener = ({ context, log
       void notify(
         'warning',
         t(
-          'The saved swarm stays as it is: {0}. This window starts with a new one, which it doesn’t save.',
+          'The saved swarm can’t be opened, and stays as it is: {0}. This window starts with a new swarm, which won’t be saved.',
           error.message,
         ),
       );
@@ -119,7 +119,7 @@ export const simulationOpener: typeof machine.simulationOpener = ({ context, log
         isSaving = false;
         log.error(`the journal cannot be written: ${error}`);
         const why = fileErrorText(error as Error);
-        void notify('warning', t('Can’t save the swarm: {0}. It lasts until you close this window.', why));
+        void notify('warning', t('Can’t save the swarm: {0}. The swarm will be lost when you close this window.', why));
       }
     };
     /** Queues the writes; each one saves the whole journal. */

@@ -34,14 +34,16 @@ export function stoppedText(app: App, { sent, failed, unsent, conflicts }: Appli
     const why = engineWords(messageOf(error)).replace(/\.$/, '');
     return isRefusal(error)
       ? t('The engine refused the change to {0}: {1}.', step.name, why)
-      : t('The change to {0} may not have arrived: {1}.', step.name, why);
+      : t('The change to {0} may not have reached the swarm: {1}.', step.name, why);
   });
   if (conflicts.length > 0)
-    sentences.push(t('This has changed in the meantime: {0}.', conflictLines(conflicts, knownObjects(app)).join('; ')));
+    sentences.push(
+      t('These objects have changed in the meantime: {0}.', conflictLines(conflicts, knownObjects(app)).join('; ')),
+    );
 
   const nameOf = ({ action, name }: Step) => (action === 'remove' ? t('the removal of {0}', name) : name);
-  if (sent.length > 0) sentences.push(t('Sent: {0}.', sent.map(nameOf).join(', ')));
-  if (unsent.length > 0) sentences.push(t('Not sent: {0}.', unsent.map(nameOf).join(', ')));
+  if (sent.length > 0) sentences.push(t('Changes sent: {0}.', sent.map(nameOf).join(', ')));
+  if (unsent.length > 0) sentences.push(t('Changes not sent: {0}.', unsent.map(nameOf).join(', ')));
   return sentences.join(' ');
 }
 

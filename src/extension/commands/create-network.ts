@@ -99,7 +99,7 @@ function questions(app: App): WizardQuestion<NetworkForm>[] {
       correct(text) {
         const meant = suggestSubnet(text);
         const why = /\/\d/.test(text)
-          ? t('A subnet starts at its first address.')
+          ? t('Write the subnet with its network address, which is the first address of the range.')
           : t('A subnet needs a prefix length.');
         return meant === undefined ? undefined : { text: meant, why };
       },
@@ -109,7 +109,7 @@ function questions(app: App): WizardQuestion<NetworkForm>[] {
     {
       kind: 'input',
       title: t('Gateway'),
-      prompt: t('Address of the gateway in the subnet. Leave it empty for the first one.'),
+      prompt: t('Address of the gateway in the subnet. Leave it empty to use the subnet’s first address.'),
       when: (form) => !!form.subnet,
       value: (form) => form.gateway ?? '',
       check: (text, form) => checkGateway(form.subnet ?? '')(text),
@@ -125,7 +125,7 @@ function questions(app: App): WizardQuestion<NetworkForm>[] {
         ...(form.driver === 'overlay'
           ? [{ label: t('Encrypted'), value: 'encrypted', detail: t('Encrypts the traffic between the nodes') }]
           : []),
-        { label: t('Attachable'), value: 'attachable', detail: t('Lets containers outside of services join') },
+        { label: t('Attachable'), value: 'attachable', detail: t('Lets standalone containers join the network') },
         { label: t('Internal'), value: 'internal', detail: t('Cuts the network off from the outside world') },
       ],
       value: (form) => (['encrypted', 'attachable', 'internal'] as const).filter((option) => form[option]),

@@ -60,7 +60,10 @@ const create = (kind: ContentKind) => async (app: App, input: CommandInput) => {
       title: formTitle(app, kind === 'secret' ? t('Create Secret') : t('Create Config')),
       state: contentFormOf({}, ''),
       questions: [
-        nameQuestion<ContentForm>(await takenNames(app, kind), t('Services use it by this name')),
+        nameQuestion<ContentForm>(
+          await takenNames(app, kind),
+          t('Name that services use to refer to the secret or config'),
+        ),
         ...contentQuestions(kind),
       ],
       command: (form) => contentCommand(kind, form),
@@ -141,7 +144,7 @@ async function moveUsers(client: EngineClient, kind: ContentKind, from: Version,
     const { Version, Spec } = await client.services.inspect(id);
     await client.services.update(id, Version.Index, withVersion(Spec, from.id, to));
   }).catch((error: unknown) => {
-    throw new Error(t('{0} exists, but some services still use {1}: {2}', to.name, from.name, messageOf(error)));
+    throw new Error(t('{0} was created, but some services still use {1}: {2}', to.name, from.name, messageOf(error)));
   });
   return users.map(({ id }) => id);
 }
@@ -160,14 +163,14 @@ const rotate = (kind: ContentKind) => async (app: App, input: CommandInput) => {
   const users = await usersOf(client, kind, old);
   const specs = [...(users?.keys() ?? [])].map(({ Spec }) => Spec);
   const inStack = specs.some(({ Labels }) => Labels?.[stackLabel])
-    ? t('Put the new name into the stack file, or its next deployment takes the old one.')
+    ? t('Put the new name into the stack file, or its next deployment goes back to the old name.')
     : '';
 
   const track: AfterWrite<Rotation> = ({ name, services }, sent) => {
     // Undo keeps the new version, because a secret's content can't be read back.
     const updates = sent.filter(({ action }) => action === 'update');
     const undo = {
-      text: `${t('{0} replaces {1}, which stays for a rollback.', name, old.name)} ${inStack}`.trim(),
+      text: `${t('{0} replaces {1}, which is kept so that you can roll back.', name, old.name)} ${inStack}`.trim(),
       run: () =>
         undoWrite(app, client, updates, (ids) => trackChange(app, input, ids, t('Rolling back {0}', old.name))),
     };
@@ -180,7 +183,7 @@ const rotate = (kind: ContentKind) => async (app: App, input: CommandInput) => {
       const { ID } = await to[`${kind}s`].create({ ...spec, Name: name, Data });
       return { [kind]: ID, name, services: await moveUsers(to, kind, old, { id: ID, name }) };
     };
-    return sendWrite(app, client, input.asking(t('Rotate {0}, {1}?', old.name, usersText(users))), write, track);
+    return sendWrite(app, client, input.asking(t('Rotate {0} ({1})?', old.name, usersText(users))), write, track);
   };
 
   const state = contentFormOf({ ...input.form, name: input.text('newName') }, nextName(old.name, taken));

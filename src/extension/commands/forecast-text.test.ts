@@ -116,7 +116,7 @@ it('the forecast describes scaling to 0, scaling down and a new password, and hi
   );
   const text = await dialog(update('web', contain({ Env: ['DB_PASSWORD=hunter33'] })));
   expect(text).toMatch(
-    /at least 2 of 3 running.*No data stays.*DB_PASSWORD: \(hidden\) → \(hidden\).*whether the programs of web work/s,
+    /at least 2 of 3 running.*No data stays.*DB_PASSWORD: \(hidden\) → \(hidden\).*whether the applications in web work/s,
   );
   expect(text).not.toContain('hunter');
 });
@@ -178,7 +178,7 @@ it('the forecast for demoting a manager counts the remaining ones, and shows a r
   await swarm.close();
   await open([]);
   expect(await dialog(node('swarm-1', { Role: 'worker' }))).toMatch(
-    /refused this:\nattempting to demote the last manager/,
+    /refused the change:\nattempting to demote the last manager/,
   );
 });
 
@@ -196,7 +196,7 @@ it("a forecast's requests can use objects that earlier ones create, and can remo
   expect(await swarm.client.services.list()).toEqual([]);
   await make([create]);
   expect(await dialog(async ({ networks }) => networks.remove((await networks.inspect('shop_back')).Id))).toMatch(
-    /refused this:\n.*network shop_back is in use by service shop_web/,
+    /refused the change:\n.*network shop_back is in use by service shop_web/,
   );
   const text = await dialog((client) => removeStack(client, 'shop', { out() {}, err() {} }));
   expect(text).toMatch(/shop_web goes down: its 2 tasks stop\..*shop_key is removed/s);

@@ -100,7 +100,7 @@ function dangerSections({ forecast: plan, warning, deletesData }: Findings): Sec
     losesQuorum(plan) ? quorumLines(plan) : [],
     titled(t('Data that stays behind:'), harmLines(dataFacts(data))),
     harmLines(lasting.map((outage) => outageFact(outage, plan))),
-    titled(t('The copy of the swarm refused this:'), [...truncate(refused), ...refusalNotes]),
+    titled(t('The copy of the swarm refused the change:'), [...truncate(refused), ...refusalNotes]),
     deleted,
     harmLines(failures),
     titled(t('Connections that break:'), harmLines(broken)),
@@ -137,9 +137,9 @@ function remarkSections(plan: Plan): Section[] {
   const flaws = [...flawsOf(plan, 'error').filter(({ isNew }) => !isNew), ...flawsOf(plan, 'warning')];
   const warnings = [
     ...warningTexts(plan).others,
-    ...brokenConnectionsOf(plan, false).map(({ message }) => t('Fails already: {0}', message)),
+    ...brokenConnectionsOf(plan, false).map(({ message }) => t('Already failing: {0}', message)),
     ...flaws.map(({ message }) => message),
-    ...unexplainedNames(plan).map(({ name, from }) => t('{0} no longer finds the name {1}.', from, name)),
+    ...unexplainedNames(plan).map(({ name, from }) => t('{0} can no longer resolve the name {1}.', from, name)),
   ];
   return [
     titled(t('Connections that change:'), harmLines(changed)),
@@ -186,7 +186,7 @@ const outageFact = (outage: Outage, plan: Plan): Fact => ({
 function outageLine({ service, milliseconds }: Outage, { rollouts }: Plan): string {
   if (milliseconds !== undefined)
     return t(
-      '{0} is down until a new task runs: {1} s in the copy.',
+      '{0} is down until a new task runs: {1} s in the simulation.',
       service,
       Math.max(1, Math.round(milliseconds / 1_000)),
     );
@@ -217,6 +217,6 @@ export function quorumLines({ quorum, losesManager }: Plan): string[] {
       t('The swarm loses its quorum if one manager fails.'),
       t('The swarm keeps its quorum if one manager fails.'),
     ][Math.max(0, spare + 1)] ?? t('The swarm keeps its quorum if {0} managers fail.', spare),
-    ...(losesManager ? [t('The editor is connected to this node, and then can’t show the swarm.')] : []),
+    ...(losesManager ? [t('The editor is connected to this node, so it can’t show the swarm after this change.')] : []),
   ];
 }

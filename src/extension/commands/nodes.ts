@@ -48,7 +48,7 @@ export function setAvailability(availability: NodeAvailability) {
       const names = joinObjectNames(changed);
       const text =
         changed.length > 1
-          ? t('The nodes {0} are set to "{1}".', names, availability)
+          ? t('The availability of the nodes {0} is now "{1}".', names, availability)
           : availabilityText(availability, names);
       notifyWithUndo(app.log, text, () => undoWrite(app, client, sent));
     });
@@ -98,7 +98,7 @@ export async function editNodeLabels(app: App, input: CommandInput): Promise<Don
       if (changedEntries('label', before, labels).length === 0) return undefined;
       const confirmation = input.asking(t('Change the labels of {0}?', object.name));
       return sendWrite(app, client, confirmation, change(before, labels), (_, sent) =>
-        notifyWithUndo(app.log, t('The labels of {0} are changed.', object.name), () => undoWrite(app, client, sent)),
+        notifyWithUndo(app.log, t('The labels of {0} were changed.', object.name), () => undoWrite(app, client, sent)),
       );
     },
   });
@@ -181,7 +181,7 @@ export async function addNode(app: App, input: CommandInput): Promise<Added | un
       {
         kind: 'input',
         title: t('Name'),
-        prompt: t('Host name of the new node. Leave it empty for the next number.'),
+        prompt: t('Host name of the new node. Leave it empty to get a numbered name.'),
         value: ({ name }) => name,
         check: (text) => {
           if (text === '') return undefined;
@@ -211,7 +211,7 @@ export async function removeNode(app: App, input: CommandInput): Promise<Done | 
     objects.length > 1
       ? t('Remove the nodes {0} from the swarm?', names)
       : t('Remove the node {0} from the swarm?', names);
-  const detail = t('The tasks there stop. The swarm starts replicated tasks again on other nodes.');
+  const detail = t('The tasks on a removed node stop. The swarm starts replicated tasks again on other nodes.');
   const write: Write = ({ nodes }) =>
     actOnEach(objects, ({ id }) => nodes.remove(id, !input.form || input.flag('force')));
   const finish = async (removed: readonly { readonly name: string }[]): Promise<Done> => {

@@ -113,19 +113,19 @@ async function askAndConnect(app: App): Promise<{ label: string } | undefined> {
       {
         kind: 'pick',
         title: '',
-        prompt: t('Choose the access. You can switch it later in the status bar.'),
+        prompt: t('Choose whether Swarmscope may change this swarm. You can switch later in the status bar.'),
         items: () => [
           {
             label: t('Read only'),
             value: 'read',
             icon: 'lock',
-            detail: t('Look, follow logs and plan. Swarmscope sends no change.'),
+            detail: t('View the swarm, follow logs and run plans. Swarmscope changes nothing.'),
           },
           {
             label: t('Allow changes'),
             value: 'write',
             icon: 'unlock',
-            detail: t('Also deploy, scale, update and remove.'),
+            detail: t('You can also deploy, scale, update and remove services.'),
           },
         ],
         value: () => [],

@@ -33,7 +33,7 @@ async function askSpeed(app: App): Promise<LabClock | undefined> {
   const now = speedOf(app);
   const picked = await vscode.window.showQuickPick(
     speeds.map((speed) => ({ label: speedText(speed), description: speed === now ? t('now') : '', speed })),
-    { placeHolder: t('Speed of the swarm’s time') },
+    { placeHolder: t('Speed of simulated time') },
   );
   return picked && setPace(app, { speed: picked.speed, paused: false });
 }
@@ -89,7 +89,7 @@ async function timeActions(app: App): Promise<void> {
     { label: `$(dashboard) ${t('Speed…')}`, description: speedText(speedOf(app)), run: () => askSpeed(app) },
     { label: `$(history) ${t('Timeline')}`, run: run('showTimeline') },
     { label: `$(history) ${t('History of a service, node or task…')}`, run: run('showHistory') },
-    ...(app.readOnly ? [] : [{ label: `$(trash) ${t('Delete old timelines…')}`, run: run('removeHistories') }]),
+    ...(app.readOnly ? [] : [{ label: `$(trash) ${t('Remove old histories…')}`, run: run('removeHistories') }]),
     separator,
     ...(hasMachine
       ? [
@@ -102,7 +102,7 @@ async function timeActions(app: App): Promise<void> {
     { label: `$(debug-restart) ${t('Start over…')}`, run: run('startOver') },
   ];
   const picked = await vscode.window.showQuickPick(actions, {
-    title: t('Time of the swarm: {0}', formatDateTime(app.model.now())),
+    title: t('Simulated time: {0}', formatDateTime(app.model.now())),
   });
   try {
     await picked?.run();

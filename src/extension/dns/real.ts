@@ -26,9 +26,9 @@ export function realSwarm(app: App, name: string): RealSwarm {
     async ask(question, signal) {
       isConfirmed ||= await confirm(
         t('Ask the DNS of the real swarm {0}?', name),
-        t('Ask for Real'),
+        t('Ask the Real Swarm'),
         t(
-          'Each question runs as a short job of the image {0}, on the node and networks of the chosen task. The job is removed afterwards. You confirm this once for each connection.',
+          'Each DNS query runs as a short job with the image {0}, on the node and networks of the chosen task. The job is removed afterwards. You confirm this once each time you connect.',
           probeImage,
         ),
       );

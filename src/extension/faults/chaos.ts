@@ -23,7 +23,7 @@ export function chaosCommand(app: App): Command {
   const reports = new Map<string, ChaosResult>();
   const pages = new MarkdownPages(app, 'swarmscope-chaos', async (key) => {
     const report = reports.get(key);
-    return report ? chaosPage(report) : t('This report no longer exists. Run it again with the same seed.');
+    return report ? chaosPage(report) : t('This report no longer exists. Run the chaos test again with the same seed.');
   });
   return {
     id: 'runChaos',
@@ -50,7 +50,7 @@ export function chaosCommand(app: App): Command {
 async function askMinutes(): Promise<{ readonly minutes: number } | undefined> {
   const items = [10, 30, 120].map((minutes) => ({ label: t('{0} minutes', minutes), minutes }));
   return vscode.window.showQuickPick(items, {
-    placeHolder: t('Duration in swarm time. Chaos runs on a copy, so your swarm stays as it is.'),
+    placeHolder: t('Duration in simulated time. The chaos test runs on a copy, so your swarm stays as it is.'),
   });
 }
 
@@ -109,7 +109,7 @@ async function run(
   };
   const profile = await profileOf(app.client);
   const state = app.real === undefined ? await app.client.lab.state() : undefined;
-  const title = t('Chaos on a copy of the swarm');
+  const title = t('Running a chaos test on a copy of the swarm');
   return notifyProgress({ title, cancellable: true }, async (progress, signal) => {
     let shown = 0;
     const report = await trials.run(

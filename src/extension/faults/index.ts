@@ -22,13 +22,14 @@ const times = (factor: number): string => t('{0} times as slow', factor);
 
 const cut: FaultPrompt = async (app, input) => {
   const node = await commandTarget(app, 'node', input);
-  const plane = node && (await askPlane(t('Traffic that {0} loses', node.name)));
+  const plane = node && (await askPlane(t('Traffic to block on {0}', node.name)));
   return node && plane && { kind: 'cut', node: node.name, ...(plane.plane && { plane: plane.plane }) };
 };
 
 const closePort: FaultPrompt = async (app, input) => {
   const node = await commandTarget(app, 'node', input);
-  const { plane } = (node && (await askPlane(t('Traffic that {0} loses', node.name), ['data', 'gossip', 'esp']))) || {};
+  const { plane } =
+    (node && (await askPlane(t('Traffic to block on {0}', node.name), ['data', 'gossip', 'esp']))) || {};
   return node && plane && { kind: 'cut', node: node.name, plane };
 };
 
@@ -36,7 +37,9 @@ const dropLargePackets: FaultPrompt = async (app, input) => {
   const node = await commandTarget(app, 'node', input);
   const largest =
     node &&
-    (await askNumber(t('Packets that get lost'), [1_450, 1_400, 1_280], (bytes) => t('Above {0} bytes', bytes)));
+    (await askNumber(t('Choose which packets are dropped'), [1_450, 1_400, 1_280], (bytes) =>
+      t('Above {0} bytes', bytes),
+    ));
   return node && largest ? { kind: 'large packets', node: node.name, largest } : undefined;
 };
 
@@ -55,7 +58,7 @@ const slowNode: FaultPrompt = async (app, input) => {
 
 const losePackets: FaultPrompt = async (app, input) => {
   const node = await commandTarget(app, 'node', input);
-  const share = t('Share of lost packets');
+  const share = t('Percentage of packets to drop');
   const percent = node && (await askNumber(share, [5, 20, 50, 80, 99], (value) => `${value} %`));
   const plane = percent && (await askPlane(t('Kind of packets'), [undefined, 'gossip', 'data']));
   if (!node || !percent || !plane) return undefined;
@@ -65,7 +68,7 @@ const losePackets: FaultPrompt = async (app, input) => {
 
 const split: FaultPrompt = async (app) => {
   const side = await askSide(app);
-  const plane = side && (await askPlane(t('Traffic that stops between the two sides')));
+  const plane = side && (await askPlane(t('Traffic to block between the two groups of nodes')));
   if (!side || !plane) return undefined;
   const rest = app.model.objects.nodes
     .values()
@@ -75,7 +78,7 @@ const split: FaultPrompt = async (app) => {
 };
 
 const slowPulls: FaultPrompt = async () => {
-  const factor = await askNumber(t('Speed of pulls'), [2, 10, 60], times);
+  const factor = await askNumber(t('Speed of image pulls'), [2, 10, 60], times);
   return factor ? { kind: 'slow pulls', factor } : undefined;
 };
 
@@ -202,19 +205,19 @@ function promptTitle(id: string): string {
     case 'breakChecksums':
       return t('Break a node’s checksum offload…');
     case 'removeIpvs':
-      return t('Take IPVS from a node…');
+      return t('Disable IPVS on a node…');
     case 'leaveStaleRecord':
-      return t('End a task and keep its address…');
+      return t('Stop a task and leave a stale DNS record…');
     case 'slowNode':
       return t('Slow a node down…');
     case 'losePackets':
-      return t('Lose packets of a node…');
+      return t('Drop a node’s packets…');
     case 'splitCluster':
       return t('Split the swarm (partition)…');
     case 'slowPulls':
-      return t('Slow pulls…');
+      return t('Slow down image pulls…');
     case 'failPull':
-      return t('Fail pulls of an image…');
+      return t('Make pulls of an image fail…');
     case 'registryDown':
       return t('Turn off the registry');
     case 'storeDown':

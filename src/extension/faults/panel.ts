@@ -127,8 +127,10 @@ export class ExperimentsPanel implements vscode.Disposable {
     const { real, model } = this.#app;
     if (real !== undefined)
       return t('{0} is a real swarm. Experiments run on the simulation only: return to it first.', real);
-    if (this.#app.session.guest) return t('Another window has this swarm: take it over first.');
-    return model.clock?.present ? t('You can’t break anything in the past. Go back to now first.') : undefined;
+    if (this.#app.session.guest) return t('Another window controls this swarm. Take it over in this window first.');
+    return model.clock?.present
+      ? t('You can’t cause a fault while you view the past. Choose Back to Now first.')
+      : undefined;
   }
 
   #show(): void {
@@ -141,7 +143,7 @@ export class ExperimentsPanel implements vscode.Disposable {
       ...(this.#shown && { shown: this.#shown }),
       ...(this.#refusal && { refusal: this.#refusal }),
       ...(blocked !== undefined && { blocked }),
-      time: !clock ? '' : clock.paused ? t('Time is paused.') : t('Time runs: {0}', speedText(clock.speed)),
+      time: !clock ? '' : clock.paused ? t('Time is paused.') : t('Simulation speed: {0}', speedText(clock.speed)),
       slow: clock !== undefined && !clock.present && (clock.paused || clock.speed === 1),
     };
     void this.#panel.webview.postMessage(message);
@@ -156,13 +158,13 @@ function pageStrings(): Record<string, string> {
     break: t('Break It'),
     again: t('Break It Again'),
     heal: t('Heal'),
-    healed: t('Healed. The swarm recovers by itself.'),
+    healed: t('The fault is healed. The swarm recovers by itself.'),
     expected: t('Expected result'),
     waits: t('not yet'),
     seen: t('seen after {0}', '{0}'),
     missed: t('not seen within {0}', '{0}'),
     ended: t('ended after {0}', '{0}'),
     faster: t('Let Time Run Faster'),
-    chaos: t('Chaos from a Seed…'),
+    chaos: t('Run a Chaos Test…'),
   };
 }

@@ -31,7 +31,7 @@ export async function askNumber(
 export async function askSide(app: App): Promise<readonly string[] | undefined> {
   const names = app.model.objects.nodes.values().map(hostname).sort(byName);
   const picked = await vscode.window.showQuickPick(names, {
-    placeHolder: t('Nodes on one side; the others are on the other side'),
+    placeHolder: t('Choose the nodes to cut off from the rest of the swarm'),
     canPickMany: true,
   });
   if (!picked) return undefined;

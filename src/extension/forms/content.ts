@@ -61,7 +61,7 @@ export function contentQuestions(kind: ContentKind): WizardQuestion<ContentForm>
         ...(open
           ? [
               {
-                label: t('Take the text in the editor'),
+                label: t('Use the text in the editor'),
                 description: vscode.workspace.asRelativePath(open.uri),
                 value: 'editor',
                 icon: 'file',

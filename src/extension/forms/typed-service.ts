@@ -31,7 +31,7 @@ export async function typedServices(
 ): Promise<TypedService[]> {
   const isCommand = command.test(text) || /^\s*-/.test(text);
   if (!isCommand && /^\W*(?:sudo\s+)?docker\s+\S/.test(text))
-    throw new Error(t('This form takes "docker service create". Run other commands in the Swarm terminal.'));
+    throw new Error(t('This form accepts only "docker service create". Run other commands in the Swarm terminal.'));
   const words = splitWords(isCommand ? withoutShell(text.replace(command, '')) : text);
   const { spec, operands, resolvesImage, missingNetworks } = await readFlags(words, isCommand, place);
   const [image, ...args] = operands;
@@ -73,7 +73,12 @@ async function readFlags(words: string[], isCommand: boolean, place: FormPlace) 
  */
 function withoutShell(text: string): string {
   const refuse = (part: string): never => {
-    throw new Error(t('A form can’t evaluate {0}. Write the value, or run the command in the Swarm terminal.', part));
+    throw new Error(
+      t(
+        'This form can’t evaluate the shell expression {0}. Type its value, or run the command in the Swarm terminal.',
+        part,
+      ),
+    );
   };
   // Inside double quotes, a shell keeps a backslash before most characters, so double that backslash. Refuse
   // expansions.

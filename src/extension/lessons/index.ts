@@ -106,7 +106,7 @@ async function packagedCopy(app: App, input: CommandInput): Promise<vscode.Uri |
 async function choose(lessons: Awaited<ReturnType<typeof packagedLessons>>) {
   const items = lessons.map((lesson, index) => ({ label: `${index + 1}. ${lesson.title}`, lesson }));
   const title = t('Start a Lesson');
-  const placeHolder = t('Each lesson uses a new swarm. Yours is kept.');
+  const placeHolder = t('Each lesson uses a new swarm. Your own swarm is kept.');
   return (await vscode.window.showQuickPick(items, { title, placeHolder }))?.lesson;
 }
 

@@ -24,7 +24,7 @@ export function registerRollout(app: App): void {
         const known = app.model.objects.services.get(service.id);
         if (known?.Spec.Mode?.ReplicatedJob || known?.Spec.Mode?.GlobalJob) {
           throw new Error(
-            t('{0} is a job. A change starts the job again instead of replacing tasks step by step.', service.name),
+            t('{0} is a job. An update runs the job again, so there is no rolling update to show.', service.name),
           );
         }
         const state = known?.UpdateStatus?.State;

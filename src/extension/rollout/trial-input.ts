@@ -37,7 +37,7 @@ export async function trialInputOf(
     state: app.real === undefined && !alone ? await app.client.lab.state() : undefined,
     profile: await profileOf(app.client),
     notes: [
-      ...(alone ? [t('This test leaves out other services. The real swarm may have less room.')] : []),
+      ...(alone ? [t('This test leaves out other services. The real swarm may have less free capacity.')] : []),
       ...(app.real === undefined
         ? []
         : [

@@ -82,8 +82,8 @@ async function runOne(
 
 function resultText({ name, took, failure }: TestResult): string {
   const time = (milliseconds: number) => formatDuration(Math.round(milliseconds / 100) * 1e8);
-  if (!failure) return t('{0}: passed after {1} (swarm time)', name, time(took));
-  return t('{0}: failed at {1} (swarm time): {2}', name, time(failure.at), failure.message);
+  if (!failure) return t('{0}: passed after {1} (simulated time)', name, time(took));
+  return t('{0}: failed at {1} (simulated time): {2}', name, time(failure.at), failure.message);
 }
 
 /** Reads a scenario's files through VS Code, so that scenarios also run in virtual folders. */

@@ -63,7 +63,10 @@ export class SharedEditor implements vscode.CustomReadonlyEditorProvider<SharedD
         cancel.addEventListener('abort', () => abort.abort());
         return openInBackground({ paused: true, journal: file.lines }, { signal: abort.signal });
       });
-      const why = t('This swarm comes from {0}, and you can only look at it. Open it as your own to change it.', name);
+      const why = t(
+        'This swarm comes from the file {0}, and is read-only. Choose Open as My Swarm to change it.',
+        name,
+      );
       return { file, simulation, cluster: asReadOnlyCluster(simulation, why) };
     } catch (error) {
       return { failure: error instanceof Error ? error.message : String(error) };

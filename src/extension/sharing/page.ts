@@ -57,13 +57,13 @@ export function summaryPage(
     cspSource,
     html`<p>${t('A simulated swarm with its history. You can look at it, but not change it.')}</p>
 <p class="actions"><a class="primary" role="button" href="${command('openShared')}">${t('Open as My Swarm')}</a>
-<a role="button" href="${command(shown ? 'hideShared' : 'showShared')}">${shown ? t('Back to My Swarm') : t('Show in the Trees')}</a>
+<a role="button" href="${command(shown ? 'hideShared' : 'showShared')}">${shown ? t('Back to My Swarm') : t('Show in the Side Bar')}</a>
 <a role="button" href="command:swarmscope.showTimeline">${t('Timeline')}</a></p>
 <dl>
 <dt>${t('Nodes')}</dt><dd>${nodes.length}</dd>
 <dt>${t('Services')}</dt><dd>${services.length}</dd>
 <dt>${t('Requests')}</dt><dd>${file.requests}</dd>
-<dt>${t('Time of the swarm')}</dt><dd>${start!} – ${end!}</dd>
+<dt>${t('Simulated time')}</dt><dd>${start!} – ${end!}</dd>
 ${by && at ? html`<dt>${t('Saved')}</dt><dd>${at.replace('T', ' ').slice(0, 16)} · Swarmscope ${by}</dd>` : ''}
 </dl>
 <h2>${t('Services')}</h2>

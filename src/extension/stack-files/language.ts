@@ -170,7 +170,7 @@ export class StackLanguage
     const result = rename(symbols, document.offsetAt(position), to);
     if (result.refusal) throw new Error(say(result.refusal));
     const edit = new vscode.WorkspaceEdit();
-    const label = t('This word may have another meaning');
+    const label = t('This occurrence of the name may refer to something else');
     for (const { isSure, text, ...range } of result.edits) {
       const needsConfirmation = !isSure;
       edit.replace(document.uri, rangeOf(document, range), text, isSure ? undefined : { needsConfirmation, label });

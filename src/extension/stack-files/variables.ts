@@ -121,7 +121,7 @@ async function readVariables(file: vscode.Uri, known: Environment, allowsUnset: 
     text,
     (variable) => known[variable],
     (variable, message) => {
-      if (!allowsUnset) throw new Error(message ?? t('It uses the variable {0}, which isn’t set.', variable));
+      if (!allowsUnset) throw new Error(message ?? t('The file uses the variable {0}, which isn’t set.', variable));
     },
   );
 }

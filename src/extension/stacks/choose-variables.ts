@@ -54,7 +54,7 @@ export async function chooseVariables(
     },
     {
       label: `$(clear-all) ${t('Use only the editor’s environment')}`,
-      description: t('Forgets the file and your values'),
+      description: t('Stops using the chosen variables file and the values that you entered'),
       run: () => store.choose(stack, swarm, { values: {} }).then(() => true),
     },
   ];

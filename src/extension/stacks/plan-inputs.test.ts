@@ -118,5 +118,5 @@ it('a plan is outdated when the editor connects to another swarm', async () => {
   const { says, app } = await planned();
   Object.assign(app, { real: 'prod' });
   model.redraw();
-  await says('The editor shows another swarm now.');
+  await says('The editor has switched to another swarm.');
 });

@@ -90,7 +90,8 @@ export class PlanInputs implements vscode.Disposable {
 
   #changedSwarm(): string[] {
     const { model } = this.app;
-    if (!this.isCurrentSwarm) return this.target.name === undefined ? [t('The editor shows another swarm now.')] : [];
+    if (!this.isCurrentSwarm)
+      return this.target.name === undefined ? [t('The editor has switched to another swarm.')] : [];
     const { outage } = model.connection;
     if (outage) return [describeOutage(outage)[1]];
     if (model.state !== 'running') return [t('The editor isn’t connected to the swarm.')];

@@ -18,7 +18,7 @@ export async function createDockerContext(
   node: string,
 ): Promise<{ context: string; host: string } | undefined> {
   if (await terminals.contextTaken()) {
-    const question = t('Another program created the Docker context {0}. Replace it?', contextName);
+    const question = t('Another tool created the Docker context {0}. Replace it?', contextName);
     if (input.form && !input.flag('force')) throw new Error(`context "${contextName}" already exists`);
     if (!input.form && !(await confirm(question, t('Replace')))) return undefined;
   }
@@ -44,7 +44,7 @@ export async function removeDockerContext(terminals: Terminals, input: CommandIn
   if (!input.form) {
     const current = removed && (await configuredContext()) === contextName;
     const text = !removed
-      ? t('This extension has created no Docker context {0}.', contextName)
+      ? t('Swarmscope hasn’t created a Docker context named {0}.', contextName)
       : current
         ? t(
             'The Docker context {0} is removed. It was the current one, so run "docker context use default".',

@@ -172,7 +172,7 @@ function showState(app: App, terminals: Terminals): void {
   const show = (): void => {
     const text = terminals.node ?? terminals.nodes.join(', ');
     void vscode.commands.executeCommand('setContext', 'swarmscope.terminals', text !== '');
-    const title = t('Programs on this machine can use {0}…', text);
+    const title = t('Docker clients on this machine can use {0}…', text);
     const command = { command: 'swarmscope.terminalActions', title };
     setStatusPart('terminals', text === '' ? undefined : { icon: 'terminal', text, command });
   };

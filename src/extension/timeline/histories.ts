@@ -17,7 +17,7 @@ export async function removeHistories(app: App, input: CommandInput): Promise<re
   }
   const branches = await lab.branches();
   if (branches.length === 0) {
-    void notify('information', t('No other history is kept.'));
+    void notify('information', t('The timeline has no old histories to remove.'));
     return undefined;
   }
   // The oldest histories come first, as the user is least likely to miss them.
@@ -29,7 +29,11 @@ export async function removeHistories(app: App, input: CommandInput): Promise<re
   if (!picked || picked.length === 0) return undefined;
   const question = picked.length === 1 ? t('Remove this history?') : t('Remove {0} histories?', picked.length);
   if (
-    !(await confirm(question, t('Remove'), t('You can’t return to them after this. The current swarm stays as it is.')))
+    !(await confirm(
+      question,
+      t('Remove'),
+      t('You can’t return to a removed history. The current swarm stays as it is.'),
+    ))
   )
     return undefined;
   for (const item of picked) await lab.removeBranch(item.id);

@@ -50,7 +50,7 @@ function commands(panel: TimelinePanel): readonly Command[] {
 async function continueHere(app: App): Promise<unknown> {
   const { moment } = app.travel;
   if (moment === undefined) {
-    void notify('information', t('This is the present. Go to an earlier moment first.'));
+    void notify('information', t('You are viewing the present. Choose an earlier moment in the timeline first.'));
     return undefined;
   }
   const clock = await app.travel.continueHere();
@@ -58,7 +58,7 @@ async function continueHere(app: App): Promise<unknown> {
     'The swarm continues from {0}. Later events are kept: return to them from the timeline.',
     clockTime(moment),
   );
-  void notify('information', text, t('Return to It')).then(async (chosen) => {
+  void notify('information', text, t('Return to the Previous History')).then(async (chosen) => {
     const last = chosen && (await app.client.lab.branches()).at(-1);
     if (last) await app.travel.returnTo(last.id);
   });
@@ -85,7 +85,7 @@ async function showHistory(app: App, panel: TimelinePanel, input: Parameters<Com
       })),
       all,
     ],
-    { placeHolder: t('Choose a moment of {0}', object.name), matchOnDescription: true },
+    { placeHolder: t('Choose an event in the history of {0}', object.name), matchOnDescription: true },
   );
   if (picked?.moment) await app.travel.goTo(picked.moment);
   if (picked) await panel.open({ id: object.id, name: object.name });

@@ -29,9 +29,11 @@ export function showTravelProgress({ travel, client }: Pick<App, 'travel' | 'cli
   const show = (): void => {
     if (isShowing || !travel.following) return;
     isShowing = true;
-    const title = t('Showing this moment’s nodes, services and tasks. Loading its names and containers');
+    const title = t('Showing this moment’s nodes, services and tasks. DNS records and containers are still loading');
     void notifyProgress({ title, cancellable: true }, (progress, signal) => {
-      signal.addEventListener('abort', () => travel.stopLoading(t('Loading of names and containers was cancelled.')));
+      signal.addEventListener('abort', () =>
+        travel.stopLoading(t('Loading of DNS records and containers was cancelled.')),
+      );
       return reportProgress(progress).catch(() => {});
     }).then(() => {
       isShowing = false;

@@ -31,7 +31,7 @@ export function askFilter(model: ClusterModel, current: ServiceFilter | undefine
     };
     pick.items = [
       item(text ? t('Services that match') : t('All services'), false),
-      item(t('Only sick services'), true),
+      item(t('Only failing services'), true),
     ];
   };
   pick.placeholder = searchHint();

@@ -131,7 +131,7 @@ export class ServicesView implements vscode.Disposable {
     this.tree.showNote(joinDescription(filterText(this.source.filter), this.#progress));
     const value = this.app.model.health.sick;
     if (value === (view.badge?.value ?? 0)) return;
-    const tooltip = value === 1 ? t('1 sick service') : t('{0} sick services', value);
+    const tooltip = value === 1 ? t('1 failing service') : t('{0} failing services', value);
     view.badge = value > 0 ? { value, tooltip } : undefined;
   }
 }

@@ -23,7 +23,7 @@ export function announceOutages(app: App): () => void {
     const { real } = app;
     if (real !== undefined && outage && !hadOutage) void notifyOutage(app);
     if (real !== undefined && kind === 'current' && hadOutage)
-      void notify('information', t('{0} answers again. The views are current.', real));
+      void notify('information', t('{0} is reachable again. The views are up to date.', real));
     hadOutage = outage !== undefined;
   });
 }

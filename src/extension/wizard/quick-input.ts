@@ -222,7 +222,9 @@ export async function copyCommand({ text, shown }: DockerCommand): Promise<void>
   await vscode.env.clipboard.writeText(text);
   void notify(
     'information',
-    text === shown ? t('The command is copied.') : t('The command is copied, with its hidden values.'),
+    text === shown
+      ? t('The command was copied to the clipboard.')
+      : t('The command was copied to the clipboard, including its hidden values.'),
   );
 }
 

@@ -75,7 +75,7 @@ describe('the checks of a stack file', () => {
   it("check explains a wrongly indented line, and doesn't blame indentation for other syntax errors", () => {
     const told = (text: string) => diagnose(text).map(({ message }) => english(message));
     expect(told('services:\n  a:\n    image: x\n   ports: ["80:80"]\n')[0]).toMatch(
-      /^The indentation of this line fits none/,
+      /^The indentation of this line matches none/,
     );
     expect(told('services:\n  a:\n    image: "x" y\n')[0]).not.toContain('indentation');
   });
@@ -85,7 +85,7 @@ describe('the checks of a stack file', () => {
       'services: {db: {image: mysql, volumes: ["data:/var/lib/mysql", "./files:/files"]}}\nvolumes: {data: {}}\n';
     const found = diagnose(text).filter(({ code }) => code === 'local-data');
     expect(found.map(({ message }) => english(message))).toEqual([
-      'Each node has its own "data", "./files". A task of "db" that moves to another node finds other data, or doesn’t start.',
+      'Each node has its own "data", "./files". A task of "db" that moves to another node finds different data there, or doesn’t start.',
     ]);
   });
 

@@ -49,7 +49,7 @@ function mergeDiagnostics(first: Diagnostic, repeats: readonly Diagnostic[]): Me
   const sum = names.length > 1 ? first.group?.sum?.(names) : undefined;
   return {
     ...first,
-    message: sum ?? say('{0} Also in {1} more: {2}.', [first.message], repeats.length, some),
+    message: sum ?? say('{0} The same applies to {1} more: {2}.', [first.message], repeats.length, some),
     fixes: first.fixes.flatMap((fix) => [...fixForAll(fix, all), fix]),
     related: [...first.related, ...repeats.map(({ file, range, message }) => ({ file, range, message }))],
     repeats,

@@ -81,17 +81,22 @@ function describeService(symbols: StackSymbols, { name }: Occurrence, cluster?: 
     const others = view.services.filter(([other, it]) => other !== name && view.networksOf(it).includes(network));
     lines.push(
       others.length > 0
-        ? say('On {0}: {1} resolve from {2}', network, names, others.map(([other]) => other).join(', '))
-        : say('On {0}: {1} resolve, but no other service is on this network', network, names),
+        ? say(
+            'On the network {0}, the names {1} resolve from {2}',
+            network,
+            names,
+            others.map(([other]) => other).join(', '),
+          )
+        : say('On the network {0}, the names {1} resolve, but no other service is on this network', network, names),
     );
     const id = deployedNetwork(view, network, cluster)?.Id;
     const address = live?.Endpoint.VirtualIPs?.find((virtualIP) => virtualIP.NetworkID === id)?.Addr;
-    if (address) lines.push(say('Virtual address on {0}: {1}', network, address.replace(/\/.*/, '')));
+    if (address) lines.push(say('Virtual IP on {0}: {1}', network, address.replace(/\/.*/, '')));
   }
   lines.push(
     isRoundRobin
       ? say('The name resolves to the addresses of all tasks, in changing order.')
-      : say('The name resolves to one virtual address that leads to any task.'),
+      : say('The name resolves to one virtual IP that balances connections across the tasks.'),
   );
   const places = live && cluster && taskCountsByNode(cluster.tasksOf(live.ID), cluster);
   if (places) {
@@ -100,9 +105,12 @@ function describeService(symbols: StackSymbols, { name }: Occurrence, cluster?: 
   } else {
     const room = capacityOf(service, cluster);
     const fitting = room?.filter(({ tasks }) => tasks > 0).map(({ hostname }) => hostname);
-    if (fitting?.length) lines.push(say('Tasks would go to {0}', shortList(fitting)));
+    if (fitting?.length) lines.push(say('Tasks would run on {0}', shortList(fitting)));
     else if (room)
-      lines.push(say('No node of this swarm can run it'), ...room.flatMap(({ why }) => why ?? []).slice(0, 3));
+      lines.push(
+        say('No node of this swarm can run this service'),
+        ...room.flatMap(({ why }) => why ?? []).slice(0, 3),
+      );
   }
   return { title: fullName(symbols, name), lines };
 }
@@ -114,7 +122,7 @@ function describeNetwork(symbols: StackSymbols, { name }: Occurrence, cluster?: 
   const subnets = subnetsOf(view, name, cluster).join(', ');
   const use = addressUse(view, name, cluster);
   if (subnets) lines.push(say('Subnet {0}', subnets));
-  else if (!network?.external) lines.push(say('The swarm gives it the next free /24 of its address pool.'));
+  else if (!network?.external) lines.push(say('The swarm gives this network the next free /24 of its address pool.'));
   if (use) {
     lines.push(say('These services need {0} of {1} addresses', use.needs, use.has));
   }
@@ -123,10 +131,11 @@ function describeNetwork(symbols: StackSymbols, { name }: Occurrence, cluster?: 
     .map(([member]) => member);
   lines.push(
     members.length > 0
-      ? say('{0} find each other here', shortList(members))
+      ? say('{0} can reach each other by name on this network', shortList(members))
       : say('No service joins this network, so the swarm doesn’t create it.'),
   );
-  if (network?.external) lines.push(say('Create it before you deploy the stack. It stays when you remove the stack.'));
+  if (network?.external)
+    lines.push(say('Create this external resource before you deploy the stack. It stays when you remove the stack.'));
   return { title: view.networkName(name) ?? name, lines };
 }
 
@@ -142,7 +151,7 @@ function describeVolume(symbols: StackSymbols, { name }: Occurrence): Descriptio
         ]
       : [
           say(
-            'Each node that runs a task creates it with the driver {0}. It stays when you remove the stack.',
+            'Each node that runs a task creates this volume with the driver {0}. It stays when you remove the stack.',
             volume?.driver ?? 'local',
           ),
         ];
@@ -157,22 +166,29 @@ function describeFile(symbols: StackSymbols, { kind, name }: Occurrence, cluster
   const users = view.services.filter(([, service]) => service[section]?.some(({ source }) => source === name));
   const lines = [
     kind === 'secret'
-      ? say('A file in memory, {0}. Only nodes that need it receive it.', `/run/secrets/${name}`)
-      : say('A file in the containers: {0}, unless a service sets another path.', `/${name}`),
-    say('You can’t change it in place. Use a new name for new contents.'),
+      ? say(
+          'The secret is mounted as the in-memory file {0}. Only nodes that need it receive it.',
+          `/run/secrets/${name}`,
+        )
+      : say('The config is mounted in the containers at {0}, unless a service sets another path.', `/${name}`),
+    say('You can’t change an existing secret or config. Use a new name for new contents.'),
   ];
   if (users.length > 0) lines.push(say('Used by {0}', shortList(users.map(([user]) => user))));
   const known = cluster?.[section];
   if (known) {
     const isThere = known.some(({ Spec }) => Spec.Name === title);
-    lines.push(isThere ? say('The current swarm has it.') : say('The current swarm doesn’t have it yet.'));
+    lines.push(
+      isThere
+        ? say('This resource exists in the current swarm.')
+        : say('This resource doesn’t exist in the current swarm yet.'),
+    );
   }
   return { title, lines };
 }
 
 function describeAlias({ names }: StackSymbols, { name }: Occurrence): Description {
   const places = names.find(name).filter(({ kind }) => kind !== 'service');
-  const lines = places.map(({ service, network }) => say('A name of {0} on the network {1}', service, network));
+  const lines = places.map(({ service, network }) => say('A DNS name of {0} on the network {1}', service, network));
   return { title: name, lines };
 }
 

@@ -4,13 +4,13 @@ import { say } from '../checks/diagnostic';
 /** Explanations of service settings whose effect isn't obvious from their name, by path below the service. */
 const notes: Readonly<Record<string, Message>> = {
   // The notes on restarts follow ORCH-50, ORCH-52, ORCH-53, ORCH-54 and ORCH-55.
-  'deploy.restart_policy': say('Without it, the swarm starts every task that ends again after 5 seconds.'),
+  'deploy.restart_policy': say('Without a restart policy, the swarm restarts every task 5 seconds after it exits.'),
   'deploy.restart_policy.condition': say(
     '"any" restarts every task that ends, "on-failure" only failed ones, and "none" no task at all, not even after a node goes down.',
   ),
   'deploy.restart_policy.delay': say('Time between the end of a task and the start of the next; 5 seconds by default.'),
   'deploy.restart_policy.max_attempts': say(
-    'Maximum number of restarts of each slot, including those after a node goes down. With a window, only recent restarts count.',
+    'Maximum number of restarts of each replica, including those after a node goes down. With a window, only recent restarts count.',
   ),
   'deploy.restart_policy.window': say('Only restarts within this time count as attempts.'),
   // The notes on updates follow ORCH-85 to ORCH-91 and ORCH-93.
@@ -22,20 +22,28 @@ const notes: Readonly<Record<string, Message>> = {
     '"stop-first" stops the old task before the new one starts, so fewer tasks run meanwhile. "start-first" keeps the old task until the new one runs, which needs room for both.',
   ),
   'deploy.update_config.failure_action': say(
-    'Reaction when too many new tasks fail: "pause" stops the update, "rollback" undoes it, and "continue" ignores the failures. A task that finds no node has not failed: the update waits for it.',
+    'Action to take when too many new tasks fail: "pause" stops the update, "rollback" undoes it, and "continue" ignores the failures. A task that finds no node has not failed: the update waits for it.',
   ),
   'deploy.update_config.monitor': say(
-    'Time for which the swarm watches each new task for a failure; 5 seconds by default. Later failures don’t count.',
+    'How long the swarm watches each new task for a failure; 5 seconds by default. Later failures don’t count.',
   ),
-  'deploy.update_config.max_failure_ratio': say('Share of new tasks that may fail. With 0, the first failure counts.'),
+  'deploy.update_config.max_failure_ratio': say(
+    'Fraction of new tasks that may fail. With 0, the first failure counts.',
+  ),
   // The notes on placement follow SCHED-12, SCHED-17, SCHED-40 and SCHED-50.
-  'deploy.placement.constraints': say('A node must satisfy all of them. Without such a node, the tasks wait.'),
+  'deploy.placement.constraints': say(
+    'A node must satisfy all constraints. Without such a node, the tasks stay pending.',
+  ),
   'deploy.placement.preferences': say(
     'Spreads the tasks evenly over the values of a label. Nodes without the label count as one more value.',
   ),
-  'deploy.placement.max_replicas_per_node': say('Tasks beyond this number wait, even when nodes are idle.'),
+  'deploy.placement.max_replicas_per_node': say(
+    'Maximum number of replicas on one node. Tasks that don’t fit stay pending, even when nodes are idle.',
+  ),
   'deploy.resources.reservations': say('Resources that each task reserves on its node, whether it uses them or not.'),
-  'deploy.resources.limits': say('The most that a task can use. The scheduler ignores it when it chooses a node.'),
+  'deploy.resources.limits': say(
+    'Maximum resources that a task can use. The scheduler ignores limits when it chooses a node.',
+  ),
   'deploy.replicas': say(
     'Number of tasks. The scheduler prefers nodes with the fewest tasks of this service, however busy they are.',
   ),
@@ -45,28 +53,36 @@ const notes: Readonly<Record<string, Message>> = {
   ),
   // The note on name resolution follows DISC-51 and DISC-53.
   'deploy.endpoint_mode': say(
-    'With "vip", the name resolves to one address that leads to any task. With "dnsrr", it resolves to the addresses of all tasks, as "tasks.NAME" always does.',
+    'With "vip", the name resolves to one virtual IP that balances connections across the tasks. With "dnsrr", it resolves to the addresses of all tasks, as "tasks.NAME" always does.',
   ),
   // The notes on labels follow API-101.
   'deploy.labels': say('Labels of the service. Labels next to "image" are on its containers.'),
   labels: say('Labels of the containers. Labels under "deploy" are on the service.'),
   // The notes on health checks follow ORCH-119 and ORCH-120.
-  healthcheck: say('A task gets requests after it is healthy. The swarm replaces a task that becomes unhealthy.'),
+  healthcheck: say(
+    'A task receives requests only after its health check passes. The swarm replaces a task that becomes unhealthy.',
+  ),
   'healthcheck.start_period': say(
-    'Time after the start in which failures don’t count, until the first check succeeds.',
+    'Startup time during which failed health checks don’t count. It ends early when a check succeeds.',
   ),
   stop_grace_period: say(
     'Time between the stop signal and the kill; 10 seconds by default. The task leaves the DNS 2 seconds before the signal. Open connections last until the task ends.',
   ),
-  hostname: say('One more name on all networks of the service. You can use templates such as "{{.Task.Slot}}".'),
+  hostname: say(
+    'Host name of the containers, which also resolves on all networks of the service. You can use templates such as "{{.Task.Slot}}".',
+  ),
   // The notes on networks follow API-101.
   networks: say('Services find each other on networks that they share. Without this key, a service joins "default".'),
   ports: say(
-    'Published ports. Every node answers on them and leads to any task. With "mode: host", only nodes that run a task answer.',
+    'Published ports. Every node listens on them and forwards connections to a task. With "mode: host", only nodes that run a task listen.',
   ),
   // The notes on secrets and configs follow ORCH-7.
-  secrets: say('Files in memory under /run/secrets. You can’t change them in place: use a new name for new contents.'),
-  configs: say('Files in the container. You can’t change them in place: use a new name for new contents.'),
+  secrets: say(
+    'Secrets, mounted as in-memory files under /run/secrets. You can’t change a secret, so use a new name for new contents.',
+  ),
+  configs: say(
+    'Configs, mounted as files in the container. You can’t change a config, so use a new name for new contents.',
+  ),
 };
 
 /** Returns the explanation of a service setting, given its keys below the service. */

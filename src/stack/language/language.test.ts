@@ -140,7 +140,7 @@ describe('navigating and renaming the names in a stack file', () => {
     expect(refusal(text, at('image'), 'x')).toMatch(/can’t rename this/);
     const open = `services:\n  a: {image: x, networks: ["\${N:-n}"]}\nnetworks:\n  n:\n`;
     expect(refusal(open, open.lastIndexOf('n:'), 'm')).toBe(
-      'Line 2 writes "n" with a variable or an escape. Change that first.',
+      'Line 2 spells "n" with a variable or an escape sequence. Write the plain name there before you rename it.',
     );
   });
 
@@ -288,7 +288,7 @@ describe('hovers in a stack file', () => {
     const web = said(at('web:'), symbolsOf(text, 'shop'))!;
     expect(web.title).toBe('shop_web');
     expect(web.text).toContain('On back: web, tasks.web resolve from db, api');
-    expect(web.text).toContain('Tasks would go to one, three');
+    expect(web.text).toContain('Tasks would run on one, three');
   });
 
   it('the hover of a deployed service shows its nodes and its virtual IP', () => {
@@ -308,7 +308,7 @@ describe('hovers in a stack file', () => {
     } as unknown as LiveCluster;
     const shop = symbolsOf(text, 'shop');
     expect(said(at('db\n      API'), shop, live)!.text).toMatch(
-      /Virtual address on back: 10\.0\.7\.2\n(?:.*\n)*Runs now on two/,
+      /Virtual IP on back: 10\.0\.7\.2\n(?:.*\n)*Runs now on two/,
     );
     expect(said(at('back:\n    ipam'), shop, live)!.text).toContain('Subnet 10.0.7.0/24');
   });

@@ -31,7 +31,11 @@ export function whyNotRenamable(symbols: StackSymbols, found: Occurrence): Messa
   const hidden = symbols.occurrencesOf(found).find((occurrence) => !occurrence.isVerbatim);
   if (!hidden) return undefined;
   const { line } = symbols.view.loaded.sources[0]!.document.position(hidden.range.start);
-  return say('Line {0} writes "{1}" with a variable or an escape. Change that first.', line, name);
+  return say(
+    'Line {0} spells "{1}" with a variable or an escape sequence. Write the plain name there before you rename it.',
+    line,
+    name,
+  );
 }
 
 function refusalOf(symbols: StackSymbols, found: Occurrence, to: string): Message | undefined {

@@ -87,7 +87,7 @@ function serviceSnippets(names: FileNames): StackSnippet[] {
     },
     {
       prefix: 'swarm-global',
-      detail: say('One task on every node, as for agents and debugging'),
+      detail: say('A global service with one task on every node, for example a monitoring agent'),
       under: ['services'],
       lines: [
         `${unusedNameField(names, 'services', 'util')}:`,
@@ -162,7 +162,7 @@ function serviceKeySnippets(names: FileNames): StackSnippet[] {
     },
     {
       prefix: 'swarm-healthcheck',
-      detail: say('A task gets into the DNS after this check succeeds'),
+      detail: say('A health check, which a task must pass before it is added to the DNS'),
       under: service,
       lines: [
         'healthcheck:',
@@ -211,7 +211,7 @@ function deploySnippets(): StackSnippet[] {
     },
     {
       prefix: 'swarm-placement',
-      detail: say('Nodes for the tasks, and their spread'),
+      detail: say('Placement constraints and preferences for the tasks'),
       under: deploy,
       lines: [
         'placement:',

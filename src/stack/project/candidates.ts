@@ -39,7 +39,8 @@ export async function readCandidates(
   disk: ProjectDisk,
 ): Promise<{ readonly candidates: Candidate[]; readonly leftOut: LeftOut[] }> {
   const leftOut: LeftOut[] = [];
-  const leaveOther = (path: string) => leftOut.push({ path, kind: 'other', reason: say('other YAML') });
+  const leaveOther = (path: string) =>
+    leftOut.push({ path, kind: 'other', reason: say('YAML that isn’t a stack file') });
   const singles = new Map<string, Candidate>();
   for (const path of paths) {
     const text = await readSmallText(path, disk);
@@ -59,7 +60,7 @@ export async function readCandidates(
     paired.filter(hasSwarmSettings).length > 1;
 
   const candidates: Candidate[] = [];
-  const reason = say('a Compose file without a sign of a swarm');
+  const reason = say('a Compose file without swarm settings');
   for (const candidate of paired) {
     if (candidate.isForSwarm || (isFolderOfStacks && hasSwarmSettings(candidate))) candidates.push(candidate);
     else if (serviceKey.test(textOf(candidate))) leftOut.push({ path: candidate.path, kind: 'compose', reason });

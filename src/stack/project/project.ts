@@ -135,7 +135,7 @@ function withSettings(root: string, file: ProjectFile, searched: Found): Project
   const found = file.stacks.length > 0 ? listedStacks(file, searched) : searched;
   const stacks = found.stacks.map(withVariables);
   const used = new Set([cluster, images, ...stacks.flatMap(({ files }) => files)]);
-  const reason = say('swarmscope.yml names it, but it is missing and covered by .gitignore');
+  const reason = say('swarmscope.yml lists it, but it is missing and covered by .gitignore');
   const leftOut = [...[...absent].map((path): LeftOut => ({ path, kind: 'unread', reason })), ...found.leftOut]
     .filter((entry) => !used.has(entry.path))
     .map((entry) => ({ ...entry, stack: entry.stack && withVariables(entry.stack) }));

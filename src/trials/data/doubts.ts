@@ -77,7 +77,7 @@ export function* passwordDoubts(
   if (changed.length === 0) return;
 
   const message = say(
-    'whether {0} accepts the new {1}: its image reads that only at the first start, and the existing data in {2} keeps the old password. If they differ, change it in the database first',
+    'whether {0} accepts the new {1}: its image reads the password only at the first start, and the existing data in {2} keeps the old password. If the two differ, change the password in the database first',
     name,
     shortList(changed),
     existing.name,

@@ -51,7 +51,7 @@ function sureMessage(service: string, data: StoredData, separation: Separation):
       return say('{0} starts without the {1}. Its data stays behind there.', service, noun);
     case 'exchanged':
       return say(
-        '{0} gets {1} at {2}, which may be empty. Its data stays behind in the {3}.',
+        '{0} now mounts {1} at {2}, which may be empty. Its data stays behind in the {3}.',
         service,
         separation.next,
         data.mount.Target ?? '',
@@ -68,7 +68,7 @@ function sureMessage(service: string, data: StoredData, separation: Separation):
       return say('{0} no longer runs on {1}, and its {2} stays behind.', service, nodes, noun);
     case 'moves':
       return say(
-        '{0} leaves {1}, and its {2} stays behind. On another node it is empty, or has other data.',
+        '{0} leaves {1}, and its {2} stays behind. On another node that storage is empty, or has different data.',
         service,
         nodes,
         noun,
@@ -82,7 +82,7 @@ function sureMessage(service: string, data: StoredData, separation: Separation):
       );
     case 'forgotten':
       return say(
-        '{0} may start empty while its {1} stays behind on another node, because the swarm has forgotten where it ran. Look for the data on {2}, and constrain the service to that node.',
+        '{0} may start empty while its {1} stays behind on another node, because the task history no longer shows where it ran. Look for the data on {2}, and constrain the service to that node.',
         service,
         noun,
         nodes,

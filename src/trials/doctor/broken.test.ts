@@ -64,7 +64,7 @@ describe("broken connections in the doctor's report", () => {
       const { findings } = await reportOn(swarm, isExact ? { state: await swarm.client.lab.state() } : {});
       expect(troubles(findings)).toEqual([
         expect.stringMatching(/^error no-suitable-node db/),
-        expect.stringMatching(/^error crash-loop cron.*A server that it needs is down: cron → db/),
+        expect.stringMatching(/^error crash-loop cron.*A server that the service needs is down: cron → db/),
       ]);
     },
   );
@@ -84,7 +84,7 @@ it("if the swarm can't be copied, doctor keeps its other findings and lists conn
   const swarm = await swarmWith({ db, api: client('back', 'exit 1') });
   const { findings, unchecked } = await reportOn(swarm, { state: ['broken'] });
   expect(findings.map(({ code }) => code)).toEqual(['crash-loop']);
-  expect(unchecked.map(english).join()).toContain("Connections, because the swarm couldn't be copied");
+  expect(unchecked.map(english).join()).toContain("Connections weren't checked, because the swarm couldn't be copied");
 });
 
 it('doctor requests the volume list only if a service mounts a volume, and tolerates a refusal', async () => {

@@ -37,11 +37,15 @@ describe("the doctor's advice for an image that no node can pull", () => {
       { container: { Image: 'ngnix' } },
       /^(?!.*log in).*typo for nginx.*--image nginx app$/,
     ],
-    ['advises checking a digest that the user typed', { container: pinned }, /that it has this digest.*\$ docker pull/],
+    [
+      'advises checking a digest that the user typed',
+      { container: pinned },
+      /that it has the image's digest.*\$ docker pull/,
+    ],
     [
       'trusts a digest that the registry has resolved',
       { container: pinned, task: { Placement: { Platforms } } },
-      /The name is right.*registry answers.*\$ docker pull/,
+      /name is right.*registry is reachable.*\$ docker pull/,
     ],
   ])('doctor explains a failed image pull: it %s', async (_, options, pattern) => {
     const swarm = await testSwarm();
@@ -72,7 +76,7 @@ describe("the doctor's advice for a task without a suitable node", () => {
           ],
         },
       },
-      /its image is only for linux\/arm64\..* Build it for amd64, or add a node/,
+      /its image is only for linux\/arm64\..* Build the image for amd64, or add a node/,
     ],
     [
       'names the missing generic resource',
@@ -170,7 +174,12 @@ describe("the doctor's warning about a task that moves away from its volume", ()
 
   it("doctor names the node with a moved task's data, and suggests a command once that node is active", async () => {
     const { swarm, home, seen } = await moved(data);
-    finds(seen, new RegExp(`^warning data-left-behind db: db has moved from ${home}.*First let ${home}.*undefined$`));
+    finds(
+      seen,
+      new RegExp(
+        `^warning data-left-behind db: db has moved from ${home}.*First set the availability of ${home}.*undefined$`,
+      ),
+    );
     await swarm.changeNode(home, { Availability: 'active' });
     finds(await readAfter(1, swarm), new RegExp(`--constraint-add node.hostname==${home} db$`));
     finds(await readAfter(8 * 86_400, swarm));

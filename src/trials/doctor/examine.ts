@@ -21,7 +21,7 @@ export async function connectionsIn(options: CopyTrialOptions): Promise<Connecti
   } catch (error) {
     options.signal?.throwIfAborted();
     const why = shownText((error as Error).message);
-    return { tried: [], failure: say("Connections, because the swarm couldn't be copied: {0}", why) };
+    return { tried: [], failure: say("Connections weren't checked, because the swarm couldn't be copied: {0}", why) };
   }
 }
 

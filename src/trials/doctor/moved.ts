@@ -62,7 +62,7 @@ export function movedFromData(swarm: ExaminedSwarm, services: readonly Service[]
           .slice(0, 3)
           .map(({ from, to }) =>
             say(
-              'Task {0} ran on {1}, and task {2} followed it on {3}.',
+              'Task {0} ran on {1}, and task {2} replaced it on {3}.',
               from.ID.slice(0, 12),
               nameOf(from),
               to.ID.slice(0, 12),
@@ -117,12 +117,16 @@ function returnFix(view: ServiceView, fix: Message, home: string): Advice {
   const { service, wanted, swarm } = view;
   if (wanted > 1)
     return {
-      fix: say('Copy the data from {0}, or give each replica a service that is constrained to its node.', home),
+      fix: say(
+        'Copy the data from {0}, or run each replica as a separate service that is constrained to its node.',
+        home,
+      ),
     };
   const entries: readonly Node[] = (swarm.nodes ?? []).filter((node) => hostnameOf(node) === home && takesTasks(node));
-  if (entries.length === 0) return { fix: joinSentences(say('First let {0} take tasks again.', home), fix) };
+  if (entries.length === 0)
+    return { fix: joinSentences(say('First set the availability of {0} to active.', home), fix) };
   if (!entries.some((node) => nodeMeetsConstraints(service.Spec.TaskTemplate.Placement?.Constraints, node)))
-    return { fix: joinSentences(say('Its constraints exclude {0} now.', home), fix) };
+    return { fix: joinSentences(say("The service's constraints now exclude the node {0}.", home), fix) };
   const constraint = `node.hostname==${home}`;
   return changeFix(view, fix, {
     flags: `--constraint-add ${quoteIfNeeded(constraint)}`,

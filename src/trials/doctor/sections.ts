@@ -50,7 +50,7 @@ const bad = (lines: readonly Message[]): TableCell =>
 function lossTable(losses: readonly PowerLoss[]): Table {
   return {
     title: say('If a node loses power'),
-    header: [say('Node'), say('Quorum'), say('Goes down'), say('Finds no place'), say('Data stays behind')],
+    header: [say('Node'), say('Quorum'), say('Goes down'), say("Can't be rescheduled"), say('Data stays behind')],
     rows: losses.map(({ node, quorumHolds, down, clients = [], noPlace, dataLeft }) => [
       plain(verbatim(node)),
       quorumHolds ? plain(say('holds')) : bad([say('is lost')]),
@@ -61,7 +61,7 @@ function lossTable(losses: readonly PowerLoss[]): Table {
       bad(dataLeft.map(dataLine)),
     ]),
     legend: say(
-      'Simulated on a copy. A service is down while none of its tasks runs. A client that loses its server may go down too.',
+      'Simulated on a copy of the swarm. A service is down while none of its tasks runs. A client that loses its server may go down too.',
     ),
   };
 }
@@ -74,7 +74,7 @@ function withDuration(name: string, { seconds, neverReturns }: Downtime): Messag
 function downLine(downtime: Downtime): Message {
   const { service, needs } = downtime;
   if (!needs) return withDuration(service, downtime);
-  return say('{0} goes down, and lacks {1}', service, [withDuration(needs.join(', '), downtime)]);
+  return say("{0} goes down, and can't reach {1}", service, [withDuration(needs.join(', '), downtime)]);
 }
 
 const clientLine = (client: Downtime): Message =>
@@ -100,7 +100,9 @@ function matrixTable({ network, nodes, cells }: Matrix): Table {
       plain(verbatim(isWide ? `${index + 1} ${nodes[index]}` : nodes[index]!)),
       ...row.map((cell) => ({ lines: [verbatim(marks[cell])], isBad: cell !== 'ok' && cell !== 'unknown' })),
     ]),
-    legend: say('Each cell shows the name, a small answer and a large answer: ✓ works, ✗ fails, ? not checked.'),
+    legend: say(
+      'Each cell shows three tests (DNS lookup, small response, large response): ✓ works, ✗ fails, ? not checked.',
+    ),
   };
 }
 
@@ -113,12 +115,14 @@ const outcomes: Readonly<Record<BalancerOutcome, TableCell>> = {
 };
 
 const balancerTable = ({ nodes, virtualIP, mesh }: Matrix): Table => ({
-  title: say('Balancers'),
+  title: say('Load balancing'),
   header: [say('Node'), say('Virtual IP'), mesh ? say('Routing mesh, port {0}', mesh.port) : say('Routing mesh')],
   rows: nodes.map((node, at) => [
     plain(verbatim(node)),
     outcomes[virtualIP[at]!],
     outcomes[mesh?.nodes[at] ?? 'unknown'],
   ]),
-  legend: say("The task on each node asks the probe's virtual IP, and the published port of its own node."),
+  legend: say(
+    "On each node, a task sends requests to the probe's virtual IP and to the published port of its own node.",
+  ),
 });

@@ -70,9 +70,11 @@ export function reportOfWait({ stack, verdict, swarm, took, problem, explained, 
     headline: headlines[outcome ?? 'open'],
     findings: mergeByCause(dependenciesFirst(findings, swarm)),
     unchecked: [
-      ...(problem === undefined ? [] : [say('The present state, because the last request failed: {0}', problem)]),
+      ...(problem === undefined
+        ? []
+        : [say('The current state is unknown, because the last request failed: {0}', problem)]),
       ...(outcome === 'failed' && open.length > 0
-        ? [say("The outcome of {0}, which the wait didn't see.", namesOf(open))]
+        ? [say('The outcome of {0} was still unknown when the waiting ended.', namesOf(open))]
         : []),
       ...(guess && outcome !== 'failed' ? [guess] : []),
       ...(outcome === 'well' ? [basisOf(services, swarm)] : []),
@@ -84,12 +86,7 @@ function failed(finding: ServiceFinding, { grace }: Failure): Finding {
   const limit =
     grace === undefined
       ? []
-      : [
-          say(
-            'The wait gave it {0} to recover. If a dependency needs longer, raise --grace-period.',
-            durationOf(grace),
-          ),
-        ];
+      : [say('The service had {0} to recover. If a dependency needs longer, raise --grace-period.', durationOf(grace))];
   return { ...finding, severity: 'error', evidence: [...finding.evidence, ...limit] };
 }
 
@@ -101,20 +98,20 @@ export function oneShotHint(services: readonly WatchedService[]): Message | unde
 
   if (once && permanent)
     return say(
-      'The wait guesses that {0} has to complete, and that {1} keeps running. The label {2}=true or false decides it.',
+      'Swarmscope assumes that {0} runs once and that {1} keeps running. Set the label {2} to true or false to tell it which.',
       once,
       permanent,
       oneShotLabel,
     );
   if (once)
     return say(
-      'The wait guesses that {0} has to complete. Give a service that keeps running the label {1}=false.',
+      'Swarmscope assumes that {0} runs once, and waits for it to complete. If it should keep running, give it the label {1}=false.',
       once,
       oneShotLabel,
     );
   if (permanent)
     return say(
-      'The wait guesses that {0} keeps running. Give a service that runs once the label {1}=true.',
+      'Swarmscope assumes that {0} keeps running. If it should run only once, give it the label {1}=true.',
       permanent,
       oneShotLabel,
     );
@@ -138,7 +135,10 @@ function basisOf(services: readonly WatchedService[], swarm: Observation): Messa
       ? [say('{0} without a crash ({1}: no health check in the spec)', durationOf(Math.max(0, uptime)), namesOf(timed))]
       : []),
   ];
-  return say('Later failures. Status 0 rests on {0}.', facts.length > 0 ? facts : [say('a stack that wants no tasks')]);
+  return say(
+    'Services may still fail later. Exit status 0 is based on {0}.',
+    facts.length > 0 ? facts : [say('a stack with no desired tasks')],
+  );
 }
 
 /** Formats a service's progress, such as "2/3, starting". */

@@ -35,13 +35,13 @@ async function wait(swarm: TestSwarm, client: EngineClient = swarm.client, each?
 
 describe("waiting for a stack's deployment", () => {
   it.each<[string, ServiceOptions, boolean, RegExp, number]>([
-    ['a server', { replicas: 2 }, false, /is well after 3\ds.*rests on 30s without a crash/s, 40],
+    ['a server', { replicas: 2 }, false, /is well after 3\ds.*is based on 30s without a crash/s, 40],
     ['a job', { script: 'sleep 30', Mode: { ReplicatedJob: {} } }, false, /is well after 3\ds/, 40],
     [
       'a one-shot service',
       { script: 'sleep 30', task: none },
       false,
-      /^\ds The wait guesses that app has to complete.*swarmscope.one-shot=false.\nThe stack shop is well after 3\ds/,
+      /^\ds Swarmscope assumes that app runs once.*swarmscope.one-shot=false.\nThe stack shop is well after 3\ds/,
       40,
     ],
     [

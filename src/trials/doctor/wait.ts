@@ -70,7 +70,7 @@ export async function waitForStack(
       const limit = /leader|deadline|no answer/i.test(problem) ? timeout : Math.min(timeout, times.contact);
       if (!verdict && elapsed() >= limit) throw seen;
       watch.interrupt();
-      progress?.(say("The swarm can't be read, and the wait goes on: {0}", problem));
+      progress?.(say("The swarm can't be read right now, but Swarmscope keeps waiting: {0}", problem));
     } else {
       if (seen.services.length === 0) throw new Error(`the swarm has no stack ${stack}`);
       problem = undefined;

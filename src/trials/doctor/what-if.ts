@@ -82,7 +82,9 @@ export async function whatIf({ state, stack, progress, ...options }: WhatIfOptio
   const uncopied: string[] = [];
   for (const node of nodes) {
     signal?.throwIfAborted();
-    progress?.(say('Powering off {0} in the copy ({1} of {2})', hostnameOf(node), losses.length + 1, nodes.length));
+    progress?.(
+      say('Powering off {0} in the simulated copy ({1} of {2})', hostnameOf(node), losses.length + 1, nodes.length),
+    );
 
     // Count the managers in the original swarm, where a ready manager may be unreachable.
     const quorumHolds = quorumOf(cluster.nodes ?? [], (other) => other === node).spare >= 0;
@@ -106,20 +108,22 @@ export async function whatIf({ state, stack, progress, ...options }: WhatIfOptio
 
   const unchecked = [
     say(
-      "Real times of pulls and starts, connections that no spec declares, and clients of the node's own address. Drain a node before you reboot it.",
+      "The simulation doesn't cover real pull and start times, undeclared connections, or clients that use the node's own address. Drain a node before you reboot it.",
     ),
   ];
   if (uncopied.length > 0)
     unchecked.push(
       say(
-        'The loss of {0}, whose tasks don\'t run in the copy. Look at their nodes with "docker service ps".',
+        'The effect on {0} is unknown, because their tasks don\'t run in the simulated copy. Find their nodes with "docker service ps".',
         shortList(uncopied, 20),
       ),
     );
   if (doubts.length > 0) unchecked.push(say("Objects that couldn't be copied: {0}", shownText(shortList(doubts, 3))));
   if (!state && selected.some(({ Spec }) => Spec.TaskTemplate.ContainerSpec?.Mounts?.length))
     unchecked.push(
-      say('Mounted folders on the other nodes, and shared storage behind them. Run "findmnt -T PATH" there.'),
+      say(
+        'Swarmscope can\'t see whether the other nodes have the mounted folders, or share their storage. Run "findmnt -T PATH" on them.',
+      ),
     );
   return { losses, unchecked };
 }
@@ -185,7 +189,7 @@ async function powerOff(
     else if (image) report(say('{0} has no digest, and may exist only on this node', image));
     else if (isReal && finding?.code === 'bind-path-missing')
       report(say('unless another node has its folders (not checked)'));
-    else if (isShort) report(finding?.reason ?? say('still starting at the end of the trial'));
+    else if (isShort) report(finding?.reason ?? say('still starting at the end of the simulation'));
   }
   return { down, noPlace };
 }

@@ -63,11 +63,16 @@ export async function deploy(
       reasons.set(
         Name,
         isPrivate
-          ? say('without --with-registry-auth, Docker gets no digest for this private image, and drops the present one')
-          : say('Docker gets no digest for the image, and drops the present one'),
+          ? say(
+              'without --with-registry-auth, Docker gets no digest for this private image, and removes the digest that the service has now',
+            )
+          : say('Docker gets no digest for the image, and removes the digest that the service has now'),
       );
     } else if (part && sameSpec({ ...spec.TaskTemplate, Placement: {} }, { ...stored.TaskTemplate, Placement: {} })) {
-      reasons.set(Name, say('the swarm has "{0}" in another form or order, which Docker takes for a change', part));
+      reasons.set(
+        Name,
+        say('the swarm stores "{0}" in a different form or order, which Docker treats as a change', part),
+      );
       spec = {
         ...spec,
         TaskTemplate: { ...spec.TaskTemplate, ForceUpdate: incremented(spec.TaskTemplate.ForceUpdate) },
@@ -75,7 +80,7 @@ export async function deploy(
     } else if (isJob(service)) reasons.set(Name, say('a job runs again with each deployment'));
     else if (staying.has(Name) && was === is) {
       if (isOver && !trial.swarm.store.get('service', service.ID)?.Precedents) return undefined;
-      if (!isOver) reasons.set(Name, say('its unfinished update goes on'));
+      if (!isOver) reasons.set(Name, say('the service’s unfinished update continues'));
     }
     sent.set(Name, wanted);
     return spec;

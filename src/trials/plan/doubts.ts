@@ -78,14 +78,14 @@ export function* doubtsOf(
       yield specificDoubt(
         'earlier-failure',
         name,
-        say('whether the new tasks of {0} avoid the failure that its tasks had in the swarm', name),
+        say('whether the new tasks of {0} fail in the same way as its earlier tasks', name),
       );
     if (cluster && hasUnclearExits(name, cluster))
       yield specificDoubt(
         'earlier-failure',
         name,
         say(
-          "whether {0} does periodic work, or its image's health check stops it. The label swarmscope.one-shot decides it",
+          "whether {0} is a periodic job, or its image's health check stops it. Set the label swarmscope.one-shot to say which",
           name,
         ),
       );
@@ -100,7 +100,11 @@ export function* doubtsOf(
     yield standing(
       'programs',
       programs,
-      say('whether the programs of {0} work: the simulation only imitates {1}', namesOf(programs), imagesOf(programs)),
+      say(
+        'whether the applications in {0} work: the simulation only imitates {1}',
+        namesOf(programs),
+        imagesOf(programs),
+      ),
     );
   if (!isReal) return;
   yield* imageDoubts(options, services);
@@ -256,7 +260,7 @@ function* imageDoubts(options: ChangeContext, services: readonly TrialService[])
       yield specificDoubt(
         'local-image',
         name,
-        say('whether each node has {0} for {1}: its registry doesn’t', image, name),
+        say('whether each node already has the image {0} for {1}, because the registry doesn’t have it', image, name),
       );
     if (starts && answer?.kind === 'found' && answer.needsLogin && !options.withRegistryAuth)
       yield specificDoubt(
@@ -286,7 +290,10 @@ function* imageDoubts(options: ChangeContext, services: readonly TrialService[])
       say('whether the registry has {0}, for the platforms of the nodes', imagesOf(added!)),
     );
   if (present!.length === 0) return;
-  const moved = say('whether a tag has moved in its registry, which replaces its tasks: {0}', imagesOf(present!));
+  const moved = say(
+    'whether a tag now points to a different image in the registry, which would replace the tasks: {0}',
+    imagesOf(present!),
+  );
   yield standing('moved-tags', present!, why ? say('{0} (the registry gave no answer: {1})', [moved], why) : moved);
 }
 
@@ -304,7 +311,10 @@ function* contentDoubts({ stack, loaded, cluster }: ChangeContext): Generator<Do
     yield standing(
       'contents',
       [],
-      say('whether a file differs from its {0}: Docker then refuses the deployment', shortList(unread, maxNames)),
+      say(
+        'whether a file differs from the deployed {0}, in which case Docker refuses the deployment',
+        shortList(unread, maxNames),
+      ),
     );
 }
 
@@ -313,7 +323,7 @@ export function hiddenValueDoubts(hidden: ReadonlyMap<string, string>): Doubt[] 
   const values = [...hidden].slice(0, maxNames).map(([service, names]) => verbatim(`${names} (${service})`));
   const services = [...hidden.keys()].map((name) => ({ name }));
   if (hidden.size > maxNames) values.push(say('and {0} more', hidden.size - maxNames));
-  const message = say('whether values change that the snapshot hides: {0}', values);
+  const message = say('whether these values change, because the snapshot hides them: {0}', values);
   return hidden.size > 0 ? [standing('hidden-values', services, message)] : [];
 }
 

@@ -141,7 +141,7 @@ describe("plan's verdict agrees with its details", () => {
         web(proxy, { networks, configs: { site: { file: 'site.conf' } } }),
         await swarmWith(web({}, { networks })),
       );
-      expect([planSucceeds(found), /legacy.*guesses that a standalone/.test(planText(found))]).toEqual([
+      expect([planSucceeds(found), /legacy.*assumes that a standalone/.test(planText(found))]).toEqual([
         attachable,
         attachable,
       ]);
@@ -170,7 +170,7 @@ describe("plan's verdict agrees with its details", () => {
       services: { edge: { image: 'nginx', ports: [{ target: 80, published: 80, mode: 'host' }], deploy } },
     };
     expect(planText(await plan(later, cluster))).toMatch(
-      /would work.*a later one can be: Updates of "edge" never end/s,
+      /would work.*a later one can be: Updates of "edge" never finish/s,
     );
   });
 
@@ -241,9 +241,7 @@ describe('deployments that plan expects the engine to refuse', () => {
   it('plan warns that moving a port to another service may be refused, and that swapping ports always is', async () => {
     const cluster = await swarmWith(ports(['80:80'], ['81:80']));
     const moved = await plan(ports([], ['80:80']), cluster);
-    expect(planText(moved)).toMatch(
-      /by chance\n.*port '80' is already in use.*\n.*first only remove the port from shop_a/,
-    );
+    expect(planText(moved)).toMatch(/by chance\n.*port '80' is already in use.*\n.*first remove the port from shop_a/);
     expect(verdictText(await plan(ports(['81:80'], ['80:80']), cluster))).toBe('the deployment would be refused');
     expect(planSucceeds(await plan(ports(['82:80'], ['81:80']), cluster))).toBe(true);
   });

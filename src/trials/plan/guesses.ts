@@ -60,7 +60,9 @@ function guessForInvention(
 
   const invention = inventionBehind(task, inventions);
   if (invention) {
-    const doubt = say('whether {0} works with the real {1}: it fails with the plan’s stand-in', name, [invention.what]);
+    const doubt = say('whether {0} works with the real {1}: it fails with the plan’s example value', name, [
+      invention.what,
+    ]);
     return { service: name, kind, waives, doubt: specificDoubt('stand-in', name, doubt) };
   }
 
@@ -71,7 +73,12 @@ function guessForInvention(
   const program = unlistedProgram(task, inventions, isDescribed);
   if (!program) return undefined;
 
-  const doubt = say('whether {0} has the program {1}: the simulation doesn’t know it in {2}', name, program, image);
+  const doubt = say(
+    'whether {0} has the command {1}, which the simulation of the image {2} lacks',
+    name,
+    program,
+    image,
+  );
   return { service: name, kind, doubt: specificDoubt('missing-program', name, doubt) };
 }
 
@@ -91,7 +98,7 @@ function guessForGap(
     const address = /dial tcp (\S+): connect: connection refused/.exec(output)?.[1];
     if (address === undefined) return undefined;
     const warning = say(
-      'The tasks of {0} start only if a log server listens on {1}. No service does, so the plan guesses that a program on the nodes does.',
+      'The tasks of {0} start only if a log server listens on {1}. No service does, so the plan assumes that a process on the nodes does.',
       name,
       address,
     );
@@ -113,7 +120,7 @@ function guessForGap(
     if (!isAttachable && !host.includes('.')) return undefined;
     const warning = isAttachable
       ? say(
-          '{0} needs the name {1}, which no service has. The plan guesses that a standalone container has it.',
+          '{0} needs the name {1}, which no service has. The plan assumes that a standalone container has it.',
           name,
           host,
         )
@@ -128,8 +135,8 @@ function guessForGap(
   const doubt = isUnhealthy
     ? say('whether the health check of {0} passes: it doesn’t in the simulation, which only imitates {1}', name, image)
     : file
-      ? say('whether {0} finds {1}: in the simulation, its program ends because that file is missing', name, file)
-      : say('whether {0} keeps running: its program needs something that the simulation doesn’t have', name);
+      ? say('whether {0} finds {1}: in the simulation, its process exits because that file is missing', name, file)
+      : say('whether {0} keeps running: its process needs something that the simulation doesn’t have', name);
   return { ...guess, doubt: specificDoubt(isUnhealthy ? 'health-check' : 'program', name, doubt) };
 }
 

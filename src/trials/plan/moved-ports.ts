@@ -50,7 +50,7 @@ export function explainPortRace(refusal: string, options: PlanOptions): { doubt:
   return {
     doubt: { kind: 'specific', code: 'service-order', services: [from, to], message },
     advice: say(
-      'Docker takes the services in random order. Deploy in two steps, and first only remove the port from {0}.',
+      'Docker updates the services in random order. Deploy in two steps: first remove the port from {0}, then publish it on the other service.',
       from,
     ),
   };

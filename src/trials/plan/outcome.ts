@@ -79,7 +79,7 @@ export async function outcomeOf(
 function unready({ Spec: { Name }, UpdateStatus }: Service, { reason }: ServiceState): Omit<Failure, 'service'> {
   const evidence = reason ? [reason] : [];
   return /updating|started/.test(UpdateStatus?.State ?? '')
-    ? { code: 'update-stuck', message: say('The update of {0} doesn’t end.', Name), evidence }
+    ? { code: 'update-stuck', message: say('The update of {0} doesn’t finish.', Name), evidence }
     : { code: 'tasks-missing', message: say('Not all tasks of {0} would run.', Name), evidence };
 }
 
@@ -104,10 +104,10 @@ async function firstEnd(trial: TrialCluster, { tasks = [] }: Partial<Rollout> = 
 function fixOf({ Spec }: Service, finding: ServiceFinding | undefined, end: Failure['end']): Message | undefined {
   if (!end) return finding?.fix;
   if (end.reason !== 'exit') return undefined;
-  if (end.isProven) return say('docker service logs {0} shows why they end.', Spec.Name);
+  if (end.isProven) return say('docker service logs {0} shows why the tasks exit.', Spec.Name);
   const isMeantToEnd =
     end.exitCode === 0 && /^(none|on-failure)$/.test(Spec.TaskTemplate.RestartPolicy?.Condition ?? '');
   return isMeantToEnd
-    ? say('If its tasks are meant to end, set update_config.failure_action to continue, or make it a job.')
+    ? say('If the service’s tasks are meant to exit, set update_config.failure_action to continue, or make it a job.')
     : undefined;
 }

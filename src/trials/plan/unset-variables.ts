@@ -131,7 +131,7 @@ const emptied = (cluster: ClusterView, loaded: LoadedStack, stack: string, env: 
     variable,
     services,
     message: say(
-      'The variable {0} isn’t set, so it empties a value that is set now: {1}. docker stack deploy doesn’t read .env.',
+      'The variable {0} isn’t set, so a value of the running stack becomes empty: {1}. docker stack deploy doesn’t read .env.',
       variable,
       places,
     ),
@@ -178,7 +178,7 @@ export const defaultedValues = (
     variable,
     services,
     message: say(
-      'The variable {0} isn’t set, so its default replaces another value that runs now: {1}. docker stack deploy doesn’t read .env.',
+      'The variable {0} isn’t set, so its default replaces a different value in the running stack: {1}. docker stack deploy doesn’t read .env.',
       variable,
       places,
     ),

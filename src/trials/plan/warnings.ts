@@ -135,7 +135,7 @@ function* heldPorts({ cluster }: ChangeContext, services: readonly TrialService[
       yield {
         code: 'held-port',
         message: say(
-          '{0} publishes the port {1}, which the container {2} holds on the manager.',
+          '{0} publishes the port {1}, which the container {2} already uses on the manager.',
           name,
           held.port,
           held.container,
@@ -171,7 +171,7 @@ function* staleProxies(
         ? 'docker.lbswarm'
         : 'swarm.lbswarm';
     const message = say(
-      'Requests to {0} can fail during the update: Traefik ({1}) lists tasks every {2}, and sends to stopped ones until then. With the label traefik.{3}=true it uses the virtual address.',
+      'Requests to {0} can fail during the update: Traefik ({1}) refreshes its task list every {2}, and sends requests to stopped tasks until then. With the label traefik.{3}=true it uses the virtual IP.',
       name,
       proxy.Name,
       period.replace(/\d$/, '$&s'),

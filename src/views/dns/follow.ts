@@ -96,8 +96,8 @@ export function followTable(table: AnswerTable, container: string, how: FollowOp
 function goneText(container: string, { directory }: AskOptions): string {
   const name = shortName(container);
   return directory.services.some(({ Spec }) => container.startsWith(`${Spec.Name}.`))
-    ? t('{0} has stopped. Its next task will ask again.', name)
-    : t('{0} is gone, so this answer no longer follows the swarm.', name);
+    ? t('{0} has stopped. The lookup will be repeated from the task that replaces it.', name)
+    : t('{0} no longer exists, so this DNS answer is no longer updated.', name);
 }
 
 /**

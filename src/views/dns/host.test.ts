@@ -10,7 +10,7 @@ afterAll(() => panel.close());
 
 it("the DNS panel shows a service's virtual IP, and the tasks behind it with their nodes", async () => {
   const { sentence, targets, isGood } = await panel.ask('web');
-  expect(sentence).toMatch(/^web resolves to 10\.0\.1\.\d+, the virtual address of web, which leads to 3 tasks\.$/);
+  expect(sentence).toMatch(/^web resolves to 10\.0\.1\.\d+, the virtual IP of web, which forwards to 3 tasks\.$/);
   expect(isGood).toBe(true);
   const behind = targets[0]!.behind!;
   expect(behind.map(({ owner }) => owner)).toEqual(['web.1', 'web.2', 'web.3']);
@@ -22,27 +22,27 @@ it('the DNS panel does a reverse lookup of an IP address, and names its owner', 
   const [vip] = (await panel.ask('web')).targets;
   const { address, node } = vip!.behind![1]!;
   expect((await panel.ask(address)).sentence).toBe(`${address} belongs to web.2 on ${node}.`);
-  expect((await panel.ask(vip!.address)).sentence).toBe(`${vip!.address} is the virtual address of web.`);
+  expect((await panel.ask(vip!.address)).sentence).toBe(`${vip!.address} is the virtual IP of web.`);
   expect((await panel.ask(address, { from: 'shop_db' })).causes[0]?.text).toMatch(/is on front, and shop_db.1 isn’t/);
   expect((await panel.ask('10.0.1.200')).sentence).toContain('no known owner on front');
   expect((await panel.ask('2001:db8::1')).sentence).toContain('outside the swarm');
 });
 
 it.each([
-  ['wbe', 'Did you mean web?', 'Ask for web'],
-  ['tasks.wep', 'Did you mean tasks.web?', 'Ask for tasks.web'],
-  ['task.web', 'Did you mean tasks.web?', 'Ask for tasks.web'],
+  ['wbe', 'Did you mean web?', 'Look Up web'],
+  ['tasks.wep', 'Did you mean tasks.web?', 'Look Up tasks.web'],
+  ['task.web', 'Did you mean tasks.web?', 'Look Up tasks.web'],
   ['db', 'shop_db is on shop_back, and client is on front', 'Connect client to shop_back'],
   ['tasks.SHOP_DB.shop_back.', 'No shared network', 'Connect client to shop_back'],
   ['lonely', 'lonely isn’t on any network', 'Connect lonely to front'],
   ['idle', 'scaled to 0', 'Scale idle…'],
   ['sick', 'no healthy task', 'Show the Logs of sick'],
-  ['api', 'The stack shop adds its name as a prefix', 'Ask for shop_api'],
-  ['shop-api-1', 'The stack shop', 'Ask for shop_api'],
-  ['api.shop', 'The stack shop', 'Ask for shop_api'],
-  ['prod_api', 'The stack shop', 'Ask for shop_api'],
-  ['web.shop_back', 'On front, the network that both share', 'Ask for web'],
-  ['web.2', 'ends in its ID', expect.stringMatching(/^Ask for web\.2\.\w{25}$/)],
+  ['api', 'The stack shop adds its name as a prefix', 'Look Up shop_api'],
+  ['shop-api-1', 'The stack shop', 'Look Up shop_api'],
+  ['api.shop', 'The stack shop', 'Look Up shop_api'],
+  ['prod_api', 'The stack shop', 'Look Up shop_api'],
+  ['web.shop_back', 'On front, the network that both share', 'Look Up web'],
+  ['web.2', 'ends in its ID', expect.stringMatching(/^Look Up web\.2\.\w{25}$/)],
   ['mailserver', 'No service, alias or container', undefined],
 ])("the DNS panel explains why %s doesn't resolve, and offers a fix if there is one", async (name, cause, label) => {
   const { isGood, causes } = await panel.ask(name);
@@ -129,6 +129,6 @@ it('opening the DNS panel on a connection fills in the form, and queries from th
   await panel.host.open({ connection: { ...question, from: 'idle' } });
   expect(panel.posted.splice(0)).toContainEqual({
     kind: 'failed',
-    message: 'idle has no running task that could ask.',
+    message: 'idle has no running task to send the DNS query from.',
   });
 });

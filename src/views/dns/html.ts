@@ -15,7 +15,7 @@ const caches: readonly (readonly [ClientCache, string])[] = [
 /** Returns the DNS panel's HTML. Texts arrive by message, so no cluster data enters the markup. */
 export function dnsHtml(options: PageOptions): string {
   const body = `<form id="form" aria-labelledby="question-title">
-<h1 id="question-title" data-text="question">DNS question</h1>
+<h1 id="question-title" data-text="question">DNS query</h1>
 <label class="wide"><span data-text="from">Ask from</span><select id="from"></select></label>
 <label class="wide"><span data-text="name">Name</span><input id="name" list="names" autocomplete="off" spellcheck="false" maxlength="300" data-hint="nameHint"></label>
 <datalist id="names"></datalist>
@@ -25,10 +25,10 @@ export function dnsHtml(options: PageOptions): string {
 <button class="ask" type="button" id="every-service" data-text="everyService">Ask from Everywhere</button>
 <details id="more"><summary data-text="more">More</summary>
 <div>
-<span class="many" id="many"><button class="ask" type="button" id="ask-many" data-text="askMany">Ask many times</button><label><span data-text="times">Times</span><input id="times" type="number" min="1" max="1000" value="100"></label></span>
+<span class="many" id="many"><button class="ask" type="button" id="ask-many" data-text="askMany">Ask many times</button><label><span data-text="times">Number of queries</span><input id="times" type="number" min="1" max="1000" value="100"></label></span>
 <button class="ask" type="button" id="everywhere-ask" data-text="everywhere">Ask every node</button>
 <button type="button" id="copy-dig" data-text="copyDig">Copy as dig</button>
-<button type="button" id="open-resolver" data-text="openResolver">Open for real dig</button>
+<button type="button" id="open-resolver" data-text="openResolver">Expose to local dig</button>
 <label id="cache-label"><span data-text="cache">Client caches</span><select id="cache">${caches.map(([value, text]) => `<option value="${value}" data-text="${text}">${value}</option>`).join('')}</select></label>
 </div>
 </details>
@@ -49,7 +49,7 @@ export function dnsHtml(options: PageOptions): string {
 <p id="note" hidden></p><div id="spread"></div>
 <div class="pair">
 <div id="trace-column"><h2 data-text="trace">Steps of the lookup</h2><ol id="trace"></ol></div>
-<div id="dig-column"><h2 data-text="dig">As dig prints it</h2><pre id="answer"></pre></div>
+<div id="dig-column"><h2 data-text="dig">Output in dig’s format</h2><pre id="answer"></pre></div>
 </div>
 </div>
 </div>

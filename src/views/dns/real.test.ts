@@ -58,7 +58,7 @@ it("the DNS panel compares a real swarm's answer with the predicted one", async 
     job.mockResolvedValueOnce({ rcode: 'NOERROR', answers, text: '' });
     return (await panel.press('askForReal', 'tasks.web')).history[0]?.real?.verdict.text;
   };
-  expect(await verdict(all.reverse())).toBe('Both answers agree.');
+  expect(await verdict(all.reverse())).toBe('The real answer matches the expected one.');
   expect(await verdict(all.slice(1))).toMatch(/differs/);
 });
 

@@ -41,7 +41,7 @@ export function expectedResolver(real: RealSwarm, model: ClusterModel, signal?: 
     };
     const index = questions.push({ task: from, name, type }) - 1;
     const response = (await batch.answers.finally(() => signal?.throwIfAborted()))[index];
-    if (!response) throw new EngineApiError(404, t('The task that asks doesn’t run any more.'));
+    if (!response) throw new EngineApiError(404, t('The task that sends the DNS query is no longer running.'));
     return withoutGuesses(response);
   };
   return {
@@ -103,14 +103,23 @@ export async function compareWithExpected(
 }
 
 function verdictOf(expected: DnsReply, real: Reply, { node }: Asker): Cause {
-  if (answerText(expected) === answerText(real)) return { text: t('Both answers agree.'), isNote: true };
+  if (answerText(expected) === answerText(real))
+    return { text: t('The real answer matches the expected one.'), isNote: true };
   if (expected.answers.length === 0)
-    return { text: t('The copy doesn’t know this name, so it can’t confirm the answer.'), isNote: true };
+    return {
+      text: t('The simulated copy doesn’t know this name, so it can’t confirm the real DNS answer.'),
+      isNote: true,
+    };
   const known = new Set(expected.answers.map(({ data }) => data));
   // A DNS message over UDP holds 512 bytes, and a record takes its name plus 16 bytes.
   const isFull = (real.answers.length + 2) * (expected.question.name.length + 16) > 512;
   if (isFull && real.answers.length > 0 && real.answers.every(({ data }) => known.has(data)))
-    return { text: t('These addresses are expected. The rest wasn’t checked: UDP cuts long answers.'), isNote: true };
+    return {
+      text: t(
+        'The returned addresses are as expected. The others weren’t checked, because long DNS answers are truncated over UDP.',
+      ),
+      isNote: true,
+    };
   return {
     text: t('The real answer differs from the expected one.'),
     advice: t(

@@ -17,15 +17,17 @@ interface Rule {
 const rules: readonly Rule[] = [
   {
     match: /update out of sequence/,
-    advice: () => ({ text: t('Another program changed it in the meantime. Check it, then repeat the change.') }),
+    advice: () => ({
+      text: t('Another client changed the object in the meantime. Check its current state, then repeat your change.'),
+    }),
   },
   {
     match: /name conflicts with an existing object|already exists/,
-    advice: () => ({ text: t('Choose another name, or remove the other one first.') }),
+    advice: () => ({ text: t('Choose another name, or remove the object that has this name first.') }),
   },
   {
     match: /is already in use by service/,
-    advice: () => ({ text: t('Publish another port, or take the port from the other service first.') }),
+    advice: () => ({ text: t('Publish another port, or remove the port from the other service first.') }),
   },
   {
     match: /network .* is in use by (service|task)/,
@@ -70,7 +72,7 @@ const rules: readonly Rule[] = [
   {
     match: /^this is the past/,
     advice: () => ({
-      text: t('Later events are kept in any case.'),
+      text: t('If you continue from this moment, the timeline still keeps the later events.'),
       command: { title: t('Back to Now'), id: 'swarmscope.backToNow' },
     }),
   },
@@ -82,13 +84,13 @@ const rules: readonly Rule[] = [
     match: /Cannot connect to the Docker daemon/,
     advice: () => ({ text: t('The node is off, or no node has this name. Power it on.') }),
     onReal: () => ({
-      text: t('Check that Docker runs there and that this machine reaches it, then reconnect.'),
+      text: t('Check that Docker is running on that host and is reachable from this machine, then reconnect.'),
       command: { title: t('Reconnect'), id: 'swarmscope.reconnect' },
     }),
   },
   {
     match: /^(service|node|task|network) .* not found$|no such service/i,
-    advice: () => ({ text: t('It no longer exists. The views show the current state.') }),
+    advice: () => ({ text: t('The object no longer exists. The views show the current state.') }),
   },
 ];
 

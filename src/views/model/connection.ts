@@ -62,11 +62,11 @@ export function describeOutage({ cause, error }: Outage): readonly [label: strin
     case 'locked':
       return [t('Swarm locked'), t('The swarm is locked. Run docker swarm unlock on a manager.')];
     case 'silent':
-      return [t('Manager silent'), t('The manager doesn’t answer.')];
+      return [t('Manager not responding'), t('The manager doesn’t answer.')];
     case 'unreachable':
       return [t('Engine unreachable'), error];
     case 'refused':
-      return [t('Engine refuses'), error];
+      return [t('Request refused'), error];
   }
 }
 
@@ -85,7 +85,7 @@ export function outageTexts(connection: Connection): OutageTexts | undefined {
   const [cause, reason] = describeOutage(connection.outage);
   const sentence = reason.replace(/(?<![.?!\u3002])$/, '.');
   if (connection.kind !== 'old')
-    return { cause, age: t('never read'), text: `${sentence} ${t('Swarmscope hasn’t read the swarm yet.')}` };
+    return { cause, age: t('no data yet'), text: `${sentence} ${t('Swarmscope hasn’t read the swarm yet.')}` };
   const age = durationText(Date.now() - connection.since);
   return { cause, age: t('{0} old', age), text: `${sentence} ${t('The data is {0} old.', age)}` };
 }

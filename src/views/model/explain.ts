@@ -7,7 +7,7 @@ import { escapeMarkdown, escapeTableCell } from './markdown';
 export function explanationPage(name: string, explanation: TaskExplanation, isReal = false): string {
   const chosen = explanation.nodes.find((node) => node.nodeID === explanation.chosen?.nodeID);
   return [
-    `# ${escapeMarkdown(explanation.outcome === 'pending' ? t('Why {0} is pending', name) : t('Why {0} is here', name))}`,
+    `# ${escapeMarkdown(explanation.outcome === 'pending' ? t('Why {0} is pending', name) : t('Why {0} runs on this node', name))}`,
     verdict(explanation, isReal, chosen?.hostname),
     explanation.message && `> ${escapeMarkdown(explanation.message)}`,
     remedies(explanation),
@@ -17,7 +17,7 @@ export function explanationPage(name: string, explanation: TaskExplanation, isRe
       t(
         'This is a real swarm. Swarmscope ran the scheduler’s filters on the nodes as they are now, without cluster volumes.',
       ),
-    `*${escapeMarkdown(t('As of {0} (swarm time).', formatDateTime(explanation.at)))}*`,
+    `*${escapeMarkdown(t('As of {0} (simulated time).', formatDateTime(explanation.at)))}*`,
   ]
     .filter((part) => part)
     .join('\n\n')
@@ -26,14 +26,15 @@ export function explanationPage(name: string, explanation: TaskExplanation, isRe
 
 function verdict({ outcome, chosen }: TaskExplanation, isReal: boolean, hostname = ''): string {
   const bold = `**${escapeMarkdown(hostname)}**`;
-  if (outcome === 'pending') return t('No node passes all filters. The task waits until something changes.');
+  if (outcome === 'pending')
+    return t('No node passes all of the scheduler’s filters. The task waits until something changes.');
   if (outcome === 'not scheduled') return t('The scheduler has not placed this task.');
   if (outcome === 'confirmed' || chosen?.by === 'preassigned') {
     return t('This task of a global service belongs to {0}. The scheduler only checked that it fits.', bold);
   }
   switch (chosen?.by) {
     case 'only node':
-      return t('Only {0} passes all filters.', bold);
+      return t('Only {0} passes all of the scheduler’s filters.', bold);
     case 'recent failures':
       return t('The scheduler chose {0}, because this service failed on the other nodes recently.', bold);
     case 'service tasks':
@@ -41,7 +42,10 @@ function verdict({ outcome, chosen }: TaskExplanation, isReal: boolean, hostname
     case 'total tasks':
       return t('The scheduler chose {0}, because it ran the fewest tasks in total.', bold);
     case 'spread preference':
-      return t('The scheduler chose {0}, because its group of the spread preference had the fewest tasks.', bold);
+      return t(
+        'The scheduler chose {0}, because the spread preference groups the nodes by label, and this node’s group had the fewest tasks.',
+        bold,
+      );
     default:
       if (isReal) return t('The task is on {0}. A real engine doesn’t keep the reason for its choice.', bold);
       return t('The scheduler chose {0}. Several nodes were equally good.', bold);
@@ -78,7 +82,7 @@ function rankTable({ nodes, chosen }: TaskExplanation): string {
     String(node.rank?.totalTasks),
   ]);
   const header = [t('Node'), t('Recent failures'), t('Tasks of this service'), t('All tasks')];
-  return `## ${t('Ranking')}\n\n${t('The scheduler compares from left to right, and the smaller number wins.')}\n\n${table(header, rows)}`;
+  return `## ${t('Ranking')}\n\n${t('The scheduler compares the columns from left to right, and prefers the node with the smaller number.')}\n\n${table(header, rows)}`;
 }
 
 function table(header: readonly string[], rows: readonly (readonly string[])[]): string {

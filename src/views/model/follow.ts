@@ -74,7 +74,10 @@ export async function followServices(
     if (now - best.at > stallTimeout + (Delay + Monitor) / 1e6)
       return {
         outcome: 'unknown',
-        text: t('{0} isn’t ready after ten minutes without progress. Its row shows the state.', service.Spec.Name),
+        text: t(
+          '{0} isn’t ready after ten minutes without progress. The Services view shows the state.',
+          service.Spec.Name,
+        ),
         service,
       };
     const hasNews = state.isVerifying || state.findings.some(({ severity }) => severity !== 'note');
@@ -103,7 +106,7 @@ function failure({ services, failures }: Pick<Verdict, 'services' | 'failures'>)
   const sentences = [
     formatMessage(finding.message, t),
     formatMessage(finding.fix, t),
-    others && t('These services are sick too: {0}.', others),
+    others && t('These services are failing too: {0}.', others),
   ];
   return { outcome: 'failed', text: sentences.join(' ').trim(), service };
 }

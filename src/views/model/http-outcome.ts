@@ -9,11 +9,11 @@ export function outcomeText({ outcome, status = 0, raw, broken, isOfBalancer }: 
       return raw === undefined ? t('status {0}', status) : t('connected, but the server doesn’t answer in HTTP');
     case 'refused':
       return isOfBalancer
-        ? t('connection refused by the node’s balancer')
-        : t('connection refused: no program listens on this port');
+        ? t('connection refused by the node’s load balancer')
+        : t('connection refused: no process listens on this port');
     case 'unreachable':
       return t('no answer: the packets don’t arrive');
     case 'unresolved':
-      return t('the name has no address');
+      return t('the name doesn’t resolve');
   }
 }

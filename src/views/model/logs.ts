@@ -30,7 +30,10 @@ export function whyNoLog(model: ClusterModel, type: 'service' | 'task', id: stri
   const lost = started.filter(({ NodeID = '' }) => objects.nodes.get(NodeID)?.Status.State !== 'ready');
   if (lost.length > 0) {
     const nodes = [...new Set(lost.map(({ NodeID }) => nodeName(model, NodeID)))].join(', ');
-    return t('No line has arrived. A log stays on its task’s node, and these nodes don’t answer: {0}.', nodes);
+    return t(
+      'No log lines have arrived. Logs are stored on each task’s node, and these nodes don’t answer: {0}.',
+      nodes,
+    );
   }
-  return t('No line has arrived yet. The log has only the lines that the program writes to stdout and stderr.');
+  return t('No log lines have arrived yet. The log has only the lines that the process writes to stdout and stderr.');
 }

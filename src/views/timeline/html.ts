@@ -32,7 +32,7 @@ export function timelineHtml(options: PageOptions): string {
 </div>
 <div class="bar"><h2 id="events-title"><span data-text="events">Events</span> <span id="only"></span></h2>
 <button type="button" id="all" data-text="all" hidden>Show All</button>
-<label><input type="checkbox" id="detail"><span data-text="detail">Every step</span></label><span id="status" role="status"></span></div>
+<label><input type="checkbox" id="detail"><span data-text="detail">Detailed events</span></label><span id="status" role="status"></span></div>
 <div class="scroll" tabindex="0" role="region" aria-labelledby="events-title">
 <table><thead><tr><th data-text="time">Time</th><th data-text="who">Who</th><th data-text="what">What</th><th data-text="why">Why</th></tr></thead><tbody id="events"></tbody></table>
 <p id="nothing" data-text="nothing" hidden></p>

@@ -35,7 +35,7 @@ const stays = (within: number): Expectation => ({
 });
 
 const down = (within: number): Expectation => ({
-  text: t('The managers miss its heartbeats: the node is Down'),
+  text: t('The managers get no heartbeats from the node, and mark it as Down'),
   within,
   holds: (snapshot, target) => nodeOf(snapshot, target)?.Status.State === 'down',
 });
@@ -60,7 +60,7 @@ function powerExperiments(): Experiment[] {
       id: 'worker',
       title: t('Lose a worker'),
       does: t('A node with tasks loses its power.'),
-      watch: t('The Nodes view, and the new places of the tasks. The swarm doesn’t move them back later.'),
+      watch: t('The Nodes view shows where the tasks move. The swarm doesn’t move them back later.'),
       breaks: ({ node }) => ({ faults: [{ kind: 'node down', node }] }),
       expects: [down(minute), elsewhere(2 * minute)],
     },
@@ -72,12 +72,12 @@ function powerExperiments(): Experiment[] {
       about: 'leader',
       missing: ({ nodes }) =>
         nodes.filter(({ ManagerStatus }) => ManagerStatus?.Reachability === 'reachable').length < 3
-          ? t('This needs three managers, or the swarm is left without a leader. Promote two nodes first.')
+          ? t('This experiment needs three managers, or the swarm is left without a leader. Promote two nodes first.')
           : undefined,
       breaks: ({ node }) => ({ faults: [{ kind: 'node down', node }] }),
       expects: [
         {
-          text: t('Another manager leads'),
+          text: t('Another manager becomes the leader'),
           within: minute,
           holds: ({ nodes }, { nodeID }) =>
             nodes.some(({ ID, ManagerStatus }) => ManagerStatus?.Leader && ID !== nodeID),
@@ -100,7 +100,7 @@ function networkExperiments(): Experiment[] {
       title: t('Pull a cable'),
       does: t('A node keeps running, but can’t reach the others.'),
       watch: t(
-        'Its containers keep running while the swarm starts new ones elsewhere. For a while there are more than you asked for.',
+        'The node’s containers keep running while the swarm starts new ones elsewhere. For a while more replicas run than you asked for.',
       ),
       breaks: ({ node }) => ({ faults: [{ kind: 'cut', node }] }),
       expects: [
@@ -119,17 +119,19 @@ function networkExperiments(): Experiment[] {
     },
     {
       id: 'gossip',
-      title: t('Cut the gossip'),
+      title: t('Block gossip traffic'),
       does: t('A node no longer learns about new and stopped containers (port 7946).'),
-      watch: t('The answers in the DNS panel, from this node and from others. The views stay the same.'),
+      watch: t(
+        'The DNS panel shows different answers from this node and from the others. The other views don’t change.',
+      ),
       breaks: ({ node }) => ({ faults: [{ kind: 'cut', node, plane: 'gossip' }] }),
       expects: [stays(minute)],
     },
     {
       id: 'data',
       title: t('Cut the data plane'),
-      does: t('A node no longer gets packets between containers (VXLAN, port 4789).'),
-      watch: t('Names still resolve, but some requests fail. Trace in the topology shows where they stop.'),
+      does: t('A node no longer receives overlay network traffic (VXLAN, port 4789).'),
+      watch: t('Names still resolve, but some requests fail. Use Trace in the topology to see where they stop.'),
       breaks: ({ node }) => ({ faults: [{ kind: 'cut', node, plane: 'data' }] }),
       expects: [stays(minute)],
     },
@@ -164,7 +166,7 @@ function taskExperiments(): Experiment[] {
       id: 'image',
       title: t('Roll out a bad image'),
       does: t('An update changes the service to an image that nodes can’t pull.'),
-      watch: t('The update stops before it reaches the other tasks, unless the service has other settings.'),
+      watch: t('The update stops before it reaches the other tasks, unless the service has a different update policy.'),
       breaks: ({ service }) => {
         const before = service.Spec.TaskTemplate.ContainerSpec?.Image ?? '';
         const image = `${before.replace(/@.*/, '').replace(/:[^:/]*$/, '')}:broken`;
@@ -187,7 +189,7 @@ function taskExperiments(): Experiment[] {
       id: 'slow',
       title: t('Slow a node down'),
       does: t('A node takes 20 times as long for everything, and a container crashes there.'),
-      watch: t('The new task, which stays in Starting for a long time. Meanwhile, the service is one task short.'),
+      watch: t('The new task stays in the state Starting for a long time. Meanwhile, the service is one task short.'),
       breaks: ({ node, task }) => ({
         faults: [
           { kind: 'slow node', node, factor: 20 },
@@ -207,11 +209,11 @@ function taskExperiments(): Experiment[] {
       id: 'unhealthy',
       title: t('Make a container unhealthy'),
       does: t('The health check of a container fails from now on.'),
-      watch: t('The task, which the swarm replaces after the number of failures that the check allows.'),
+      watch: t('The swarm replaces the task when its health check has used up its retries.'),
       missing: (snapshot) =>
         sceneService(snapshot)?.Spec.TaskTemplate.ContainerSpec?.Healthcheck
           ? undefined
-          : t('This needs a service with a health check. Create one first.'),
+          : t('This experiment needs a service with a health check. Create one first.'),
       breaks: ({ task }) => ({
         faults: [{ kind: 'unhealthy', container: task.Status.ContainerStatus?.ContainerID ?? '' }],
       }),

@@ -36,7 +36,8 @@ export class ExperimentRun {
     const missing = experiment.missing?.(snapshot);
     if (missing !== undefined) throw new Error(missing);
     const target = chooseTarget(snapshot, experiment.about);
-    if (!target) throw new Error(t('This needs a service with tasks on a worker. Create one with three replicas.'));
+    if (!target)
+      throw new Error(t('This experiment needs a service with tasks on a worker. Create one with three replicas.'));
     const run = new ExperimentRun(client, experiment, target, await timeOf(client));
     try {
       await run.#break();

@@ -19,7 +19,7 @@ it('the chaos report starts with the verdict, lists services and probes, and esc
   expect(page).toContain('| `http://NODE:80/` | outside the swarm | 30/120 |');
   expect(page.indexOf('An update restarts')).toBeLessThan(page.indexOf('has no power'));
   expect(page).toContain('- service odd\\_1\\: name conflicts');
-  expect(page).toContain('1 of 1 names and requests failed at times.');
+  expect(page).toContain('1 of 1 DNS lookups and requests failed at times.');
   const calm = chaosPage({ ...report, violations: [], probes: [], doubts: [] });
   expect(calm).toMatch(/^# Everything stayed within the limits\n/);
   expect(calm).toContain('There was nothing to test');

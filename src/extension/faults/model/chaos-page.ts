@@ -29,21 +29,25 @@ export function chaosPage(report: ChaosResult): string {
   return [
     `# ${violations.length === 0 ? t('Everything stayed within the limits') : t('Some limits were exceeded')}`,
     '',
-    t('{0} of chaos on a copy, with seed {1}. Use the same seed to repeat it.', duration(lasted), seed),
+    t(
+      'The chaos test ran for {0} on a copy of the swarm, with seed {1}. Use the same seed to repeat it.',
+      duration(lasted),
+      seed,
+    ),
     '',
     ...violations.map((violation) => `- ✕ ${violationText(violation)}`),
     '',
     violations.some(({ kind }) => kind === 'ill')
-      ? t('The copy only knows common images. Your own images may behave differently there.')
+      ? t('The simulated copy only knows common images. Your own images may behave differently there.')
       : '',
     '',
-    ...(doubts.length > 0 ? [t('The copy lacks some parts of the swarm:'), ''] : []),
+    ...(doubts.length > 0 ? [t('The simulated copy lacks some parts of the swarm:'), ''] : []),
     ...doubts.map((doubt) => `- ${escapeMarkdown(doubt)}`),
     '',
     `## ${t('Services')}`,
     '',
     ...table(
-      [t('Service'), t('Fewest tasks'), t('Too few tasks'), t('Longest'), t('Without any task')],
+      [t('Service'), t('Fewest tasks'), t('Time with too few tasks'), t('Longest shortage'), t('Time without tasks')],
       services.map(({ service, wanted, lowest, below, longest, down }) => [
         markdownCode(service),
         `${lowest}/${wanted}`,
@@ -76,10 +80,14 @@ function probeSummary(probes: readonly Probe[]): string {
   if (probes.length === 0)
     return t('There was nothing to test: no two services share a network, and no published port answers.');
   if (failed > 0)
-    return t('{0} of {1} names and requests failed at times. All of them worked before.', failed, probes.length);
+    return t(
+      '{0} of {1} DNS lookups and requests failed at times. All of them worked before the faults.',
+      failed,
+      probes.length,
+    );
   return probes.length === 1
-    ? t('The one name or request that worked before never failed.')
-    : t('All {0} names and requests that worked before kept working.', probes.length);
+    ? t('Only one DNS lookup or request worked before the faults, and it never failed.')
+    : t('All {0} DNS lookups and requests that worked before the faults kept working.', probes.length);
 }
 
 const probeText = ({ what }: Probe): string => what.replace('*', 'NODE');

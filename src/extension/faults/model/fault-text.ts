@@ -22,7 +22,7 @@ export function planeDetail(plane: LabPlane | undefined): string {
     case 'control':
       return t('Managers consider the node down and start its tasks elsewhere; its containers keep running');
     case 'gossip':
-      return t('Names go out of date; tasks still move');
+      return t('DNS records become stale, but the swarm still schedules tasks');
     case 'data':
       return t('Names resolve, connections between nodes fail');
     case 'esp':
@@ -60,13 +60,13 @@ export function faultText(fault: LabFault, containerName: (id: string) => string
     case 'checksum offload':
       return { label: t('{0} has a faulty checksum offload', fault.node), detail: t('Ping works, TCP doesn’t') };
     case 'no ipvs':
-      return { label: t('{0} has no IPVS', fault.node), detail: t('Names resolve, virtual IPs refuse') };
+      return { label: t('{0} has no IPVS', fault.node), detail: t('Names resolve, virtual IPs refuse connections') };
     case 'stale record':
-      return { label: t('{0} left a stale address', containerName(fault.container)), detail: fault.node ?? '' };
+      return { label: t('{0} left a stale DNS record', containerName(fault.container)), detail: fault.node ?? '' };
     case 'slow node':
       return { label: t('{0} is slow', fault.node), detail: t('{0} times as slow', fault.factor) };
     case 'slow pulls':
-      return { label: t('Pulls are slow'), detail: t('{0} times as slow', fault.factor) };
+      return { label: t('Image pulls are slow'), detail: t('{0} times as slow', fault.factor) };
     case 'failing pull':
       return { label: t('Pulls of {0} fail', fault.image), detail: fault.message ?? '' };
     case 'crash':
@@ -80,7 +80,9 @@ export function faultText(fault: LabFault, containerName: (id: string) => string
     case 'key-value store down':
       return {
         label: t('The key-value store is off'),
-        detail: t('New names on multi-host networks don’t reach other nodes; old names stay'),
+        detail: t(
+          'Other nodes don’t learn new container names on multi-host networks, but existing names still resolve',
+        ),
       };
   }
 }

@@ -19,11 +19,11 @@ export function httpPage(request: LabHttpRequest, from: string, response: LabHtt
     ),
     `## ${t('Path of the request')}\n\n${numbered(response.hops.map(escapeMarkdown))}`,
     response.dns?.length &&
-      `## ${t('Lookup of the name')}\n\n${numbered(
+      `## ${t('DNS lookup')}\n\n${numbered(
         traceText(response.dns, t).map(({ title, detail }) => `**${escapeMarkdown(title)}** ${escapeMarkdown(detail)}`),
       )}`,
     answerText(response),
-    `*${escapeMarkdown(t('As of {0} (swarm time).', formatDateTime(now)))}*`,
+    `*${escapeMarkdown(t('As of {0} (simulated time).', formatDateTime(now)))}*`,
   ]
     .filter((part) => part)
     .join('\n\n')

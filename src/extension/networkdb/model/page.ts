@@ -24,7 +24,7 @@ export function networkDbPage(nodes: readonly NodeDatabase[], options: PageOptio
   const differing = networks.flatMap(({ entries }) => entries).filter(({ differs }) => differs).length;
   return [
     `# ${escapeMarkdown(options.title)}`,
-    t('Nodes share the address of each name by gossip. The time shows when the node learned the entry.'),
+    t('Nodes share their DNS records through gossip. The time shows when the node received the entry.'),
     nodes.length > 1 && networks.length > 0 && verdict(differing),
     deadText(nodes),
     networks.length === 0 && t('No overlay network has entries yet. Run a service on one.'),
@@ -32,7 +32,7 @@ export function networkDbPage(nodes: readonly NodeDatabase[], options: PageOptio
       .map((network) => ({ network, name: options.networkName(network.id) }))
       .sort((a, b) => (a.name < b.name ? -1 : 1))
       .map(({ network, name }) => networkTable(name, network, nodes)),
-    `*${escapeMarkdown(t('As of {0} (swarm time).', formatDateTime(options.now)))}*`,
+    `*${escapeMarkdown(t('As of {0} (simulated time).', formatDateTime(options.now)))}*`,
   ]
     .filter((part) => part)
     .join('\n\n')
@@ -85,7 +85,7 @@ function knownText(known: KnownEntry | undefined, member: boolean): string {
   if (!known.record) {
     return known.reapAt === undefined
       ? t('deleted at {0}', time(known.since))
-      : t('deleted at {0}, forgotten at {1}', time(known.since), time(known.reapAt));
+      : t('deleted at {0}, purged at {1}', time(known.since), time(known.reapAt));
   }
   const since = t('since {0}, version {1}', time(known.since), known.lamport);
   return known.record.serviceDisabled ? `${since}, ${t('shutting down')}` : since;

@@ -48,21 +48,25 @@ export function askInForm(extension: vscode.Uri, form: Form): Promise<Answer | u
 
 const stringsForSeveral = () => ({
   aboutVariables: t('The stacks use these variables. Swarmscope remembers your values for the simulated swarm.'),
-  aboutCommands: t('The stacks expect more than the swarm has. On a real swarm, these commands do the same.'),
+  aboutCommands: t(
+    'The stacks need resources that the simulated swarm lacks, so Swarmscope adds them. On a real swarm, you would run these commands.',
+  ),
 });
 
 const strings = () => ({
   name: t('Name of the stack'),
-  aboutName: t('All names in the stack start with this name.'),
+  aboutName: t('The stack’s name is the prefix of its services, networks and volumes.'),
   badName: t('Use letters, digits, "-" and "_". Start and end with a letter or digit.'),
   stacks: t('Stacks'),
-  aboutStacks: t('Swarmscope deploys them to the simulated swarm in this order.'),
+  aboutStacks: t('Swarmscope deploys the stacks to the simulated swarm in this order.'),
   variables: t('Variables'),
   aboutVariables: t('The file uses these variables. Swarmscope remembers your values for the simulated swarm.'),
   files: t('Missing files'),
   aboutFiles: t('These files don’t exist. The services get empty ones.'),
   commands: t('Additions to the simulated swarm'),
-  aboutCommands: t('The file expects more than the swarm has. On a real swarm, these commands do the same.'),
+  aboutCommands: t(
+    'The stack file needs resources that the simulated swarm lacks, so Swarmscope adds them. On a real swarm, you would run these commands.',
+  ),
   run: t('Run'),
   cancel: t('Cancel'),
 });

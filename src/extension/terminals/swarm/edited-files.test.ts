@@ -34,6 +34,8 @@ it("an editor tab opened by a terminal command can't save after that command has
   await write();
   command.abort();
   await ended;
-  await expect(write()).rejects.toThrow('No command of a Swarm terminal edits /etc/hosts now.');
+  await expect(write()).rejects.toThrow(
+    '/etc/hosts is no longer open for editing. Run the edit command again in the Swarm terminal.',
+  );
   expect(save).toHaveBeenCalledTimes(1);
 });

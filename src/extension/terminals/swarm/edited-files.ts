@@ -12,7 +12,9 @@ let count = 0;
 function entryOf(uri: vscode.Uri) {
   const entry = edited.get(uri.query);
   if (entry?.file.path === uri.path) return entry;
-  throw vscode.FileSystemError.FileNotFound(t('No command of a Swarm terminal edits {0} now.', uri.path));
+  throw vscode.FileSystemError.FileNotFound(
+    t('{0} is no longer open for editing. Run the edit command again in the Swarm terminal.', uri.path),
+  );
 }
 
 const tabsOf = (uri: vscode.Uri): vscode.Tab[] =>

@@ -94,7 +94,7 @@ export async function machineFor(app: App, node: string, folder?: string, real?:
       real || !setting('initialSwarm')
         ? undefined
         : t(
-            'The simulated swarm is there already. To begin without one, turn off the setting swarmscope.initialSwarm and start over.',
+            'The simulated swarm already exists. To begin without one, turn off the setting swarmscope.initialSwarm and start over.',
           ),
     network: networkWithAccess(real ?? node, access),
     clock,
@@ -114,7 +114,7 @@ export async function machineFor(app: App, node: string, folder?: string, real?:
         return name === node || name === machineOfFiles ? mountsOf(app, name, folder).withFiles(client) : client;
       };
       const here = real ? app.session.clientForCommand() : machine(node);
-      const way = () => t('To use that engine on purpose, run "Swarmscope: Connect to a Real Swarm".');
+      const way = () => t('If you do want to use a real Docker engine, run "Swarmscope: Connect to a Real Swarm".');
       return engineAt(
         { here, machine, real: async (...to) => withAccess(await realTransport(...to), access), way },
         address,
@@ -126,7 +126,7 @@ export async function machineFor(app: App, node: string, folder?: string, real?:
 
 export const disconnectedText = (real: string): string =>
   t(
-    'This terminal belongs to {0}, and the editor has left that swarm. Connect to it again, or open a new terminal.',
+    'This terminal belongs to {0}, but the editor has disconnected from that swarm. Connect to it again, or open a new terminal.',
     real,
   );
 

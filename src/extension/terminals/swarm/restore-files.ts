@@ -45,7 +45,9 @@ async function pick(runs: readonly Run[]): Promise<Run | undefined> {
   const options = { placeHolder: t('Choose the changes to undo'), matchOnDetail: true };
   const run = (await vscode.window.showQuickPick(items, options))?.run;
   if (!run) return undefined;
-  const detail = [...effectsOf(run), t('Files that have changed since then stay as they are.')].join('\n');
+  const detail = [...effectsOf(run), t('Files that were edited again after the command ran won’t be restored.')].join(
+    '\n',
+  );
   return (await confirm(t('Undo these changes to your files?'), t('Restore Files'), detail)) ? run : undefined;
 }
 
@@ -53,7 +55,7 @@ async function pick(runs: readonly Run[]): Promise<Run | undefined> {
 async function showSkipped({ folder }: Run, left: readonly SkippedFile[]): Promise<void> {
   const items = left.map((file) => ({
     label: relativeIfInside(folder, file.path),
-    description: t('changed since then'),
+    description: t('edited after the command ran'),
     file,
   }));
   const picked = await vscode.window.showQuickPick(items, {
@@ -74,7 +76,7 @@ async function report(run: Run, { restored, removed, left }: RestoreResult): Pro
     const name = relativeIfInside(run.folder, failed.path);
     await notify('error', t('Can’t restore {0}: {1}. No file was changed, so you can try again.', name, failed.error!));
   } else if (left.length === 0) await notify('information', done);
-  else if (await notify('warning', `${done} ${t('Left alone: {0}.', left.length)}`, t('Show Files')))
+  else if (await notify('warning', `${done} ${t('Files not restored: {0}.', left.length)}`, t('Show Files')))
     await showSkipped(run, left);
 }
 

@@ -104,7 +104,8 @@ export class SwarmTerminal implements vscode.Pseudoterminal {
     };
     const reset = (path: string): void => {
       if (path !== '/lab/reset' || this.real) return;
-      if (session.endCommands()) note(t('The editor switched swarms, and ended the commands of this terminal.'));
+      if (session.endCommands())
+        note(t('The editor switched to another swarm, and stopped the commands in this terminal.'));
       prompt();
     };
     this.#listening = [app.onWillSwitch(leave), app.onDidChangeLab(reset)];

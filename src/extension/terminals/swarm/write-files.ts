@@ -40,7 +40,11 @@ export function writeBackOf(swarm: OpenCluster): WriteBack {
       },
       machine: machineOfFiles,
       ask: (method, path, body) => swarm.transportFor().request({ method, path, body }),
-      say: (text) => void notify('warning', t("A container's change wasn't written: {0}", text)),
+      say: (text) =>
+        void notify(
+          'warning',
+          t("A container changed a mounted file, but the change couldn't be saved to disk: {0}", text),
+        ),
     });
   known.set(swarm, writeBack);
   return writeBack;

@@ -69,7 +69,7 @@ function obstacle(demand: Demand, node: Node, name: string): Message | undefined
   const failed = demand.constraints.find((constraint) => !constraintHolds(constraint, asked));
   if (failed) {
     const value = constrainedValue(failed.key, asked) ?? '';
-    return say('{0} fails {1}: its value is "{2}"', name, constraintText(failed), value);
+    return say('{0} doesn’t meet {1}: its value is "{2}"', name, constraintText(failed), value);
   }
   const { NanoCPUs = 0, MemoryBytes = 0 } = node.Description?.Resources ?? {};
   if (NanoCPUs > 0 && demand.nanoCpus > NanoCPUs) {

@@ -120,7 +120,7 @@ class ServiceCheck {
     const target = found[0]!;
     const theirs = [...new Set(found.map((entry) => entry.network))];
     const severity = reference.certainty === 'sure' && !isDoubtful && !this.#writesFile() ? 'error' : 'warning';
-    const related = [{ path: ['services', target.service], message: say('"{0}" is here', target.service) }];
+    const related = [{ path: ['services', target.service], message: say('"{0}" is defined here', target.service) }];
     const fixes = theirs.map((network) => ({
       title: say('Join the network "{0}" with "{1}"', network, this.name),
       edits: joinNetworkEdits(this.view, this.name, network),
@@ -198,7 +198,7 @@ class ServiceCheck {
     const names = this.#searchNames(reference.host);
     const whole = names.find((name) => this.names.isKnown(name)) ?? names[0]!;
     const message = say(
-      '"{0}" doesn’t resolve, because Alpine skips "dns_search" with the engine’s ndots:0. Use the whole name, such as "{1}".',
+      '"{0}" doesn’t resolve, because Alpine skips "dns_search" with the engine’s ndots:0. Use the full name, such as "{1}".',
       reference.host,
       whole,
     );
@@ -248,14 +248,14 @@ class ServiceCheck {
     const message =
       served.by === 'publishing'
         ? say(
-            '{1} is the published port of "{0}", which works outside the stack only. Inside, it answers on {2}.',
+            '{1} is the published port of "{0}", for clients outside the stack. Other services must use the container port {2}.',
             host,
             port,
             served.inside,
           )
         : served.by === 'image'
-          ? say('"{0}" doesn’t answer on {1}. Its image answers on {2}.', host, port, served.inside)
-          : say('"{0}" doesn’t answer on {1}. This file says that it answers on {2}.', host, port, served.inside);
+          ? say('"{0}" doesn’t listen on {1}. Its image listens on {2}.', host, port, served.inside)
+          : say('"{0}" doesn’t listen on {1}. This file says that it listens on {2}.', host, port, served.inside);
     this.report.add(this.view, text.path, 'warning', 'port-not-served', message, { part, host, fixes });
   }
 }

@@ -32,7 +32,7 @@ export function checkIdle(
     server.deploy?.endpoint_mode?.toLowerCase() === 'dnsrr';
   if (isDirect || keepsAlive(server) || keepsAlive(services[name]!)) return;
   const message = say(
-    'A connection to this database through its virtual address dies after 900 s of silence. Use "endpoint_mode: dnsrr" or "tasks.{0}", or keep connections alive.',
+    'A connection to this database through its virtual IP is dropped after 900 s without traffic. Use "endpoint_mode: dnsrr" or "tasks.{0}", or keep connections alive.',
     target.service,
   );
   report.add(view, ['services', target.service], 'information', 'idle-connection', message, { key: true });

@@ -38,7 +38,7 @@ export function checkMembers(
   const wanted = `tasks.${host}`;
   const fixes = changePartTo(view, text.path, part, wanted);
   const message = say(
-    '"{0}" resolves to one virtual address, which leads to any of the tasks. Use "{1}" to reach each of them.',
+    '"{0}" resolves to one virtual IP, which forwards each connection to one of the tasks. Use "{1}" to reach each of them.',
     host,
     wanted,
   );

@@ -45,7 +45,7 @@ export function checkOwnHost(
   const part = { offset: text.offset + start, length: host.length };
   const fixes = changePartTo(view, text.path, part, target[0]);
   const message = say(
-    '"{0}" leads to the container of "{1}" itself. Did you mean the service "{2}"?',
+    '"{0}" points to the container of "{1}" itself. Did you mean the service "{2}"?',
     host,
     name,
     target[0],

@@ -55,11 +55,11 @@ function sharedInStack(view: StackView, name: string, network: string, alias: st
   if (!other) return [];
 
   const message = say(
-    'A service on "{1}" also has the name "{0}". Requests for it reach one or the other.',
+    'A service on "{1}" also has the name "{0}". Requests for that name may reach either service.',
     alias,
     network,
   );
-  const related = [{ path: ['services', other[0]], message: say('"{0}" is here', other[0]) }];
+  const related = [{ path: ['services', other[0]], message: say('"{0}" is defined here', other[0]) }];
   return [{ host: alias, path: ['services', name, 'networks', network, 'aliases'], message, related }];
 }
 
@@ -81,7 +81,7 @@ function sharedWithNeighbours(
     if (!other) return [];
 
     const message = say(
-      'On the network "{0}", a service of "{2}" also has the name "{1}". Requests for "{1}" reach one or the other.',
+      'On the network "{0}", a service of "{2}" also has the name "{1}". Requests for "{1}" may reach either service.',
       real,
       host,
       other.from,

@@ -33,7 +33,7 @@ export function checkFileModes(stack: StackView, report: Report): void {
           reference.uid ?? 'root',
         );
         const owner = `"${account.uid}"`;
-        const give = fix(view, mode, say('Give the file to the user {0}', account.name), (file) =>
+        const give = fix(view, mode, say('Make the user {0} the file’s owner', account.name), (file) =>
           view.has(uid) ? replacementEdits(file, uid, owner) : entryBefore(file, mode, `uid: ${owner}`),
         );
         const helps = account.uid !== undefined && (reference.mode! & 0o400) !== 0;

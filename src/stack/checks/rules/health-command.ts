@@ -34,7 +34,7 @@ function checkWords(view: StackView, report: Report, path: Path, words: readonly
   const [program = ''] = words;
   const kind = [...path, 0];
   if (words.length === 1 && /\S\s+\S/.test(program)) {
-    const message = say('The health check always fails, because CMD looks for a program with the name "{0}".', program);
+    const message = say('The health check always fails, because CMD looks for an executable named "{0}".', program);
     const fixes = [changeTo(view, kind, 'CMD-SHELL')];
     report.add(view, [...path, 1], 'error', 'bad-health-check', message, { fixes });
     return;
@@ -50,7 +50,7 @@ function checkWords(view: StackView, report: Report, path: Path, words: readonly
   const isPlain = words.every((word) => operators.has(word) || /^[\w./:=@%+,-]+$/.test(word));
   const line = words.join(' ');
   const fixes = isPlain
-    ? [fix(view, path, say('Let a shell run it'), (file) => replacementEdits(file, path, scalar(line)))]
+    ? [fix(view, path, say('Run the command in a shell'), (file) => replacementEdits(file, path, scalar(line)))]
     : [];
   report.add(view, [...path, at + 1], 'warning', 'bad-health-check', message, { fixes });
 }

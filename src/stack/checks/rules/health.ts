@@ -39,7 +39,9 @@ export function checkHealth(view: StackView, report: Report, names: StackNames):
     }
     const chain = [name, ...cycle.map((need) => need.target)].join(' → ');
     const message = say('These services wait for each other, and none becomes ready: {0}.', chain);
-    const related = cycle.slice(1).map((need) => ({ path: need.text.path, message: say('It uses "{0}"', need.host) }));
+    const related = cycle
+      .slice(1)
+      .map((need) => ({ path: need.text.path, message: say('This health check uses "{0}"', need.host) }));
     report.add(view, text.path, 'error', 'health-check-cycle', message, { part, related });
   }
 }

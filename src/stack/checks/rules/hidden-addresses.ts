@@ -67,7 +67,7 @@ export function checkHiddenAddresses(view: StackView, report: Report, cluster: C
         const [network] = joined.find(([, subnets]) => subnets.some((subnet) => covers(subnet, address))) ?? [];
         if (!network) continue;
         const message = say(
-          'The subnet of the network "{0}" is expected to cover {1}, so "{2}" can’t reach a machine with that address. Choose a subnet outside of your LAN.',
+          'The subnet of the network "{0}" will probably include {1}, so "{2}" can’t reach a machine with that address. Choose a subnet outside of your LAN.',
           network,
           address,
           name,
@@ -87,7 +87,7 @@ function checkNodes(
   const node = cluster?.nodes?.find(({ Status }) => covers(subnet, Status?.Addr ?? ''));
   if (node) {
     const message = say(
-      '{0} covers the address {1} of the node {2}, so tasks on this network can’t reach the nodes and their LAN. Choose another subnet.',
+      'The subnet {0} includes the address {1} of the node {2}, so tasks on this network can’t reach the nodes and their LAN. Choose another subnet.',
       subnet,
       node.Status.Addr!,
       node.Description.Hostname ?? node.ID,

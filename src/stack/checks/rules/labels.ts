@@ -26,7 +26,7 @@ export function checkNetworkLabels(view: StackView, report: Report): void {
       const part = { offset, length: text.length };
       const message = joined.includes(text)
         ? say(
-            'The swarm puts the name of the stack in front of this network: use "{0}".',
+            'Docker adds the stack’s name as a prefix to this network’s name. Use "{0}".',
             `${view.name ?? 'STACK'}_${text}`,
           )
         : say('"{0}" isn’t on a network with the name "{1}".', name, text);

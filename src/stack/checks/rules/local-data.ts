@@ -73,7 +73,7 @@ const isRelativeBind = ({ mount, source }: LocatedMount): boolean => mount.Type 
 function reportPaths(report: Report, name: string, mounts: readonly LocatedMount[], nodes: NodeSpread): void {
   for (const { view, path, source } of mounts) {
     const message = say(
-      'Only the machine that deploys has "{0}". Other nodes reject the tasks of "{1}". Use a config or a volume.',
+      'The path "{0}" exists only on the machine that you deploy from. Other nodes reject the tasks of "{1}". Use a config or a volume.',
       source,
       name,
     );
@@ -119,7 +119,7 @@ function reportUnknownStorage(report: Report, name: string, mounts: readonly Loc
 
 function reportSplit(view: StackView, report: Report, name: string, replicas: number): void {
   const message = say(
-    'Each of the {0} tasks of "{1}" is a database with its own data, so clients get different answers. Run one, or set up replication.',
+    'Each of the {0} tasks of "{1}" is a database with its own data, so clients get different answers. Run one replica, or set up replication.',
     replicas,
     name,
   );
@@ -134,7 +134,7 @@ function checkGlobal(report: Report, name: string, mounts: readonly LocatedMount
   for (const { view, mount, path, source } of mounts) {
     if (mount.Type !== 'bind' || !source.startsWith('.')) continue;
     const message = say(
-      '"{0}" runs on every node, but only the machine that deploys has "{1}". The other nodes reject its tasks. Use a config.',
+      '"{0}" runs on every node, but "{1}" exists only on the machine that you deploy from. The other nodes reject its tasks. Use a config.',
       name,
       source,
     );
@@ -205,12 +205,12 @@ function reportMove(report: Report, service: string, mounts: readonly LocatedMou
     const message =
       nodes === 'perhaps'
         ? say(
-            '{0} stay on one node. If the constraints of "{1}" leave several nodes, a task that moves doesn’t find them.',
+            'The data in {0} stays on one node. If the constraints of "{1}" allow several nodes, a task that moves loses access to it.',
             all,
             service,
           )
         : say(
-            'Each node has its own {0}. A task of "{1}" that moves to another node finds other data, or doesn’t start.',
+            'Each node has its own {0}. A task of "{1}" that moves to another node finds different data there, or doesn’t start.',
             all,
             service,
           );
@@ -221,7 +221,7 @@ function reportMove(report: Report, service: string, mounts: readonly LocatedMou
   const message =
     nodes === 'perhaps'
       ? say(
-          '"{0}" stays on one node. If the constraints of "{1}" leave several nodes, a task that moves doesn’t find it.',
+          'The data in "{0}" stays on one node. If the constraints of "{1}" allow several nodes, a task that moves loses access to it.',
           source,
           service,
         )
@@ -232,7 +232,7 @@ function reportMove(report: Report, service: string, mounts: readonly LocatedMou
             service,
           )
         : say(
-            'Each node has its own "{0}". A task of "{1}" on another node finds other data, or doesn’t start.',
+            'Each node has its own "{0}". A task of "{1}" on another node finds different data there, or doesn’t start.',
             source,
             service,
           );
@@ -249,7 +249,7 @@ function checkConcurrentWriters(
 ): void {
   if (replicas > 1) {
     const message = say(
-      '{0} tasks of "{1}" write to "{2}" where they share a node or the storage. That destroys a database.',
+      '{0} tasks of "{1}" write to the same files in "{2}" if they share a node or its storage. That corrupts a database.',
       replicas,
       name,
       source,

@@ -56,7 +56,7 @@ function checkPorts({ merged, own, later, warn }: Layer, name: string): void {
       ({ number, protocol }) => number === port.published && protocol === protocolOf(port),
     );
     const message = say(
-      'The merge drops the port {0} of "{1}" and keeps {2}. Write all its ports only in the last file that has the service.',
+      'Merging the stack files drops the port {0} of "{1}" and keeps {2}. List all its ports only in the last file that defines the service.',
       portText(port),
       name,
       portText(portsOf(merged).find(({ published }) => published === port.published) ?? port),
@@ -77,7 +77,7 @@ function checkSources({ merged, own, warn }: Layer, name: string): void {
       const isRepeated = items.some((item) => item.source === source && item.target !== target);
       if (!isRepeated || kept.some((item) => item.source === source && item.target === target)) continue;
       const message = say(
-        'The merge keeps one target of "{0}", so "{1}" doesn’t get "{2}". Declare the source again with another name.',
+        'Merging the stack files keeps only one target of "{0}", so "{1}" doesn’t get "{2}". Declare the source again with another name.',
         source,
         name,
         target ?? source,
@@ -92,7 +92,10 @@ function checkAliases({ merged, own, later, warn }: Layer, name: string): void {
   for (const [network, attachment] of Object.entries(own.config.services[name]!.networks ?? {})) {
     const path = ['services', name, 'networks', network, 'aliases'];
     if (!attachment?.aliases || valueAt(merged.config, path) || later.some((view) => view.has(path))) continue;
-    warn(path, say('The merge drops the aliases of "{0}" on "{1}". Repeat them in the later file.', name, network));
+    warn(
+      path,
+      say('Merging the stack files drops the aliases of "{0}" on "{1}". Repeat them in the later file.', name, network),
+    );
   }
 }
 
@@ -103,7 +106,10 @@ function checkOverrides({ merged, own, later, warn }: Layer, name: string): void
   const isLast = (path: Path) => !later.some((view) => view.has(path));
   const nameOf = (path: Path) => path.slice(root.length).join('.');
   const warnOf = (path: Path, entry: string, cause = entry) =>
-    warn(path, say('The merge ignores this value of "{0}". Remove "{1}" from the earlier file.', entry, cause));
+    warn(
+      path,
+      say('Merging the stack files ignores this value of "{0}". Remove "{1}" from the earlier file.', entry, cause),
+    );
   for (const path of emptyValues(own.at(root), root)) {
     if (!isEmpty(valueAt(merged.config, path)) && isLast(path)) warnOf(path, nameOf(path));
   }
@@ -124,7 +130,7 @@ function checkHealthTest({ own, earlier, warn }: Layer, name: string): void {
   const path = ['services', name, 'healthcheck', 'test'];
   if (!own.has(path) || !earlier.some((view) => view.has(path))) return;
   const message = say(
-    'The merge appends this health check of "{0}" to that of an earlier file, and doesn’t replace it. Keep only one of them.',
+    'Merging the stack files appends this health check of "{0}" to that of an earlier file, and doesn’t replace it. Keep only one of them.',
     name,
   );
   warn(path, message);
@@ -168,7 +174,7 @@ function checkDeclarations({ merged, own, earlier, warn }: Layer): void {
       );
       if (lost.length === 0) continue;
       const message = say(
-        'This declaration of "{0}" replaces the earlier one, so the merge drops {1}. Repeat that here.',
+        'This declaration of "{0}" replaces the earlier one, so merging the stack files drops {1}. Repeat those settings here.',
         key,
         lost.map((entry) => `"${entry}"`).join(', '),
       );

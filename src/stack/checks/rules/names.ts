@@ -15,7 +15,7 @@ export function checkNames(view: StackView, report: Report): void {
       const message =
         full.length > 63
           ? say(
-              'The engine refuses "{0}", because it has more than 63 characters with the name of the stack. Use a shorter name.',
+              'The engine refuses "{0}", because it has more than 63 characters including the stack’s prefix. Use a shorter name.',
               name,
             )
           : say('"{0}" isn’t a valid name. Use letters and digits, with dashes and underscores between them.', name);
@@ -27,10 +27,10 @@ export function checkNames(view: StackView, report: Report): void {
       );
       report.add(view, path, 'error', 'poor-host-name', message, { key: true });
     } else if (/^\d+$/.test(name)) {
-      const message = say('Programs read "{0}" as an address, not as a name. Choose another name.', name);
+      const message = say('Clients read "{0}" as an IP address, not as a host name. Choose another name.', name);
       report.add(view, path, 'warning', 'poor-host-name', message, { key: true });
     } else if (name.includes('_') && isUsed(view, name)) {
-      const message = say('Some programs refuse the host "{0}" because of its underscore. Use dashes.', name);
+      const message = say('Some applications refuse the host "{0}" because of its underscore. Use dashes.', name);
       report.add(view, path, 'information', 'poor-host-name', message, { key: true });
     } else if (/[A-Z]/.test(name)) {
       const message = say('Host names are in lower case. Use "{1}", not "{0}".', name, name.toLowerCase());
@@ -55,7 +55,7 @@ export function checkObjectNames(view: StackView, report: Report): void {
       const full = name ?? `${view.name ?? 's'}_${key}`;
       if (external || full.length <= 64) continue;
       const message = say(
-        'The engine refuses "{0}", because it has more than 64 characters with the name of the stack. Use a shorter name.',
+        'The engine refuses "{0}", because it has more than 64 characters including the stack’s prefix. Use a shorter name.',
         full,
       );
       report.add(view, [section, key], 'error', 'bad-name', message, { key: true });
@@ -69,7 +69,7 @@ export function checkNameServers(view: StackView, report: Report): void {
     const wrong = dns.find((server) => !isValid(server) && !server.includes(unsetText));
     if (wrong === undefined) continue;
     const message = say(
-      '"{0}" isn’t an address. With it, engine 28 starts no task; newer versions of docker drop the entry.',
+      '"{0}" isn’t an IP address. With it, engine 28 starts no task; newer versions of docker drop the entry.',
       wrong,
     );
     report.add(view, ['services', name, 'dns'], 'error', 'bad-name-server', message);

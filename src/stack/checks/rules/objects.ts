@@ -81,7 +81,10 @@ function checkChange(
   const data = contents.get(object.file);
   if (kind === 'configs' && data && (existing.Data ?? known) !== undefined) {
     if (existing.Data === undefined ? known === fingerprint(fromBase64(data)) : data === existing.Data) return;
-    const message = say('"{0}" exists with other contents, which can’t be changed. Give it a new name.', existing.Name);
+    const message = say(
+      '"{0}" already exists with different contents, and secrets and configs can’t be changed. Give it a new name.',
+      existing.Name,
+    );
     report.add(view, [kind, key], 'error', 'fixed-contents', message, { key: true, isAboutCluster: true });
     return;
   }

@@ -70,7 +70,7 @@ function toHostMode(view: StackView, name: string, ports: readonly ComposePort[]
     return `{target: ${target}, ${outside}protocol: ${protocol}, mode: host}`;
   });
   return [
-    fix(view, path, say('Publish the ports on the nodes themselves'), (file) =>
+    fix(view, path, say('Publish the ports in host mode'), (file) =>
       replacementEdits(file, path, `[${list.join(', ')}]`),
     ),
   ];
@@ -93,7 +93,7 @@ const isSame = (port: PublishedPort, other: PublishedPort) => port.service === o
 
 function reportTwice(port: PublishedPort, other: PublishedPort, report: Report): void {
   const { number, protocol, view, path } = port;
-  const related = [{ path: other.path, message: say('"{0}" publishes it here', other.service) }];
+  const related = [{ path: other.path, message: say('"{0}" publishes the same port here', other.service) }];
   const message = isSame(port, other)
     ? say('"{0}" publishes port {1}/{2} twice.', port.service, number, protocol)
     : say('Port {0}/{1} is already published by "{2}".', number, protocol, other.service);
@@ -133,7 +133,7 @@ export function checkTargetPorts(view: StackView, report: Report): void {
     const served = isServed({ ...service, ports: [], expose: [] }, target);
     if (served.answers || !served.inside || JSON.stringify([service.command, service.environment]).includes(unsetText))
       continue;
-    const message = say('"{0}" doesn’t answer on {1}. Its image answers on {2}.', name, target, served.inside);
+    const message = say('"{0}" doesn’t listen on {1}. Its image listens on {2}.', name, target, served.inside);
     report.add(view, path, 'warning', 'port-not-served', message);
   }
 }

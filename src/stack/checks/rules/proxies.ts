@@ -36,7 +36,7 @@ function checkEntryPoints(
       if (['traefik', ...known].includes(name.toLowerCase()) || name.includes(unsetText)) continue;
       const all = [...new Set(known)].join(', ');
       const message = say(
-        'Traefik has no entry point "{0}", so "{1}" gets no requests. It has {2}.',
+        'Traefik has no entry point "{0}", so "{1}" gets no requests. Its entry points are {2}.',
         name,
         path[1]!,
         all,
@@ -79,8 +79,8 @@ export function checkProxies(view: StackView, report: Report): void {
     if (served.answers || port.text.includes(unsetText)) continue;
     const message =
       served.by === 'exposing'
-        ? say('"{0}" doesn’t answer on {1}. This file says that it answers on {2}.', name, port.text, served.inside)
-        : say('"{0}" doesn’t answer on {1}. Its image answers on {2}.', name, port.text, served.inside);
+        ? say('"{0}" doesn’t listen on {1}. This file says that it listens on {2}.', name, port.text, served.inside)
+        : say('"{0}" doesn’t listen on {1}. Its image listens on {2}.', name, port.text, served.inside);
     const part = { offset: port.offset, length: port.text.length };
     report.add(view, port.path, 'warning', 'port-not-served', message, { part });
   }

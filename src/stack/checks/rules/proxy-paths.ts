@@ -84,7 +84,7 @@ export function checkUpstreams(view: StackView, report: Report, names: StackName
       const mode = view.config.services[target.service]!.deploy?.endpoint_mode?.toLowerCase();
       if (mode !== 'dnsrr' && !host.startsWith('tasks.') && target.kind !== 'hostname') continue;
       const message = say(
-        'nginx looks up "{0}" once, and keeps the addresses of tasks that have gone. Use a virtual address, or "resolver 127.0.0.11" with the name in a variable.',
+        'nginx looks up "{0}" once, and keeps the addresses of tasks that no longer exist. Use a virtual IP, or "resolver 127.0.0.11" with the name in a variable.',
         host,
       );
       report.add(view, ['services', name], 'warning', 'stale-upstream', message, { key: true, host });

@@ -25,7 +25,7 @@ export function checkRabbitHostnames(view: StackView, report: Report, contents: 
     );
     if (!keepsData || mayNameNode(view, service, contents)) continue;
     const message = say(
-      '"{0}" starts empty after each restart, because RabbitMQ keeps its data under its host name, and each task has another one. Set a fixed "hostname".',
+      '"{0}" starts empty after each restart, because RabbitMQ keeps its data under its host name, and each task has a different host name. Set a fixed "hostname".',
       name,
     );
     const replicas = view.replicasOf(service);

@@ -68,7 +68,7 @@ function syntaxMessage({ message, range }: LoadProblem, text: string): Message {
     // The error's position may be an empty line above the faulty line, so skip empty lines.
     const line = `${before}${text.slice(range.start)}`.replace(/^(?: *\n)+/, '');
     const isIndented = before.trim() === '' && line.startsWith(' ');
-    if (isIndented) return say('The indentation of this line fits none of the lines above. ({0})', summary);
+    if (isIndented) return say('The indentation of this line matches none of the lines above. ({0})', summary);
   }
   if (isUtf16(text)) return say('{0}. The file is UTF-16 without a byte-order mark. Save it as UTF-8.', summary);
   return /UTF-8/.test(summary) ? say('{0}. Save the file as UTF-8.', summary) : say('{0}', summary);
@@ -103,7 +103,7 @@ function reportForbidden(view: StackView, report: Report, { path }: LoadProblem)
 function reportComposed(view: StackView, report: Report, path: Path, code: PageCode): void {
   const key = String(path.at(-1));
   const message = say(
-    'Only docker compose knows "{0}". Let it write the stack, with the name of your stack for NAME: {1}',
+    'Only docker compose supports "{0}". Generate a stack file with this command, replacing NAME with your stack’s name: {1}',
     key,
     composeRecipe,
   );
@@ -145,7 +145,12 @@ function reportUnknown(view: StackView, report: Report, parent: Path, entry: str
   const newer = versionWith(parent, entry);
   if (newer) {
     const version = versionOf(view.sourceOf(path).raw);
-    const message = say('Version {0} doesn’t know "{1}". It came with version {2}.', version, entry, newer);
+    const message = say(
+      'File format version {0} doesn’t support "{1}". It was added in version {2}.',
+      version,
+      entry,
+      newer,
+    );
     const raise = fix(view, ['version'], say('Raise the version to {0}', newer), (file) =>
       replacementEdits(file, ['version'], `"${newer}"`),
     );
@@ -157,7 +162,7 @@ function reportUnknown(view: StackView, report: Report, parent: Path, entry: str
       reportComposed(view, report, path, 'compose-only-key');
       return;
     }
-    const message = say('docker stack deploy refuses the file, because only docker compose knows "{0}".', entry);
+    const message = say('docker stack deploy refuses the file, because only docker compose supports "{0}".', entry);
     report.add(view, path, 'error', 'compose-only-key', message, { key: true, fixes: [remove] });
     return;
   }
@@ -170,8 +175,8 @@ function reportUnknown(view: StackView, report: Report, parent: Path, entry: str
   }
   const rename = meant && fix(view, path, say('Change to "{0}"', meant), (file) => renamingEdits(file, path, meant));
   const message = meant
-    ? say('docker stack deploy doesn’t know "{0}" here. Did you mean "{1}"?', entry, meant)
-    : say('docker stack deploy doesn’t know "{0}" here.', entry);
+    ? say('docker stack deploy doesn’t recognize the key "{0}" here. Did you mean "{1}"?', entry, meant)
+    : say('docker stack deploy doesn’t recognize the key "{0}" here.', entry);
   report.add(view, path, 'error', 'unknown-key', message, {
     key: true,
     fixes: rename ? [rename, remove] : [remove],

@@ -40,7 +40,7 @@ function checkStartFirst(
   if (replicas === undefined) {
     if (!port) return;
     const message = say(
-      'Updates of "{0}" never end: the new task on a node waits for port {1}, and the old task keeps that port until the new one runs.',
+      'Updates of "{0}" never finish: the new task on a node waits for port {1}, and the old task keeps that port until the new one runs.',
       name,
       port.published!,
     );
@@ -53,7 +53,7 @@ function checkStartFirst(
     const room = capacityFor(demand, cluster.nodes).reduce((sum, { tasks }) => sum + tasks, 0);
     if (room > replicas || room < replicas) return;
     const message = say(
-      'Updates of "{0}" never end: its tasks ({1}) fill the swarm, and the first new task finds no room.',
+      'Updates of "{0}" never finish: its tasks ({1}) fill the swarm, so no node has room for the first new task.',
       name,
       replicas,
     );
@@ -62,18 +62,21 @@ function checkStartFirst(
   }
   if (!port && !maximum) return;
   if (isPinned(demand) && replicas >= (port ? 1 : maximum!)) {
-    add('error', say('Updates of "{0}" never end: the new task finds no room on the only node that it may use.', name));
+    add(
+      'error',
+      say('Updates of "{0}" never finish: the new task finds no room on the only node that it may use.', name),
+    );
     return;
   }
   const message = port
     ? say(
-        'Updates of "{0}" never end unless the number of nodes exceeds {1}: each new task needs a node whose port {2} is free.',
+        'Updates of "{0}" never finish unless the number of nodes exceeds {1}: each new task needs a node whose port {2} is free.',
         name,
         replicas,
         port.published!,
       )
     : say(
-        'Updates of "{0}" never end if its tasks ({1}) fill the nodes: each node may run {2}, and the new task needs room in addition.',
+        'Updates of "{0}" never finish if its tasks ({1}) fill the nodes: each node may run only {2}, which leaves no room for the new task.',
         name,
         replicas,
         maximum!,

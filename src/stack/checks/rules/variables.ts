@@ -19,7 +19,7 @@ export function checkVariables(view: StackView, report: Report, dotEnv: DotEnv =
         )
       : say('Set these variables in the environment of docker stack deploy, or they are empty: {0}.', all);
     const needed = names.filter((name) => required.has(name)).join(', ');
-    return needed ? say('{0} It refuses the file without {1}.', [unset], needed) : unset;
+    return needed ? say('{0} Docker refuses the file unless you set {1}.', [unset], needed) : unset;
   };
   for (const { name, path } of view.loaded.unset) {
     if (reported.has(name) || isOfHash(view, path, name)) continue;
@@ -83,7 +83,7 @@ function isForContainer(view: StackView, path: Path, name: string): boolean {
 
 function reportForContainer(view: StackView, report: Report, path: Path, name: string): void {
   const message = say(
-    'docker stack deploy replaces "{0}" with its own value, which is empty, before the container sees it. Write two dollar signs to use the value of the service.',
+    'docker stack deploy replaces "{0}" with an empty value from your shell before the container sees it. Write two dollar signs to use the container’s variable.',
     `$${name}`,
   );
   const { verbatim } = view.sourceOf(path).document.locate(path);

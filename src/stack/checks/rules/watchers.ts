@@ -24,11 +24,7 @@ export function checkWatchers(view: StackView, report: Report, cluster: ClusterV
     const mounts = service.volumes ?? [];
     const mountsSocket = mounts.some(({ source = '' }) => source.endsWith('/docker.sock'));
     if (!mountsSocket && watchesSwarm(service) && !otherEngine.test(commandAndEnvText(service))) {
-      const message = say(
-        '"{0}" finds no services, because it doesn’t mount the socket of the engine, {1}.',
-        name,
-        socket,
-      );
+      const message = say('"{0}" finds no services, because it doesn’t mount the Docker socket, {1}.', name, socket);
       const fixes = [fix(view, ['services', name], say('Mount the socket'), (file) => socketMount(view, file, name))];
       report.add(view, ['services', name], 'warning', 'no-socket', message, { key: true, fixes });
     }
@@ -39,12 +35,12 @@ export function checkWatchers(view: StackView, report: Report, cluster: ClusterV
     );
     if (!mountsSocket || isPlaced || !watchesSwarm(service)) continue;
     const message = say(
-      '"{0}" reads the services of the swarm, and only managers show them. On a worker it finds none.',
+      '"{0}" lists the swarm’s services, which works only on a manager. On a worker it finds none.',
       name,
     );
     const [before, entry] = managerEntry(view, name);
     const fixes = before
-      ? [fix(view, before, say('Run it on managers only'), (file) => entryBefore(file, before, entry))]
+      ? [fix(view, before, say('Run the service on managers only'), (file) => entryBefore(file, before, entry))]
       : [];
     report.add(view, ['services', name], 'warning', 'needs-manager', message, { key: true, fixes });
   }

@@ -12,7 +12,7 @@ import { shortName } from './names';
 const same = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase();
 const stackOf = (service: Service | undefined): string => service?.Spec.Labels?.[stackLabel] ?? '';
 
-export const lookUpNameFix = (name: string): Fix => ({ kind: 'ask', label: t('Ask for {0}', name), change: { name } });
+export const lookUpNameFix = (name: string): Fix => ({ kind: 'ask', label: t('Look Up {0}', name), change: { name } });
 
 /** Converts the network problems that the simulation found during a lookup or request to causes for display. */
 export function troubleCauses(troubles: readonly Trouble[] = []): Cause[] {
@@ -29,7 +29,7 @@ export function unknownNameCause(question: string, asker: Asker, directory: Dire
   const own = directory.serviceOf(asker);
   const hosts = own?.Spec.TaskTemplate.ContainerSpec?.Hosts ?? [];
   if (['localhost', ...hosts.flatMap((line) => line.split(/\s+/).slice(1))].some((host) => same(host, name)))
-    return { text: t('Programs find {0} in the container’s /etc/hosts, and don’t ask the DNS.', name), isNote: true };
+    return { text: t('Processes find {0} in the container’s /etc/hosts, and don’t ask the DNS.', name), isNote: true };
 
   // Several services may have the name. Prefer one in the querying container's stack, then one on a shared network.
   const ranked = directory.services
@@ -115,7 +115,7 @@ export function noRunningTaskCause({ ID, Spec }: Service, { state }: Directory):
   if (tasks.some(isRunning)) return undefined;
   if (Spec.Mode?.Replicated?.Replicas === 0) {
     return {
-      text: t('{0} is scaled to 0, and a service without tasks has no name.', Spec.Name),
+      text: t('{0} is scaled to 0, and a service without tasks has no DNS record.', Spec.Name),
       brief: t('no task'),
       fixes: [{ kind: 'command', label: t('Scale {0}…', Spec.Name), command: 'scaleService', service: ID }],
     };
@@ -127,7 +127,7 @@ export function noRunningTaskCause({ ID, Spec }: Service, { state }: Directory):
     : isIn('starting')
       ? t('A task is starting. It is added to the DNS when its health check succeeds.')
       : isIn('complete')
-        ? t('Its command ends by itself. A service needs a command that keeps running.')
+        ? t('The container’s command exits by itself. A service needs a command that keeps running.')
         : t('No task has started yet.');
   const hasRun = tasks.some(({ Status }) => Status.ContainerStatus?.ContainerID);
   const fix: Fix = hasRun
@@ -143,7 +143,7 @@ export function noRunningTaskCause({ ID, Spec }: Service, { state }: Directory):
 
 export function missingGossipCause({ Spec }: Service, { node }: Asker): Cause {
   return {
-    text: t('{0} runs, but {1} knows none of its tasks on the shared network.', Spec.Name, node),
+    text: t('{0} runs, but the node {1} has no DNS record of its tasks on the shared network.', Spec.Name, node),
     advice: t('Wait for any update to finish. If the problem remains, check port 7946 between the nodes.'),
   };
 }
@@ -160,7 +160,13 @@ function noSharedNetwork(service: Service, asker: Asker, directory: Directory, p
   const text = noSharedNetworkText(Name, there, own?.Spec.Name ?? shortName(asker.name), here);
   const joined = own && directory.memberships(own).find(({ network }) => there.includes(network.Name));
   if (own && joined)
-    return { text: t('{0} is joining {1}. Its new tasks will find the name.', own.Spec.Name, joined.network.Name) };
+    return {
+      text: t(
+        '{0} is joining the network {1}. Its new tasks will be able to resolve the name.',
+        own.Spec.Name,
+        joined.network.Name,
+      ),
+    };
   const connect = (joiner: Service | undefined, names: readonly string[]): Fix | undefined => {
     const network = names.map((name) => directory.network(name)).find((candidate) => candidate?.Driver === 'overlay');
     if (!joiner || !network || !canJoin(joiner, directory)) return undefined;
@@ -173,7 +179,10 @@ function noSharedNetwork(service: Service, asker: Asker, directory: Directory, p
     const advice = t('Services find each other by name only on an overlay network that they share.');
     return { text, advice, fixes: [newNetwork([...new Set([service, own])], directory)] };
   }
-  return { text, advice: t('Put both on one overlay network. A container that isn’t a task needs an attachable one.') };
+  return {
+    text,
+    advice: t('Put both containers on the same overlay network. A standalone container needs an attachable network.'),
+  };
 }
 
 /** Returns false for a service on the host network, which can't join another network. */
@@ -196,10 +205,10 @@ function whyContainerUnknown(container: Asker, asker: Asker, directory: Director
   const [there, here] = [directory.networksOf(container), directory.networksOf(asker)];
   const name = shortName(container.name);
   if (there.some((network) => here.includes(network)))
-    return { text: t('{0} runs on {1}, but {2} has no record of it.', name, container.node, asker.node) };
+    return { text: t('{0} runs on {1}, but {2} has no DNS record of it.', name, container.node, asker.node) };
   return {
     text: noSharedNetworkText(name, there, shortName(asker.name), here),
-    advice: t('Put both on a network that you have created. The default bridge doesn’t resolve names.'),
+    advice: t('Put both containers on a network that you have created. The default bridge doesn’t resolve names.'),
   };
 }
 

@@ -111,9 +111,9 @@ function sentenceOf(name: string, targets: readonly Target[]): string {
   const { address, owner, behind } = targets[0]!;
   if (!behind) return t('{0} resolves to {1} ({2}).', name, address, ownerText(targets[0]!));
   return behind.length === 1
-    ? t('{0} resolves to {1}, the virtual address of {2}, which leads to 1 task.', name, address, owner)
+    ? t('{0} resolves to {1}, the virtual IP of {2}, which forwards to 1 task.', name, address, owner)
     : t(
-        '{0} resolves to {1}, the virtual address of {2}, which leads to {3} tasks.',
+        '{0} resolves to {1}, the virtual IP of {2}, which forwards to {3} tasks.',
         name,
         address,
         owner,
@@ -129,8 +129,8 @@ async function reverse(address: string, names: readonly string[], view: QueryCon
   if (names.length > 0) return { sentence: belongs, targets, causes: [] };
   const network = directory.owners([address], asker.networks).get(address)?.network;
   if (target.kind === 'vip') {
-    const causes = [{ text: t('Virtual addresses have no reverse record, so the DNS gives no name.'), isNote: true }];
-    return { sentence: t('{0} is the virtual address of {1}.', address, target.owner), targets, causes };
+    const causes = [{ text: t('Virtual IPs have no reverse record, so the DNS gives no name.'), isNote: true }];
+    return { sentence: t('{0} is the virtual IP of {1}.', address, target.owner), targets, causes };
   }
   const text =
     network && !asker.networks.includes(network)
@@ -149,7 +149,7 @@ function failure(
   if (isExpected && outcome === 'NXDOMAIN') {
     const cause = type === 'A' && !isExplained && unknownNameCause(name, asker, directory);
     const unchecked = {
-      text: t('Not checked: DNS servers outside the swarm, and containers that aren’t tasks.'),
+      text: t('Not checked: DNS servers outside the swarm, and standalone containers.'),
       isNote: true,
     };
     const sentence = t('{0} finds no service record of type {2} for {1}.', from, name, type);
@@ -158,7 +158,7 @@ function failure(
   if (type !== 'A') {
     const cause: Cause = {
       text: t('Services have A records. AAAA needs a network with IPv6, and the swarm has no SRV, TXT or MX records.'),
-      fixes: [{ kind: 'ask', label: t('Ask for Type A'), change: { type: 'A' } }],
+      fixes: [{ kind: 'ask', label: t('Look Up the A Record'), change: { type: 'A' } }],
     };
     return {
       sentence: t('{0} gets no {1} record for {2} ({3}).', from, type, name, outcome),

@@ -35,7 +35,7 @@ export function withPort(
       fixes: [
         {
           kind: 'ask',
-          label: t('Ask for {0}', formatQueryInput({ host: name, port: inner, path })),
+          label: t('Look Up {0}', formatQueryInput({ host: name, port: inner, path })),
           change: { port: inner },
         },
       ],

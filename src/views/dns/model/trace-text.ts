@@ -47,7 +47,7 @@ function lineOf(hop: DnsHop, node: string, t: Translate): TraceLine {
     case 'ask':
       return {
         outcome: 'step',
-        title: t('The container asks'),
+        title: t('The container sends a query'),
         detail: t('{0} on {1} asks for {2}, type {3}', hop.container, hop.node, hop.name, hop.type),
       };
     case 'resolv.conf':
@@ -81,7 +81,7 @@ function lineOf(hop: DnsHop, node: string, t: Translate): TraceLine {
     case 'candidate':
       return {
         outcome: 'step',
-        title: t('Read the name'),
+        title: t('Parsing the name'),
         detail:
           hop.network === undefined
             ? t('{0} in any of the networks', hop.host)
@@ -110,10 +110,10 @@ function lineOf(hop: DnsHop, node: string, t: Translate): TraceLine {
     case 'order':
       return {
         outcome: 'step',
-        title: t('Order of the answer'),
+        title: t('Order of the addresses'),
         detail:
           hop.how === 'shuffled'
-            ? t('shuffled for each question: {0}', hop.addresses.join(', '))
+            ? t('shuffled for each query: {0}', hop.addresses.join(', '))
             : t('only one: {0}', hop.addresses.join(', ')),
       };
     case 'forward':
@@ -144,7 +144,7 @@ function lineOf(hop: DnsHop, node: string, t: Translate): TraceLine {
         title: t('Answer'),
         detail:
           hop.rcode === 'silence'
-            ? t('none: the client waits until it times out')
+            ? t('no reply: the client waits until it times out')
             : `${hop.rcode} ${hop.addresses.join(', ')}`.trim(),
       };
   }

@@ -15,7 +15,7 @@ const wellKnown: readonly Suggestion[] = [
   { image: 'mongo', purpose: () => t('database') },
   { image: 'wordpress', purpose: () => t('website') },
   { image: 'vfarcic/go-demo', purpose: () => t('web app that needs a database') },
-  { image: 'alpine sleep infinity', purpose: () => t('container to look around in') },
+  { image: 'alpine sleep infinity', purpose: () => t('container for debugging') },
 ];
 
 /** A candidate for a new service: its name, its image, and the arguments after the image. */
@@ -53,7 +53,7 @@ export function newServices(text: string, services: readonly Service[]): NewServ
   const known = wellKnown.map(({ image, purpose }) => ({ image, purpose: purpose() }));
   const own = [...new Set(used)]
     .filter((image) => !known.some((suggestion) => suggestion.image === image.replace(/:latest$/, '')))
-    .map((image) => ({ image, purpose: t('runs here already') }));
+    .map((image) => ({ image, purpose: t('already used in this swarm') }));
   const isNamed = ({ image }: { image: string }) => Number(image.split(/[ :]/)[0] === first);
   return [...known, ...own]
     .sort((a, b) => isNamed(b) - isNamed(a))

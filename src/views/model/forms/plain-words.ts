@@ -20,7 +20,7 @@ const rules: readonly (readonly [RegExp, (...parts: string[]) => string])[] = [
   [/strconv\.ParseUint|must be non-negative/, () => t('Enter a whole number from 0 up, such as 3.')],
   [/strconv\.(?:ParseInt|Atoi)/, () => t('Enter a whole number, such as 3.')],
   [/strconv\.ParseFloat|as a rational number/, () => t('Enter a number, such as 2 or 0.5.')],
-  [/value is too precise/, () => t('Use fewer digits after the point.')],
+  [/value is too precise/, () => t('Use fewer digits after the decimal point.')],
   [/invalid (?:size|suffix|value for tmpfs-size):/, () => t('Enter a size, such as 100m or 1g.')],
   [/time: .*duration "/, () => t('Enter a duration with its unit, such as 10s, 5m or 1m30s.')],
   [/cannot be negative/, () => t('The value can’t be negative.')],
@@ -41,7 +41,7 @@ const rules: readonly (readonly [RegExp, (...parts: string[]) => string])[] = [
   ],
   [
     /no matching subnet for gateway|"--gateway" flag/,
-    () => t('The gateway must be an address in the subnet. Leave it empty for the first one.'),
+    () => t('The gateway must be an address in the subnet. Leave it empty to use the subnet’s first address.'),
   ],
   [
     /constraint expected one operator|^(?:key|value) '.*' is invalid/,

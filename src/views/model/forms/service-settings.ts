@@ -213,7 +213,9 @@ export const moreSettings: readonly Setting[] = [
     title: () => t('Entrypoint'),
     group: 'service',
     prompt: () =>
-      t('The program that the container runs, such as /bin/sh -c. Leave it empty to keep the entrypoint of the image.'),
+      t(
+        'The executable that the container runs, such as /bin/sh -c. Leave it empty to keep the entrypoint of the image.',
+      ),
     read: (spec) => joinWords(serviceContainerSpec(spec).Command ?? []),
     check: checkWords,
     write: (text, spec) => withContainerFields(spec, { Command: splitWords(text) }),
@@ -231,7 +233,10 @@ export const moreSettings: readonly Setting[] = [
     key: 'healthCmd',
     title: () => t('Health command'),
     group: 'health',
-    prompt: () => t('A command such as curl -f localhost. Leave it empty for the check of the image, or type none.'),
+    prompt: () =>
+      t(
+        'A command such as curl -f localhost. Leave it empty to use the image’s health check, or type none to disable it.',
+      ),
     read: (spec) => healthCommand(health(spec)),
     check: () => undefined,
     write: (text, spec) => {
@@ -246,17 +251,17 @@ export const moreSettings: readonly Setting[] = [
   healthTime(
     'Interval',
     () => t('Health interval'),
-    () => t('Time between two checks, such as 10s'),
+    () => t('Time between two health checks, such as 10s'),
   ),
   healthTime(
     'Timeout',
     () => t('Health timeout'),
-    () => t('Time that one check may take, such as 5s'),
+    () => t('Time that one health check may take, such as 5s'),
   ),
   healthTime(
     'StartPeriod',
     () => t('Health start period'),
-    () => t('Time after the start in which failed checks don’t count, such as 30s'),
+    () => t('Startup time during which failed health checks don’t count, such as 30s'),
   ),
   {
     key: 'healthRetries',
@@ -282,7 +287,7 @@ export const moreSettings: readonly Setting[] = [
     key: 'maxReplicas',
     title: () => t('Replicas max per node'),
     group: 'placement',
-    prompt: () => t('The most tasks of the service on one node; 0 sets no limit'),
+    prompt: () => t('Maximum number of the service’s tasks on one node; 0 sets no limit'),
     appliesTo: isReplicated,
     read: (spec) => String(spec.TaskTemplate.Placement?.MaxReplicas ?? 0),
     check: (text) => checkCount()(text),
@@ -325,7 +330,7 @@ export const moreSettings: readonly Setting[] = [
     key: 'updateFailureAction',
     title: () => t('Update failure action'),
     group: 'update',
-    prompt: () => t('The reaction of the swarm when new tasks fail'),
+    prompt: () => t('Action that the swarm takes when new tasks fail'),
     choices: ['pause', 'continue', 'rollback'],
     read: (spec) => spec.UpdateConfig?.FailureAction ?? 'pause',
     check: () => undefined,
@@ -335,7 +340,7 @@ export const moreSettings: readonly Setting[] = [
     key: 'updateMonitor',
     title: () => t('Update monitor'),
     group: 'update',
-    prompt: () => t('Time for which the swarm watches each new task for a failure, such as 5s or 1m30s'),
+    prompt: () => t('How long the swarm watches each new task for a failure, such as 5s or 1m30s'),
     read: (spec) => durationOf(spec.UpdateConfig?.Monitor),
     check: checkDuration('TaskSpec: update-monitor cannot be negative'),
     write: (text, spec) => update(spec, { Monitor: text === '' ? 0 : parseDuration(text) }),
@@ -345,7 +350,7 @@ export const moreSettings: readonly Setting[] = [
     key: 'updateMaxFailureRatio',
     title: () => t('Update max failure ratio'),
     group: 'update',
-    prompt: () => t('Share of new tasks that may fail, from 0 to 1, such as 0.1'),
+    prompt: () => t('Fraction of new tasks that may fail, from 0 to 1, such as 0.1'),
     read: (spec) => String(spec.UpdateConfig?.MaxFailureRatio ?? 0),
     check: checkRatio,
     write: (text, spec) => update(spec, { MaxFailureRatio: Number(text) }),
@@ -354,7 +359,7 @@ export const moreSettings: readonly Setting[] = [
     key: 'restartCondition',
     title: () => t('Restart condition'),
     group: 'restart',
-    prompt: () => t('Tasks that the swarm starts again after they end'),
+    prompt: () => t('When the swarm restarts a task that has exited'),
     choices: ['any', 'on-failure', 'none'],
     read: (spec) => spec.TaskTemplate.RestartPolicy?.Condition || 'any',
     check: () => undefined,

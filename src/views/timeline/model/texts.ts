@@ -28,9 +28,9 @@ function requestText(action: string, name: string): string {
     case 'POST /lab/nodes/{id}/power':
       return t('Power {0} on or off', name);
     case 'POST /lab/faults':
-      return t('Break: {0}', name);
+      return t('Cause fault: {0}', name);
     case 'DELETE /lab/faults/{id}':
-      return t('Heal: {0}', name);
+      return t('Heal fault: {0}', name);
     case 'POST /secrets/create':
     case 'POST /configs/create':
       return t('Create {0}', name);
@@ -104,7 +104,7 @@ const causes: Readonly<Record<LabCause, () => string>> = {
   scaled: () => t('the service was scaled'),
   updated: () => t('the service was updated'),
   'rolled back': () => t('the service was rolled back'),
-  restarted: () => t('the task before it ended'),
+  restarted: () => t('the previous task stopped'),
   'node down': () => t('its node is down'),
   'node drained': () => t('its node was drained'),
   removed: () => t('the service was removed'),
@@ -118,7 +118,7 @@ export function eventCauseText({ cause, text }: LabEvent): string {
 /** Names an event's source: the swarm itself, the editor, or a program. */
 export function eventSourceText({ by }: LabEvent): string {
   if (by === undefined) return t('Swarm');
-  if (by === '') return t('Program');
+  if (by === '') return t('API client');
   if (by.startsWith('Swarmscope')) return t('Editor');
   if (by.startsWith('Docker-Client')) return t('docker in a terminal');
   return by.split(/[/ ]/)[0]!;
@@ -133,5 +133,5 @@ export function eventTone({ kind, action, refused }: LabEvent): 'asked' | 'bad' 
 
 /** Returns the label of a history branch that the cluster has left. */
 export function historyText({ from, until }: Pick<LabBranch, 'from' | 'until'>): string {
-  return t('left at {0}, identical until {1}', clockTime(until), clockTime(from));
+  return t('ends at {0}, same as the current history until {1}', clockTime(until), clockTime(from));
 }
