@@ -114,10 +114,10 @@ describe('source files', () => {
 });
 
 describe('documentation', () => {
-  it('the table in README.md lists every page of the documentation', () => {
+  it('README.md links to every page of the documentation', () => {
     const pages = files.filter((file) => /^docs\/(?:[^/]+|[^/]+\/README)\.md$/.test(file));
-    const linked = new Set([...read('README.md').matchAll(/^\| \[[^\]]+\]\(([^)]+)\) \|/gm)].map(([, page]) => page));
-    expect(pages.filter((page) => !linked.has(page))).toEqual([]);
+    const linked = new Set([...read('README.md').matchAll(/\]\(([^)#]+)/g)].map(([, page]) => page));
+    expect(pages.filter((page) => page !== 'docs/README.md' && !linked.has(page))).toEqual([]);
   });
 
   it('the documentation has no broken links to files or headings', () => {

@@ -3,16 +3,10 @@
 //   node scripts/build/manifest.mjs [--check]      --check writes nothing, and fails if a file is out of date
 import fs from 'node:fs';
 import path from 'node:path';
-import esbuild from 'esbuild';
 import { root } from '../lib.mjs';
+import { importTypeScript } from './import-typescript.mjs';
 
-const { outputFiles } = await esbuild.build({
-  entryPoints: [path.join(root, 'src/extension/manifest/manifest.ts')],
-  bundle: true,
-  write: false,
-  format: 'esm',
-});
-const { manifest } = await import(`data:text/javascript,${encodeURIComponent(outputFiles[0].text)}`);
+const { manifest } = await importTypeScript('src/extension/manifest/manifest.ts');
 const { contributes, capabilities, english, chinese } = manifest();
 
 const read = (name) => fs.readFileSync(path.join(root, name), 'utf8');

@@ -4,8 +4,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { zipSync } from 'fflate';
-import { files, node, root } from '../lib.mjs';
-import { manifest, repository, shippedChangelog, shippedManifest, shippedReadme } from './shipped.mjs';
+import { node, root } from '../lib.mjs';
+import { extensionFiles } from './extension-files.mjs';
+import { manifest, repository } from './shipped.mjs';
 
 const types = {
   css: 'text/css',
@@ -14,37 +15,12 @@ const types = {
   json: 'application/json',
   md: 'text/markdown',
   png: 'image/png',
+  sh: 'text/x-shellscript',
   svg: 'image/svg+xml',
   txt: 'text/plain',
   vsixmanifest: 'text/xml',
   yml: 'text/yaml',
 };
-
-/** The files that are rewritten for the package, each with the function that returns its content. */
-const changed = { 'package.json': shippedManifest, 'README.md': shippedReadme, 'CHANGELOG.md': shippedChangelog };
-/** The file names under which the Marketplace expects the documents. */
-const documents = { 'README.md': 'readme.md', 'CHANGELOG.md': 'changelog.md', LICENSE: 'LICENSE.txt' };
-
-/** Returns the files to package. The last matching line of .vscodeignore decides, and a `!` line includes the file. */
-function shipped() {
-  const lines = fs.readFileSync(path.join(root, '.vscodeignore'), 'utf8').split(/\r?\n/).filter(Boolean);
-  const rules = lines.map((line) => {
-    const pattern = line.replace(/^!/, '').replace(/[.+?^${}()|[\]\\]/g, '\\$&');
-    const parts = { '**/': '(?:.*/)?', '**': '.*', '*': '[^/]*' };
-    return {
-      lets: line.startsWith('!'),
-      fits: new RegExp(`^${pattern.replace(/\*\*\/|\*\*|\*/g, (one) => parts[one])}$`),
-    };
-  });
-  const top = fs.readdirSync(root, { withFileTypes: true });
-  const all = top.flatMap((entry) =>
-    entry.isFile() ? [entry.name] : /^(dist|examples|media|syntaxes|l10n)$/.test(entry.name) ? files(entry.name) : [],
-  );
-  return all
-    .filter((file) => fs.statSync(path.join(root, file)).isFile())
-    .filter((file) => rules.findLast(({ fits }) => fits.test(file))?.lets)
-    .sort();
-}
 
 const escaped = (text) => text.replace(/[<>&"]/g, (one) => `&#${one.charCodeAt(0)};`);
 
@@ -106,10 +82,10 @@ function contentTypes() {
 const { code } = await node(['build.mjs', '--production']);
 if (code !== 0) process.exit(code);
 const content = { '[Content_Types].xml': contentTypes(), 'extension.vsixmanifest': vsixManifest() };
-for (const file of shipped()) {
-  const type = path.extname(documents[file] ?? file).slice(1);
+for (const [file, data] of extensionFiles()) {
+  const type = path.extname(file).slice(1);
   if (!types[type]) throw new Error(`${file}: scripts/release/package.mjs doesn't know the type of .${type} files`);
-  content[`extension/${documents[file] ?? file}`] = changed[file]?.() ?? fs.readFileSync(path.join(root, file));
+  content[`extension/${file}`] = data;
 }
 const bytes = Object.fromEntries(Object.entries(content).map(([name, data]) => [name, Buffer.from(data)]));
 const vsix = path.join(root, 'out/swarmscope.vsix');

@@ -1,4 +1,4 @@
-// Generates the versions of package.json, README.md and CHANGELOG.md that the released packages contain.
+// Generates the versions of package.json and the Markdown pages that the released packages contain.
 import fs from 'node:fs';
 import path from 'node:path';
 import { root } from '../lib.mjs';
@@ -18,20 +18,31 @@ export function shippedManifest(...drop) {
   return `${JSON.stringify(Object.fromEntries(shipped), null, 2)}\n`;
 }
 
-/**
- * Rewrites a Markdown file for display outside the repository, so that relative links and images point to `address`.
- * Without an address, a link becomes its file name, and an image becomes the `.txt` file beside it. VS Code loads only
- * images from the web, not packaged images or `data:` URLs.
- */
-export function forOtherPages(text, file, address) {
-  return text.replace(/(!?)\[([^\]]*)\]\((?!\w+:)([^)\s#]*)(#[^)\s]*)?\)/g, (_, picture, words, target, part = '') => {
-    if (address) return `${picture}[${words}](${address}/${picture ? 'raw' : 'blob'}/HEAD/${target || file}${part})`;
-    if (!picture) return words.includes(target) ? words : `${words} (\`${target}\`)`;
-    const drawing = path.join(root, target.replace(/\.\w+$/, '.txt'));
-    return fs.existsSync(drawing) ? `\`\`\`text\n${fs.readFileSync(drawing, 'utf8')}\`\`\`` : '';
+const codeOrRelativeLink = /^```[\s\S]*?^```|`[^`\n]*`|(!?)\[([^\]]*)\]\((?!\w+:)([^)\s#]*)(#[^)\s]*)?\)/gm;
+
+/** Replaces each relative link and picture of the page `file`. A link's `target` is a path in the repository. */
+export function replaceLinks(text, file, replace) {
+  return text.replace(codeOrRelativeLink, (whole, mark, words, relative, anchor = '') => {
+    if (words === undefined) return whole;
+
+    const target = relative ? path.posix.join(path.posix.dirname(file), relative) : file;
+    return replace({ mark, words, target, anchor });
   });
 }
 
-const shippedPage = (file) => forOtherPages(fs.readFileSync(path.join(root, file), 'utf8'), file, repository);
-export const shippedReadme = () => shippedPage('README.md');
-export const shippedChangelog = () => shippedPage('CHANGELOG.md');
+/** Points a link or a picture to the repository at `address`. Without an address, only the words of a link remain. */
+export function webLink({ mark, words, target, anchor }, address) {
+  if (address) return `${mark}[${words}](${address}/${mark ? 'raw' : 'blob'}/HEAD/${target}${anchor})`;
+  return mark ? '' : words;
+}
+
+/**
+ * Rewrites a page for a registry or for the extension's details. VS Code allows only web addresses there: it neither
+ * shows a packaged picture nor follows a link to a file or a command.
+ */
+export function forOtherPages(text, file, address) {
+  return replaceLinks(text, file, (link) => webLink(link, address));
+}
+
+export const shippedReadme = () =>
+  forOtherPages(fs.readFileSync(path.join(root, 'README.md'), 'utf8'), 'README.md', repository);

@@ -15,9 +15,9 @@ it("causeCodesFor translates a cause's code between tools, and keeps own and unk
 
 it("the manual documents each cause's code, and the scenario schema accepts all its spellings", () => {
   const spellings: string[] = JSON.parse(file('media/schemas/scenario.json')).definitions.cause.enum;
-  for (const { lab, doctor, check, page } of causes) {
-    for (const code of lab) expect(file(`docs/${page.split('#')[0]}`)).toContain(`\`${code}\``);
-    for (const code of doctor) expect(file('docs/doctor.md')).toContain(`\`${code}\``);
+  for (const { lab, doctor, check } of causes) {
+    for (const code of lab) expect(file('docs/reference/lab.md')).toContain(`\`${code}\``);
+    for (const code of doctor) expect(file('docs/reference/doctor.md')).toContain(`\`${code}\``);
     for (const code of check) expect(pages).toHaveProperty(code);
     if (lab.length > 0) expect(spellings).toEqual(expect.arrayContaining([...lab, ...doctor, ...check]));
   }

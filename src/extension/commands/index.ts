@@ -21,6 +21,7 @@ import { inspectCommands } from './inspect';
 import { moreActions } from './more-actions';
 import { addNode, editNodeLabels, power, removeNode, setAvailability, setRole, startNodes } from './nodes';
 import { copyCommands } from './open-copy';
+import { openManual } from './open-manual';
 import { realCommands } from './real';
 import { applyRemedy } from './remedies';
 import { timeCommands } from './time';
@@ -54,6 +55,7 @@ export function registerCommands(app: App): void {
     { id: 'editNodeLabels', run: editNodeLabels },
     { id: 'showEvents', run: async () => events.show() },
     { id: 'moreActions', run: moreActions, opens: false },
+    { id: 'openManual', run: openManual, opens: false },
     applyOffer,
     applyRemedy,
     ...dataCommands,

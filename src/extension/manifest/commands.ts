@@ -35,6 +35,7 @@ export const commands = {
     enablement: 'swarmscope.real != true && swarmscope.file != true',
     changes: 'swarm',
   },
+  openManual: { title: ['Open the Manual', '打开手册'], icon: 'book' },
   startLesson: {
     title: ['Start a Lesson…', '开始课程…'],
     icon: 'mortar-board',
@@ -92,7 +93,7 @@ export const commands = {
   removeVolume: { title: ['Remove Volume…', '删除卷…'], icon: 'trash', changes: 'swarm', palette: 'more' },
   showEvents: { title: ['Show Events', '显示事件'], icon: 'pulse' },
   runHere: {
-    title: ['Run It Here', '在此运行'],
+    title: ['Run It Here (add what is missing)', '在此运行（补齐缺少的内容）'],
     icon: 'play',
     enablement: 'swarmscope.real != true',
     changes: 'swarm',
@@ -103,7 +104,7 @@ export const commands = {
     enablement: 'swarmscope.real != true',
     changes: 'swarm',
   },
-  deployStack: { title: ['Deploy Stack', '部署堆栈'], icon: 'rocket', changes: 'swarm' },
+  deployStack: { title: ['Deploy Stack (as written)', '部署堆栈（按文件原样）'], icon: 'rocket', changes: 'swarm' },
   planStack: { title: ['Plan Stack', '预演堆栈'], icon: 'checklist' },
   previewConnections: { title: ['Preview Connections', '预览连接'], icon: 'open-preview' },
   choosePlanCluster: {
@@ -317,7 +318,7 @@ export const commands = {
     enablement: 'swarmscope.real && swarmscope.readOnly',
   },
   makeReadOnly: {
-    title: ['Make the Connection Read Only', '将连接设为只读'],
+    title: ['Make the Connection Read-Only', '将连接设为只读'],
     icon: 'lock',
     enablement: 'swarmscope.real && !swarmscope.readOnly',
   },

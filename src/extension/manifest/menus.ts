@@ -146,6 +146,7 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
       group: `1_create@${index}`,
     })),
     { command: 'refresh', when: trees, group: '8_refresh@1' },
+    { command: 'openManual', when: trees, group: 'z_help@1' },
     { command: 'terminalActions', when: `${nodes} && ${whenSimulated} && ${whenDesktop}`, group: '5_terminal@1' },
     { command: 'connectReal', when: `${nodes} && ${whenDesktop}`, group: '7_real@1' },
     { command: 'openTwin', when: `${nodes} && swarmscope.real`, group: '7_real@2' },

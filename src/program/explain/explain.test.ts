@@ -3,35 +3,37 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { causes } from '../../diagnosis/causes';
 import { pages } from '../../stack/checks';
+import { objectionPages } from '../../trials/plan/objection-pages';
 import { run } from '../testing/run';
-import { causePages } from './cause-pages';
 import { explain } from './command';
+import { connectionPages } from './connection-pages';
 import { allExplanations } from './explanations';
+import { remarkPages } from './plan-pages';
 
 /** The codes of a plan are plain strings, so the compiler can't ask for their pages. */
-const codeInSource = /(?:\bcode: |\b(?:fails|partly|\w*[dD]oubt|standing\w*)\(\s*)'([a-z-]+)'/g;
-/** The manual lists the codes of connections in the first column of a table. */
-const codeInManual = /(?<=^\| (?:`[a-z-]+`, )*`)[a-z-]+(?=`(?:,| \|))/gm;
+const leadingCode = /(?:\bcode: |Code = |\b(?:fails|partly|\w*[dD]oubt|standing\w*)\(\s*)'([a-z-]+)'/g;
+const uncheckedCode = /\bnotChecked\([^;]*?,\s*'([a-z-]+)',?\s*\)/g;
 
-it('explain has a page for every code of check, doctor, lab and plan', () => {
-  const trials = path.resolve(import.meta.dirname, '../../trials');
-  const written = fs
-    .readdirSync(trials, { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.ts') && !file.includes('test'))
-    .flatMap((file) => [...fs.readFileSync(path.join(trials, file), 'utf8').matchAll(codeInSource)])
-    .map(([, code = '']) => code);
-  const manual = fs.readFileSync(path.join(trials, '../../docs/network-troubles.md'), 'utf8');
-  const codes = new Set([
-    ...written,
-    ...(manual.match(codeInManual) ?? []),
-    ...Object.keys(pages),
-    ...causes.flatMap(({ lab, doctor }) => [...lab, ...doctor]),
-  ]);
+const trials = path.resolve(import.meta.dirname, '../../trials');
+const source = fs
+  .readdirSync(trials, { recursive: true, encoding: 'utf8' })
+  .filter((file) => file.endsWith('.ts') && !file.includes('test') && !file.endsWith('-pages.ts'))
+  .map((file) => fs.readFileSync(path.join(trials, file), 'utf8'))
+  .join('\n');
+
+it('explain has a page for every code of check, doctor, lab, plan and connections', () => {
+  const written = [...source.matchAll(leadingCode), ...source.matchAll(uncheckedCode)].map(([, code = '']) => code);
+  const codes = [...written, ...Object.keys(pages), ...causes.flatMap(({ lab, doctor }) => [...lab, ...doctor])];
   const all = allExplanations();
 
-  expect(written).toContain('no-way-out');
-  expect([...codes].filter((code) => !all.has(code))).toEqual([]);
-  expect(JSON.stringify(causePages)).not.toMatch(/undefined|\{\d\}|\[object/);
+  expect(written).toEqual(expect.arrayContaining(['no-way-out', 'backup-server', 'emptied-value']));
+  expect(codes.filter((code) => !all.has(code))).toEqual([]);
+  expect(JSON.stringify([...all.values()])).not.toMatch(/undefined|\{\d\}(?!\()|\[object/);
+});
+
+it('explain has no page for a code that plans and connections never use', () => {
+  const codes = Object.keys({ ...objectionPages, ...remarkPages, ...connectionPages });
+  expect(codes.filter((code) => !source.includes(`'${code}'`))).toEqual([]);
 });
 
 it('explain prints a page as text, Markdown or JSON, with the other codes of its cause', async () => {

@@ -1,9 +1,12 @@
 import { causes } from '../../diagnosis/causes';
 import { pages, pageText } from '../../stack/checks/pages';
 import { objectionPages } from '../../trials/plan/objection-pages';
-import type { ShortPage } from './cause-pages';
-import { causePages } from './cause-pages';
-import { planPages } from './plan-pages';
+import { connectionPages } from './connection-pages';
+import { doctorPages } from './doctor-pages';
+import { labPages } from './lab-pages';
+import { remarkPages } from './plan-pages';
+import type { ShortPage } from './short-page';
+import { meaningOf } from './short-page';
 
 export interface Explanation {
   readonly code: string;
@@ -11,8 +14,8 @@ export interface Explanation {
   readonly markdown: string;
 }
 
-const markdownOf = ({ title, what, fix }: ShortPage, ...notes: string[]): string =>
-  [`# ${title}`, what, '## Solution', fix, ...notes].join('\n\n');
+const markdownOf = (page: ShortPage, note: string): string =>
+  [`# ${page.title}`, ...meaningOf(page), '## Solution', page.fix, `*${note}*`].join('\n\n');
 
 /** Returns the page of every code, sorted by code. If tools have their own pages for one code, these follow each other. */
 export function allExplanations(): ReadonlyMap<string, Explanation> {
@@ -24,23 +27,26 @@ export function allExplanations(): ReadonlyMap<string, Explanation> {
 
   for (const [code, { title }] of Object.entries(pages)) add(code, title, pageText(code)?.trimEnd() ?? '');
 
-  const byCause = new Map(Object.entries(causePages));
-  for (const { lab, doctor, check, page: manual } of causes) {
-    const page = byCause.get(lab[0] ?? doctor[0] ?? '');
-    if (!page) continue;
+  const addShort = (code: string, page: ShortPage | undefined, note: string) => {
+    if (page) add(code, page.title, markdownOf(page, note));
+  };
 
+  const ofDoctor = new Map(Object.entries(doctorPages));
+  const ofLab = new Map(Object.entries(labPages));
+  for (const { lab, doctor, check, page: manual } of causes) {
     const spellings = [...new Set([...doctor, ...check, ...lab])].map((code) => `\`${code}\``).join(', ');
-    const markdown = markdownOf(page, `*Codes of this cause: ${spellings}. The manual has more in docs/${manual}*`);
-    for (const code of new Set([...lab, ...doctor])) add(code, page.title, markdown);
+    const note = `Codes of this cause: ${spellings}. The manual has more in docs/${manual}`;
+
+    for (const code of doctor) addShort(code, ofDoctor.get(code), note);
+    for (const code of lab) if (!doctor.includes(code)) addShort(code, ofLab.get(code), note);
   }
 
   for (const [code, page] of Object.entries(objectionPages))
-    add(
-      code,
-      page.title,
-      markdownOf(page, `*Code: \`${code}\`. In a plan, it is an objection of the level ${page.level}.*`),
-    );
-  for (const [code, page] of Object.entries(planPages)) add(code, page.title, markdownOf(page, `*Code: \`${code}\`*`));
+    addShort(code, page, `Code: \`${code}\`. In a plan, it is an objection of the level ${page.level}.`);
+  for (const [code, page] of Object.entries(remarkPages))
+    addShort(code, page, `Code: \`${code}\`. It never changes the exit status of a plan.`);
+  for (const [code, page] of Object.entries(connectionPages))
+    addShort(code, page, `Code: \`${code}\`. The usual result of such a connection is "${page.result}".`);
 
   return new Map([...all].sort(([a], [b]) => (a < b ? -1 : 1)));
 }

@@ -1,165 +1,77 @@
-import type { ShortPage } from './cause-pages';
+import type { ShortPage } from './short-page';
 
-/** The pages of the other codes in a plan: a connection's result, and the remarks that are no objections. */
-export const planPages: Readonly<Record<string, ShortPage>> = {
-  'no-task': {
-    title: 'A connection’s server has no task',
-    what: 'The name belongs to a service, but none of its tasks runs.',
-    fix: 'Scale the service up, or let "swarmscope doctor" find out why its tasks don’t run.',
-  },
-  'no-way-out': {
-    title: 'A service can’t reach a host outside the swarm',
-    what: 'All networks of the service are internal, so it has no gateway.',
-    fix: 'Add a network that isn’t internal.',
-  },
-  'stale-alias': {
-    title: 'A node keeps a service’s former aliases',
-    what: 'After an update of a service’s aliases, a node may still resolve the old ones instead of the new ones.',
-    fix: 'Remove the service and create it again, or use another name.',
-  },
-  'loopback-only': {
-    title: 'A server listens only on its loopback address',
-    what: 'Other containers and published ports can’t reach a server that listens on 127.0.0.1.',
-    fix: 'Let the server listen on 0.0.0.0.',
-  },
-  'no-route': {
-    title: 'A proxy has no route for a request',
-    what: 'The request reaches the proxy, which doesn’t pass it to the intended service.',
-    fix: 'Compare the route’s rule and entry points with the proxy’s settings.',
-  },
-  'proxy-error': {
-    title: 'A proxy refuses a route',
-    what: 'The proxy finds a mistake in the route’s labels or settings, and so doesn’t serve it.',
-    fix: 'Correct the setting that the message names.',
-  },
-  'redirect-loop': {
-    title: 'A route redirects without end',
-    what: 'Each answer sends the client to an address that redirects again.',
-    fix: 'Remove the redirection from the route that it leads to.',
-  },
-  'unpublished-port': {
-    title: 'Requests from outside don’t reach a proxy',
-    what: 'The route uses a port of the proxy that its service doesn’t publish.',
-    fix: 'Publish that port, or move the route to a published one.',
-  },
-  'proxy-health-check': {
-    title: 'A proxy’s health check finds no server',
-    what: 'The proxy sends requests only to servers that pass its own health check.',
-    fix: 'Give that check a path and a port on which the server answers.',
-  },
-  'unknown-setting': {
-    title: 'A proxy’s setting isn’t simulated',
-    what: 'The request passes a setting that the copy doesn’t understand, so the connection is only partly checked.',
-    fix: 'Try the connection yourself after the deployment.',
-  },
-  'other-protocol': {
-    title: 'A server may speak another protocol',
-    what: 'The server listens on the port, but seems to speak another protocol than its client, such as FastCGI.',
-    fix: 'Make sure that both use the same protocol.',
-  },
-  'other-port': {
-    title: 'A server may listen on another port',
-    what: 'The image is unknown, and its PORT variable or health check has another port than its client uses.',
-    fix: 'Make sure that the server listens on the client’s port.',
-  },
-  'other-answer': {
-    title: 'An example request gets an error page',
-    what: 'The request that the copy made up doesn’t show whether the route works.',
-    fix: 'Try the connection yourself after the deployment.',
-  },
-  'no-request': {
-    title: 'No request was sent through a proxy',
-    what: 'The copy tried only the way from the proxy to the server, as for a route that isn’t one for HTTP.',
-    fix: 'Try the connection yourself after the deployment.',
-  },
-  'stand-in': {
-    title: 'A connection rests on an example value',
-    what: 'The connection fails with a value that the plan gave to an unset variable.',
-    fix: 'Give the real value with --variables.',
-  },
-  'no-proxy': {
-    title: 'No known proxy serves a route',
-    what: 'A service has a route in its labels, but no proxy in the copy reads them.',
-    fix: 'Plan the folder that also has the proxy’s stack, or name the swarm.',
-  },
-  'backup-server': {
-    title: 'A proxy’s backup server isn’t checked',
-    what: 'The proxy uses that server only when the others fail.',
-    fix: 'Try the connection yourself after the deployment.',
-  },
-  'too-many': {
-    title: 'There are too many connections to try',
-    what: 'The copy has reached its limit, so this connection isn’t checked.',
-    fix: 'Examine one stack at a time.',
-  },
+const useSwarm = 'Plan against the running swarm with `--context` or `--host`.';
+
+/** The pages of a plan's remarks. Unlike objections, they never change the exit status. */
+export const remarkPages: Readonly<Record<string, ShortPage>> = {
   'redirected-connection': {
     title: 'A connection leads to another service',
-    what: 'The connection still works, but another service answers than before.',
+    what: 'The connection still works after the change, but it reaches a different service.',
     fix: 'Make sure that you intend this.',
   },
   'vanished-connection': {
     title: 'A connection is no longer declared',
-    what: 'The change removes a route, a published port or a reference that worked.',
-    fix: 'Make sure that nobody needs it.',
+    what: 'The change removes a working route, a published port, or a host name in a service’s settings.',
+    fix: 'Make sure that no client still needs the connection.',
   },
   guess: {
-    title: 'The plan goes on with an assumption',
-    what: 'A task failed in the copy for a reason that may not hold in your swarm, so the plan let it start.',
+    title: 'The plan continues with an assumption',
+    what: 'A task failed on the copy of the swarm for a reason that may not apply to your real swarm. The plan assumes that the task starts.',
     fix: 'Check the assumption that the message names.',
   },
   'held-port': {
     title: 'A container holds a port that a service publishes',
-    what: 'A container outside the swarm’s services already uses that port on the manager.',
+    what: 'A standalone container on the manager already uses the port that the service publishes.',
     fix: 'Stop the container, or publish another port.',
   },
   'ignored-network-edit': {
-    title: 'Docker ignores the edits of an existing network',
-    what: 'A deployment creates missing networks, and never changes one.',
-    fix: 'Give the network a new name to apply the edits.',
+    title: 'Docker ignores changes to an existing network',
+    what: 'A deployment creates missing networks, but never changes one that exists.',
+    fix: 'Give the network a new name, so that Docker creates it with the new settings.',
   },
   'ignored-volume-edit': {
-    title: 'Nodes ignore the edits of an existing volume',
-    what: 'A node that has a volume of that name keeps it as it is.',
-    fix: 'Give the volume a new name to apply the edits, and copy its data.',
+    title: 'Nodes ignore changes to an existing volume',
+    what: 'A node that already has a volume of that name keeps its old driver and options.',
+    fix: 'Give the volume a new name, and copy the data into the new volume.',
   },
   'no-digest': {
     title: 'An image has no digest',
-    what: 'Nothing shows that a registry has the image, so a node that lacks it may not get it.',
-    fix: 'Push the image, and let the deployment resolve its digest.',
+    what: 'The service’s image has no digest, so it may never have been pushed to a registry. A task that moves to another node may not find the image there.',
+    fix: 'Push the image to a registry, and deploy the service again.',
   },
   'registry-auth': {
-    title: 'The nodes don’t get your login',
-    what: 'You are logged in to the image’s registry, but a deployment doesn’t pass that login on by default.',
-    fix: 'If the image is private, deploy with --with-registry-auth.',
+    title: 'The nodes don’t get your registry credentials',
+    what: 'You are logged in to the image’s registry, but a deployment doesn’t pass your credentials to the nodes by default.',
+    fix: 'If the image is private, deploy with `--with-registry-auth`.',
   },
   'stale-proxy': {
     title: 'A proxy may use stopped tasks during an update',
-    what: 'The proxy lists the tasks only from time to time, and sends requests to their old addresses meanwhile.',
-    fix: 'Update with the order start-first, and let the proxy use the virtual IP.',
+    what: 'Traefik refreshes its list of tasks only at intervals. Until the next refresh, it sends requests to tasks that the update has stopped.',
+    fix: 'Update with `order: start-first`, and add the label that the message names, so that Traefik uses the virtual IP.',
   },
   programs: {
-    title: 'The plan doesn’t run your programs',
-    what: 'The copy takes it for granted that the program of a new task starts and keeps running.',
-    fix: 'Deploy, and let "swarmscope doctor --wait" watch the new tasks.',
+    title: 'The plan doesn’t run your applications',
+    what: 'A simulated container never runs the real code of its image. The plan assumes that your application starts and keeps running.',
+    fix: 'After you deploy, run `swarmscope doctor --wait STACK` to watch the new tasks.',
   },
   'new-images': {
     title: 'No registry was asked about the new images',
-    what: 'A plan without a running swarm assumes that the images exist.',
-    fix: 'Plan with --context or --host.',
+    what: 'Only a running swarm can ask a registry about an image. The plan assumes that the new images exist for the platforms of your nodes.',
+    fix: useSwarm,
   },
   'moved-tags': {
     title: 'A tag may point to a newer image',
-    what: 'A deployment resolves tags again, and replaces the tasks if a tag has moved.',
-    fix: 'Plan with --context or --host, or name each image with its digest.',
+    what: 'A deployment looks up each tag again, and replaces the tasks if the tag points to another image. The plan has no answer from the registry about these tags.',
+    fix: 'Plan against the running swarm with `--context` or `--host`, or pin each image to its digest.',
   },
   contents: {
     title: 'The contents of a secret or config can’t be compared',
-    what: 'The object exists, but its contents are unknown. Docker refuses the deployment if its file has changed.',
-    fix: 'Give the object a new name whenever its file changes.',
+    what: 'The secret or config exists in the swarm, but the plan can’t read its contents. Docker refuses the deployment if your file differs from them.',
+    fix: 'Give the secret or config a new name whenever its file changes.',
   },
   'hidden-values': {
     title: 'The snapshot hides a value',
     what: 'A snapshot leaves out values that may be credentials, so the plan can’t tell whether they change.',
-    fix: 'Plan with --context or --host.',
+    fix: useSwarm,
   },
 };

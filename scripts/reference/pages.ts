@@ -1,0 +1,116 @@
+// Lists the generated pages of the manual.
+import path from 'node:path';
+import { checkCodes, connectionCodes, doctorCodes, labCodes, planCodes } from './codes';
+import { commandLine } from './command-line';
+import { editorCommands, editorSettings } from './editor';
+import { table } from './markdown';
+import { projectFile } from './project-file';
+
+const reference = [
+  {
+    file: 'check.md',
+    title: 'Codes of `check`',
+    contents: 'mistakes in stack files',
+    source: 'src/stack/checks/pages',
+    blocks: checkCodes,
+  },
+  {
+    file: 'plan.md',
+    title: 'Codes of `plan`',
+    contents: 'reasons against a deployment, and the assumptions of a plan',
+    source: 'src/trials/plan/objection-pages.ts and src/program/explain/plan-pages.ts',
+    blocks: planCodes,
+  },
+  {
+    file: 'doctor.md',
+    title: 'Codes of `doctor`',
+    contents: 'problems of a running swarm',
+    source: 'src/program/explain/doctor-pages.ts',
+    blocks: doctorCodes,
+  },
+  {
+    file: 'connections.md',
+    title: 'Codes of connections',
+    contents: 'why a connection fails or isn’t fully checked',
+    source: 'src/program/explain/connection-pages.ts',
+    blocks: connectionCodes,
+  },
+  {
+    file: 'lab.md',
+    title: 'Codes of network traces',
+    contents: 'why a request or a DNS query goes wrong in a simulated swarm',
+    source: 'src/program/explain/lab-pages.ts',
+    blocks: labCodes,
+  },
+  {
+    file: 'command-line.md',
+    title: 'The command line',
+    contents: 'the commands, options and exit statuses of `swarmscope`',
+    source: 'src/program/options/table.ts',
+    blocks: commandLine,
+  },
+  {
+    file: 'commands.md',
+    title: 'The editor’s commands',
+    contents: 'each command with its purpose, ID and keys',
+    source: 'src/extension/manifest',
+    blocks: editorCommands,
+  },
+  {
+    file: 'settings.md',
+    title: 'The editor’s settings',
+    contents: 'each setting with its default and its values',
+    source: 'src/extension/manifest/settings.ts',
+    blocks: editorSettings,
+  },
+  {
+    file: 'project-file.md',
+    title: 'The project file',
+    contents: 'the keys of `swarmscope.yml`',
+    source: 'media/schemas/project.json',
+    blocks: projectFile,
+  },
+];
+
+function pageText(title: string, source: string, blocks: readonly string[]): string {
+  const warning = `<!-- Don't edit this page. "npm run reference" generates it from ${source}. -->`;
+  return `${[`# ${title}`, warning, ...blocks].join('\n\n')}\n`;
+}
+
+function referenceIndex(): string {
+  const rows = reference.map(({ file, title, contents }) => [`[${title}](${file})`, contents]);
+
+  return pageText('Reference', 'scripts/reference', [
+    'Use these pages to look up a code, an option, a command or a setting. In a terminal, `swarmscope explain CODE` prints the meaning and the fix of any code.',
+    table(['page', 'contents'], rows),
+    'The [glossary](../glossary.md) explains the terms, and the [manual’s front page](../README.md) lists the tutorials and guides.',
+  ]);
+}
+
+const relativeTarget = /(?<=\]\()(?!\w+:)[^)#]+/g;
+const commentLine = /^<!--.*-->\n/gm;
+const subheading = /^#(?=##)/gm;
+
+/** Turns the README's list of pages into the page that the editor's command *Open the Manual* shows. */
+function frontPage(readme: string): string {
+  const [, section] = readme.split('\n## Documentation\n');
+  if (!section) throw new Error('README.md must end with the section "## Documentation"');
+
+  const list = section
+    .replace(commentLine, '')
+    .replace(subheading, '')
+    .replace(relativeTarget, (target) => path.posix.relative('docs', target));
+  return pageText('The Swarmscope manual', 'the last section of README.md', [list.trim()]);
+}
+
+/** Returns the text of each generated page, by its path in the repository. */
+export function generatedPages(readme: string): Map<string, string> {
+  const pages = new Map([
+    ['docs/README.md', frontPage(readme)],
+    ['docs/reference/README.md', referenceIndex()],
+  ]);
+
+  for (const { file, title, source, blocks } of reference)
+    pages.set(`docs/reference/${file}`, pageText(title, source, blocks()));
+  return pages;
+}

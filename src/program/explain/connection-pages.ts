@@ -1,0 +1,156 @@
+import type { ShortPage } from './short-page';
+
+export interface ConnectionPage extends ShortPage {
+  /** The result that a connection with this code usually has. */
+  readonly result: 'fails' | 'partly checked' | 'not checked';
+}
+
+const testYourself = 'Test the connection yourself on the real swarm.';
+
+/** The pages of the codes that explain a connection's result. A connection may also have a code of `lab`. */
+export const connectionPages: Readonly<Record<string, ConnectionPage>> = {
+  'no-shared-network': {
+    result: 'fails',
+    title: 'The client and the server share no network',
+    what: 'A service’s name resolves only on the networks that the service is attached to. The client is on none of them.',
+    fix: 'Attach both services to the same network.',
+  },
+  'unknown-name': {
+    result: 'fails',
+    title: 'No service has the host name',
+    what: 'The name doesn’t belong to any service or alias. The connection is "not checked" if a standalone container or a host outside the swarm may have that name.',
+    fix: 'Correct the name, or give it to a service as an alias.',
+  },
+  'stale-alias': {
+    result: 'fails',
+    title: 'A node keeps a service’s former aliases',
+    what: 'After an update of a service’s aliases, a node may still resolve the old ones instead of the new ones.',
+    fix: 'Remove the service and create it again, or use another name.',
+  },
+  'no-way-out': {
+    result: 'fails',
+    title: 'A service can’t reach a host outside the swarm',
+    what: 'The service names an outside host, but all its networks are internal, so it has no gateway.',
+    fix: 'Attach the service to a network that isn’t internal.',
+  },
+  'port-not-served': {
+    result: 'fails',
+    title: 'The server listens on another port',
+    what: 'The connection reaches the server’s container, but the server doesn’t listen on that port.',
+    fix: 'Use the port that the server listens on inside its container. In `8080:80`, that is port 80.',
+  },
+  'loopback-only': {
+    result: 'fails',
+    title: 'A server listens only on its loopback address',
+    what: 'Other containers and published ports can’t reach a server that listens on 127.0.0.1.',
+    fix: 'Let the server listen on 0.0.0.0.',
+  },
+  'own-localhost': {
+    result: 'fails',
+    title: 'A proxy forwards requests to its own container',
+    what: 'The proxy forwards requests to `localhost`, which is its own container. Nothing listens on that port there.',
+    fix: 'Replace `localhost` with the name of the server’s service.',
+  },
+  'proxy-error': {
+    result: 'fails',
+    title: 'A proxy ignores or refuses a route',
+    what: 'The proxy doesn’t serve the route. The route has a mistake or isn’t enabled, or the proxy doesn’t read the labels of its service.',
+    fix: 'Correct the label or the setting that the message names.',
+  },
+  'missing-port-label': {
+    result: 'fails',
+    title: 'Traefik doesn’t know the port of a service',
+    what: 'In a swarm, Traefik drops the routes of a service whose labels name no port.',
+    fix: 'Add the label `traefik.http.services.NAME.loadbalancer.server.port` under `deploy.labels`.',
+  },
+  'unpublished-port': {
+    result: 'fails',
+    title: 'Requests from outside don’t reach a proxy',
+    what: 'The route uses a port that the proxy’s service doesn’t publish. The route is "partly checked" if the proxy publishes no port at all, or if a tunnel or another service may use that port.',
+    fix: 'Publish that port, or move the route to a published port.',
+  },
+  'no-route': {
+    result: 'fails',
+    title: 'A proxy has no route for a request',
+    what: 'The request, or the redirect that it gets, arrives at no server.',
+    fix: 'Compare the route’s host name, path, port and TLS setting with those that the proxy serves.',
+  },
+  'redirect-loop': {
+    result: 'fails',
+    title: 'A route redirects in a loop',
+    what: 'Each response redirects the client to an address that redirects it again.',
+    fix: 'Remove the redirect from the route or the server that handles the target address.',
+  },
+  'wrong-service': {
+    result: 'fails',
+    title: 'A request reaches the wrong service',
+    what: 'Another route matches the request first, or two services use the same name for their Traefik service.',
+    fix: 'Give the routes host names or paths that don’t overlap. Use a different name after `traefik.http.services.` in each service.',
+  },
+  'proxy-health-check': {
+    result: 'fails',
+    title: 'No server passes a proxy’s health check',
+    what: 'The proxy sends requests only to servers that pass its own health check. The route is "partly checked" if Swarmscope can’t tell whether the check passes.',
+    fix: 'Give the proxy’s health check a path and a port on which the server responds without an error.',
+  },
+  'unknown-setting': {
+    result: 'partly checked',
+    title: 'A proxy’s setting isn’t simulated',
+    what: 'Nothing failed, but Swarmscope doesn’t simulate a setting that may affect the request. In JSON, `unknownSettings` names such settings.',
+    fix: testYourself,
+  },
+  'other-protocol': {
+    result: 'partly checked',
+    title: 'A server may speak another protocol',
+    what: 'The server listens on the port, but it seems to expect a different protocol, such as FastCGI instead of HTTP.',
+    fix: 'Make sure that the client and the server use the same protocol.',
+  },
+  'other-port': {
+    result: 'partly checked',
+    title: 'A server may listen on another port',
+    what: 'Swarmscope doesn’t know the server’s image. The server’s `PORT` variable or health check names a different port from the one that the client uses.',
+    fix: 'Make sure that the server listens on the port that the client uses.',
+  },
+  'other-answer': {
+    result: 'partly checked',
+    title: 'A test request gets an error page',
+    what: 'Swarmscope made up a request for the route, and got an error page. That doesn’t show whether your real requests work.',
+    fix: testYourself,
+  },
+  'no-request': {
+    result: 'partly checked',
+    title: 'No request was sent through a proxy',
+    what: 'Swarmscope couldn’t make up a request for the route, for example because the route isn’t for HTTP. It tested only that the proxy reaches the server.',
+    fix: testYourself,
+  },
+  'stand-in': {
+    result: 'not checked',
+    title: 'A connection depends on an example value',
+    what: 'Swarmscope gave an example value to an unset variable, and the connection fails with that value. It may work with the real one.',
+    fix: 'Set the variable, or pass a file with its value to `--variables`.',
+  },
+  'no-task': {
+    result: 'not checked',
+    title: 'One end of a connection has no running task',
+    what: 'Swarmscope can’t test the connection, because the client or the server isn’t running.',
+    fix: 'Scale the service up, or run `swarmscope doctor` to find out why its tasks don’t run.',
+  },
+  'no-proxy': {
+    result: 'not checked',
+    title: 'No known proxy serves a route',
+    what: 'A service declares a route in its labels, but Swarmscope found no proxy with known settings that reads them.',
+    fix: 'Run the command on a folder that also has the proxy’s stack, or name the running swarm with `--context`.',
+  },
+  'backup-server': {
+    result: 'not checked',
+    title: 'A proxy’s backup server may be unreachable',
+    what: 'Swarmscope couldn’t confirm that the proxy reaches a backup server. The proxy uses that server only when the others fail.',
+    fix: 'If the backup server should be available now, correct the cause that the message names.',
+  },
+  'too-many': {
+    result: 'not checked',
+    title: 'There are too many connections to test',
+    what: 'Swarmscope reached its limit on the number of connections before it got to this one.',
+    fix: 'Examine one stack at a time.',
+  },
+};
