@@ -117,7 +117,7 @@ export const commandDescriptions: Readonly<Record<string, Partial<Record<Command
     allowChanges: 'Lets a read-only connection change the real swarm.',
     makeReadOnly: 'Keeps the editor from changing the real swarm.',
     openTwin: 'Disconnects from the real swarm, and opens a simulated copy of it that you can safely change.',
-    forgetLoginChoices: 'Forgets your answers about sending registry credentials to a swarm.',
+    forgetLoginChoices: 'Forgets your answers about sending registry logins to a swarm.',
     realActions: 'Lists the actions for the connected real swarm.',
   },
   Faults: {

@@ -44,7 +44,7 @@ export const doctorPages: Readonly<Record<FindingCode, ShortPage>> = {
   },
   'image-missing': {
     title: 'A node can’t pull an image',
-    what: 'A node rejects tasks because it can’t get their image. Docker reports "No such image" for a wrong name, for missing credentials and for an unreachable registry alike.',
+    what: 'A node rejects tasks because it can’t get their image. Docker reports "No such image" for a wrong name, for a missing login and for an unreachable registry alike.',
     example: causeOf('image-missing', image, service, node).message,
     fix: 'Check the name and the tag of the image. For a private image, run `docker login` and deploy with `--with-registry-auth`. Running `docker pull IMAGE` on the node shows the real error.',
   },

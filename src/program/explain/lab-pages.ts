@@ -146,8 +146,8 @@ export const labPages: Readonly<Record<Trouble['kind'], ShortPage>> = {
     fix: 'Use the full name of the service, such as `shop_db`, or give the service a unique alias. Tomcat and Django need the alias, because they refuse a host name with an underscore.',
   },
   'no-registry-auth': {
-    title: 'The nodes have no credentials for a registry',
-    what: 'Docker doesn’t pass your registry credentials to the nodes by default. The nodes therefore can’t pull a private image, and reject its tasks with "No such image".',
+    title: 'The nodes have no login for a registry',
+    what: 'Docker doesn’t pass your registry login to the nodes by default. The nodes therefore can’t pull a private image, and reject its tasks with "No such image".',
     example: traced({ kind: 'no-registry-auth', node, image, service }),
     fix: 'Run `docker login`, and then deploy or update with `--with-registry-auth`.',
   },

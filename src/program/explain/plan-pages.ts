@@ -40,8 +40,8 @@ export const remarkPages: Readonly<Record<string, ShortPage>> = {
     fix: 'Push the image to a registry, and deploy the service again.',
   },
   'registry-auth': {
-    title: 'The nodes don’t get your registry credentials',
-    what: 'You are logged in to the image’s registry, but a deployment doesn’t pass your credentials to the nodes by default.',
+    title: 'The nodes don’t get your registry login',
+    what: 'You are logged in to the image’s registry, but a deployment doesn’t pass your login to the nodes by default.',
     fix: 'If the image is private, deploy with `--with-registry-auth`.',
   },
   'stale-proxy': {

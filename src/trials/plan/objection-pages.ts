@@ -172,7 +172,7 @@ export const objectionPages: Readonly<Record<string, ObjectionPage>> = {
     level: 'doubt',
     title: 'The registry gave no clear answer about an image',
     what: 'The swarm asked the registry about a new image, but didn’t learn whether the image exists.',
-    fix: 'Check that the manager reaches the registry and that your credentials are valid. Then plan again.',
+    fix: 'Check that the manager reaches the registry and that your login is valid. Then plan again.',
   },
   'local-image': {
     level: 'doubt',
@@ -182,8 +182,8 @@ export const objectionPages: Readonly<Record<string, ObjectionPage>> = {
   },
   'private-image': {
     level: 'doubt',
-    title: 'The nodes may have no registry credentials',
-    what: 'The registry requires credentials for this image, and the deployment doesn’t pass yours to the nodes.',
+    title: 'The nodes may have no registry login',
+    what: 'The registry requires a login for this image, and the deployment doesn’t pass yours to the nodes.',
     fix: 'Deploy with `--with-registry-auth`.',
   },
   uncopied: {
