@@ -12,7 +12,7 @@ const statuses = [
     'The command couldn’t read its input, such as a stack file or the swarm. `plan --detailed-exitcode` uses this status for changes instead.',
   ],
   ['125', 'The command line is wrong, for example because of an unknown option.'],
-  ['130', 'You interrupted the command with Ctrl+C.'],
+  ['130', 'You interrupted the command with Ctrl+C before it had a result.'],
 ];
 
 function helpTable(kind: string, rows: readonly (readonly [string, string])[]): string[] {

@@ -86,6 +86,9 @@ export function manifest() {
         },
       ],
     },
+    // Outside the workspace, the Markdown preview loads pictures only from the page's own folder, and from extensions
+    // that contribute a style. The manual's tutorials need pictures from another folder.
+    'markdown.previewStyles': ['./media/manual.css'],
     yamlValidation: ['yml', 'yaml'].flatMap((ending) => [
       { fileMatch: `*.swarmtest.${ending}`, url: './media/schemas/scenario.json' },
       { fileMatch: `swarmscope.${ending}`, url: './media/schemas/project.json' },
@@ -142,7 +145,10 @@ function property(name: SettingName, setting: Setting, texts: Texts) {
   const { text, choices } = settingTexts[name];
   const [english, chinese] = text;
   const description: Text = setting.cluster
-    ? [`${english} A change takes effect when you run the command *Start Over…*.`, `${chinese}更改在运行命令“重新开始…”后生效。`]
+    ? [
+        `${english} A change takes effect when you run the command *Start Over…*.`,
+        `${chinese}更改在运行命令“重新开始…”后生效。`,
+      ]
     : text;
   return {
     ...schema(setting),
