@@ -42,7 +42,7 @@ export const oneStack = {
 
 export const engine = {
   value: 'VERSION',
-  text: `Docker's version, such as 29 (default: that of the cluster, else ${defaultProfile})`,
+  text: `Docker's version, such as 29 (default: that of the swarm, else ${defaultProfile})`,
 } as const;
 
 const profile = { value: 'NAME', choices: profileNames, text: 'Former name of --engine', isFormer: true } as const;

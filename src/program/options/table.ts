@@ -15,7 +15,7 @@ export const commands = {
       ...shared.newSwarm,
       speed: {
         value: 'N|max',
-        text: 'Cluster seconds per second (default 1). docker calculates ages with the clock of this machine, so they are wrong at other speeds',
+        text: 'Simulated seconds per real second (default 1). docker calculates ages with the clock of this machine, so they are wrong at other speeds',
       },
       era: {
         value: 'ERA',
@@ -40,9 +40,9 @@ export const commands = {
       'write-files': {
         text: 'Let containers create, change and delete your real files below bind mounts of that folder. Without it, their changes stay in the simulation',
       },
-      journal: { value: 'FILE', text: 'Save the cluster in this file, and restore it from there' },
+      journal: { value: 'FILE', text: 'Save the swarm in this file, and restore it from there' },
       undo: {
-        text: 'Open the saved cluster as it was before its last change, or without the request at which it last failed to open',
+        text: 'Open the saved swarm as it was before its last change, or without the request at which it last failed to open',
       },
       sync: { text: 'Write each journal line to disk before answering its request' },
       'log-level': {
@@ -80,7 +80,7 @@ export const commands = {
       tty: { text: 'Give commands a terminal as their input; docker exec -it needs one' },
       speed: {
         value: 'N',
-        text: 'Cluster seconds per second. Without it, time passes only while a command waits, so scripts end as early as possible',
+        text: 'Simulated seconds per real second. Without it, time passes only while a command waits, so scripts end as early as possible',
       },
     },
     notes: ['With -c, the shell runs COMMANDS instead of a file. The options go before -c or the script.'],
@@ -119,7 +119,7 @@ export const commands = {
       clock: 'Show the current time and the time of the next event',
       'clock pause|resume': 'Pause or resume the clock',
       'clock step [MILLISECONDS]': 'Step by this time, or to the next event within an hour',
-      'clock speed N|max': 'Set the speed in cluster seconds per second',
+      'clock speed N|max': 'Set the speed in simulated seconds per real second',
       'dns FROM NAME [TYPE]': "Query a container's resolver, and show causes and fixes",
       'trace FROM URL [IDLE_SECONDS]':
         'Follow a request, with causes and fixes. FROM is a service, a container, a node or "outside"; tcp://HOST:PORT only connects',
@@ -161,7 +161,7 @@ export const commands = {
     notes: [
       'Without an argument, it checks the stacks in the current folder. Each STACK.yml is a separate stack, and - is the standard input. An override file is checked with the base file beside it. Options override the nearest swarmscope.yml.',
       "The comment '# swarmscope-ignore-line CODE' silences one place, and '# swarmscope-ignore CODE' its whole file. 'swarmscope explain CODE' says more about a finding.",
-      "'swarmscope snapshot' writes the description of a cluster; or write it by hand, with the sections nodes, services, networks, secrets and configs.",
+      "'swarmscope snapshot' writes the description of a swarm; or write it by hand, with the sections nodes, services, networks, secrets and configs.",
       "The exit status is 1 if a file has an error, and 2 if a file can't be read or a folder has no stack.",
     ],
   },
@@ -189,7 +189,7 @@ export const commands = {
       images: shared.images,
     },
     notes: [
-      "Scenarios (*.swarmtest.yml) deploy, scale, update and break your stacks. With --cluster, --context or --host, they run on copies of that swarm instead of the scenario's cluster. Lessons (*.md) are tested by running their commands, on their own cluster and engine.",
+      "Scenarios (*.swarmtest.yml) deploy, scale, update and break your stacks. With --cluster, --context or --host, they run on copies of that swarm instead of the scenario's swarm. Lessons (*.md) are tested by running their commands, on their own swarm and engine.",
       "The exit status is 1 if a test fails, and 2 if a file can't be read.",
     ],
   },
@@ -200,7 +200,7 @@ export const commands = {
     takes: 'files',
     options: {
       seed: { value: 'N', default: '1', text: 'Number that selects the failures; the same seed repeats them' },
-      for: { value: 'DURATION', text: 'Duration in cluster time (default 30m)' },
+      for: { value: 'DURATION', text: 'Duration in simulated time (default 30m)' },
       'allow-below': { value: 'TIME', text: 'Longest time that a service may have too few tasks (default 5m)' },
       'allow-down': { value: 'TIME', text: 'Longest time that a service may have no task (default 0s)' },
       'allow-failed': {
@@ -211,7 +211,7 @@ export const commands = {
       format: shared.format('json'),
     },
     notes: [
-      'It deploys the stack on a simulated copy of the swarm, or else on a cluster on which the stack can work. Nodes lose power or their network, packets get lost, containers crash, the registry fails, and updates restart services.',
+      'It deploys the stack on a simulated copy of the swarm, or else on a swarm on which the stack can work. Nodes lose power or their network, packets get lost, containers crash, the registry fails, and updates restart services.',
       "The exit status is 1 if the effects exceed a limit or a service does not recover, and 2 if a file can't be read or the engine refuses the stack.",
     ],
   },
@@ -271,7 +271,7 @@ export const commands = {
     },
     notes: [
       'Several files make one stack, and later files override earlier ones. The stacks of a folder are planned together; without an argument, that is the current folder. Options override the nearest swarmscope.yml.',
-      "With --context or --host, the swarm's engine asks the registries about each image, with your login. Without a swarm, the plan uses a cluster on which the stack can work.",
+      "With --context or --host, the swarm's engine asks the registries about each image, with your login. Without a swarm, the plan uses a swarm on which the stack can work.",
       "By default, the exit status is 1 for a failure: the engine would refuse the deployment, an update would get stuck, pause or roll back, or tasks wouldn't run. Harm is data that stays behind, a connection that breaks, a value lost to an unset variable, or a new error in the files. A doubt is something specific that the plan couldn't check. The status is 2 if a file can't be read.",
     ],
   },
