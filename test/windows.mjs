@@ -90,6 +90,7 @@ const given = {
   'web.env': 'MODE=fast\n',
   'notes.txt': 'mine',
   'shop.yml': stack('./html'),
+  'stacks/blog/stack.yml': 'services:\n  web: {image: nginx}\n',
   'drive.yml': stack(at('html')),
   'shop.swarmtest.yml':
     'stacks: {shop: shop.yml}\ntests:\n  runs:\n    steps:\n      - deploy: shop\n      - expect: {running: {web: 1}}\n',
@@ -103,6 +104,13 @@ const tests = {
   'plan reads a stack file from a Windows path': () => expectRun(['plan', at('shop.yml')], /shop_web/),
   'plan refuses a bind mount source with a drive letter': () =>
     expectRun(['plan', 'drive.yml'], /invalid bind mount source/, 1),
+  'connections names the line of a port': () => expectRun(['connections', at('shop.yml')], /works .* shop\.yml:2/),
+  'explain has the page of a code': () => expectRun(['explain', 'local-data'], /volume/),
+  'completion prints a script': () => expectRun(['completion', 'bash'], /_swarmscope/),
+  async 'init writes paths with forward slashes'() {
+    await expectRun(['init', at('stacks')], /Found 1 stack/);
+    assert.match(read('stacks/swarmscope.yml'), /blog\/stack\.yml/);
+  },
   'chaos accepts a relative path with a backslash': () =>
     expectRun(['chaos', '--for', '5s', '.\\shop.yml'], /Nothing was violated/),
   'test runs a scenario file': () => expectRun(['test', at('shop.swarmtest.yml')], /1 passed/),

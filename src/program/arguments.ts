@@ -22,7 +22,7 @@ export function engineOf({
   return profileFor(version);
 }
 
-const stackName = /^\w[\w-]*$/;
+export const stackName = /^\w[\w-]*$/;
 
 /**
  * Returns a command's stack files, those of `-c` first, and the stack's name. As for docker, `-c stack.yml shop` names

@@ -2,6 +2,7 @@ import { english } from '../formats/message';
 import { escapeEachLine, oneLineIn } from '../formats/one-line';
 import { stackLabel } from '../stack/convert/namespace';
 import type { Project } from '../stack/project/types';
+import { touchedMap } from '../trials/map/plan-map';
 import { planMarkdown } from '../trials/plan/markdown';
 import type { Gate } from '../trials/plan/objections';
 import { blockingObjections, gateMessages, gateOf } from '../trials/plan/objections';
@@ -12,22 +13,21 @@ import { hasChanges, planSucceeds } from '../trials/plan/verdict';
 import type { UnreadStack } from '../trials/project/complete-stacks';
 import { summaryMarkdown, summaryText } from '../trials/project/formats';
 import { assumptionsOf, summaryOf } from '../trials/project/summary';
-import { stackArguments } from './arguments';
 import { printHelp } from './options/help';
 import type { OptionValues } from './options/read';
 import { readCommandLine } from './options/read';
 import type { PlanRequest } from './plans/plan-together';
 import { planTogether } from './plans/plan-together';
-import type { SingleTarget } from './plans/target';
-import { fileTarget, targetOf } from './plans/target';
-import { isFolder, leftOutText, openFolder, shownPath, withOnlyStack } from './project';
+import { selectStacks } from './plans/select-stacks';
+import { targetOf } from './plans/target';
+import { leftOutText, shownPath } from './project';
 import type { Outcome } from './try-stack';
-import { printTrial, readTrialStack, stackNameOf, surroundingsOf } from './try-stack';
+import { printTrial } from './try-stack';
 import { printError, UsageError } from './usage';
 
 type Values = OptionValues<'plan'>;
 
-interface Call extends Pick<PlanRequest, 'values' | 'noteStack'> {
+interface Call extends PlanRequest {
   readonly gate: Gate;
 }
 
@@ -41,20 +41,9 @@ async function runPlan(args: readonly string[], usesProject: boolean): Promise<n
   if (values.help) return printHelp('plan');
 
   const gate = readGate(values);
-  const [first = '.', ...more] = stackArguments(values, positionals).files;
-  const mayBeFolder = usesProject && !values['compose-file']?.length;
-  if (mayBeFolder && more.length > 0 && [first, ...more].some(isFolder))
-    throw new UsageError('give one folder, or the files of one stack');
-
   const attempt = async (noteStack: Call['noteStack']) => {
-    const call = { values, gate, noteStack };
-    if (!mayBeFolder || !isFolder(first))
-      return planOne(await fileTarget('plan', values, positionals, usesProject), call);
-
-    const project = withOnlyStack(await openFolder(first), values.stack);
-    const chosen = project.stacks.find(({ name }) => name === values.stack);
-    if (chosen) return planOne({ project, target: targetOf(chosen), neighbours: project.neighbours }, call);
-    return planFolder(project, call);
+    const call = { ...(await selectStacks('plan', values, positionals, usesProject)), values, gate, noteStack };
+    return call.folder ? planFolder(call.folder, call) : planOne(call);
   };
   return printTrial(values, attempt, unreadableStatus(values));
 }
@@ -67,12 +56,9 @@ function readGate({ 'fail-on': failOn, strict, accept }: Values): Gate {
   }
 }
 
-async function planOne({ target, project, neighbours }: SingleTarget, call: Call): Promise<Outcome> {
+async function planOne(call: Call): Promise<Outcome> {
   const { values, gate } = call;
-  const surroundings = await surroundingsOf(values, project);
-  const known = await readTrialStack(target, surroundings, { fillsAll: values.assume });
-  const source = { ...target, known, stack: await stackNameOf(target, known) };
-  const { plans } = await planTogether([source], { ...call, surroundings, project, neighbours });
+  const { plans } = await planTogether(call);
 
   const found = plans[0]!;
   const shown = { ...oneLineIn(found), refusal: found.refusal && escapeEachLine(found.refusal) };
@@ -85,13 +71,8 @@ async function planOne({ target, project, neighbours }: SingleTarget, call: Call
 }
 
 async function planFolder(project: Project, call: Call): Promise<Outcome> {
-  const { values, gate } = call;
-  const { neighbours } = project;
-  const surroundings = await surroundingsOf(values, project);
-  const sources = project.stacks.map((stack) => ({ ...targetOf(stack), stack: stack.name }));
-  if (process.stderr.isTTY && sources.length > 1)
-    process.stderr.write(`Deploying ${sources.length} stacks to a simulated swarm…\n`);
-  const { plans, unread } = await planTogether(sources, { ...call, surroundings, project, neighbours });
+  const { values, gate, neighbours, surroundings } = call;
+  const { plans, unread } = await planTogether(call);
 
   const files = new Map([...project.stacks, ...neighbours].map((stack) => [stack.name, targetOf(stack).files]));
   const stacks = [...plans, ...unread.map(refusedPlan)].map((plan) => ({ plan, files: files.get(plan.stack) ?? [] }));
@@ -114,7 +95,7 @@ async function planFolder(project: Project, call: Call): Promise<Outcome> {
       assumed: assumptionsOf(folder),
     },
     text: summaryText(summary),
-    markdown: values.format === 'markdown' ? summaryMarkdown(summary) : undefined,
+    markdown: values.format === 'markdown' ? summaryMarkdown(summary, touchedMap(plans)) : undefined,
     status: unread.length > 0 ? unreadableStatus(values) : status,
   };
 }

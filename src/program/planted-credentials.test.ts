@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { check } from './check';
+import { connections } from './connections/command';
 import { diff } from './diff';
 import { doctor } from './doctor';
 import { plan } from './plan';
@@ -59,6 +60,12 @@ it('no output shows a planted credential, and the hosts beside the credentials s
     for (const format of ['text', 'json', 'markdown']) {
       outputs.push(await outputOf(doctor, '--format', format));
       outputs.push(await outputOf(plan, '--stack', 'shop', '--format', format, file));
+    }
+    for (const format of ['text', 'json', 'mermaid']) {
+      for (const files of [[], [file]]) {
+        outputs.push(await outputOf(connections, '--stack', 'shop', '--format', format, ...files));
+        expect(outputs.at(-1)).toContain('hooks.example.com');
+      }
     }
 
     const lines = outputs.flatMap((output) => output.toLowerCase().split('\n'));

@@ -23,7 +23,7 @@ import { clusterOf } from './real-swarm';
 import { readImagesFile, stackFiles, variablesOf, withProjectVariables } from './stack-files';
 import { isUsageError, printError } from './usage';
 
-export type TrialValues = Pick<OptionValues<'plan'>, keyof typeof trial | 'format'>;
+export type TrialValues = Pick<OptionValues<'plan'>, keyof typeof trial> & { readonly format: string };
 
 export interface TrialStack extends CompleteStack {
   /** Loads the stack as written, with unset variables left unexpanded. */

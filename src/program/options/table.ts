@@ -30,7 +30,7 @@ export const commands = {
       },
       'dns-port': {
         value: 'ADDRESS',
-        text: "127.0.0.1:PORT, where programs on this machine can query a container's resolver by UDP and TCP",
+        text: "127.0.0.1:PORT, where clients on this machine can query a container's resolver by UDP and TCP",
       },
       'dns-from': {
         value: 'CONTAINER',
@@ -113,7 +113,7 @@ export const commands = {
       'mtu NODE [BYTES]': 'Drop overlay packets above BYTES (1400) on the path to a node',
       'offload NODE': "Make a node's network card write wrong checksums",
       'no-ipvs NODE': "Remove IPVS from a node's kernel, as in an LXC container",
-      'stale TASK [NODE]': 'End a task, but leave its address on one node or on all',
+      'stale TASK [NODE]': 'Stop a task, but leave its DNS record on one node or on all',
       'partition A,B C': 'Separate groups of nodes from each other',
       heal: 'Remove all faults',
       clock: 'Show the current time and the time of the next event',
@@ -136,7 +136,8 @@ export const commands = {
     takes: 'folder',
     options: {},
     notes: [
-      'It searches FOLDER, or the current folder, for stack files. It never overwrites a swarmscope.yml. The exit status is 1 if that file exists, and 2 if there is no stack.',
+      'It searches FOLDER, or the current folder, for stack files. It never overwrites a swarmscope.yml.',
+      'The exit status is 1 if that file exists, and 2 if there is no stack.',
     ],
   },
 
@@ -211,7 +212,7 @@ export const commands = {
       format: shared.format('json'),
     },
     notes: [
-      'It deploys the stack on a simulated copy of the swarm, or else on a swarm on which the stack can work. Nodes lose power or their network, packets get lost, containers crash, the registry fails, and updates restart services.',
+      'It deploys the stack on a simulated copy of the swarm, or else on a simulated swarm that fits the stack. Nodes lose power or their network, packets get lost, containers crash, the registry fails, and updates restart services.',
       "The exit status is 1 if the effects exceed a limit or a service does not recover, and 2 if a file can't be read or the engine refuses the stack.",
     ],
   },
@@ -271,8 +272,31 @@ export const commands = {
     },
     notes: [
       'Several files make one stack, and later files override earlier ones. The stacks of a folder are planned together; without an argument, that is the current folder. Options override the nearest swarmscope.yml.',
-      "With --context or --host, the swarm's engine asks the registries about each image, with your login. Without a swarm, the plan uses a swarm on which the stack can work.",
+      "With --context or --host, the swarm's engine asks the registries about each image, with your login. Without a swarm, the plan uses a simulated swarm that fits the stack.",
       "By default, the exit status is 1 for a failure: the engine would refuse the deployment, an update would get stuck, pause or roll back, or tasks wouldn't run. Harm is data that stays behind, a connection that breaks, a value lost to an unset variable, or a new error in the files. A doubt is something specific that the plan couldn't check. The status is 2 if a file can't be read.",
+    ],
+  },
+
+  connections: {
+    summary: 'Show which services talk to each other, and which connections fail',
+    readsSwarm: true,
+    synopsis: '[OPTIONS] [FOLDER | STACK.yml... | STACK]',
+    takes: 'files',
+    options: {
+      ...shared.oneStack,
+      ...shared.runningOrSavedSwarm,
+      context: { value: 'NAME', text: 'Docker context of a manager' },
+      engine: shared.engine,
+      images: { ...shared.images, text: 'Additions to the image catalogue (YAML), for stack files' },
+      assume: {
+        text: 'Use example values for missing required variables and files. Without a swarm, this is the default',
+      },
+      format: shared.format('json', 'mermaid'),
+    },
+    notes: [
+      'With a folder or stack files, the command deploys them to a simulated swarm as plan does, and tries each published port, each route and each host name that the services mention. Without an argument, it takes the current folder.',
+      'With --context, --host or a snapshot, it tries the running services on a copy of the swarm as doctor does: all of them, or those of STACK. Add files or a folder, such as ./shop, to see the connections after their deployment to that swarm.',
+      "The exit status is 1 if a connection fails. It is 2 if the files or the swarm can't be read, or if Docker would refuse a stack. A connection that isn't checked doesn't change the status.",
     ],
   },
 
@@ -318,7 +342,8 @@ export const commands = {
       format: shared.format('json'),
     },
     notes: [
-      "Lines with - show the running stack, lines with + the files. By default, the stack has the name in swarmscope.yml, or that of its file. The swarm is only read. The exit status is 0 if nothing differs, 1 if something does, and 2 if the files or the swarm can't be read.",
+      'Lines with - show the running stack, lines with + the files. By default, the stack has the name in swarmscope.yml, or that of its file. The swarm is only read.',
+      "The exit status is 0 if nothing differs, 1 if something does, and 2 if the files or the swarm can't be read.",
     ],
   },
 
@@ -344,7 +369,8 @@ export const commands = {
       'with-env': { text: 'Former name of --show-values', isFormer: true },
     },
     notes: [
-      "The file is for the --cluster option of other commands. It has nodes, services, networks, tasks, volumes, and the names and labels of secrets and configs. The swarm is only read. The exit status is 2 if the swarm can't be read; then no file is written.",
+      'The file is for the --cluster option of other commands. It has nodes, services, networks, tasks, volumes, and the names and labels of secrets and configs. The swarm is only read.',
+      "The exit status is 2 if the swarm can't be read; then no file is written.",
     ],
   },
 } as const satisfies Record<string, Command>;

@@ -1,70 +1,44 @@
 // Plans stacks on one copy, and adds the registries' answers and the findings of `check`.
-import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { userLogins } from '../../client/node/user-logins';
 import type { LoginLookup } from '../../client/registry-login';
 import { groupBy } from '../../formats/collections';
 import { decodeTextFile } from '../../formats/text';
-import { quoteIfNeeded } from '../../formats/words';
-import { beforeDeploy } from '../../stack';
 import { checkStacks, english, readContents } from '../../stack/checks';
 import type { CheckOptions, StackToCheck } from '../../stack/checks/check';
 import { readDotEnv } from '../../stack/compose/dotenv';
 import { lookupIn } from '../../stack/compose/template';
 import { combinedConfig } from '../../stack/project/together';
-import type { Project, ProjectStack } from '../../stack/project/types';
 import { assumedHosts, newErrors, withFlaws } from '../../trials/plan/flaws';
 import type { Plan, PlanOptions } from '../../trials/plan/plan';
 import { planStack, planStacks } from '../../trials/plan/plan';
 import { imagesOf, queryRegistries } from '../../trials/plan/registry';
 import type { UnreadStack } from '../../trials/project/complete-stacks';
-import { completeStacks } from '../../trials/project/complete-stacks';
-import { isTraefikSettings, withTraefikSettings, withWorkingTraefik } from '../../trials/project/proxy-examples';
 import { engineOf } from '../arguments';
 import type { OptionValues } from '../options/read';
 import { withSwarm } from '../real-swarm';
 import { environment, stackFiles } from '../stack-files';
-import type { Surroundings, TrialStack } from '../try-stack';
-import { readTrialStack } from '../try-stack';
-import type { StackTarget } from './target';
-import { targetOf } from './target';
+import type { TrialStack } from '../try-stack';
+import type { ReadStack, StackSelection } from './select-stacks';
+import { readStacks } from './select-stacks';
 
-export interface PlanRequest {
+export interface PlanRequest extends StackSelection {
   readonly values: OptionValues<'plan'>;
-  readonly surroundings: Surroundings;
-  readonly project: Project | undefined;
-  readonly neighbours: readonly ProjectStack[];
   readonly noteStack: (stack: TrialStack) => void;
 }
 
-interface Source extends StackTarget {
-  readonly stack: string;
-  readonly isNeighbour?: boolean;
-  /** The stack, if the caller has read it already. */
-  readonly known?: TrialStack;
-}
-
-type ReadStack = Source & TrialStack;
-
 /** Returns the plans in the order of deployment, and the stacks whose files can't be read. */
 export async function planTogether(
-  wanted: readonly Source[],
   request: PlanRequest,
 ): Promise<{ readonly plans: Plan[]; readonly unread: UnreadStack[] }> {
   const { cluster } = request.surroundings;
-  const { stacks, unread } = await readStacks(wanted, request);
+  const { stacks, unread, ofNeighbours } = await readStacks(request, request.values);
   const judged = stacks.filter(({ isNeighbour }) => !isNeighbour);
   for (const stack of judged) request.noteStack(stack);
 
   const shared = await sharedOptions(stacks, request);
   const tried = await planStacks(stacks.map((stack) => ({ ...shared, ...stack })));
   const findings = await findingsOf(stacks, request);
-
-  const isWanted = ({ stack }: UnreadStack) => wanted.some((source) => source.stack === stack);
-  const ofNeighbours = [
-    ...stacks.filter(({ isNeighbour }) => isNeighbour).map(neighbourLine),
-    ...unread.filter((stack) => !isWanted(stack)).map(({ stack, error }) => `# the stack ${stack} is absent: ${error}`),
-  ];
 
   const plans: Plan[] = [];
   for (const [index, { stack, written, flaws }] of findings.entries()) {
@@ -78,40 +52,7 @@ export async function planTogether(
       assumed: [...(first.assumed ?? []), ...hosts, ...ofNeighbours],
     });
   }
-  return { plans, unread: unread.filter(isWanted) };
-}
-
-async function readStacks(wanted: readonly Source[], { values, surroundings, project, neighbours }: PlanRequest) {
-  // If the cluster says which services run, those are the neighbours.
-  const others = (surroundings.cluster?.services ? [] : neighbours)
-    .filter(({ name }) => !wanted.some(({ stack }) => stack === name))
-    .map((other): Source => ({ ...targetOf(other), stack: other.name, isNeighbour: true }));
-
-  const fitsProxy = values.assume && !surroundings.cluster && project !== undefined;
-  const settings = fitsProxy ? await traefikSettingsIn(project) : undefined;
-
-  // The neighbours come first, so that a clash with one of them shows in a plan.
-  return completeStacks([...others, ...wanted], async (source, exampleValues) => {
-    const filling = source.isNeighbour ? { fillsGaps: true, fillsAll: true } : { fillsAll: values.assume };
-    const known = exampleValues ? undefined : source.known;
-    const stack = known ?? (await readTrialStack(source, surroundings, { ...filling, exampleValues }));
-    if (!fitsProxy) return stack;
-
-    return withWorkingTraefik(settings === undefined ? stack : withTraefikSettings(stack, settings, existsSync));
-  });
-}
-
-/** Returns the file with Traefik's settings, if the search has seen exactly one. */
-async function traefikSettingsIn({ leftOut }: Project): Promise<string | undefined> {
-  const found: string[] = [];
-  for (const { path: file } of leftOut.filter(({ kind }) => kind === 'other'))
-    if (isTraefikSettings(await stackFiles.read(file).then(decodeTextFile, () => ''))) found.push(file);
-  return found.length === 1 ? found[0] : undefined;
-}
-
-function neighbourLine({ stack, files, loaded }: ReadStack): string {
-  if (beforeDeploy(loaded).refusal !== undefined) return `# the stack ${stack} is absent: Docker refuses its files`;
-  return `docker stack deploy ${files.map((file) => `-c ${quoteIfNeeded(file)}`).join(' ')} ${stack}`;
+  return { plans, unread };
 }
 
 async function sharedOptions(

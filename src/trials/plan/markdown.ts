@@ -1,3 +1,5 @@
+import { mermaidBlock } from '../map/mermaid';
+import { touchedMap } from '../map/plan-map';
 import { gateSummary, marksOf } from './marks';
 import type { Gate, Objection } from './objections';
 import { defaultGate } from './objections';
@@ -22,6 +24,7 @@ export const maxCharacters = 62_000;
 interface Detail {
   readonly whole: boolean;
   readonly values: boolean;
+  readonly picture: readonly string[];
   /** The maximum length of each list after the section "Not checked". `first` limits the lists up to that section. */
   readonly later: number;
   readonly first: number;
@@ -29,18 +32,20 @@ interface Detail {
 
 /** Formats a plan as a pull request comment. An oversized plan loses its details first. */
 export function planMarkdown(plan: Plan, gate: Gate = defaultGate): string {
-  let detail: Detail = { whole: true, values: true, later: 4_096, first: 4_096 };
+  const picture = mermaidBlock(touchedMap([plan]));
+  let detail: Detail = { whole: true, values: true, picture, later: 4_096, first: 4_096 };
   for (;;) {
     const text = markdown(plan, gate, detail);
     if (text.length <= maxCharacters || detail.first === 1) return text;
     if (detail.whole) detail = { ...detail, whole: false };
     else if (detail.values) detail = { ...detail, values: false };
     else if (detail.later > 4) detail = { ...detail, later: detail.later / 2 };
+    else if (detail.picture.length > 0) detail = { ...detail, picture: [] };
     else detail = { ...detail, first: detail.first / 2 };
   }
 }
 
-function markdown(plan: Plan, gate: Gate, { whole, values, later, first }: Detail): string {
+function markdown(plan: Plan, gate: Gate, { whole, values, picture, later, first }: Detail): string {
   const { stack, refusal, services = [], objects, warnings = [], connectionNotes = [] } = plan;
   const { failures = [], assumed = [], refusalNotes = [], leftData = [], unusedData = [] } = plan;
   const cut = (text: string) => (values || text.length <= 400 ? text : `${text.slice(0, 400)}…`);
@@ -108,6 +113,7 @@ function markdown(plan: Plan, gate: Gate, { whole, values, later, first }: Detai
     ...list('Connections that would fail', connections(true), first),
     ...list('Connections that change', items(otherConnectionChanges(plan)), first),
     ...list('Connections that fail already', connections(false), first),
+    ...some([], picture, picture.length),
     ...some(
       [],
       connectionNotes.map((note) => `${prose(note)}  `),

@@ -1,4 +1,6 @@
 import { oneLineIn } from '../../formats/one-line';
+import type { ConnectionMap } from '../map/connection-map';
+import { mermaidBlock } from '../map/mermaid';
 import { codeSpan, escapeMarkdown, maxCharacters } from '../plan/markdown';
 import type { Summary } from './summary';
 
@@ -22,20 +24,28 @@ export function summaryText(summary: Summary): string {
   return paragraphs([[headline, ...table], notes, ...details, advice]);
 }
 
-/** Formats a summary as a comment for a pull request. An oversized one loses the ends of its lists. */
-export function summaryMarkdown(summary: Summary): string {
+/** Formats a summary as a comment for a pull request. An oversized one loses its map, and then the ends of its lists. */
+export function summaryMarkdown(summary: Summary, map?: ConnectionMap): string {
   const safe = oneLineIn(summary);
-  for (let most = 4_096; ; most /= 2) {
+  const illustrated = markdown(safe, maxListLength, mermaidBlock(map));
+  if (illustrated.length <= maxCharacters) return illustrated;
+
+  for (let most = maxListLength; ; most /= 2) {
     const text = markdown(safe, most);
     if (text.length <= maxCharacters || most === 1) return text;
   }
 }
 
+const maxListLength = 4_096;
 const maxLineLength = 1_000;
 const shortened = (text: string): string => (text.length > maxLineLength ? `${text.slice(0, maxLineLength)}…` : text);
 const prose = (text: string): string => escapeMarkdown(shortened(text));
 
-function markdown({ headline, rows, notes, sections, advice }: Summary, most: number): string {
+function markdown(
+  { headline, rows, notes, sections, advice }: Summary,
+  most: number,
+  picture: readonly string[] = [],
+): string {
   const restOf = ({ length }: readonly unknown[]) => (length > most ? ['', `and ${length - most} more`] : []);
   const some = (lines: readonly string[]) => [...lines.slice(0, most), ...restOf(lines)];
   // A line may be a shell comment, which must not become a heading.
@@ -56,13 +66,15 @@ function markdown({ headline, rows, notes, sections, advice }: Summary, most: nu
     [`### ${headline}`],
     ['| Stack | Files | Result |', '| --- | --- | --- |', ...some(table)],
     some(notes.map(bullet)),
+    picture,
     ...details,
     restOf(sections),
     advice.map(prose),
   ]);
 }
 
-const paragraphs = (all: readonly (readonly string[])[]): string =>
+/** Joins groups of lines, with a blank line between two groups. */
+export const paragraphs = (all: readonly (readonly string[])[]): string =>
   all
     .filter((lines) => lines.length > 0)
     .map((lines) => `${lines.join('\n')}\n`)

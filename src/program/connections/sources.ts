@@ -1,0 +1,90 @@
+// Gets the connections of stack files as `plan` does, and those of a running swarm as `doctor` does.
+import { shortList } from '../../diagnosis/finding';
+import { stackOf } from '../../diagnosis/observation';
+import { english } from '../../formats/message';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import type { ClusterView } from '../../stack/checks';
+import { connectionsIn, readForReport } from '../../trials/doctor/examine';
+import type { StackConnections } from '../../trials/project/stack-connections';
+import { connectionsOfStacks } from '../../trials/project/stack-connections';
+import { engineOf } from '../arguments';
+import type { OptionValues } from '../options/read';
+import { readStacks, selectStacks } from '../plans/select-stacks';
+import { leftOutText } from '../project';
+import { clusterOf, withSwarm } from '../real-swarm';
+import type { TrialStack } from '../try-stack';
+
+export type Values = OptionValues<'connections'>;
+
+export interface FoundConnections extends StackConnections {
+  readonly source: 'files' | 'swarm';
+  /** The stacks that the user asked for. Undefined for a whole swarm. */
+  readonly stacks: readonly string[] | undefined;
+  /** A sentence for each kind of file that the search of a folder left out. */
+  readonly leftOut: readonly string[];
+}
+
+export const namesSwarm = ({ cluster, context, host }: Values): boolean => (cluster ?? context ?? host) !== undefined;
+
+export const stacksOf = ({ services = [] }: ClusterView): string[] =>
+  services.flatMap((service) => stackOf(service) ?? []).sort();
+
+export async function connectionsOfFiles(
+  given: Values,
+  positionals: readonly string[],
+  noteStack: (stack: TrialStack) => void,
+): Promise<FoundConnections> {
+  // Without a swarm, examples fill all gaps, as they do in the editor's preview.
+  const values = { ...given, assume: given.assume || !namesSwarm(given) };
+  const selection = await selectStacks('connections', values, positionals);
+  const { stacks, unread, ofNeighbours } = await readStacks(selection, values);
+  for (const stack of stacks) noteStack(stack);
+
+  const found = await connectionsOfStacks(stacks.map((stack) => ({ ...selection.surroundings, ...stack })));
+  return {
+    ...found,
+    source: 'files',
+    stacks: selection.wanted.map(({ stack }) => stack),
+    refused: [...found.refused, ...unread],
+    assumed: [...found.assumed, ...ofNeighbours],
+    leftOut: selection.folder ? leftOutText(selection.folder) : [],
+  };
+}
+
+/** Throws if the file, or one of the swarm's lists, can't be read. */
+export async function readSwarm(values: Values): Promise<ClusterView> {
+  const saved = values.cluster !== undefined && (await clusterOf(values));
+  if (saved) return saved;
+
+  const swarm = await withSwarm(values, (client) => readForReport(client));
+  if (swarm.nodes && swarm.services && swarm.tasks && swarm.networks) return swarm;
+
+  const reasons = new Set(swarm.unread?.map(({ why }) => english(why)));
+  throw new Error(["the swarm can't be read. Run 'swarmscope doctor' to find out why.", ...reasons].join('\n'));
+}
+
+/** Throws if the swarm has no such stack, or can't be copied. */
+export async function connectionsOfSwarm(
+  cluster: ClusterView,
+  stack: string | undefined,
+  values: Values,
+): Promise<FoundConnections> {
+  const running = stacksOf(cluster);
+  if (stack !== undefined && !running.includes(stack)) {
+    throw new Error(`the swarm has no stack ${stack}. It has ${shortList(running, 20) || 'no stacks'}`);
+  }
+
+  const { tried, failure } = await connectionsIn({ cluster, stack, host: nodeTimers, profile: engineOf(values) });
+  if (failure) throw new Error(`not checked: ${english(failure)}`);
+
+  return {
+    source: 'swarm',
+    stacks: stack === undefined ? undefined : [stack],
+    connections: tried,
+    services: (cluster.services ?? []).map((service) => ({ name: service.Spec.Name, stack: stackOf(service) })),
+    refused: [],
+    failures: [],
+    assumed: [],
+    leftOut: [],
+  };
+}
