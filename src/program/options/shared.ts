@@ -13,13 +13,16 @@ export const runningOrSavedSwarm = {
 
 export const targetSwarm = {
   cluster: { value: 'FILE', text: 'Snapshot or description of the swarm that the stack is for' },
-  context: { value: 'NAME', text: 'Docker context of that swarm; it is only read' },
+  context: { value: 'NAME', text: 'Docker context of the swarm that the stack is for. The swarm is only read' },
   host: { value: 'ADDRESS', text: 'Address of that swarm, instead of a context' },
 } as const;
 
-export const variables = { value: 'FILE', text: 'Variables for the stack files' } as const;
+export const variables = {
+  value: 'FILE',
+  text: 'File with NAME=VALUE lines for the variables in the stack files',
+} as const;
 export const envFile = { value: 'FILE', text: 'Former name of --variables', isFormer: true } as const;
-export const images = { value: 'FILE', text: 'Additions to the image catalogue (YAML)' } as const;
+export const images = { value: 'FILE', text: 'YAML file that describes how your images behave' } as const;
 export const showValues = { text: 'Show values that may be credentials' } as const;
 export const output = { short: 'o', value: 'FILE', text: 'File to write (default: the standard output)' } as const;
 
@@ -36,7 +39,7 @@ export const oneStack = {
     isRepeatable: true,
     text: 'File of one stack. Later ones override earlier ones, as for docker stack deploy',
   },
-  stack: { value: 'NAME', text: 'Name of the stack, which may also follow the files of -c' },
+  stack: { value: 'NAME', text: 'Name of the stack. With -c, you can also give it as the last argument' },
   variables,
 } as const;
 

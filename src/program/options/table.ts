@@ -10,7 +10,7 @@ export const commands = {
       host: {
         value: 'ADDRESS',
         isRepeatable: true,
-        text: 'unix:///path/docker.sock or tcp://127.0.0.1:PORT; the first is for swarm-1, the next for swarm-2',
+        text: 'Address to listen on, such as unix:///path/docker.sock or tcp://127.0.0.1:PORT. The first address is for swarm-1, the second for swarm-2, and so on',
       },
       ...shared.newSwarm,
       speed: {
@@ -20,13 +20,13 @@ export const commands = {
       era: {
         value: 'ERA',
         choices: ['1.9', '1.10', '1.12'],
-        text: 'Whether containers find each other by hosts files, by embedded DNS with an external key-value store, or in swarm mode (the default)',
+        text: 'Generation of Docker to simulate. Containers find each other by hosts files in 1.9, by embedded DNS in 1.10, and in swarm mode in 1.12, the default',
       },
       registry: {
         value: 'MODE',
         choices: ['any', 'strict', 'offline'],
         default: 'any',
-        text: 'Mode of the simulated registry',
+        text: 'Whether the simulated registry has every image, has only common images, or is unreachable',
       },
       'dns-port': {
         value: 'ADDRESS',
@@ -34,7 +34,7 @@ export const commands = {
       },
       'dns-from': {
         value: 'CONTAINER',
-        text: 'The container, task or service (its first task) for --dns-port; it may start later',
+        text: "Container, task or service whose resolver answers on --dns-port. It doesn't have to be running yet",
       },
       files: { value: 'DIR', text: 'Folder to share with swarm-1, for bind mounts (default: the current folder)' },
       'write-files': {
@@ -42,7 +42,7 @@ export const commands = {
       },
       journal: { value: 'FILE', text: 'Save the swarm in this file, and restore it from there' },
       undo: {
-        text: 'Open the saved swarm as it was before its last change, or without the request at which it last failed to open',
+        text: 'Open the saved swarm without its last change, or without the request that keeps it from opening',
       },
       sync: { text: 'Write each journal line to disk before answering its request' },
       'log-level': {
@@ -118,7 +118,7 @@ export const commands = {
       heal: 'Remove all faults',
       clock: 'Show the current time and the time of the next event',
       'clock pause|resume': 'Pause or resume the clock',
-      'clock step [MILLISECONDS]': 'Step by this time, or to the next event within an hour',
+      'clock step [MILLISECONDS]': 'Advance the clock by this time, or else to the next event within an hour',
       'clock speed N|max': 'Set the speed in simulated seconds per real second',
       'dns FROM NAME [TYPE]': "Query a container's resolver, and show causes and fixes",
       'trace FROM URL [IDLE_SECONDS]':
@@ -154,15 +154,15 @@ export const commands = {
         value: 'LEVEL',
         choices: ['error', 'warning'],
         default: 'error',
-        text: 'Mildest finding that gives the exit status 1',
+        text: 'Exit with 1 for findings of this level or worse',
       },
       ignore: shared.ignore,
-      notes: { text: 'Show the notes on a terminal too, and not only their codes' },
+      notes: { text: 'Print notes in full. Without this option, a terminal shows only their codes' },
     },
     notes: [
       'Without an argument, it checks the stacks in the current folder. Each STACK.yml is a separate stack, and - is the standard input. An override file is checked with the base file beside it. Options override the nearest swarmscope.yml.',
       "The comment '# swarmscope-ignore-line CODE' silences one place, and '# swarmscope-ignore CODE' its whole file. 'swarmscope explain CODE' says more about a finding.",
-      "'swarmscope snapshot' writes the description of a swarm; or write it by hand, with the sections nodes, services, networks, secrets and configs.",
+      "--cluster takes a file from 'swarmscope snapshot', or one that you write with the sections nodes, services, networks, secrets and configs.",
       "The exit status is 1 if a file has an error, and 2 if a file can't be read or a folder has no stack.",
     ],
   },
@@ -182,8 +182,8 @@ export const commands = {
     options: {
       format: shared.format('junit', 'json'),
       reporter: { value: 'NAME', choices: ['text', 'junit', 'json'], text: 'Former name of --format', isFormer: true },
-      output: { ...shared.output, text: 'File for the report; the terminal shows the text' },
-      only: { value: 'TEXT', text: 'Run only tests with this text in their name; lessons run whole' },
+      output: { ...shared.output, text: 'Write the report to this file, and print the results as text' },
+      only: { value: 'TEXT', text: "Run only the tests with this text in their name. This doesn't apply to lessons" },
       ...shared.targetSwarm,
       engine: { ...shared.engine, text: "Docker's version, such as 29 (default: that of the scenario)" },
       variables: shared.variables,
@@ -258,7 +258,7 @@ export const commands = {
       'fail-on': {
         value: 'LEVEL',
         choices: ['failure', 'harm', 'doubt'],
-        text: 'Mildest objection that gives the exit status 1',
+        text: 'Exit with 1 for objections of this level or worse',
       },
       accept: {
         value: 'CODE[:SERVICE]',
@@ -287,7 +287,7 @@ export const commands = {
       ...shared.runningOrSavedSwarm,
       context: { value: 'NAME', text: 'Docker context of a manager' },
       engine: shared.engine,
-      images: { ...shared.images, text: 'Additions to the image catalogue (YAML), for stack files' },
+      images: { ...shared.images, text: 'YAML file that describes how the images of your stack files behave' },
       assume: {
         text: 'Use example values for missing required variables and files. Without a swarm, this is the default',
       },
@@ -325,7 +325,7 @@ export const commands = {
       yes: { short: 'y', text: 'Start the probe without asking' },
     },
     notes: [
-      "The exit status is 0 without errors, 1 with errors, and 2 if the swarm can't be read or the snapshot or stack can't be found. With --wait, a paused or rolled back update and the timeout are errors, and --ignore leaves out no error. The label swarmscope.one-shot=true or =false says whether the wait lasts until a service has completed.",
+      "The exit status is 0 without errors, 1 with errors, and 2 if the swarm can't be read or the snapshot or stack can't be found. With --wait, a paused or rolled back update and the timeout are errors, and --ignore can't hide an error. Give a service the label swarmscope.one-shot=true to wait until it has completed, or =false to wait only until it runs.",
     ],
   },
 

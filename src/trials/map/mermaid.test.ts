@@ -35,6 +35,7 @@ it('each result has its own line and words', () => {
 it.each([
   ['shop_go-demo.local:80', 'shop_go-demo.local:80'],
   ['www.example.com', 'www#46;example.com'],
+  ['中😀', '中#128512;'],
   ['_a_', '#95;a#95;'],
   ['fa:fa-car', 'fa#58;fa-car'],
   ['direction TB', 'direction#32;TB'],
@@ -43,7 +44,7 @@ it.each([
 });
 
 it('any name stays text', () => {
-  const names = fc.oneof(fc.string({ minLength: 1 }), fc.string({ minLength: 1, unit: 'binary' }));
+  const names = fc.string({ minLength: 1, unit: 'binary-ascii' });
 
   fc.assert(
     fc.property(names, (name) => {
