@@ -7,9 +7,9 @@ import { planMarkdown } from '../trials/plan/markdown';
 import type { Gate } from '../trials/plan/objections';
 import { blockingObjections, gateMessages, gateOf } from '../trials/plan/objections';
 import type { Plan } from '../trials/plan/plan';
-import { planReport } from '../trials/plan/report';
+import { jsonVerdict, planReport } from '../trials/plan/report';
 import { planText } from '../trials/plan/text';
-import { hasChanges, planSucceeds } from '../trials/plan/verdict';
+import { hasChanges } from '../trials/plan/verdict';
 import type { UnreadStack } from '../trials/project/complete-stacks';
 import { summaryMarkdown, summaryText } from '../trials/project/formats';
 import { assumptionsOf, summaryOf } from '../trials/project/summary';
@@ -84,7 +84,7 @@ async function planFolder(project: Project, call: Call): Promise<Outcome> {
   const status = passGate(plans, call);
   return {
     report: {
-      verdict: stacks.every(({ plan }) => planSucceeds(plan)) ? 'works' : 'fails',
+      verdict: jsonVerdict(stacks.map(({ plan }) => plan)),
       stacks: stacks.map(({ plan, files }) => ({ ...planReport({ ...plan, assumed: undefined }, gate), files })),
       leftOut: project.leftOut.map(({ path, kind, reason }) => ({
         path: shownPath(path),

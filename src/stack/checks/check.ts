@@ -71,6 +71,8 @@ export interface CheckOptions {
   /** The target engine. Defaults to the newest engine among the cluster's nodes. */
   readonly engine?: ProfileName;
   readonly ignore?: readonly string[];
+  /** Selects the notes to report. Leaving notes out saves time, because a finding's place needs the slow parser. */
+  readonly showsNote?: (code: string) => boolean;
   /** True if all the stacks will be deployed, so that one may create an external object of another. */
   readonly isProject?: boolean;
   /** The absolute paths of the missing files that `.gitignore` covers. */
@@ -95,6 +97,7 @@ export function* checkStacksInSteps(
     contents = new Map(),
     engine = newestProfileOf(cluster),
     ignore = [],
+    showsNote,
     isProject,
     gitIgnored,
   }: CheckOptions = {},
@@ -107,7 +110,7 @@ export function* checkStacksInSteps(
   const found: Diagnostic[] = [];
   for (const [index, view] of views.entries()) {
     if (view.loaded.sources.length === 0 || stacks[index]?.isNeighbour) continue;
-    const report = new Report();
+    const report = new Report(showsNote);
     const hasStrayCharacters = checkStrayCharacters(view, report);
     if (!hasStrayCharacters) checkRefusals(view, report);
     // An ignore comment can't silence the findings reported up to here, because Docker refuses such a file.
@@ -158,7 +161,7 @@ export function* checkStacksInSteps(
       () => checkUpstreams(view, report, names, contents),
       () => checkSharedUpstreams(view, report, contents),
       () => checkAllowLists(view, report, neighbours, contents),
-      () => checkSharedNames(view, report, neighbours, contents),
+      () => ignored.has('shared-name') || checkSharedNames(view, report, neighbours, contents),
       // The engine check runs last, because it skips mistakes that other rules reported.
       () => checkEngine(view, report, engine),
     ];

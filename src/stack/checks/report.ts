@@ -33,8 +33,11 @@ export class Report {
   /** The services that have an error, including errors that depend on an unset variable. */
   readonly refused = new Set<string>();
 
+  constructor(private readonly showsNote: (code: PageCode) => boolean = () => true) {}
+
   add(view: StackView, path: Path, severity: Severity, code: PageCode, message: Message, details: Details = {}): void {
     if (severity === 'error' && path[0] === 'services') this.refused.add(String(path[1]));
+    if (severity === 'information' && !this.showsNote(code)) return;
     // Drops findings that quote an unset variable, whose real value is unknown.
     if (english(message).includes(unsetText)) return;
     const range = details.range ?? (details.key ? view.keyRange(path) : view.rangeOf(path, details.part));

@@ -88,14 +88,13 @@ function labelRoutesOf(copy: CopyView, { Spec: { Name } }: Service): Declared[] 
 
 const plainHost = /^[\w.-]+$/;
 
-/** Returns a connection for each server of each route in a proxy's files. */
+/** Returns a connection for each server of each route in a proxy's files, and one for a route without servers. */
 function upstreamsOf(copy: CopyView, { Spec: { Name } }: Service): Declared[] {
   const inFiles = copy.routesOf(Name).filter(({ route }) => route.owner === undefined);
 
   return inFiles.flatMap(({ proxy, route }): Declared[] => {
     const common = { service: Name, declaredAt: route.declaredAt };
-    if (route.dropped && route.servers.length === 0)
-      return [{ kind: 'route', ...common, host: Name, router: route.name }];
+    if (route.servers.length === 0) return [{ kind: 'route', ...common, host: Name, router: route.name }];
 
     return route.servers
       .filter(({ host }) => plainHost.test(host))

@@ -52,6 +52,13 @@ const onPort = (port: string) =>
     deploy: { labels: { 'traefik.enable': 'true', 'traefik.http.services.app.loadbalancer.server.port': port } },
   });
 
+const redirected = (regex: string, replacement: string) =>
+  traefikWith(['--providers.file.filename=/routes.yml'], {
+    files: {
+      '/routes.yml': `${fileRoutes.replace('service: app', 'service: app, middlewares: [m]')}  middlewares: ${JSON.stringify({ m: { redirectRegex: { regex, replacement } } })}`,
+    },
+  });
+
 /** Each case has a stack in which all connections work, a change, and the result that the change brings. */
 const faults: Readonly<Record<string, readonly [Services, Services, string]>> = {
   'an entry point that is not published': [
@@ -68,6 +75,21 @@ const faults: Readonly<Record<string, readonly [Services, Services, string]>> = 
     { proxy: traefikWith([secure], bothPorts), web: secureSite },
     { web: { ...secureSite, ...nginx('listen 80; return 301 https://$host$request_uri;') } },
     'fails redirect-loop',
+  ],
+  'a pattern that redirects in a loop': [
+    { proxy: redirected('^(.*)/$', '$1/start'), app: whoami() },
+    { proxy: redirected('^(.*)$', '$1/start') },
+    'fails redirect-loop',
+  ],
+  'a redirect whose replacement names no group': [
+    { proxy: redirected('^http://app.test/(.*)', 'http://elsewhere.test/$1'), app: whoami() },
+    { proxy: redirected('^(.*)$', '$1x') },
+    'partly other-answer',
+  ],
+  'a missing server behind a redirect': [
+    { proxy: redirected('^(.*)/$', '$1/start'), app: whoami() },
+    { app: away },
+    'fails no-shared-network',
   ],
   'a rule that hides another': [
     { proxy, web: routedSite('web'), api: routedSite('api', api) },
@@ -182,6 +204,104 @@ const faults: Readonly<Record<string, readonly [Services, Services, string]>> = 
 it.each(Object.entries(faults))('a request shows %s', async (_, [sound, change, result]) => {
   expect(new Set(summaries(await triedIn(sound)))).toEqual(new Set(['works']));
   expect(summaries(await triedIn({ ...sound, ...change }))).toContain(result);
+});
+
+const haproxy = (options: string, section = '') => ({
+  image: 'haproxy:3.0',
+  files: {
+    '/usr/local/etc/haproxy/haproxy.cfg': `${section}\nlisten web\n mode http\n bind :80\n server a app:80 ${options}\n`,
+  },
+});
+const labelled = (label: string, site = routedSite('web')) => ({
+  ...site,
+  deploy: { labels: [...site.deploy.labels, label] },
+});
+const lacking = (word: string, site = routedSite('web')) => ({
+  ...site,
+  deploy: { labels: site.deploy.labels.filter((label) => !label.includes(word)) },
+});
+const brokenBy = (name: string): Services => ({ ...faults[name]![0], ...faults[name]![1] });
+
+/** Each case has a broken stack, the printed fix, and the edit that a user makes from the words that the fix has. */
+const repairs: readonly (readonly [RegExp, Services, (...words: string[]) => Services])[] = [
+  [
+    /Add "(.+)" to the ports of .*s_proxy/,
+    brokenBy('an entry point that is not published'),
+    (port) => ({ proxy: traefikWith([secure], { ports: ['80:80', port] }) }),
+  ],
+  [
+    /Change the published port 443 .* to "(.+)"/,
+    { proxy: traefikWith([secure], { ports: ['443:80'] }), web: secureSite },
+    (port) => ({ proxy: traefikWith([secure], { ports: [port] }) }),
+  ],
+  [
+    /route with TLS for (\S+) on port 443/,
+    brokenBy('a redirect to an entry point that lacks the route'),
+    (host) => ({
+      web: routedSite(
+        'web',
+        { entrypoints: 'web' },
+        { 'routers.tls.rule': `Host(\`${host}\`)`, 'routers.tls.tls': true },
+      ),
+    }),
+  ],
+  [/Remove the redirect from/, brokenBy('a server that redirects in a loop'), () => ({ web: secureSite })],
+  [/Remove the redirect, or/, brokenBy('a redirect to a port that nothing serves'), () => ({ web: routedSite('web') })],
+  [
+    /route (\w+) a higher priority/,
+    brokenBy('a rule that hides another'),
+    (name) => ({ [name]: routedSite(name, { ...api, priority: '101' }) }),
+  ],
+  [
+    /different names after "traefik.http.services."/,
+    brokenBy('two sites that share the name of a Traefik service'),
+    () => ({ blog: routedSite('blog') }),
+  ],
+  [/health check .* a page that/, brokenBy("a page that Traefik's health check lacks"), () => ({ web: checked('/') })],
+  [
+    /the labels that .*constraint/,
+    brokenBy("a service that doesn't meet Traefik's constraints"),
+    () => ({ web: labelled('zone=public') }),
+  ],
+  [
+    /Add the label (traefik\.enable\S+)/,
+    { proxy, web: lacking('enable') },
+    (label) => ({ web: labelled(label, lacking('enable')) }),
+  ],
+  [
+    /Add the label (\S+\.port)/,
+    { proxy, web: lacking('port') },
+    (label) => ({ web: labelled(`${label}=80`, lacking('port')) }),
+  ],
+  [
+    /s_login is on .*s_(\w+)/,
+    brokenBy('a login server on another network'),
+    (network) => ({ proxy: traefik({ networks: ['default', network] }) }),
+  ],
+  [
+    /service instead of 127.0.0.1/,
+    { proxy: passing('proxy_pass http://127.0.0.1:3000'), app: nginx('listen 3000;') },
+    () => ({ proxy: passing('proxy_pass http://app:3000') }),
+  ],
+  [/(0\.0\.0\.0)/, brokenBy('a cache on its loopback address'), (address) => ({ cache: redis(address) })],
+  [
+    /Add "(resolver .+)"/,
+    { proxy: passing('set $to app; proxy_pass http://$to'), app: whoami() },
+    (line) => ({ proxy: passing(`${line} set $to app; proxy_pass http://$to`) }),
+  ],
+  [
+    /HAProxy resolve.*?(resolvers \w+)/,
+    { proxy: haproxy('init-addr none'), app: whoami() },
+    (words) => ({ proxy: haproxy(`init-addr none ${words}`, `${words}\n nameserver dns 127.0.0.11:53`) }),
+  ],
+];
+
+it.each(repairs)('the request works after the fix %s', async (pattern, broken, edit) => {
+  const fixes = (await triedIn(broken)).flatMap(({ result, fix }) => (result === 'fails' && fix ? english(fix) : []));
+  expect(fixes.join('\n')).toMatch(pattern);
+
+  const words = pattern.exec(fixes.join('\n'))!.slice(1);
+  expect(new Set(summaries(await triedIn({ ...broken, ...edit(...words) })))).toEqual(new Set(['works']));
 });
 
 const withBackup =

@@ -43,20 +43,7 @@ export async function tryOnCopy(options: CopyTrialOptions): Promise<TriedConnect
     const trial = await TrialCluster.open({ host, profile, state, nodes: machinesFor(copied) });
     try {
       if (!state) await copyServices(trial, swarm, copied);
-      const started = new CopyView(trial);
-      const failing = copied.filter((service) => isFailing(started, service));
-      const upstreams = await Promise.all(failing.filter(isFileProxy).map((proxy) => lostUpstreamOf(trial, proxy)));
-      // Replace each program that doesn't stay up with a plain server, so that the connections of a crashing client can
-      // be tried too.
-      for (const { Spec } of failing) trial.changePrecedents(Spec.Name, () => [{ Kind: 'runs', When: {} }]);
-      if (failing.length > 0) await trial.pass(startTime);
-      signal?.throwIfAborted();
-      const copy = await whenListening(trial);
-      const lost = upstreams.flat().map((upstream) => withOutcome(upstream, tryConnection(copy, upstream)));
-      const isLost = ({ service, host }: TriedConnection) =>
-        lost.some((one) => one.service === service && one.host === host);
-      const others = await tryAll(copy, ({ Spec }) => clients.has(Spec.Name));
-      tried = [...others.filter((connection) => !isLost(connection)), ...lost];
+      tried = await tryDespiteCrashes(trial, copied, clients, signal);
     } finally {
       await trial.close();
     }
@@ -68,6 +55,31 @@ export async function tryOnCopy(options: CopyTrialOptions): Promise<TriedConnect
       if (!found.has(connectionKey(connection))) found.set(connectionKey(connection), withOutcome(connection, missed));
   }
   return [...found.values()].map((connection) => (state ? connection : swarm.confirm(connection)));
+}
+
+/** Tries the connections of `clients`, even if some of `copied` crash. It changes the copy for that. */
+export async function tryDespiteCrashes(
+  trial: TrialCluster,
+  copied: readonly Service[],
+  clients: ReadonlySet<string>,
+  signal?: AbortSignal,
+): Promise<TriedConnection[]> {
+  const started = new CopyView(trial);
+  const failing = copied.filter((service) => isFailing(started, service));
+  const upstreams = await Promise.all(failing.filter(isFileProxy).map((proxy) => lostUpstreamOf(trial, proxy)));
+
+  // Replace each program that doesn't stay up with a plain server, so that the connections of a crashing client can
+  // be tried too.
+  for (const { Spec } of failing) trial.changePrecedents(Spec.Name, () => [{ Kind: 'runs', When: {} }]);
+  if (failing.length > 0) await trial.pass(startTime);
+  signal?.throwIfAborted();
+
+  const copy = await whenListening(trial);
+  const lost = upstreams.flat().map((upstream) => withOutcome(upstream, tryConnection(copy, upstream)));
+  const isLost = ({ service, host }: TriedConnection) =>
+    lost.some((one) => one.service === service && one.host === host);
+  const others = await tryAll(copy, ({ Spec }) => clients.has(Spec.Name));
+  return [...others.filter((connection) => !isLost(connection)), ...lost];
 }
 
 function tasksIn({ swarm: { store } }: TrialCluster, { Spec }: Service): Task[] {

@@ -47,7 +47,7 @@ export function tryUpstream(copy: CopyView, upstream: ListedRoute & { readonly s
 
 /** Tries a route from labels on each proxy that reads them. It works if any of them serves it. */
 export function tryRoute(copy: CopyView, { service, router }: Connection): Outcome {
-  const inFiles = copy.routesOf(service).filter(({ route }) => route.owner === undefined && route.dropped);
+  const inFiles = copy.routesOf(service).filter(({ route }) => route.owner === undefined && route.servers.length === 0);
   const listed = [...copy.routesOwnedBy(service), ...inFiles].filter(({ route }) => route.name === router);
   // The proxy whose constraints a service meets explains a failure best.
   listed.sort((a, b) => Number(isConstrained(a)) - Number(isConstrained(b)));

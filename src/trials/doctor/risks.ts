@@ -124,11 +124,12 @@ export function runningSpecRisks(
   stacks: readonly RunningStack[],
 ): Risk[] {
   const cluster = { nodes: swarm.nodes, services: swarm.services, networks: swarm.networks, volumes: swarm.volumes };
+  const options = { cluster, ignore: ['shared-name'], showsNote: (code: string) => aboutData.has(code) };
   const risks = stacks.flatMap(({ stack, loaded, byKey }) => {
     const { text } = loaded.sources[0]!.document;
     const keys = [...text.matchAll(/^ {2}["']?([\w.-]+)["']?:/gm)].slice(0, byKey.size + 1);
-    return checkStacks([{ stack: loaded, name: stack || undefined }], { cluster })
-      .filter(({ code, severity }) => (severity !== 'information' || aboutData.has(code)) && !settled.has(code))
+    return checkStacks([{ stack: loaded, name: stack || undefined }], options)
+      .filter(({ code }) => !settled.has(code))
       .map(({ code, message, range, host }) => {
         const service = byKey.get(keys.findLast(({ index }) => index <= range.start)?.[1] ?? '');
         return { code, message, host, stack, service, name: service?.Spec.Name ?? stack };

@@ -3,7 +3,7 @@ import { formatSize } from '../../formats/size';
 import { quoteIfNeeded } from '../../formats/words';
 import type { ClusterView } from '../../stack/checks';
 import type { ComposeConfig } from '../../stack/compose/types';
-import { defaultNetwork, joinedNetworks } from '../../stack/convert/objects';
+import { assumedNetworks, networkCommand } from './assumed-networks';
 import type { Reserved } from './demands';
 import { demandsOf, pluginsOf, reservedBy } from './demands';
 import { commandsFor, machinesFor, machineToNode } from './machines';
@@ -23,7 +23,6 @@ export interface FittingCluster {
 
 const usualMemory = 8 * 1024 ** 3;
 const usualCpus = 2;
-const ownNetworks = new Set(['bridge', 'host', 'ingress', 'none', defaultNetwork]);
 /** Matches paths that exist on every Linux machine. */
 const systemPath =
   /^\/(?:(?:dev|proc|sys|run|var\/run|var\/lib\/(?:docker|dbus)|var\/log|lib|usr|bin|sbin|boot|tmp|etc\/(?:localtime|timezone|hostname|hosts|machine-id|passwd|group|os-release|resolv\.conf|ssl|docker))(?:\/|$)|$)/;
@@ -42,12 +41,8 @@ export function fittingCluster(
   files: Pick<ReadonlySet<string>, 'has'> = new Set(),
 ): FittingCluster {
   const assumed: string[] = [];
-  const networks = joinedNetworks(config).flatMap((name) => {
-    const network = config.networks[name];
-    const full = network?.name ?? name;
-    return network?.external && !ownNetworks.has(full) ? [full] : [];
-  });
-  for (const name of new Set(networks)) assumed.push(`docker network create --driver overlay ${quoteIfNeeded(name)}`);
+  const networks = assumedNetworks(config);
+  assumed.push(...networks.map(networkCommand));
   const external = (kind: 'secrets' | 'configs' | 'volumes') =>
     Object.entries(config[kind]).flatMap(([name, object]) => (object.external ? [object.name ?? name] : []));
   const secrets = external('secrets');
@@ -68,7 +63,7 @@ export function fittingCluster(
   }
   assumed.push(...sharesOf(config));
   return {
-    view: { ...viewOf(secrets, configs, networks), nodes: nodesOf(config, assumed) },
+    view: { ...viewOf(secrets, configs), networks, nodes: nodesOf(config, assumed) },
     assumed,
     folders,
     plugins,
@@ -103,28 +98,11 @@ function nodesOf(config: ComposeConfig, assumed: string[]): Node[] {
   });
 }
 
-function viewOf(secrets: readonly string[], configs: readonly string[], networks: readonly string[]): ClusterView {
+function viewOf(secrets: readonly string[], configs: readonly string[]): ClusterView {
   const meta = (ID: string) => ({ ID, Version: { Index: 0 }, CreatedAt: '', UpdatedAt: '' });
   return {
     secrets: secrets.map((Name) => ({ ...meta(Name), Spec: { Name } })),
     configs: configs.map((Name) => ({ ...meta(Name), Spec: { Name } })),
-    networks: [...new Set(networks)].map((Name) => ({
-      Name,
-      Id: Name,
-      Created: '',
-      Scope: 'swarm',
-      Driver: 'overlay',
-      EnableIPv6: false,
-      IPAM: { Driver: 'default', Options: null, Config: [] },
-      Internal: false,
-      Attachable: true,
-      Ingress: false,
-      ConfigFrom: { Network: '' },
-      ConfigOnly: false,
-      Containers: null,
-      Options: null,
-      Labels: null,
-    })),
   };
 }
 

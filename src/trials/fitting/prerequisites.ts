@@ -4,6 +4,7 @@ import type { EngineClient } from '../../client/engine-client';
 import { quoteIfNeeded } from '../../formats/words';
 import { toBase64 } from '../../simulation/runtime/base64';
 import type { ComposeConfig } from '../../stack/compose/types';
+import { networkCommand } from './assumed-networks';
 import type { Demand, Reserved } from './demands';
 import { demandsOf, reservedBy } from './demands';
 import { fittingCluster, machineSizeFor, sizeComment } from './fitting-cluster';
@@ -44,10 +45,11 @@ export async function missingPrerequisites(
   return [
     ...(view.networks ?? [])
       .filter(({ Name }) => !networks.some((network) => network.Name === Name))
-      .map(({ Name }) => ({
-        commands: [`docker network create --driver overlay ${quoteIfNeeded(Name)}`],
+      .map((network) => ({
+        commands: [networkCommand(network)],
         add: async () => {
-          const { Id } = await client.networks.create({ Name, Driver: 'overlay' });
+          const { Name, Driver, IPAM } = network;
+          const { Id } = await client.networks.create({ Name, Driver, ...(IPAM.Config?.length ? { IPAM } : {}) });
           return () => client.networks.remove(Id);
         },
       })),

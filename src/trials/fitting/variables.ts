@@ -93,6 +93,7 @@ const examplesByPath: readonly (readonly [place: RegExp, example: Example])[] = 
     /\/(published|target)$/,
     (use, word, unused) => (use.path[2] === 'ports' ? port(use, word, unused) : `/srv/${word}`),
   ],
+  [/\/bind\/propagation$/, 'rprivate'],
   [/\/protocol$/, 'tcp'],
   [/\/ports\/\d+\/mode$/, 'ingress'],
   [/\/volumes\/\d+\/type$/, 'volume'],
@@ -185,6 +186,8 @@ function port({ path, before, after, checked }: Use, _: string, unused: NextNumb
 
 /** Returns an example value that completes a partly written subnet with its missing octets and prefix length. */
 function subnet({ before, after }: Use, _: string, unused: NextNumber): string {
+  if (before.endsWith('/')) return '24';
+
   const others = (before + after.split('/')[0]).match(/\$\{[^}]*\}|\$\w+|\d+/g)?.length ?? 0;
   const numbers = ['10', '200', String(unused())];
   if (others > 0) return numbers.slice(others - 1).join('.');

@@ -1,18 +1,23 @@
 // Handles the failures that example values cause before any task starts, where no second trial can get past them.
+
 import { shortList } from '../../diagnosis/finding';
 import { say } from '../../formats/message';
 import { doubtLists, wordsFor } from '../change/result';
 import type { Doubt } from '../plan/doubts';
 import type { Plan, PlanOptions } from '../plan/plan';
 import { inventionsOf } from './inventions';
+import { refusedExamples } from './refusals';
 
-/** Turns a task that finds no node for an example value into a doubt, and names the examples beside a refusal. */
+/** Turns a refusal of an example value, and a task that finds no node for one, into a doubt. */
 export function withExampleDoubts(plan: Plan, options: PlanOptions): Plan {
   const variables = options.examples?.variables ?? [];
   if (variables.length === 0 || plan.missing) return plan;
   const words = wordsFor(options);
 
   if (plan.refusal !== undefined) {
+    const refused = refusedExamples(plan.refusal, options);
+    if (refused.length > 0) return untried(plan, refused, options);
+
     const note = say(
       'The plan used example values for {0}. If the error is about one, give the real value.',
       shortList(variables),
@@ -51,3 +56,17 @@ export function withExampleDoubts(plan: Plan, options: PlanOptions): Plan {
 }
 
 const constraintSeparator = /[\s=!:]+|node\.labels\./;
+
+/** Returns a plan that promises nothing, because the deployment stopped at an example value. */
+function untried(plan: Plan, variables: readonly string[], options: PlanOptions): Plan {
+  const { stack, refusal = '', assumed } = plan;
+  const message = say(
+    'whether Docker accepts the stack with the real value of {0}. It refuses the plan’s example: {1}',
+    shortList(variables),
+    refusal.trim().replaceAll('\n', ' '),
+  );
+  const doubt = { kind: 'specific', code: 'stand-in', services: [], message: wordsFor(options)(message) } as const;
+
+  const nothing = { objects: [], rollouts: [], pending: [], lostNames: [] };
+  return { stack, ...nothing, isUntried: true, settledAt: 0, assumed, ...doubtLists([doubt]) };
+}

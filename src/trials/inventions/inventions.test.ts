@@ -1,19 +1,23 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: stack files have variables of their own
+
 import { expect, it } from 'vitest';
 import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
 import { checkStacks } from '../../stack/checks';
 import { emptyConfig } from '../../stack/compose/load';
 import { completeStack } from '../fitting/complete-stack';
 import { fittingCluster } from '../fitting/fitting-cluster';
+import { objectionsTo } from '../plan/objections';
 import { planStack } from '../plan/plan';
+import { planText } from '../plan/text';
 import { planSucceeds } from '../plan/verdict';
 
 const configs = { external: { external: true }, real: { file: 'empty.conf' }, absent: { file: 'absent.conf' } };
+const networks = { own: {}, shared: { external: true } };
 const secrets = { key: { external: true } };
 
 function complete(web: object, env: Record<string, string> = {}, fillsAll = true) {
   const files = new Map([
-    ['/s/s.yml', JSON.stringify({ services: { web }, configs, secrets })],
+    ['/s/s.yml', JSON.stringify({ services: { web }, configs, secrets, networks })],
     ['/s/empty.conf', '# nothing yet\n'],
   ]);
   const read = async (path: string) => {
@@ -137,4 +141,29 @@ it.each([
     deploy: { resources: { limits: { cpus }, reservations: { cpus: '0.5' } } },
   });
   expect(checkStacks([{ stack: loaded }]).some(({ code }) => code === 'reservation-above-limit')).toBe(isAbove);
+});
+
+it.each<[object, string, Record<string, string>?]>([
+  [{ networks: ['${NET}_edge'] }, 'doubt'],
+  [{ networks: ['${NET}_edge'] }, 'failure', { NET: 'net' }],
+  [{ networks: ['other'], hostname: '${OTHER}' }, 'failure'],
+  [{ volumes: ['data_${STAGE}:/data'] }, 'doubt'],
+  [{ ports: ['${FIRST}-${LAST}:80-90'] }, 'doubt'],
+  [{ ports: ['${PORT}:80', '${PORT}:81'] }, 'failure'],
+  [{ ports: '${PORTS}' }, 'failure'],
+  [{ oom_score_adj: '${SCORE}' }, 'doubt'],
+  [{ deploy: { placement: { constraints: ['node.role ${IS} manager'] } } }, 'doubt'],
+  [{ deploy: { mode: 'global', replicas: '${COUNT}' } }, 'failure'],
+])('the refusal of %j is a %s', async (service, level, env) => {
+  const found = await plan({ image: 'nginx', ...service }, env);
+  expect(objectionsTo(found)[0]?.level).toBe(level);
+  expect(planText(found).split('\n')[0]).toContain(level === 'doubt' ? 'isn’t checked' : 'would be refused');
+});
+
+it.each([
+  ['shared', true],
+  ['own', false],
+])('260 tasks find addresses on the network "%s" only if the plan invents it: %s', async (network, succeeds) => {
+  const deploy = { replicas: 260, restart_policy: { condition: 'none' } };
+  expect(planSucceeds(await plan({ image: 'acme/web', networks: [network], deploy }))).toBe(succeeds);
 });

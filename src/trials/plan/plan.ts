@@ -40,6 +40,8 @@ export interface Plan extends PlannedConnections {
   readonly refusal?: string;
   /** Consequences of a refusal in the middle of the deployment, and advice. */
   readonly refusalNotes?: readonly string[];
+  /** True if Docker refuses one of the plan's example values, so that the plan knows nothing about the deployment. */
+  readonly isUntried?: boolean;
   readonly leftData?: readonly LeftData<string>[];
   /** Data that stays on a node while no new task needs it, as after a removal. It is no objection. */
   readonly unusedData?: readonly LeftData<string>[];

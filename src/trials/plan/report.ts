@@ -8,6 +8,13 @@ export function withoutPageData({ compared: _, ...plan }: Plan): Plan {
   return plan.withExamples ? { ...plan, withExamples: withoutPageData(plan.withExamples) } : plan;
 }
 
+/** Returns the `verdict` of one plan's JSON, or of a folder's. */
+export function jsonVerdict(plans: readonly Plan[]): 'works' | 'fails' | 'not checked' {
+  if (!plans.every(planSucceeds)) return 'fails';
+
+  return plans.some(({ isUntried }) => isUntried) ? 'not checked' : 'works';
+}
+
 /** Returns a plan's JSON form, with the verdict, outages and assumptions first. */
 export function planReport(plan: Plan, gate: Gate = defaultGate): object {
   const {
@@ -22,7 +29,7 @@ export function planReport(plan: Plan, gate: Gate = defaultGate): object {
     ...rest
   } = withoutPageData(plan);
   const { connections = [], brokenConnections: _, connectionNotes: __, ...details } = rest;
-  const verdict = planSucceeds(plan) ? 'works' : 'fails';
+  const verdict = jsonVerdict([plan]);
   const outages = outagesOf(plan);
   const objections = rulingsOn(plan, gate).map(({ objection, isAccepted, isBlocking }) => ({
     ...objection,

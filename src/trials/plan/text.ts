@@ -99,6 +99,7 @@ export function planText(plan: Plan, gate: Gate = defaultGate): string {
 
 /** Returns a plan's headline. It says "would work" only if nothing harms, and the gate lets the deployment pass. */
 export function verdictText(plan: Plan, gate: Gate = defaultGate): string {
+  if (plan.isUntried) return 'the deployment isn’t checked, because Docker refuses an example value';
   if (isRefusedByChance(plan)) return 'the deployment would be refused or not, by chance';
   if (plan.refusal !== undefined) return 'the deployment would be refused';
   if (!planSucceeds(plan)) return 'the deployment would fail';
@@ -151,7 +152,8 @@ function pendingLines(pending: Plan['pending']): string[] {
 }
 
 /** Describes the deployment's outcome with examples in place of the missing inputs. */
-function exampleLines({ refusal, pending, settledAt }: Plan): string[] {
+function exampleLines({ refusal, pending, settledAt, isUntried }: Plan): string[] {
+  if (isUntried) return ['Docker refuses the examples that the plan tried in their place.'];
   if (refusal !== undefined) return ['With examples in their place, it would still be refused:', ...indented(refusal)];
   if (settledAt !== undefined)
     return [`With examples in their place, all services would be ready after ${seconds(settledAt)}.`];
@@ -195,7 +197,9 @@ export function assumptionLines({
   return lines;
 }
 
-function changeLines({ objects, services = [] }: Plan): string[] {
+function changeLines({ objects, services = [], isUntried }: Plan): string[] {
+  if (isUntried) return ['  The changes are unknown.'];
+
   const known = new Set(services.map(({ service }) => service));
   const others = objects.filter(({ kind, name }) => kind !== 'service' || !known.has(name));
   const same = services.filter(({ change }) => change === 'none').map(({ service }) => service);

@@ -10,7 +10,8 @@ export const planSucceeds = ({ refusal, settledAt, connectionChanges = [] }: Pla
   refusal === undefined && settledAt !== undefined && !connectionChanges.some(({ level }) => level === 'failure');
 
 /** True if the copy can't show what happens to a service, so that outages and lost data may be missing. */
-export const isPartial = ({ notChecked = [] }: Plan): boolean => notChecked.some(({ code }) => code === 'uncopied');
+export const isPartial = ({ notChecked = [], isUntried = false }: Plan): boolean =>
+  isUntried || notChecked.some(({ code }) => code === 'uncopied');
 
 /** True if the refusal depends on the random order in which Docker deploys services. */
 export const isRefusedByChance = ({ notChecked = [] }: Plan): boolean =>

@@ -77,6 +77,8 @@ function overallVerdict(plans: readonly Plan[], troubled: number): string {
 
   if (failing > 0)
     return others > 0 ? `${failing} would fail, and ${others} more ${attention}` : `${failing} would fail`;
+  const untried = plans.filter(({ isUntried }) => isUntried).length;
+  if (untried > 0) return `${counted(untried, 'stack')} couldn’t be checked`;
   if (others > 0) return `the tasks would start, but ${counted(others, 'stack')} ${attention}`;
   return 'the deployment would work, as far as it was checked';
 }

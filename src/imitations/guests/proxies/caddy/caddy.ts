@@ -410,6 +410,9 @@ export class Caddy implements Server {
     if (inner) {
       const isStripped = block.some(({ words }) => words[0] === 'handle_path' && words[1] === inner.matcher);
       const prefix = isStripped ? inner.matcher.replace(/\/?\*$/, '').length : 0;
+      // If nothing remains of the path, the real Caddy doesn't match it with `/*`, unlike the simulation.
+      if (isStripped && request.path.length === prefix && inner.lines.some(({ words }) => words[1]?.startsWith('/')))
+        visit?.unknown.add(inner.name);
       const keepsOrder = block.some((one) => one.block === inner.lines && one.words[0] === 'route');
       const found = this.#serve(
         withMatchers(inner.lines, block),

@@ -46,6 +46,8 @@ const lists = {
     forwardauth.{trustforwardheader,auth*headers,authresponseheadersregex,addauthcookiestoresponse,headerfield}
     compress=true compress.{excludedcontenttypes,includedcontenttypes,minresponsebodybytes} contenttype=true
     errors.{service,query} errors.status=[-\d,\s]+
+    circuitbreaker.expression=(?:NetworkErrorRatio\(\)|ResponseCodeRatio\(500,\s?600,\s?0,\s?600\))\s?>\s?0\.\d+
+    circuitbreaker.{checkperiod,fallbackduration,recoveryduration}=TIME
     retry.attempts=[1-9]\d* retry.initialinterval=\d+m?s? inflightreq.amount=[1-9]\d*
     ratelimit.{average,burst}=\d+ ratelimit.period=TIME|\d+ buffering.{maxrequest,memrequest,memresponse}bodybytes=\d+
     headers.{custom*,accesscontrol*,contentsecuritypolicy*,referrerpolicy,permissionspolicy,featurepolicy,publickey}

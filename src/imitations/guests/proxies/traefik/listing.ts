@@ -1,4 +1,5 @@
 // Lists Traefik's routes for the connection checks: those of its files, and those that the services' labels declare.
+
 import { groupBy } from '../../../../formats/collections';
 import { hiddenValue } from '../../../../formats/credentials';
 import type { Labelled, Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
@@ -11,15 +12,17 @@ import type {
 } from '../../../../simulation/daemon/proxy-routes';
 import { stripPrefixLength } from '../../../../simulation/network/address';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
+import { httpRequest } from '../../../../simulation/unix';
 import { askedHost } from '../../common/site';
 import type { Listener } from '../trial/requests';
 import { noteUnknown } from '../trial/visits';
 import { unknownOptions, unknownStaticOptions, withoutProvider } from './known';
+import { replaced } from './middlewares';
 import type { Protocol, Router, Routes } from './routes';
 import { expandChains, mayExist, routerError, routesOf, withProviderSuffix } from './routes';
 import { goRegex, normalizeTraefikName, partsOfRule } from './rule';
 import { backendAt, membersOf } from './services';
-import type { Setup } from './setup';
+import type { Options, Setup } from './setup';
 import { hasTraefikOption, hasUnreadFile } from './setup';
 
 type Details = Omit<ProxyRoute, 'id' | 'name' | 'declaredAt' | 'owner'>;
@@ -34,6 +37,20 @@ const matchesAnyHost = /`\*`|regexp|clientip|alpn/i;
 const nothing: Details = { requests: [], servers: [] };
 const droppedFor = (error: string): Details => ({ ...nothing, dropped: { reason: 'error', error } });
 const identityOf = ({ id, owner }: Router) => ({ id, name: withoutProvider(id), owner });
+
+/** Returns true if a `redirectRegex` sends a request to a URL that its own router doesn't take. */
+function isSentAway({ isTls, host, path }: RouteRequest, { fits }: Router, options: Options): boolean {
+  if (!goRegex(options.get('redirectregex.regex') ?? '') || typeof fits === 'string') return true;
+
+  const scheme = isTls ? 'https:' : 'http:';
+  const url = `${scheme}//${host}${path}`;
+  const location = replaced(url, options, 'redirectregex');
+  if (location === url || !URL.canParse(location, url)) return false;
+
+  const next = new URL(location, url);
+  const request = httpRequest(next.pathname + next.search, { headers: { host: next.hostname } });
+  return next.protocol !== scheme || next.port !== '' || !fits(request);
+}
 
 /** Traefik's routes as they will be after its next poll. All trial requests at one simulated time share a listing. */
 export class Listing {
@@ -230,11 +247,10 @@ export class Listing {
    * for a named host is still meant to end at the same service.
    */
   #afterRedirect(router: Router, requests: readonly RouteRequest[], target: Details): Details {
-    const urls = requests.map(({ isTls, host, path }) => `${isTls ? 'https' : 'http'}://${host}${path}`);
     for (const name of expandChains(this.http, router.middlewares)) {
       const options = this.http.middlewares.get(name);
-      const pattern = options?.get('redirectregex.regex');
-      if (pattern !== undefined && urls.every((url) => goRegex(pattern)?.test(url) !== false)) return nothing;
+      if (options?.has('redirectregex.regex') && requests.every((request) => isSentAway(request, router, options)))
+        return nothing;
       if (router.tls || options?.get('redirectscheme.scheme') !== 'https') continue;
 
       const own = this.process.sandbox?.endpoints.map(({ address }) => stripPrefixLength(address));

@@ -57,11 +57,19 @@ const securing: Readonly<Record<string, readonly [header: string, value?: string
   featurepolicy: ['feature-policy'],
 };
 
-function replaced(text: string, options: Options, kind: string): string {
-  const wanted = options.has(`${kind}.regex`) && goRegex(options.get(`${kind}.regex`)!);
-  return wanted
-    ? text.replace(wanted, (options.get(`${kind}.replacement`) ?? '').replace(/\$\{(\d)\}/g, '$$0$1'))
-    : text;
+/** Matches a group in one of Go's replacements. Its name takes all word characters, so `$1x` names the group `1x`. */
+const groupReference = /\$(?:\$|\{(\w+)\}|(\w+))/g;
+
+/** Applies the `regex` and the `replacement` of a middleware to a text. */
+export function replaced(text: string, options: Options, kind: string): string {
+  const pattern = options.get(`${kind}.regex`);
+  const match = pattern !== undefined && goRegex(pattern)?.exec(text);
+  if (!match) return text;
+
+  const replacement = (options.get(`${kind}.replacement`) ?? '').replace(groupReference, (_, braced, name = braced) =>
+    name === undefined ? '$' : (match.groups?.[name] ?? match[Number(name)] ?? ''),
+  );
+  return text.slice(0, match.index) + replacement + text.slice(match.index + match[0].length);
 }
 
 function setHeaders(options: Options, { request: { headers }, added, isSecure }: Passage): void {

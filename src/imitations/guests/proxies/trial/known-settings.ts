@@ -10,9 +10,25 @@ const goBoolean = 'true|false|[01tf]';
  * which `TIME` stands for an ample time and `BOOL` for one of Go's booleans.
  */
 export function settingList(text: string): (name: string, value?: string) => boolean {
-  const entries = text.trim().split(/\s+/).map(patternOf);
-  const pattern = new RegExp(`^(?:${entries.join('|')})$`, 'is');
-  return (name, value = '') => pattern.test(`${name}=${value}`);
+  let tests: ((setting: string) => boolean)[] | undefined;
+  return (name, value = '') => {
+    tests ??= text.trim().split(/\s+/).map(testOf);
+    const setting = `${name.toLowerCase()}=${value}`;
+    return tests.some((test) => test(setting));
+  };
+}
+
+/** Compiles an entry only when a setting starts like it, because compiling all lists would slow down a small plan. */
+function testOf(entry: string): (setting: string) => boolean {
+  const [start = ''] = entry.toLowerCase().split(/[*{=]/, 1);
+  let pattern: RegExp | undefined;
+
+  return (setting) => {
+    if (!setting.startsWith(start)) return false;
+
+    pattern ??= new RegExp(`^${patternOf(entry)}$`, 'is');
+    return pattern.test(setting);
+  };
 }
 
 function patternOf(entry: string): string {
