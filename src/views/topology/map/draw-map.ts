@@ -1,0 +1,237 @@
+// Draws a map with a pen, for the screen, for the export and for a plan's page.
+import type { Arrow, ArrowStatus } from '../../../trials/map/connection-map';
+import type { Rect } from '../picture/arrangement';
+import type { Pen, ShapeName } from '../picture/pen';
+import type { Theme } from '../picture/theme';
+import { isContrast } from '../picture/theme';
+import type { FoldedBox, FoldedMap, Say } from './fold';
+import { stackID } from './fold';
+import type { MapLayout } from './layout';
+import type { Direction, PlacedArrow, PlacedBox, Point } from './place';
+import {
+  changeRoom, frameHead, framePadding, hostFont, iconRoom, isOutside, labelFont, labelIconRoom, labelSize, nameFont, shortened, stackFont,
+} from './sizes';
+import type { Measure } from './sizes';
+
+export interface MapScene {
+  readonly map: FoldedMap;
+  readonly layout: MapLayout;
+  readonly theme: Theme;
+  readonly say: Say;
+  readonly measure: Measure;
+  readonly selected?: string | undefined;
+  /** The IDs that stand out. Everything else fades. */
+  readonly emphasized?: ReadonlySet<string> | undefined;
+  /** The stacks whose names are buttons that fold them. */
+  readonly foldable?: ReadonlySet<string>;
+  /** Says what is wrong with a service itself. */
+  readonly sicknessOf?: (service: string) => string | undefined;
+}
+
+interface Look {
+  readonly colour: 'good' | 'accent' | 'quiet' | 'bad';
+  readonly shape: ShapeName;
+  readonly line: number;
+  readonly dashes: readonly number[];
+}
+
+/** Each result has its own icon and line, so colour isn't needed. */
+const looks: Readonly<Record<ArrowStatus, Look>> = {
+  works: { colour: 'good', shape: 'complete', line: 1.6, dashes: [] },
+  'partly checked': { colour: 'accent', shape: 'half', line: 1.4, dashes: [7, 3] },
+  'not checked': { colour: 'quiet', shape: 'new', line: 1.4, dashes: [1.5, 3] },
+  fails: { colour: 'bad', shape: 'failed', line: 2.4, dashes: [] },
+};
+
+const icons = { entrance: 'globe', proxy: 'fork', service: 'cube', host: 'cloud' } as const;
+const fadedOpacity = 0.3;
+/** The layout has made room for every text. */
+const anyWidth = 1_000;
+
+export function drawMap(scene: MapScene, pen: Pen): void {
+  const { map, layout, say } = scene;
+  const places = new Map(layout.boxes.map((place) => [place.id, place]));
+  const ways = new Map(layout.arrows.map((way) => [way.id, way]));
+  const names = new Map(map.boxes.map(({ id, name }) => [id, name]));
+  const isBroken = ({ status }: Arrow) => Number(status === 'fails');
+  const needy = new Set(map.arrows.filter(isBroken).map(({ from }) => from));
+
+  for (const frame of layout.frames) drawFrame(scene, pen, frame);
+
+  // Broken arrows come last, so that no other arrow covers them.
+  for (const arrow of map.arrows.toSorted((a, b) => isBroken(a) - isBroken(b))) {
+    const { id, from, to, label, status, change } = arrow;
+    const way = ways.get(id);
+    if (!way) continue;
+
+    const title = say('arrowLabel', names.get(from) ?? '', names.get(to) ?? '', label, say(change ?? status));
+    pen.group({ kind: 'line', data: { id } }, () => drawLine(scene, pen, arrow, way));
+    pen.group({ kind: 'arrow', title, data: { id, status, change } }, () => drawLabel(scene, pen, arrow, way));
+  }
+
+  for (const box of map.boxes) {
+    const { id, name, members = [box] } = box;
+    const place = places.get(id);
+    if (!place) continue;
+
+    const sickness = isOutside(box) ? undefined : members.map((member) => scene.sicknessOf?.(member.name)).find(Boolean);
+    const title = [box.members ? say('folded', members.length) : say(box.kind), name, sickness].filter(Boolean).join(', ');
+    pen.group({ kind: box.members ? 'box folded' : 'box', title, data: { id, name } }, () =>
+      drawBox(scene, pen, box, place, { isNeedy: needy.has(id), isSick: sickness !== undefined }),
+    );
+  }
+
+  pen.setOpacity(1);
+}
+
+const opacityOf = ({ emphasized }: MapScene, id: string): number =>
+  !emphasized || emphasized.has(id) ? 1 : fadedOpacity;
+
+function colourOf(theme: Theme, { status, change }: Pick<Arrow, 'status' | 'change'>): string {
+  if (change === 'lost') return theme.warn;
+  return theme.isFaded && status !== 'fails' ? theme.quiet : theme[looks[status].colour];
+}
+
+function drawFrame({ theme, foldable, say }: MapScene, pen: Pen, { id: stack, x, y, width, height }: PlacedBox): void {
+  pen.setOpacity(0.04);
+  pen.box(x, y, width, height, { fill: theme.text, radius: 12 });
+  pen.setOpacity(isContrast(theme) ? 1 : 0.14);
+  pen.box(x, y, width, height, { stroke: isContrast(theme) ? theme.border : theme.text, radius: 12 });
+  pen.setOpacity(1);
+
+  const canFold = foldable?.has(stack);
+  const drawHead = () => {
+    const middle = y + frameHead / 2;
+    pen.box(x + 4, y + 3, width - 8, frameHead - 6, { fill: 'none', radius: 8 });
+    pen.shape(canFold ? 'chevron' : 'layers', x + framePadding + 6, middle, 11, theme.quiet);
+    pen.text(shortened(stack), x + framePadding + 17, middle, anyWidth, { ...stackFont, color: theme.quiet });
+  };
+
+  if (canFold) pen.group({ kind: 'stack', title: say('fold', stack), data: { id: stackID(stack) } }, drawHead);
+  else drawHead();
+}
+
+interface Card {
+  readonly colour: string;
+  readonly radius: number;
+  /** The opacities of the filling and of the outline. */
+  readonly tint: number;
+  readonly edge: number;
+  readonly dash?: boolean;
+}
+
+/** Draws the ground of a box or label. It tints by opacity, because a theme's colours may be CSS variables. */
+function drawCard(scene: MapScene, pen: Pen, { id, x, y, width, height }: PlacedBox, card: Card): void {
+  const { theme, selected } = scene;
+  const { colour, radius, tint, edge, dash = false } = card;
+  const opacity = opacityOf(scene, id);
+
+  pen.setOpacity(1);
+  pen.box(x, y, width, height, { fill: theme.background, radius });
+  if (id === selected) pen.box(x - 3, y - 3, width + 6, height + 6, { stroke: theme.focus, line: 2, radius: radius + 3 });
+
+  pen.setOpacity(isContrast(theme) ? 0 : opacity * tint);
+  pen.box(x, y, width, height, { fill: colour, radius });
+  pen.setOpacity(isContrast(theme) ? opacity : opacity * edge);
+  pen.box(x, y, width, height, { stroke: colour, radius, dash });
+  pen.setOpacity(opacity);
+}
+
+function drawBox(scene: MapScene, pen: Pen, box: FoldedBox, place: PlacedBox, state: { isNeedy: boolean; isSick: boolean }): void {
+  const { theme } = scene;
+  const { x, y, width, height } = place;
+  const middle = y + height / 2;
+  const card = cardOf(theme, box, state.isNeedy);
+
+  if (box.members) drawCard(scene, pen, { ...place, x: x + 4, y: y + 3, width: width - 8 }, card);
+  drawCard(scene, pen, place, card);
+
+  const icon = box.members && !isOutside(box) ? 'layers' : icons[box.kind];
+  if (state.isSick) pen.shape('warning', x + 16, middle, 15, theme.bad);
+  else pen.shape(icon, x + 16, middle, 15, isOutside(box) || theme.isFaded ? theme.quiet : theme.accent);
+
+  const font = isOutside(box) ? hostFont : nameFont;
+  pen.text(shortened(box.label), x + iconRoom, middle, anyWidth, { ...font, color: theme.text });
+
+  if (box.members) {
+    pen.text(`${box.members.length} ›`, x + width - 9, middle, anyWidth, { ...labelFont, color: theme.quiet, align: 'right' });
+  }
+}
+
+function cardOf(theme: Theme, box: FoldedBox, isNeedy: boolean): Card {
+  if (isOutside(box)) return { colour: theme.text, radius: 14, tint: 0, edge: 0.4, dash: box.kind === 'host' };
+  if (box.kind === 'proxy' && !theme.isFaded) return { colour: theme.accent, radius: 8, tint: 0.16, edge: 0.8 };
+  if (isNeedy) return { colour: theme.bad, radius: 8, tint: 0.1, edge: 0.8 };
+
+  return { colour: theme.text, radius: 8, tint: theme.kind === 'light' ? 0 : 0.11, edge: 0.35 };
+}
+
+function drawLabel(scene: MapScene, pen: Pen, arrow: Arrow, way: PlacedArrow): void {
+  const { theme, say, measure } = scene;
+  const { label, status, change } = arrow;
+  const colour = colourOf(theme, arrow);
+  // A label may have gained its port since the layout.
+  const { width } = labelSize(arrow, measure);
+  const x = way.x + (way.width - width) / 2;
+  const middle = way.y + way.height / 2;
+
+  const strength = status === 'fails' || change ? { tint: 0.2, edge: 1 } : { tint: 0.08, edge: 0.35 };
+  drawCard(scene, pen, { ...way, x, width }, { colour, radius: 9, ...strength });
+  pen.shape(change === 'lost' ? 'shutdown' : looks[status].shape, x + 10, middle, 11, colour);
+  pen.text(shortened(label), x + labelIconRoom, middle, anyWidth, { ...labelFont, color: theme.text });
+  if (!change) return;
+
+  const left = x + width - changeRoom;
+  pen.box(left, way.y, changeRoom, way.height, { fill: colour, radius: 9 });
+  pen.text(say(change), left + changeRoom / 2, middle, anyWidth, { size: 10, bold: true, color: theme.background, align: 'center' });
+}
+
+const headLength = 7;
+
+function drawLine(scene: MapScene, pen: Pen, arrow: Arrow, { before, after }: PlacedArrow): void {
+  const { direction } = scene.layout;
+  const { line, dashes } = looks[arrow.status];
+  const stroke = colourOf(scene.theme, arrow);
+
+  const [[lastX, lastY] = [0, 0], [x, y] = [0, 0]] = after.slice(-2);
+  const stepX = direction === 'right' ? Math.sign(x - lastX) * headLength : 0;
+  const stepY = direction === 'down' ? Math.sign(y - lastY) * headLength : 0;
+  const neck: Point = [x - stepX, y - stepY];
+  const wing = (side: number): Point => [neck[0] + side * stepY, neck[1] + side * stepX];
+  const rest = [...after.slice(0, -1), neck];
+
+  pen.setOpacity(opacityOf(scene, arrow.id));
+  // This unseen path is the target for the mouse.
+  pen.path(curveThrough([...before, ...rest], direction), { stroke: 'none', line: 10 });
+  pen.path(curveThrough(before, direction), { stroke, line, dashes });
+  // A broken arrow falls apart behind its label.
+  pen.path(curveThrough(rest, direction), { stroke, line, dashes: arrow.status === 'fails' ? [3, 3] : dashes });
+  pen.path(`M${pointText([x, y])}L${pointText(wing(0.55))}L${pointText(wing(-0.55))}Z`, { fill: stroke });
+}
+
+const pointText = (point: Point): string => point.map((value) => Math.round(value * 10) / 10).join(' ');
+
+/** Returns a path that passes each point in the map's direction. */
+function curveThrough(points: readonly Point[], direction: Direction): string {
+  const pieces = points.map(([x, y], index) => {
+    const last = points[index - 1];
+    if (!last) return `M${pointText([x, y])}`;
+
+    const handle = ([ownX, ownY]: Point): Point =>
+      direction === 'right' ? [(last[0] + x) / 2, ownY] : [ownX, (last[1] + y) / 2];
+    return `C${pointText(handle(last))} ${pointText(handle([x, y]))} ${pointText([x, y])}`;
+  });
+
+  return pieces.join('');
+}
+
+export const sampleWidth = 32;
+
+/** Draws the line and icon of a result, for a legend. */
+export function drawSample(pen: Pen, theme: Theme, status: ArrowStatus, { x, y }: Pick<Rect, 'x' | 'y'>): void {
+  const { shape, line, dashes } = looks[status];
+  const stroke = colourOf(theme, { status });
+
+  pen.path(`M${x} ${y}h17`, { stroke, line, dashes });
+  pen.shape(shape, x + 25, y, 11, stroke);
+}

@@ -1,0 +1,95 @@
+// Folds the sound parts of a large map into single boxes. A broken arrow and its ends never fold.
+import { groupBy } from '../../../formats/collections';
+import type { Arrow, Box, ConnectionMap, MapConnection } from '../../../trials/map/connection-map';
+import { arrowStatuses, serviceBoxID } from '../../../trials/map/connection-map';
+
+export type Say = (name: string, ...values: (string | number)[]) => string;
+
+export interface FoldedBox extends Box {
+  /** The boxes that this one stands for. */
+  readonly members?: readonly Box[];
+}
+
+export interface FoldedMap<C = MapConnection> extends ConnectionMap<C> {
+  readonly boxes: readonly FoldedBox[];
+}
+
+export const stackID = (stack: string): string => `stack ${stack}`;
+export const endsOf = (arrows: readonly Arrow[]): Set<string> => new Set(arrows.flatMap(({ from, to }) => [from, to]));
+const brokenEnds = ({ arrows }: ConnectionMap) => endsOf(arrows.filter(({ status }) => status === 'fails'));
+
+/** Returns the stacks that have several services, and no end of a broken arrow. */
+export function foldableStacks(map: ConnectionMap): Set<string> {
+  const broken = brokenEnds(map);
+  const stacks = [...groupBy(map.boxes, ({ stack }) => stack)];
+  const sound = stacks.filter(([, boxes]) => boxes.length > 1 && !boxes.some(({ id }) => broken.has(id)));
+  return new Set(sound.flatMap(([stack]) => stack ?? []));
+}
+
+/** Folds the stacks that `isFolded` selects by their ID, together with the hosts that only they use. */
+export function foldMap<C extends MapConnection>(
+  map: ConnectionMap<C>,
+  isFolded: (id: string) => boolean,
+  say: Say,
+): FoldedMap<C> {
+  const foldable = foldableStacks(map);
+  const folds = new Map<string, FoldedBox>();
+  const add = (fold: FoldedBox) => {
+    for (const { id } of (isFolded(fold.id) && fold.members) || []) folds.set(id, fold);
+  };
+
+  for (const [stack = '', members] of groupBy(map.boxes, (box) => box.stack)) {
+    if (foldable.has(stack)) add({ id: stackID(stack), kind: 'service', name: stack, label: stack, members });
+  }
+  for (const fold of hostFolds(map, folds, say)) add(fold);
+
+  return {
+    boxes: [...new Set(map.boxes.map((box) => folds.get(box.id) ?? box))],
+    arrows: mergedArrows(map.arrows, folds, say),
+  };
+}
+
+type Folds = ReadonlyMap<string, FoldedBox>;
+
+/** Groups the hosts and ports of folded stacks that have the same neighbours. */
+function hostFolds(map: ConnectionMap, folds: Folds, say: Say): FoldedBox[] {
+  const outgoing = groupBy(map.arrows, ({ from }) => from);
+  const incoming = groupBy(map.arrows, ({ to }) => to);
+  const isOfFolded = ({ service, leadsTo = [], result }: MapConnection) =>
+    result !== 'fails' && [service, ...leadsTo].some((name) => folds.has(serviceBoxID(name)));
+
+  return (['entrance', 'host'] as const).flatMap((kind) => {
+    const arrowsOf = ({ id }: Box) => (kind === 'entrance' ? outgoing : incoming).get(id) ?? [];
+    const neighboursOf = (box: Box) => {
+      const others = [...endsOf(arrowsOf(box))].filter((id) => id !== box.id);
+      return [...new Set(others.map((id) => folds.get(id)?.id ?? id))].join();
+    };
+
+    const hosts = map.boxes.filter((box) => box.kind === kind);
+    const sound = hosts.filter((box) => arrowsOf(box).every(({ connections }) => connections.every(isOfFolded)));
+    return [...groupBy(sound, neighboursOf)].flatMap(([neighbours, members]) => {
+      const name = say('addresses');
+      return members.length > 1 ? { id: `${kind}s ${neighbours}`, kind, name, label: name, members } : [];
+    });
+  });
+}
+
+function mergedArrows<C>(arrows: readonly Arrow<C>[], folds: Folds, say: Say): Arrow<C>[] {
+  const moved = arrows.flatMap((arrow) => {
+    const from = folds.get(arrow.from)?.id ?? arrow.from;
+    const to = folds.get(arrow.to)?.id ?? arrow.to;
+    if (from === arrow.from && to === arrow.to) return arrow;
+
+    return from === to ? [] : { ...arrow, id: `${from} > ${to}`, from, to };
+  });
+
+  return [...groupBy(moved, ({ id }) => id).values()].flatMap((same) => {
+    same.sort((a, b) => arrowStatuses.indexOf(b.status) - arrowStatuses.indexOf(a.status));
+    const [worst] = same;
+    if (!worst || same.length === 1) return same;
+
+    const connections = [...new Set(same.flatMap((arrow) => arrow.connections))];
+    const hasOneLabel = same.every(({ label }) => label === worst.label);
+    return { ...worst, connections, label: hasOneLabel ? worst.label : say('connectionCounts', connections.length) };
+  });
+}

@@ -1,0 +1,144 @@
+// Holds a webview's map with its folds, filter and layout, and keeps the boxes in place while results change.
+import { connectionKey } from '../../../trials/connections/connection';
+import type { ArrowStatus, ConnectionMap, MapService } from '../../../trials/map/connection-map';
+import { connectionMap } from '../../../trials/map/connection-map';
+import type { ShownConnection } from '../protocol';
+import type { FoldedMap, Say } from './fold';
+import { endsOf, foldMap, stackID } from './fold';
+import type { MapLayout } from './layout';
+import { layOutMap } from './layout';
+import type { MapQuery } from './search';
+import { matchesIn, partAround } from './search';
+import type { Measure, Size } from './sizes';
+import { isOutside } from './sizes';
+
+export interface ArrangedMap {
+  readonly map: FoldedMap<ShownConnection>;
+  readonly layout: MapLayout;
+}
+
+/** A service with its arrows needs about this many square pixels. */
+const areaPerService = 24_000;
+/** A search unfolds its stacks only if they are this few. */
+const mostFoundStacks = 3;
+
+export class MapModel {
+  readonly #say: Say;
+  readonly #measure: Measure;
+  connections: readonly ShownConnection[] = [];
+  whole: ConnectionMap<ShownConnection> = { boxes: [], arrows: [] };
+  query: MapQuery = { text: '', trouble: false, only: false, services: new Set() };
+  /** The only result to show. */
+  status: ArrowStatus | undefined;
+  openStack: string | undefined;
+  /** Says by ID whether a group is folded, if the user or a broken arrow has decided it. */
+  readonly #folds = new Map<string, boolean>();
+  #ways = new Map<string, ShownConnection>();
+  #last: { readonly key: string; readonly layout: MapLayout } | undefined;
+
+  constructor(say: Say, measure: Measure) {
+    this.#say = say;
+    this.#measure = measure;
+  }
+
+  update(connections: readonly ShownConnection[], services: readonly MapService[]): void {
+    const names = new Set(services.map(({ name }) => name));
+    const keyOf = (connection: ShownConnection) => `${connectionKey(connection)} ${connection.declaredAt}`;
+    const drawn = connections.map((one) => withEarlierWay(one, this.#ways.get(keyOf(one)), names));
+
+    this.connections = connections;
+    this.#ways = new Map(drawn.map((connection) => [keyOf(connection), connection]));
+    this.whole = connectionMap(drawn, services);
+
+    // A stack stays open after its repair, so that the user sees the arrow turn green.
+    const broken = endsOf(this.whole.arrows.filter(({ status }) => status === 'fails'));
+    for (const { id, stack } of this.whole.boxes) if (stack && broken.has(id)) this.setFolded(stackID(stack), false);
+  }
+
+  /** Returns the connections behind some arrows, as they were tried. */
+  connectionsOf(arrows: FoldedMap<ShownConnection>['arrows']): ShownConnection[] {
+    const ids = new Set(arrows.flatMap(({ connections }) => connections.map(({ id }) => id)));
+    return this.connections.filter(({ id }) => ids.has(id));
+  }
+
+  matches(): Set<string> | undefined {
+    return matchesIn(this.whole, this.query, this.#say);
+  }
+
+  setFolded(id: string, isFolded: boolean): void {
+    this.#folds.set(id, isFolded);
+  }
+
+  /** Unfolds the stacks that hide a box or an arrow. */
+  unfoldAround(id: string): void {
+    const box = this.whole.boxes.find((other) => other.id === id);
+    if (box?.stack) {
+      this.setFolded(stackID(box.stack), false);
+      return;
+    }
+
+    const { boxes, arrows } = partAround(this.whole, new Set([id]));
+    const owners = new Set(this.connectionsOf(arrows).flatMap(({ service, leadsTo = [] }) => [service, ...leadsTo]));
+    if (box && !isOutside(box)) return;
+
+    for (const { stack } of [...boxes, ...this.whole.boxes.filter(({ name }) => owners.has(name))]) {
+      if (stack) this.setFolded(stackID(stack), false);
+    }
+  }
+
+  arrange(room: Size): ArrangedMap {
+    const filtered = this.#filtered();
+    const map = foldMap(filtered, this.#folding(filtered, room), this.#say);
+
+    // Hosts and arrows may vanish with a fault, as when a proxy stops. The rest keeps its place.
+    const isFiltered = filtered !== this.whole;
+    const fixed = isFiltered ? [...map.boxes, ...map.arrows] : map.boxes.filter((box) => !isOutside(box));
+    const key = JSON.stringify([room, fixed.map(({ id }) => id)]);
+    if (this.#last?.key !== key || !hasPlaces(this.#last.layout, map)) {
+      this.#last = { key, layout: layOutMap(map, room, this.#measure) };
+    }
+
+    return { map, layout: this.#last.layout };
+  }
+
+  #filtered(): ConnectionMap<ShownConnection> {
+    const matches = this.query.only && this.matches();
+    const found = matches ? partAround(this.whole, matches) : this.whole;
+    if (!this.status) return found;
+
+    return partAround(found, new Set(found.arrows.filter(({ status }) => status === this.status).map(({ id }) => id)));
+  }
+
+  #folding({ boxes }: ConnectionMap, room: Size): (id: string) => boolean {
+    const stacksOf = (some: typeof boxes) => [...new Set(some.flatMap(({ stack }) => stack ?? []))];
+    const services = boxes.filter((box) => !isOutside(box));
+    const isCrowded = stacksOf(services).length > 1 && services.length * areaPerService > room.width * room.height;
+
+    const matches = this.matches();
+    const found = stacksOf(services.filter(({ id }) => matches?.has(id)));
+    const open = new Set([this.openStack ?? '', ...(found.length <= mostFoundStacks ? found : [])].map(stackID));
+
+    return (id) => this.#folds.get(id) ?? (isCrowded && !open.has(id));
+  }
+}
+
+function hasPlaces(layout: MapLayout, map: ConnectionMap): boolean {
+  const placed = new Set([...layout.boxes, ...layout.arrows].map(({ id }) => id));
+  return [...map.boxes, ...map.arrows].every(({ id }) => placed.has(id));
+}
+
+/** A trial that ends early doesn't find a connection's proxy or server. Its arrow stays where it was. */
+function withEarlierWay(now: ShownConnection, earlier: ShownConnection | undefined, services: ReadonlySet<string>): ShownConnection {
+  if (!earlier || now.result === 'works') return now;
+
+  const { proxy, leadsTo = [] } = earlier;
+  if (![proxy ?? now.service, ...leadsTo].every((name) => services.has(name))) return now;
+
+  return {
+    ...now,
+    proxy: now.proxy ?? proxy,
+    leadsTo: now.leadsTo?.length ? now.leadsTo : leadsTo,
+    url: now.url ?? earlier.url,
+    hops: now.url === undefined ? earlier.hops : now.hops,
+  };
+}

@@ -1,0 +1,68 @@
+// The sizes of the map's boxes and labels, which the layout and the drawing share.
+import type { Arrow } from '../../../trials/map/connection-map';
+import type { FoldedBox } from './fold';
+
+export interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+export interface Font {
+  readonly size: number;
+  readonly bold?: boolean;
+}
+
+export type Measure = (text: string, font: Font) => number;
+
+export const nameFont = { size: 13, bold: true };
+export const hostFont = { size: 12 };
+export const labelFont = { size: 11 };
+export const stackFont = { size: 12, bold: true };
+
+/** The room in a box before its name. */
+export const iconRoom = 30;
+export const labelIconRoom = 19;
+/** The room for the number of a folded box's members. */
+export const countRoom = 30;
+export const framePadding = 10;
+export const frameHead = 26;
+
+const longestText = 32;
+
+/** Cuts a long name in the middle, because names and addresses often differ only at their ends. */
+export function shortened(text: string): string {
+  const letters = [...text];
+  if (letters.length <= longestText) return text;
+
+  return [...letters.slice(0, longestText / 2 - 1), '…', ...letters.slice(-longestText / 2)].join('');
+}
+
+const narrowLetter = /[ijlftr.:\- ]/;
+const wideLetter = /[mwMW@]|[^ -~]/;
+
+/** Estimates a text's width generously, for a layout outside a browser. */
+export const estimateWidth: Measure = (text, { size, bold }) => {
+  let width = 0;
+  for (const letter of text) {
+    if (narrowLetter.test(letter)) width += 0.37;
+    else width += wideLetter.test(letter) ? 1 : 0.63;
+  }
+
+  return width * size * (bold ? 1.1 : 1);
+};
+
+export const isOutside = ({ kind }: FoldedBox): boolean => kind === 'entrance' || kind === 'host';
+
+export function boxSize(box: FoldedBox, measure: Measure): Size {
+  const text = measure(shortened(box.label), isOutside(box) ? hostFont : nameFont);
+  const width = Math.ceil(iconRoom + text + 11 + (box.members ? countRoom : 0));
+  return { width, height: isOutside(box) || box.members ? 28 : 34 };
+}
+
+/** The room for the word that names an arrow's change. It is the same in every language. */
+export const changeRoom = 50;
+
+export function labelSize({ label, change }: Arrow, measure: Measure): Size {
+  const width = labelIconRoom + measure(shortened(label), labelFont) + 6 + (change ? changeRoom : 0);
+  return { width: Math.ceil(width), height: 18 };
+}

@@ -1,0 +1,77 @@
+/** The note and the legend. They stand below the map, so that a new note moves no box. */
+
+import type { ArrowStatus } from '../../../trials/map/connection-map';
+import { arrowStatuses, statusOf } from '../../../trials/map/connection-map';
+import { element, make, say } from '../../webview/dom';
+import { drawSample, sampleWidth } from '../map/draw-map';
+import type { MapModel } from '../map/map-model';
+import { pictureSvg } from '../map/map-picture';
+import type { Pen } from '../picture/pen';
+import type { Theme } from '../picture/theme';
+import type { MapState } from '../protocol';
+import { parseSvg } from './map-stage';
+
+export class MapBar {
+  readonly #note = element('map-note');
+  readonly #age = element('map-age');
+  readonly #buttons = new Map(arrowStatuses.map((status) => [status, make('button')]));
+  readonly #run: (action: string) => void;
+  #state: MapState = {};
+
+  constructor(filter: (status: ArrowStatus) => void, run: (action: string) => void) {
+    this.#run = run;
+
+    for (const [status, button] of this.#buttons) {
+      button.dataset.status = status;
+      button.hidden = true;
+      button.addEventListener('click', () => filter(status));
+      element('map-legend').append(button);
+    }
+    setInterval(() => this.#showAge(), 1_000);
+  }
+
+  /** The text that an exported picture needs, so that it claims no more than the screen. */
+  get caveat(): string {
+    return [this.#state.isOld && this.#state.note, this.#age.textContent].filter(Boolean).join(' ');
+  }
+
+  showState(state: MapState): void {
+    const { note = '', actions = [], isOld = false } = state;
+    const isSame = note === this.#state.note && JSON.stringify(state.actions) === JSON.stringify(this.#state.actions);
+    this.#state = state;
+    this.#showAge();
+    this.#note.classList.toggle('old', isOld);
+    if (isSame) return;
+
+    const buttons = actions.map(({ id, title, disabled = false }) =>
+      Object.assign(make('button', 'primary', title), { disabled, onclick: () => this.#run(id) }),
+    );
+    this.#note.hidden = note === '' && actions.length === 0;
+    this.#note.replaceChildren(make('span', '', note), ...buttons);
+  }
+
+  showLegend({ connections, status: chosen }: MapModel, theme: Theme): void {
+    for (const [status, button] of this.#buttons) {
+      const count = connections.filter((connection) => statusOf(connection) === status).length;
+      const draw = (pen: Pen) => drawSample(pen, theme, status, { x: 0, y: 7 });
+      const sample = parseSvg(pictureSvg({ width: sampleWidth, height: 14, draw }, '', theme.font));
+      sample.setAttribute('aria-hidden', 'true');
+
+      button.hidden = count === 0 && status !== chosen;
+      button.title = say('legend');
+      button.setAttribute('aria-pressed', String(status === chosen));
+      button.replaceChildren(sample, `${say(status)} `, make('strong', '', String(count)));
+    }
+  }
+
+  #showAge(): void {
+    const { copiedAt } = this.#state;
+    if (copiedAt === undefined) {
+      this.#age.textContent = '';
+      return;
+    }
+
+    const seconds = Math.max(0, Math.floor((Date.now() - copiedAt) / 1_000));
+    this.#age.textContent = seconds < 120 ? say('copiedSeconds', seconds) : say('copiedMinutes', Math.floor(seconds / 60));
+  }
+}

@@ -1,0 +1,282 @@
+/** The view Connections. It joins the map's model with its picture, its legend and the details pane. */
+
+import type { ArrowStatus, MapService } from '../../../trials/map/connection-map';
+import { statusOf } from '../../../trials/map/connection-map';
+import { element, say } from '../../webview/dom';
+import type { MapScene } from '../map/draw-map';
+import { drawMap } from '../map/draw-map';
+import { foldableStacks } from '../map/fold';
+import type { ArrangedMap } from '../map/map-model';
+import { MapModel } from '../map/map-model';
+import { mapPicture, pictureSvg } from '../map/map-picture';
+import type { MapQuery } from '../map/search';
+import { partAround } from '../map/search';
+import type { Measure } from '../map/sizes';
+import { isOutside } from '../map/sizes';
+import type { Pen } from '../picture/pen';
+import type { FromPage, MapState, ShownConnection } from '../protocol';
+import { pngOf } from './canvas-pen';
+import type { DetailsPane } from './details';
+import { MapBar } from './map-bar';
+import { boxDetails, connectionDetails, worstFirst } from './map-details';
+import { MapStage } from './map-stage';
+import { readTheme } from './theme';
+
+export interface MapViewOptions {
+  readonly pane: DetailsPane;
+  readonly send: (message: FromPage) => void;
+  /** Selects a service, or nothing, in the other views. Returns true if the host will send its details. */
+  readonly chooseService: (name: string | undefined, open: boolean) => boolean;
+  /** Opens the menu of the selected service. */
+  readonly menu: (target: HTMLElement, x: number, y: number) => void;
+  readonly sicknessOf: (service: string) => string | undefined;
+}
+
+/** Changes of the swarm and of the window's size within this many milliseconds cause one drawing. */
+const drawDelay = 150;
+
+export class MapView {
+  readonly #options: MapViewOptions;
+  readonly #ruler = document.createElement('canvas').getContext('2d');
+  #theme = readTheme();
+
+  readonly #measure: Measure = (text, { size, bold }) => {
+    if (!this.#ruler) return 0;
+
+    this.#ruler.font = `${bold ? '600 ' : ''}${size}px ${this.#theme.font}`;
+    return this.#ruler.measureText(text).width;
+  };
+
+  readonly stage = new MapStage({
+    activate: (id, byKey) => this.#activate(id, byKey),
+    menu: (id, x, y) => {
+      this.select(id);
+      this.#options.menu(this.stage.scroller, x, y);
+    },
+  });
+  readonly #bar = new MapBar(
+    (status) => this.#filter(status),
+    (action) => this.#options.send({ kind: 'mapAction', action }),
+  );
+
+  #model = new MapModel(say, this.#measure);
+  #state: MapState = { isPending: true };
+  #incoming: ShownConnection[] = [];
+  #arranged: ArrangedMap | undefined;
+  #selected: string | undefined;
+  #hasHostDetails = false;
+  #hasBegun = false;
+  #timer: number | undefined;
+
+  constructor(options: MapViewOptions) {
+    this.#options = options;
+
+    const themes = new MutationObserver(() => {
+      this.#theme = readTheme();
+      this.drawSoon();
+    });
+    for (const node of [document.documentElement, document.body]) themes.observe(node, { attributeFilter: ['style', 'class'] });
+    window.addEventListener('resize', () => this.drawSoon());
+
+    element('details-map').addEventListener('click', ({ target }) => {
+      const { arrow, declaration } = (target as HTMLElement).dataset;
+      if (arrow) this.select(arrow, true);
+      if (declaration) options.send({ kind: 'declaration', id: Number(declaration) });
+    });
+  }
+
+  get selected(): string | undefined {
+    return this.#selected;
+  }
+
+  get matchCount(): number {
+    return this.#model.matches()?.size ?? 0;
+  }
+
+  /** The connections that match the search, worst first. */
+  get rows(): ShownConnection[] {
+    const model = this.#model;
+    const matches = model.matches();
+    return worstFirst(matches ? model.connectionsOf(partAround(model.whole, matches).arrows) : model.connections, statusOf);
+  }
+
+  /** Forgets the map of another swarm. */
+  begin(): void {
+    this.#hasBegun = true;
+    this.#model = new MapModel(say, this.#measure);
+    this.#selected = undefined;
+    this.show({ isPending: true });
+  }
+
+  receive(start: number, connections: readonly ShownConnection[]): void {
+    this.#incoming = [...this.#incoming.slice(0, start), ...connections];
+  }
+
+  show(state: MapState, services?: readonly MapService[]): void {
+    const isFirst = this.#model.connections.length === 0;
+    this.#state = state;
+    this.#model.openStack = state.openStack;
+    if (services) this.#model.update(this.#incoming, services);
+
+    this.#bar.showState(state);
+    this.draw();
+    this.#showDetails();
+    if (isFirst) this.revealStart();
+  }
+
+  /** Scrolls to the selection, or else to the topmost broken arrow, or else to the stack that stays open. */
+  revealStart(): void {
+    if (!this.#arranged) return;
+
+    const { map, layout } = this.#arranged;
+    const broken = new Set(map.arrows.filter(({ status }) => status === 'fails').map(({ id }) => id));
+    const [topmost] = layout.arrows.filter(({ id }) => broken.has(id)).sort((a, b) => a.y - b.y);
+    const own = map.boxes.find(({ stack }) => stack !== undefined && stack === this.#state.openStack);
+    this.stage.goTo(this.#selected ?? topmost?.id ?? own?.id, false);
+  }
+
+  search(query: MapQuery): void {
+    this.#model.query = query;
+    this.drawSoon();
+  }
+
+  /** Selects the next match. Returns false if the map has none. */
+  findNext(): boolean {
+    const matches = [...(this.#model.matches() ?? [])];
+    const next = matches[(matches.indexOf(this.#selected ?? '') + 1) % matches.length];
+    if (next !== undefined) this.select(next);
+
+    return next !== undefined;
+  }
+
+  /** Selects a box or an arrow, or nothing. `open` moves the focus to its details. */
+  select(id: string | undefined, open = false): void {
+    const box = this.#model.whole.boxes.find((other) => other.id === id);
+    const hasHostDetails = this.#options.chooseService(box && !isOutside(box) ? box.name : undefined, open);
+
+    this.mark(id, hasHostDetails);
+    if (open && id !== undefined && !hasHostDetails) this.#options.pane.focus();
+  }
+
+  /** Selects a connection's own arrow, which is its last one. */
+  selectConnection(id: number): void {
+    const arrow = this.#model.whole.arrows.findLast(({ connections }) => connections.some((one) => one.id === id));
+    this.select(arrow?.id, true);
+  }
+
+  /** Follows a selection that another view has made. */
+  mark(id: string | undefined, hasHostDetails = true): void {
+    this.#selected = id;
+    this.#hasHostDetails = hasHostDetails;
+    if (id !== undefined && !this.#isDrawn(id)) this.#model.unfoldAround(id);
+
+    this.draw();
+    this.#showDetails();
+    this.stage.goTo(id, false);
+  }
+
+  /** Exports the whole map: SVG as text, or PNG as base64. */
+  save(format: 'svg' | 'png'): string {
+    const scene = { ...this.#scene(), foldable: new Set<string>() };
+    const picture = mapPicture(scene, this.#bar.caveat);
+    const { font } = this.#theme;
+    return format === 'svg' ? pictureSvg(picture, say('viewConnections'), font) : pngOf(picture, font);
+  }
+
+  drawSoon(): void {
+    this.#timer ??= window.setTimeout(() => this.draw(), drawDelay);
+  }
+
+  draw(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    if (this.stage.scroller.hidden || !this.#hasBegun) return;
+
+    const scene = this.#scene();
+    const { map, layout, theme } = scene;
+    const draw = (pen: Pen) => drawMap(scene, pen);
+    this.stage.show(pictureSvg({ ...layout, draw }, '', theme.font), layout);
+    this.#bar.showLegend(this.#model, theme);
+    element('map-empty').textContent = this.#emptyText(map.boxes.length);
+  }
+
+  #emptyText(boxes: number): string {
+    if (this.#model.connections.length > 0) return boxes === 0 ? say('noMatches') : '';
+    if (this.#state.isPending) return say('tryingConnections');
+
+    return this.#state.isOld || (boxes === 0 && this.#state.note) ? '' : say('noConnections');
+  }
+
+  #scene(): MapScene {
+    this.#arranged = this.#model.arrange(this.stage.room);
+    return {
+      ...this.#arranged,
+      theme: this.#state.isOld ? { ...this.#theme, isFaded: true } : this.#theme,
+      say,
+      measure: this.#measure,
+      selected: this.#selected,
+      emphasized: this.#emphasized(this.#arranged),
+      foldable: foldableStacks(this.#arranged.map),
+      sicknessOf: this.#options.sicknessOf,
+    };
+  }
+
+  /** Returns the matches of the search, or else the selection with its neighbours. */
+  #emphasized({ map }: ArrangedMap): Set<string> | undefined {
+    const idsOf = ({ boxes, arrows }: ArrangedMap['map']) => new Set([...boxes, ...arrows].map(({ id }) => id));
+    const matches = this.#model.matches();
+    const selected = this.#selected ?? '';
+    if (!matches) return this.#isDrawn(selected) ? idsOf(partAround(map, new Set([selected]))) : undefined;
+    if (this.#model.query.only) return undefined;
+
+    const found = idsOf(partAround(this.#model.whole, matches));
+    const folds = map.boxes.filter(({ members }) => members?.some(({ id }) => found.has(id)));
+    return new Set([...found, ...folds.map(({ id }) => id), selected]);
+  }
+
+  #isDrawn(id: string): boolean {
+    const { boxes = [], arrows = [] } = this.#arranged?.map ?? {};
+    return [...boxes, ...arrows].some((item) => item.id === id);
+  }
+
+  #activate(id: string | undefined, byKey: boolean): void {
+    const isFolded = this.#arranged?.map.boxes.some((box) => box.id === id && box.members) ?? false;
+    // Only a stack's name is neither a box nor an arrow.
+    if (id === undefined || (!isFolded && this.#isDrawn(id))) {
+      this.select(id, byKey);
+      return;
+    }
+
+    this.#model.setFolded(id, !isFolded);
+    this.draw();
+    this.stage.goTo(id, true);
+  }
+
+  #filter(status: ArrowStatus): void {
+    this.#model.status = this.#model.status === status ? undefined : status;
+    this.draw();
+  }
+
+  #showDetails(): void {
+    const { pane } = this.#options;
+    const { whole } = this.#model;
+    const { boxes, arrows } = this.#arranged?.map ?? whole;
+    const box = whole.boxes.find(({ id }) => id === this.#selected);
+    const arrow = [...whole.arrows, ...arrows].find(({ id }) => id === this.#selected);
+
+    if (arrow) {
+      const nameOf = (id: string) => [...whole.boxes, ...boxes].find((end) => end.id === id)?.name;
+      pane.showHeading(say('connection'), `${nameOf(arrow.from)} → ${nameOf(arrow.to)}`);
+      pane.showMapPart(connectionDetails(this.#model.connectionsOf([arrow]), !this.#state.hasNoFiles));
+    } else if (box) {
+      if (!this.#hasHostDetails) pane.showHeading(say(box.kind), box.name);
+      pane.showMapPart(boxDetails(whole, box));
+    } else {
+      pane.showMapPart([]);
+      if (this.#selected === undefined || this.#hasHostDetails) return;
+
+      this.#selected = undefined;
+      pane.hide();
+    }
+  }
+}
