@@ -103,6 +103,8 @@ function arrowOf<C extends MapConnection>(id: string, steps: (Step & { connectio
 }
 
 const plainBox = (kind: 'entrance' | 'host', name: string): Box => ({ id: `${kind} ${name}`, kind, name, label: name });
+/** Matches the part of a host name that a trial has made up for a wildcard. */
+const madeUpPart = /\bswarmscope\.test$|^swarmscope(?=\.)/g;
 const tasksPrefix = /^tasks\./;
 
 /** Finds the boxes that a connection passes. */
@@ -159,13 +161,16 @@ class Ways {
 
   #approachOf({ kind, proxy, url, hops: [entry] = [] }: MapConnection): Step[] {
     if (proxy === undefined || url === undefined || !entry?.host) return [];
+
+    // A route for every host is reached through the proxy's published port, which has its own arrow.
+    const host = entry.host.replace(madeUpPart, '*');
+    if (host === '*') return [];
+
     // An inner proxy gets its requests from another service, which has its own arrow.
     if (kind === 'upstream' && !this.#published.has(addressText(proxy, entry.port))) return [];
 
     const label = addressText('', entry.port);
-    return [
-      { from: plainBox('entrance', entry.host), to: this.serviceBox(proxy), key: label, label, isApproach: true },
-    ];
+    return [{ from: plainBox('entrance', host), to: this.serviceBox(proxy), key: label, label, isApproach: true }];
   }
 
   #serversOf({ service, host, leadsTo, hops }: MapConnection): Box[] {

@@ -18,7 +18,7 @@ export function topologyHtml(options: PageOptions): string {
   const body = `<header>
 <h1 class="unseen" data-text="title">Topology</h1>
 <div class="choice" role="group" id="views" data-label="view">
-<button type="button" data-view="nodes" data-text="viewNodes">Nodes</button><button type="button" data-view="networks" data-text="viewNetworks">Networks</button><button type="button" data-view="table" data-text="viewTable">Table</button>
+<button type="button" data-view="connections" data-text="viewConnections">Connections</button><button type="button" data-view="nodes" data-text="viewNodes">Nodes</button><button type="button" data-view="networks" data-text="viewNetworks">Networks</button><button type="button" data-view="table" data-text="viewTable">Table</button>
 </div>
 <div class="find" role="search">
 <input id="find" type="search" maxlength="200" autocomplete="off" spellcheck="false" data-label="find" data-hint="findHint">
@@ -44,15 +44,24 @@ ${icon('smaller', 'smaller', drawings.smaller)}${icon('larger', 'larger', drawin
 <p id="help" class="unseen" data-text="help"></p>
 <p id="empty" hidden><span></span><button type="button" class="primary" hidden></button></p>
 <div id="stage" role="group" data-label="title" aria-describedby="help"><div id="ground"><canvas id="canvas" aria-hidden="true"></canvas></div></div>
+<p id="map-help" hidden data-text="mapHelp"></p>
+<div id="map" role="group" data-label="viewConnections" aria-describedby="map-help" hidden></div>
 <div id="tables" hidden></div>
 <aside id="details" hidden aria-labelledby="details-title">
 <header><div><p id="details-kind"></p><h2 id="details-title"></h2></div>${icon('details-close', 'close', drawings.close)}</header>
 <div id="details-actions"></div>
+<div id="details-map"></div>
 <dl id="details-facts"></dl>
 <ol id="details-stops"></ol>
 </aside>
 <div id="drops" hidden aria-hidden="true"></div>
 </main>
+<section id="map-bar" data-label="result" hidden>
+<p id="map-empty" role="status"></p>
+<div id="map-legend" role="group" data-label="legend"></div>
+<p id="map-age"></p>
+<div id="map-note" role="status" hidden></div>
+</section>
 <footer><strong id="real" hidden></strong><span id="counts"></span><span id="story" role="status"></span></footer>
 <div id="tip" hidden aria-hidden="true"></div>
 <div id="ghost" hidden aria-hidden="true"></div>`;

@@ -1,8 +1,10 @@
 import { t } from '../model/l10n';
+import { mapStrings } from './map/map-strings';
 
 /** Returns the topology's translated texts. The webview fills in placeholders such as `{0}`. */
 export function pageStrings(): Record<string, string> {
   return {
+    ...mapStrings(),
     title: t('Topology'),
     real: t('REAL: {0}', '{0}'),
     view: t('View of the topology'),
@@ -66,7 +68,6 @@ export function pageStrings(): Record<string, string> {
       'Use the arrow keys to move between nodes, networks and tasks, Enter to show details, the menu key to show actions, and Escape to close the details. The Table view shows the same as text.',
     ),
     node: t('Node'),
-    service: t('Service'),
     network: t('Network'),
     state: t('State'),
     role: t('Role'),

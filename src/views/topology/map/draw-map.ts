@@ -9,7 +9,18 @@ import { stackID } from './fold';
 import type { MapLayout } from './layout';
 import type { Direction, PlacedArrow, PlacedBox, Point } from './place';
 import {
-  changeRoom, frameHead, framePadding, hostFont, iconRoom, isOutside, labelFont, labelIconRoom, labelSize, nameFont, shortened, stackFont,
+  changeRoom,
+  frameHead,
+  framePadding,
+  hostFont,
+  iconRoom,
+  isOutside,
+  labelFont,
+  labelIconRoom,
+  labelSize,
+  nameFont,
+  shortened,
+  stackFont,
 } from './sizes';
 import type { Measure } from './sizes';
 
@@ -74,8 +85,12 @@ export function drawMap(scene: MapScene, pen: Pen): void {
     const place = places.get(id);
     if (!place) continue;
 
-    const sickness = isOutside(box) ? undefined : members.map((member) => scene.sicknessOf?.(member.name)).find(Boolean);
-    const title = [box.members ? say('folded', members.length) : say(box.kind), name, sickness].filter(Boolean).join(', ');
+    const sickness = isOutside(box)
+      ? undefined
+      : members.map((member) => scene.sicknessOf?.(member.name)).find(Boolean);
+    const title = [box.members ? say('folded', members.length) : say(box.kind), name, sickness]
+      .filter(Boolean)
+      .join(', ');
     pen.group({ kind: box.members ? 'box folded' : 'box', title, data: { id, name } }, () =>
       drawBox(scene, pen, box, place, { isNeedy: needy.has(id), isSick: sickness !== undefined }),
     );
@@ -102,7 +117,7 @@ function drawFrame({ theme, foldable, say }: MapScene, pen: Pen, { id: stack, x,
   const canFold = foldable?.has(stack);
   const drawHead = () => {
     const middle = y + frameHead / 2;
-    pen.box(x + 4, y + 3, width - 8, frameHead - 6, { fill: 'none', radius: 8 });
+    if (canFold) pen.box(x + 4, y + 3, width - 8, frameHead - 6, { fill: 'none', radius: 8 });
     pen.shape(canFold ? 'chevron' : 'layers', x + framePadding + 6, middle, 11, theme.quiet);
     pen.text(shortened(stack), x + framePadding + 17, middle, anyWidth, { ...stackFont, color: theme.quiet });
   };
@@ -128,7 +143,8 @@ function drawCard(scene: MapScene, pen: Pen, { id, x, y, width, height }: Placed
 
   pen.setOpacity(1);
   pen.box(x, y, width, height, { fill: theme.background, radius });
-  if (id === selected) pen.box(x - 3, y - 3, width + 6, height + 6, { stroke: theme.focus, line: 2, radius: radius + 3 });
+  if (id === selected)
+    pen.box(x - 3, y - 3, width + 6, height + 6, { stroke: theme.focus, line: 2, radius: radius + 3 });
 
   pen.setOpacity(isContrast(theme) ? 0 : opacity * tint);
   pen.box(x, y, width, height, { fill: colour, radius });
@@ -137,7 +153,13 @@ function drawCard(scene: MapScene, pen: Pen, { id, x, y, width, height }: Placed
   pen.setOpacity(opacity);
 }
 
-function drawBox(scene: MapScene, pen: Pen, box: FoldedBox, place: PlacedBox, state: { isNeedy: boolean; isSick: boolean }): void {
+function drawBox(
+  scene: MapScene,
+  pen: Pen,
+  box: FoldedBox,
+  place: PlacedBox,
+  state: { isNeedy: boolean; isSick: boolean },
+): void {
   const { theme } = scene;
   const { x, y, width, height } = place;
   const middle = y + height / 2;
@@ -154,7 +176,11 @@ function drawBox(scene: MapScene, pen: Pen, box: FoldedBox, place: PlacedBox, st
   pen.text(shortened(box.label), x + iconRoom, middle, anyWidth, { ...font, color: theme.text });
 
   if (box.members) {
-    pen.text(`${box.members.length} ›`, x + width - 9, middle, anyWidth, { ...labelFont, color: theme.quiet, align: 'right' });
+    pen.text(`${box.members.length} ›`, x + width - 9, middle, anyWidth, {
+      ...labelFont,
+      color: theme.quiet,
+      align: 'right',
+    });
   }
 }
 
@@ -183,7 +209,12 @@ function drawLabel(scene: MapScene, pen: Pen, arrow: Arrow, way: PlacedArrow): v
 
   const left = x + width - changeRoom;
   pen.box(left, way.y, changeRoom, way.height, { fill: colour, radius: 9 });
-  pen.text(say(change), left + changeRoom / 2, middle, anyWidth, { size: 10, bold: true, color: theme.background, align: 'center' });
+  pen.text(say(change), left + changeRoom / 2, middle, anyWidth, {
+    size: 10,
+    bold: true,
+    color: theme.background,
+    align: 'center',
+  });
 }
 
 const headLength = 7;

@@ -128,7 +128,11 @@ function hasPlaces(layout: MapLayout, map: ConnectionMap): boolean {
 }
 
 /** A trial that ends early doesn't find a connection's proxy or server. Its arrow stays where it was. */
-function withEarlierWay(now: ShownConnection, earlier: ShownConnection | undefined, services: ReadonlySet<string>): ShownConnection {
+function withEarlierWay(
+  now: ShownConnection,
+  earlier: ShownConnection | undefined,
+  services: ReadonlySet<string>,
+): ShownConnection {
   if (!earlier || now.result === 'works') return now;
 
   const { proxy, leadsTo = [] } = earlier;

@@ -19,11 +19,13 @@ export function mapPicture(scene: MapScene, note = ''): MapPicture {
   const present = new Set(map.arrows.filter(({ change }) => change !== 'lost').map(({ status }) => status));
 
   let end = indent;
-  const legend = arrowStatuses.filter((status) => present.has(status)).map((status) => {
-    const x = end;
-    end += sampleWidth + measure(say(status), labelFont) + 20;
-    return { status, x };
-  });
+  const legend = arrowStatuses
+    .filter((status) => present.has(status))
+    .map((status) => {
+      const x = end;
+      end += sampleWidth + measure(say(status), labelFont) + 20;
+      return { status, x };
+    });
 
   const width = Math.ceil(Math.max(layout.width, end, measure(note, labelFont) + 2 * indent));
   const height = layout.height + lineHeight * (note ? 2 : 1);

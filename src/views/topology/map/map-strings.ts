@@ -32,12 +32,16 @@ export function mapStrings(): Record<string, string> {
     neededBy: t('Needed by'),
     noneDeclared: t('No connection is declared.'),
     moreConnections: t('The table lists {0} more.', '{0}'),
-    noConnections: t('No service declares a connection. Published ports, routes and host names in variables appear here as arrows.'),
+    noConnections: t(
+      'No service declares a connection. Published ports, routes and host names in variables appear here as arrows.',
+    ),
     noMatches: t('No connection matches the filter.'),
     tryingConnections: t('Trying the connections…'),
     copiedSeconds: t('These results come from a copy of the swarm, made {0} s ago.', '{0}'),
     copiedMinutes: t('These results come from a copy of the swarm, made {0} min ago.', '{0}'),
     mapHint: t('Find: db, 5432, fails…'),
-    mapHelp: t('Use the arrow keys to move between services and connections, Enter to show details or to fold and unfold a stack, and Escape to close the details. The Table view shows the same as text.'),
+    mapHelp: t(
+      'Use the arrow keys to move between services and connections, Enter to show details or to fold and unfold a stack, and Escape to close the details. The Table view shows the same as text.',
+    ),
   };
 }

@@ -22,6 +22,8 @@ export interface RankedMap {
 export interface Breadths {
   box(box: FoldedBox): number;
   label(arrow: Arrow): number;
+  /** The room that a stack's frame needs before and after its boxes. */
+  readonly frame: readonly [number, number];
 }
 
 export function rankMap(map: FoldedMap, breadths: Breadths): RankedMap {
@@ -44,8 +46,16 @@ export function rankMap(map: FoldedMap, breadths: Breadths): RankedMap {
   }
   for (const [from, to] of idleRows(map)) graph.setEdge(from, to, {});
 
-  // Without `useDynamic: false`, dagre would let the previous map influence this one.
-  layout(graph, { useDynamic: false });
+  layout(graph, {
+    customOrder(inner, order) {
+      order(inner);
+
+      // dagre has no padding for groups, but it keeps their borders apart like boxes.
+      for (const node of inner.nodes().map((id) => inner.node(id))) {
+        if (node?.borderType) node.width = breadths.frame[node.borderType === 'borderLeft' ? 0 : 1] - 4;
+      }
+    },
+  });
 
   const spotOf = ({ x = 0, y = 0 }): Spot => ({ rank: y, across: x });
   return {

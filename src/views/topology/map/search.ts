@@ -14,7 +14,11 @@ export interface MapQuery {
 }
 
 /** Returns the IDs of the boxes and arrows that match all words, or undefined for an empty search. */
-export function matchesIn(map: ConnectionMap, { text, trouble, services }: MapQuery, say: Say): Set<string> | undefined {
+export function matchesIn(
+  map: ConnectionMap,
+  { text, trouble, services }: MapQuery,
+  say: Say,
+): Set<string> | undefined {
   const words = text.toLowerCase().split(/\s+/).filter(Boolean);
   if (words.length === 0 && !trouble) return undefined;
 

@@ -6,6 +6,10 @@ export interface Pen {
   arc(from: readonly [number, number], to: readonly [number, number], bend: number, style: LineStyle): void;
   /** Draws a curve down to another point, which starts and ends vertically. */
   verticalCurve(from: readonly [number, number], to: readonly [number, number], style: LineStyle): void;
+  /** Draws an SVG path. */
+  path(data: string, style: PathStyle): void;
+  /** Draws the strokes of one object, so that an SVG can name it. */
+  group(group: Group, draw: () => void): void;
   /** Draws an icon from `shapes`, `size` pixels wide and centred on a point. */
   shape(name: ShapeName, x: number, y: number, size: number, color: string): void;
   /** Draws a line of text, with an ellipsis after `width` pixels. `y` is its vertical centre. */
@@ -26,6 +30,19 @@ export interface LineStyle {
   readonly stroke: string;
   readonly line?: number;
   readonly dash?: boolean;
+}
+
+export interface PathStyle {
+  readonly fill?: string;
+  readonly stroke?: string;
+  readonly line?: number;
+  readonly dashes?: readonly number[];
+}
+
+export interface Group {
+  readonly kind: string;
+  readonly title?: string;
+  readonly data: Readonly<Record<string, string | undefined>>;
 }
 
 export interface TextStyle {
@@ -68,4 +85,12 @@ export const shapes = {
   leader: 'M0-5.6L1.65-1.9L5.7-1.5L2.65 1.2L3.5 5.2L0 3.1L-3.5 5.2L-2.65 1.2L-5.7-1.5L-1.65-1.9Z',
   manager: 'M0-5.4L5.4 0L0 5.4L-5.4 0ZM0-3L-3 0L0 3L3 0Z',
   lock: 'M-4-1H-3V-2.6A3 3 0 0 1 3-2.6V-1H4V5H-4ZM-1.7-1H1.7V-2.6A1.7 1.7 0 0 0-1.7-2.6Z',
+  cube: 'M0-5.8L4.7-3.2L0-.6L-4.7-3.2ZM-5.1-2.4L-.45 .2V5.7L-5.1 3ZM5.1-2.4L.45 .2V5.7L5.1 3Z',
+  fork: 'M-6-.7H-2.4L.4-4.1H3V-5.8L6-3.4L3-1V-2.7H1.1L-1.1 0L1.1 2.7H3V1L6 3.4L3 5.8V4.1H.4L-2.4 .7H-6Z',
+  globe:
+    'M-5.5 0A5.5 5.5 0 1 0 5.5 0A5.5 5.5 0 1 0-5.5 0ZM-1.7-.4Q-1.6-3 0-4.6Q1.6-3 1.7-.4ZM-1.7 .4Q-1.6 3 0 4.6Q1.6 3 1.7 .4ZM-4.7-.4Q-4.3-3.6-1.2-4.5Q-2.4-2.8-2.5-.4ZM4.7-.4Q4.3-3.6 1.2-4.5Q2.4-2.8 2.5-.4ZM-4.7 .4Q-4.3 3.6-1.2 4.5Q-2.4 2.8-2.5 .4ZM4.7 .4Q4.3 3.6 1.2 4.5Q2.4 2.8 2.5 .4Z',
+  cloud: 'M-3 3.6A2.6 2.6 0 0 1-3.2-1.5A3.3 3.3 0 0 1 3.2-1A2.3 2.3 0 0 1 3.3 3.6Z',
+  layers:
+    'M0-5.6L5.8-2.6L0 .4L-5.8-2.6ZM-5.8 0L-4.5-.7L0 1.6L4.5-.7L5.8 0L0 3ZM-5.8 2.6L-4.5 1.9L0 4.2L4.5 1.9L5.8 2.6L0 5.6Z',
+  chevron: 'M-5-1.8L-3.8-3L0 .8L3.8-3L5-1.8L0 3.2Z',
 } as const;

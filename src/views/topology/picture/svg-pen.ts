@@ -1,5 +1,5 @@
 import { controlPoint } from './draw-links';
-import type { BoxStyle, LineStyle, Pen, ShapeName, TextStyle } from './pen';
+import type { BoxStyle, Group, LineStyle, PathStyle, Pen, ShapeName, TextStyle } from './pen';
 import { shapes } from './pen';
 
 const round = (value: number): string => String(Math.round(value * 100) / 100);
@@ -7,7 +7,9 @@ const escapes: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '
 const escapeText = (text: string): string =>
   // Remove the characters that XML forbids.
   // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern must match control characters
-  text.replace(/[&<>"]/g, (sign) => escapes[sign]!).replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f]/g, '');
+  text
+    .replace(/[&<>"]/g, (sign) => escapes[sign]!)
+    .replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]/g, '');
 
 /** Draws the diagram as SVG, with the same strokes as on the screen. */
 export class SvgPen implements Pen {
@@ -47,6 +49,23 @@ export class SvgPen implements Pen {
     const half = round((y1 + y2) / 2);
     const path = `M${round(x1)} ${round(y1)}C${round(x1)} ${half} ${round(x2)} ${half} ${round(x2)} ${round(y2)}`;
     this.#add(`<path d="${path}" fill="none"${this.#outline(style)}`);
+  }
+
+  path(data: string, { fill = 'none', stroke, line = 1, dashes = [] }: PathStyle): void {
+    const outline = stroke ? this.#outline({ stroke, line }) : '';
+    const pattern = dashes.length > 0 ? ` stroke-dasharray="${dashes.join(' ')}"` : '';
+    this.#add(`<path d="${data}" fill="${fill}"${outline}${pattern}`);
+  }
+
+  group({ kind, title, data }: Group, draw: () => void): void {
+    const attributes = Object.entries(data).map(([name, value]) =>
+      value ? ` data-${name}="${escapeText(value)}"` : '',
+    );
+    this.#parts.push(`<g class="${kind}"${attributes.join('')}>`);
+    if (title) this.#parts.push(`<title>${escapeText(title)}</title>`);
+
+    draw();
+    this.#parts.push('</g>');
   }
 
   shape(name: ShapeName, x: number, y: number, size: number, color: string): void {

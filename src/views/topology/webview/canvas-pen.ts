@@ -1,5 +1,5 @@
 import { controlPoint } from '../picture/draw-links';
-import type { BoxStyle, LineStyle, Pen, ShapeName, TextStyle } from '../picture/pen';
+import type { BoxStyle, Group, LineStyle, PathStyle, Pen, ShapeName, TextStyle } from '../picture/pen';
 import { shapes } from '../picture/pen';
 
 const paths = new Map<ShapeName, Path2D>();
@@ -7,6 +7,22 @@ const dashes = [4, 3];
 const none: number[] = [];
 /** The size of the cache of truncated texts. Measuring is the slowest part of drawing. */
 const maxCachedTexts = 20_000;
+
+/** The largest canvas side, in pixels, that browsers reliably draw. */
+const maxCanvasSize = 16_000;
+
+/** Draws a picture at twice the screen's resolution, and returns it as a PNG in base64. */
+export function pngOf(picture: { width: number; height: number; draw(pen: Pen): void }, font: string): string {
+  const canvas = document.createElement('canvas');
+  const scale = Math.min(2, maxCanvasSize / Math.max(picture.width, picture.height));
+  canvas.width = Math.ceil(picture.width * scale);
+  canvas.height = Math.ceil(picture.height * scale);
+
+  const pen = new CanvasPen(canvas.getContext('2d')!, font);
+  pen.begin(scale, 0);
+  picture.draw(pen);
+  return canvas.toDataURL('image/png').replace(/^data:image\/png;base64,/, '');
+}
 
 export class CanvasPen implements Pen {
   readonly #context: CanvasRenderingContext2D;
@@ -66,6 +82,25 @@ export class CanvasPen implements Pen {
     this.#context.moveTo(x1, y1);
     this.#context.bezierCurveTo(x1, half, x2, half, x2, y2);
     this.#stroke(style);
+  }
+
+  path(data: string, { fill, stroke = 'none', line = 1, dashes: pattern = none }: PathStyle): void {
+    const context = this.#context;
+    const path = new Path2D(data);
+    if (fill) {
+      context.fillStyle = fill;
+      context.fill(path);
+    }
+    if (stroke === 'none') return;
+
+    context.strokeStyle = stroke;
+    context.lineWidth = line;
+    context.setLineDash(pattern);
+    context.stroke(path);
+  }
+
+  group(_group: Group, draw: () => void): void {
+    draw();
   }
 
   shape(name: ShapeName, x: number, y: number, size: number, color: string): void {

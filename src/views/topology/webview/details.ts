@@ -18,6 +18,7 @@ export class DetailsPane {
   readonly #actions = element<HTMLElement>('details-actions');
   readonly #facts = element<HTMLElement>('details-facts');
   readonly #stops = element<HTMLElement>('details-stops');
+  readonly #mapPart = element<HTMLElement>('details-map');
   /** The displayed content as JSON. The pane is rebuilt only on a change, to keep focus and selection. */
   #shown = '';
 
@@ -77,6 +78,27 @@ export class DetailsPane {
     this.#stops.replaceChildren();
   }
 
+  /** Shows the title of an object that only the map knows. */
+  showHeading(kind: string, title: string): void {
+    if (!this.#isNew({ kind, title })) return;
+
+    this.#kind.textContent = kind;
+    this.#title.textContent = title;
+    for (const part of [this.#actions, this.#facts, this.#stops]) part.replaceChildren();
+  }
+
+  /** Shows the selected object's connections, and keeps the focus on the same link. */
+  showMapPart(parts: readonly HTMLElement[]): void {
+    const { children } = this.#mapPart;
+    if (parts.length === children.length && parts.every((part, index) => part.isEqualNode(children.item(index))))
+      return;
+
+    const links = () => [...this.#mapPart.querySelectorAll('button')];
+    const focused = links().findIndex((link) => link.matches(':focus'));
+    this.#mapPart.replaceChildren(...parts);
+    links()[focused]?.focus();
+  }
+
   showPath(path: Path): void {
     if (!this.#isNew(path)) return;
     this.#kind.textContent = say('trace');
@@ -97,7 +119,8 @@ export class DetailsPane {
     );
   }
 
-  #isNew(content: Details | Path): boolean {
+  #isNew(content: Pick<Details, 'kind' | 'title'> | Path): boolean {
+    this.#mapPart.hidden = 'stops' in content;
     this.#pane.hidden = false;
     const text = JSON.stringify(content);
     if (text === this.#shown) return false;

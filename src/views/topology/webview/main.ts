@@ -1,6 +1,8 @@
 /** The topology's webview. It passes the host's changes to the diagram, the tables and the details pane. */
 
+import { serviceBoxID } from '../../../trials/map/connection-map';
 import { applyStrings, element, say, showOutage, showReal } from '../../webview/dom';
+import type { ServiceItem } from '../model/items';
 import { isTrouble, unpackTasks } from '../model/items';
 import { createMatcher } from '../model/query';
 import { TopologyGraph } from '../model/topology-graph';
@@ -11,7 +13,9 @@ import { DetailsPane } from './details';
 import { TopologyCanvas } from './topology-canvas';
 import '../../webview/page.css';
 import './style.css';
+import './map.css';
 import { containersText, countText } from './labels';
+import { MapView } from './map-view';
 import { Tables } from './tables';
 import { TraceForm } from './trace-form';
 
@@ -36,6 +40,9 @@ let graph = new TopologyGraph();
 let begun = false;
 let loaded = false;
 let view: View = vscode.getState()?.view ?? 'nodes';
+/** True once the user has used the page, so that it no longer changes its view by itself. */
+let isViewChosen = vscode.getState()?.view !== undefined;
+let servicesByName = new Map<string, ServiceItem>();
 let details: Details | undefined;
 let path: Path | undefined;
 let tableTimer: number | undefined;
@@ -49,7 +56,10 @@ const trouble = element<HTMLButtonElement>('trouble');
 const tableHost = element('tables');
 
 const canvas = new TopologyCanvas(() => graph);
-const tables = new Tables((key) => choose(key, false));
+const tables = new Tables(
+  (key) => choose(key, false),
+  (id) => map.selectConnection(id),
+);
 const activity = new ActivityLine(() => graph, canvas);
 const traceForm = new TraceForm({
   graph: () => graph,
@@ -66,20 +76,47 @@ const pane = new DetailsPane({
     const { left, bottom } = target.getBoundingClientRect();
     input.requestMenu(key, target, left, bottom);
   },
-  choose(key) {
-    choose(key, false);
-    input.goTo(key, false);
-  },
+  choose: reveal,
   close() {
     const had = details?.key;
+    const hadOnMap = map.selected;
     if (path) showPath(undefined);
     else choose(0, false);
-    if (had) input.goTo(had, true);
+
+    if (view === 'connections') map.stage.goTo(hadOnMap, true);
+    else if (had) input.goTo(had, true);
   },
 });
+const map = new MapView({
+  pane,
+  send,
+  chooseService(name, open) {
+    const key = servicesByName.get(name ?? '')?.key ?? 0;
+    chooseObject(key, open, 0);
+    return key !== 0;
+  },
+  menu: (target, x, y) => input.requestMenu(canvas.showing.selected, target, x, y),
+  sicknessOf: (name) => servicesByName.get(name)?.sickness,
+});
+
+/** Selects an object and scrolls to it. The map has only services, so another object switches the view. */
+function reveal(key: number): void {
+  const isService = graph.services.has(key) && !graph.isContainer(key);
+  if (!isService) isViewChosen = true;
+  if (!isService && view === 'connections') show('nodes');
+
+  choose(key, false);
+  input.goTo(key, false);
+}
 
 /** Selects an object, or nothing for 0. The host then sends its details. */
 function choose(key: number, open: boolean, on = 0): void {
+  const service = graph.services.get(key);
+  chooseObject(key, open, on);
+  map.mark(service && serviceBoxID(service.name));
+}
+
+function chooseObject(key: number, open: boolean, on: number): void {
   openDetails = open;
   if (path) showPath(undefined);
   if (key === 0) {
@@ -95,8 +132,35 @@ function choose(key: number, open: boolean, on = 0): void {
 }
 let openDetails = false;
 
+function indexServices(): void {
+  const services = [...graph.services.values()].filter(({ key }) => !graph.isContainer(key));
+  const hasNews = services.some(({ name, sickness }) => sickness !== servicesByName.get(name)?.sickness);
+
+  servicesByName = new Map(services.map((service) => [service.name, service]));
+  if (hasNews) map.drawSoon();
+}
+
+function showDetails(next: Details | undefined): void {
+  // The user may have selected an arrow while these details were on their way.
+  if (canvas.showing.selected === 0) return;
+
+  const isOther = next?.key !== details?.key;
+  details = next;
+  if (path) return;
+  if (!next) {
+    pane.hide();
+    return;
+  }
+
+  pane.showDetails(next);
+  if (isOther) map.stage.goTo(map.selected, false);
+  if (openDetails) pane.focus();
+  openDetails = false;
+}
+
 function showPath(next: Path | undefined): void {
   path = next;
+  if (next && view === 'connections') show('nodes');
   canvas.showPath(next?.stops);
   if (next) pane.showPath(next);
   else if (details) pane.showDetails(details);
@@ -107,6 +171,9 @@ function search(): void {
   const query = { text: find.value, trouble: trouble.getAttribute('aria-pressed') === 'true' };
   canvas.showing.finder = createMatcher(graph, query);
   canvas.showing.only = only.getAttribute('aria-pressed') === 'true';
+
+  const services = [...servicesByName.values()].filter(({ key }) => canvas.showing.finder?.object(key));
+  map.search({ ...query, only: canvas.showing.only, services: new Set(services.map(({ name }) => name)) });
   canvas.refresh();
   updateTablesSoon();
 }
@@ -114,7 +181,7 @@ function search(): void {
 /** Selects the next search match, in name order. */
 function findNext(): void {
   const { finder: fits } = canvas.showing;
-  if (!fits) return;
+  if (!fits || (view === 'connections' && map.findNext())) return;
   const things = [...graph.sortedNodes(), ...graph.sortedServices(), ...graph.sortedNetworks()].filter(
     ({ key }) => fits.object(key) && !graph.isContainer(key),
   );
@@ -123,8 +190,7 @@ function findNext(): void {
   const next = matches[(matches.indexOf(lastFound) + 1) % matches.length];
   if (next === undefined) return;
   lastFound = next;
-  choose(next, false);
-  input.goTo(next, false);
+  reveal(next);
 }
 
 function press(button: HTMLButtonElement): void {
@@ -148,6 +214,9 @@ function updateTables(): void {
   }
   for (const list of [graph.nodes, graph.services, graph.networks])
     for (const key of list.keys()) if (fits?.object(key) && !graph.isContainer(key)) matches++;
+  if (view === 'connections') matches = map.matchCount || matches;
+  if (view === 'table') matches += map.rows.length;
+  find.placeholder = say(view === 'connections' || isMapOnly() ? 'mapHint' : 'findHint');
   found.textContent = fits ? say('found', matches) : '';
   const count = (size: number, singular: string, many: string) => (size === 1 ? say(singular) : say(many, size));
   const sick = graph.sortedServices().filter(({ sickness }) => sickness).length;
@@ -160,17 +229,33 @@ function updateTables(): void {
     countText(graph.tasks.size - containers),
     ...(containers > 0 ? [containersText(containers)] : []),
   ].join(' · ');
-  if (view === 'table') tables.show(graph, fits, selected);
+  if (view !== 'table') return;
+
+  tables.show(graph, fits, selected);
+  tables.showConnections(map.rows);
+}
+
+const isMapOnly = (): boolean => document.body.classList.contains('map-only');
+
+function keepView(): void {
+  isViewChosen = true;
+  vscode.setState({ view });
 }
 
 function show(next: View): void {
   view = next;
-  vscode.setState({ view });
+  if (isViewChosen) vscode.setState({ view });
   for (const button of document.querySelectorAll<HTMLButtonElement>('[data-view]'))
     button.setAttribute('aria-pressed', String(button.dataset.view === view));
   const table = view === 'table';
   tableHost.hidden = !table;
-  canvas.scroller.hidden = table;
+  canvas.scroller.hidden = table || view === 'connections';
+  map.stage.scroller.hidden = view !== 'connections';
+  element('map-legend').hidden = table;
+  element('map-bar').hidden = !canvas.scroller.hidden;
+  map.draw();
+  map.revealStart();
+
   for (const id of ['smaller', 'larger', 'fit', 'svg', 'png']) element<HTMLButtonElement>(id).disabled = table;
   if (view !== 'table' && view !== 'connections' && canvas.showing.view !== view) {
     canvas.showing.view = view;
@@ -182,9 +267,11 @@ function show(next: View): void {
 }
 
 async function save(format: 'svg' | 'png'): Promise<void> {
-  if (view === 'table') show('nodes');
-  send({ kind: 'save', format, data: await canvas.save(format) });
+  if (view === 'table') show(isMapOnly() ? 'connections' : 'nodes');
+  send({ kind: 'save', format, data: view === 'connections' ? map.save(format) : await canvas.save(format) });
 }
+
+const resize = (by: -1 | 0 | 1): void => (view === 'connections' ? map.stage : canvas).resize(by);
 
 window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
   switch (data.kind) {
@@ -209,11 +296,28 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
       button.hidden = data.empty?.action === undefined;
       button.textContent = data.empty?.action?.title ?? '';
       document.body.classList.toggle('empty', data.empty !== undefined);
+      document.body.classList.toggle('map-only', data.isMapOnly === true);
+      servicesByName.clear();
+      map.begin();
+      if (data.isMapOnly && view !== 'table') show('connections');
       search();
       break;
     }
+    case 'connections':
+      map.receive(data.start, data.connections);
+      break;
+    case 'map':
+      map.show(data.state, data.services);
+      updateTablesSoon();
+      break;
+    case 'view':
+      if (data.isDefault && isViewChosen) break;
+      isViewChosen ||= !data.isDefault;
+      show(data.view);
+      break;
     case 'things':
       graph.updateObjects(data);
+      indexServices();
       send({ kind: 'taken' });
       if (canvas.showing.finder) search();
       canvas.refresh();
@@ -242,14 +346,7 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
       showOutage(data.text, data.action && { title: data.action.title, run: () => send({ kind: 'diagnose' }) });
       break;
     case 'details':
-      details = data.details;
-      if (!details) {
-        if (!path) pane.hide();
-      } else if (!path) {
-        pane.showDetails(details);
-        if (openDetails) pane.focus();
-        openDetails = false;
-      }
+      showDetails(data.details);
       break;
     case 'menu':
       input.openMenu(data.key, data.context);
@@ -260,8 +357,7 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
       break;
     case 'select':
       if (view === 'table') show('nodes');
-      choose(data.key, false);
-      input.goTo(data.key, false);
+      reveal(data.key);
       break;
     case 'told':
       // A path traced at another moment isn't valid for this moment.
@@ -276,6 +372,7 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
   }
 });
 
+for (const type of ['click', 'keydown']) document.addEventListener(type, keepView, { capture: true, once: true });
 find.addEventListener('input', search);
 find.addEventListener('keydown', (event) => {
   if (event.key === 'Enter') findNext();
@@ -284,9 +381,9 @@ only.addEventListener('click', () => press(only));
 trouble.addEventListener('click', () => press(trouble));
 for (const button of document.querySelectorAll<HTMLButtonElement>('[data-view]'))
   button.addEventListener('click', () => show(button.dataset.view as View));
-element('smaller').addEventListener('click', () => canvas.resize(-1));
-element('larger').addEventListener('click', () => canvas.resize(1));
-element('fit').addEventListener('click', () => canvas.resize(0));
+element('smaller').addEventListener('click', () => resize(-1));
+element('larger').addEventListener('click', () => resize(1));
+element('fit').addEventListener('click', () => resize(0));
 element('svg').addEventListener('click', () => void save('svg'));
 element('png').addEventListener('click', () => void save('png'));
 element('empty')

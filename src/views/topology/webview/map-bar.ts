@@ -72,6 +72,7 @@ export class MapBar {
     }
 
     const seconds = Math.max(0, Math.floor((Date.now() - copiedAt) / 1_000));
-    this.#age.textContent = seconds < 120 ? say('copiedSeconds', seconds) : say('copiedMinutes', Math.floor(seconds / 60));
+    this.#age.textContent =
+      seconds < 120 ? say('copiedSeconds', seconds) : say('copiedMinutes', Math.floor(seconds / 60));
   }
 }

@@ -27,13 +27,15 @@ const restOf = ({ length }: readonly unknown[]): HTMLElement[] =>
   length > mostItems ? [make('p', '', say('moreConnections', length - mostItems))] : [];
 
 export function connectionDetails(connections: readonly ShownConnection[], hasFiles: boolean): HTMLElement[] {
-  const sections = worstFirst(connections, statusOf).slice(0, mostItems).map((connection) => {
-    const section = make('section');
-    if (connections.length > 1) section.append(make('h3', '', connection.title));
+  const sections = worstFirst(connections, statusOf)
+    .slice(0, mostItems)
+    .map((connection) => {
+      const section = make('section');
+      if (connections.length > 1) section.append(make('h3', '', connection.title));
 
-    section.append(statusBadge(statusOf(connection)), factsOf(connection, hasFiles));
-    return section;
-  });
+      section.append(statusBadge(statusOf(connection)), factsOf(connection, hasFiles));
+      return section;
+    });
 
   return [...sections, ...restOf(connections)];
 }
@@ -81,7 +83,11 @@ export function boxDetails({ boxes, arrows }: ConnectionMap, { id, kind }: Box):
     }
 
     const section = make('section', title);
-    section.append(make('h3', '', say(title)), own.length > 0 ? list : make('p', '', say('noneDeclared')), ...restOf(own));
+    section.append(
+      make('h3', '', say(title)),
+      own.length > 0 ? list : make('p', '', say('noneDeclared')),
+      ...restOf(own),
+    );
     return section;
   };
 

@@ -94,7 +94,10 @@ export class MapStage {
     const own = item.getBoundingClientRect();
     const view = this.scroller.getBoundingClientRect();
     const beyond = (start: number, end: number) => (start < 0 ? start - 60 : Number(end > 0) * (end + 110));
-    this.scroller.scrollBy(beyond(own.left - view.left, own.right - view.right), beyond(own.top - view.top, own.bottom - view.bottom));
+    this.scroller.scrollBy(
+      beyond(own.left - view.left, own.right - view.right),
+      beyond(own.top - view.top, own.bottom - view.bottom),
+    );
   }
 
   #makeCurrent(item: SVGElement, focus: boolean): void {
@@ -152,8 +155,16 @@ export class MapStage {
     const zoom = zoomKeys[key];
 
     if (direction) this.goTo(this.#neighbour(event.target as Element, direction), true);
-    else if (key === 'Home') this.goTo(this.#best(({ x, y }) => x + y), true);
-    else if (key === 'End') this.goTo(this.#best(({ x, y }) => -x - y), true);
+    else if (key === 'Home')
+      this.goTo(
+        this.#best(({ x, y }) => x + y),
+        true,
+      );
+    else if (key === 'End')
+      this.goTo(
+        this.#best(({ x, y }) => -x - y),
+        true,
+      );
     else if (key === 'Enter' || key === ' ') this.#options.activate(idAt(event), true);
     else if (key === 'Escape') this.#options.activate(undefined, true);
     else if (zoom !== undefined) this.resize(zoom);

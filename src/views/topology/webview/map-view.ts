@@ -75,7 +75,8 @@ export class MapView {
       this.#theme = readTheme();
       this.drawSoon();
     });
-    for (const node of [document.documentElement, document.body]) themes.observe(node, { attributeFilter: ['style', 'class'] });
+    for (const node of [document.documentElement, document.body])
+      themes.observe(node, { attributeFilter: ['style', 'class'] });
     window.addEventListener('resize', () => this.drawSoon());
 
     element('details-map').addEventListener('click', ({ target }) => {
@@ -97,7 +98,10 @@ export class MapView {
   get rows(): ShownConnection[] {
     const model = this.#model;
     const matches = model.matches();
-    return worstFirst(matches ? model.connectionsOf(partAround(model.whole, matches).arrows) : model.connections, statusOf);
+    return worstFirst(
+      matches ? model.connectionsOf(partAround(model.whole, matches).arrows) : model.connections,
+      statusOf,
+    );
   }
 
   /** Forgets the map of another swarm. */

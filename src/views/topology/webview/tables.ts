@@ -1,11 +1,13 @@
 /** Shows the topology's objects as text tables, in sync with the diagram. */
 
+import { statusOf } from '../../../trials/map/connection-map';
 import { element, make, say } from '../../webview/dom';
 import type { TaskItem } from '../model/items';
 import { isStandalone } from '../model/items';
 import type { SearchMatcher } from '../model/query';
 import type { TopologyGraph } from '../model/topology-graph';
 import { stateText } from '../picture/draw-tasks';
+import type { ShownConnection } from '../protocol';
 import { nodeStateText, reservedText, roleText, taskAddressTexts, taskSetText } from './labels';
 
 const pageSize = 100;
@@ -36,8 +38,8 @@ class Table {
     head.append(row);
     this.node.append(this.#caption, head, this.#body);
     this.#body.addEventListener('click', (event) => {
-      const key = Number((event.target as HTMLElement).closest('button')?.dataset.key);
-      if (key) choose(key);
+      const key = (event.target as HTMLElement).closest('button')?.dataset.key;
+      if (key) choose(Number(key));
     });
   }
 
@@ -67,19 +69,21 @@ class Table {
   }
 }
 
-/** The tables of nodes, services, networks and tasks, filtered by the search. */
+/** The tables of connections, nodes, services, networks and tasks, filtered by the search. */
 export class Tables {
   readonly #place = element<HTMLElement>('tables');
   readonly #choose: (key: number) => void;
+  readonly #chooseConnection: (id: number) => void;
   readonly #pager = make('nav');
   readonly #range = make('span');
   readonly #before = make('button');
   readonly #after = make('button');
-  #tables: Record<'nodes' | 'services' | 'networks' | 'containers' | 'tasks', Table> | undefined;
+  #tables: Record<'connections' | 'nodes' | 'services' | 'networks' | 'containers' | 'tasks', Table> | undefined;
   #page = 0;
   #again = (): void => {};
 
-  constructor(choose: (key: number) => void) {
+  constructor(choose: (key: number) => void, chooseConnection: (id: number) => void) {
+    this.#chooseConnection = chooseConnection;
     this.#choose = choose;
     for (const [button, by] of [
       [this.#before, -1],
@@ -98,6 +102,25 @@ export class Tables {
     this.#tables = undefined;
     this.#page = 0;
     this.#place.replaceChildren();
+  }
+
+  showConnections(connections: readonly ShownConnection[]): void {
+    this.#tables ??= this.#make();
+    const rows = connections
+      .slice(0, 1_000)
+      .map((connection) => [
+        { text: connection.title, key: connection.id },
+        { text: say(statusOf(connection)) },
+        { text: connection.cause ?? '' },
+        { text: connection.fix ?? '' },
+      ]);
+
+    const { length } = connections;
+    this.#tables.connections.show(
+      rows,
+      rows.length < length ? say('rows', 1, rows.length, length) : String(length),
+      -1,
+    );
   }
 
   show(graph: TopologyGraph, finder: SearchMatcher | undefined, selected: number): void {
@@ -205,7 +228,15 @@ export class Tables {
 
   #make() {
     const table = (title: string, columns: readonly string[]) => new Table(say(title), columns, this.#choose);
+    const connections = new Table(
+      say('viewConnections'),
+      ['connection', 'result', 'cause', 'fix'],
+      this.#chooseConnection,
+    );
+    connections.node.className = 'connections';
+
     const tables = {
+      connections,
       nodes: table('viewNodes', ['name', 'role', 'state', 'addresses', 'tasksTitle', 'reserved']),
       services: table('services', ['name', 'replicas', 'image', 'viewNetworks', 'ports']),
       networks: table('viewNetworks', ['name', 'driver', 'subnet', 'services']),
@@ -217,7 +248,7 @@ export class Tables {
     this.#pager.setAttribute('aria-label', say('tasksTitle'));
     this.#pager.replaceChildren(this.#before, this.#range, this.#after);
     const { nodes, services, networks, tasks, containers } = tables;
-    const all = [nodes, services, networks, containers, tasks].map(({ node }) => node);
+    const all = [connections, nodes, services, networks, containers, tasks].map(({ node }) => node);
     this.#place.replaceChildren(...all, this.#pager);
     return tables;
   }
