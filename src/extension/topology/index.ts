@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
+import { views } from '../../views/topology/protocol';
 import type { App } from '../app';
 import { registerAll } from '../commands/command';
 import { oneTab } from '../ui/one-tab';
@@ -18,6 +19,8 @@ export function registerTopology(app: App): void {
         const isBeside = input.flag('beside');
         if (isBeside) await splitEditors();
         const panel = tab.show(isBeside);
+        const view = views.find((name) => name === input.text('view'));
+        if (view) panel.showView(view);
         if (input.row) panel.select(input.row.id);
         if (isBeside) await Promise.race([panel.shown, new Promise((late) => setTimeout(late, showTimeout))]);
       },

@@ -1,11 +1,5 @@
+import type { MapOffer } from '../../views/topology/host';
 import type { App } from '../app';
-
-/** A note above the topology's map, with a button. */
-export interface MapOffer {
-  readonly note: string;
-  readonly title: string;
-  run(): unknown;
-}
 
 const offers = new WeakMap<App, MapOffer | undefined>();
 const listeners = new Set<() => void>();

@@ -4,7 +4,7 @@ import { TreeElement } from '../../views/model/rows/row-tree';
 import { viewTitleMarks } from '../../views/model/status';
 import { dropCommands, emptyStateOf, TopologyHost } from '../../views/topology/host';
 import { topologyHtml } from '../../views/topology/html';
-import type { Action, FromPage, ToPage } from '../../views/topology/protocol';
+import type { Action, FromPage, ToPage, View } from '../../views/topology/protocol';
 import { readFromPage } from '../../views/topology/protocol';
 import type { App } from '../app';
 import { changesSwarm } from '../manifest/commands';
@@ -12,6 +12,7 @@ import { showError } from '../ui/errors';
 import { setTabIcon } from '../ui/older-editors';
 import { showPage } from '../ui/webview-page';
 import { attachNetwork } from './attach';
+import { mapOfferOf, onDidChangeMapOffer } from './map-offer';
 import { savePicture } from './save';
 
 const colorSchemesKey = 'swarmscope.topology.liveries';
@@ -45,6 +46,10 @@ export class TopologyPanel implements vscode.Disposable {
       },
       post: (message) => this.post(message),
       offer: (actions) => this.#offer(actions),
+      openDeclaration: (connection) => vscode.commands.executeCommand('swarmscope.openPlace', { connection }),
+      get mapOffer() {
+        return mapOfferOf(app);
+      },
       colorSchemes: workspaceState.get(colorSchemesKey),
       saveColorSchemes: (colorSchemes) => void workspaceState.update(colorSchemesKey, colorSchemes),
     });
@@ -55,6 +60,7 @@ export class TopologyPanel implements vscode.Disposable {
       this.#host,
       webview.onDidReceiveMessage((message) => this.#receive(message)),
       panel.onDidChangeViewState(() => this.#host.sendSoon()),
+      onDidChangeMapOffer(() => this.#host.sendSoon()),
       panel.onDidDispose(() => this.dispose()),
       { dispose: app.model.onDidChange(() => this.#updateTitle()) },
     ];
@@ -70,6 +76,10 @@ export class TopologyPanel implements vscode.Disposable {
   /** Selects the object with this ID in the topology, as soon as the page has it. */
   select(id: string): void {
     this.#host.select(id);
+  }
+
+  showView(view: View): void {
+    void this.shown.then(() => this.post({ kind: 'view', view }));
   }
 
   dispose(): void {

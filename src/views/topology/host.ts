@@ -1,4 +1,6 @@
 import { EngineApiError } from '../../client/transport';
+import { stackOf } from '../../diagnosis/observation';
+import type { TriedConnection } from '../../trials/connections/connection';
 import { outageTexts } from '../model/connection';
 import { t } from '../model/l10n';
 import { menuContext } from '../model/rows/menu-row';
@@ -6,6 +8,7 @@ import type { Row } from '../model/rows/rows';
 import type { ViewContext } from '../view-context';
 import { ContainerFeed } from './container-feed';
 import { detailsOf } from './details';
+import { MapHost } from './map/map-host';
 import { ColorSchemes } from './model/color-schemes';
 import { Feed } from './model/feed';
 import { Keys } from './model/keys';
@@ -28,6 +31,13 @@ export const dropCommands: Readonly<Record<Drop, string>> = {
   drain: 'drainNode',
 };
 
+/** A note below the map, with a button. */
+export interface MapOffer {
+  readonly note: string;
+  readonly title: string;
+  run(): unknown;
+}
+
 /** The environment that displays the topology's webview: an editor tab, or a part of the website. */
 export interface TopologyEnvironment {
   readonly visible: boolean;
@@ -37,6 +47,9 @@ export interface TopologyEnvironment {
   /** The services' colours, as saved in the last session. */
   readonly colorSchemes: unknown;
   saveColorSchemes(colorSchemes: unknown): void;
+  /** Opens the line that declares a connection. The website has no files. */
+  openDeclaration?(connection: TriedConnection): PromiseLike<unknown>;
+  readonly mapOffer?: MapOffer | undefined;
 }
 
 /**
@@ -50,7 +63,11 @@ export class TopologyHost {
   readonly #colorSchemes: ColorSchemes;
   readonly #feed: Feed;
   readonly #containers: ContainerFeed;
+  readonly #map = new MapHost((message) => this.#environment.post(message));
   readonly #stop: () => void;
+  readonly #stopMap: () => void;
+  /** True once it is known whether the topology opens with the map. */
+  #isViewDecided = false;
   #ready = false;
   /** The number of messages that the webview hasn't acknowledged yet. */
   #inFlight = 0;
@@ -72,6 +89,7 @@ export class TopologyHost {
     this.#colorSchemes = new ColorSchemes(environment.colorSchemes);
     this.#feed = new Feed(model, this.#keys, this.#colorSchemes);
     this.#containers = new ContainerFeed(model, this.#keys);
+    this.#stopMap = context.connections.onDidChange(() => this.sendSoon());
     this.#stop = model.onDidChange((change) => {
       // The webview's data belongs to another cluster or time, so force the webview to reset.
       if (model.state === 'starting') this.#began = '';
@@ -83,6 +101,8 @@ export class TopologyHost {
   dispose(): void {
     clearTimeout(this.#timer);
     this.#stop();
+    this.#stopMap();
+    this.#map.dispose();
   }
 
   /** Returns the tree row of an object in the diagram. */
@@ -135,6 +155,14 @@ export class TopologyHost {
         if (row) this.#environment.post({ kind: 'menu', key: message.key, context: menuContext(row) });
         break;
       }
+      case 'declaration': {
+        const connection = this.#map.connection(message.id);
+        if (connection) await this.#environment.openDeclaration?.(connection);
+        break;
+      }
+      case 'mapAction':
+        await this.#environment.mapOffer?.run();
+        break;
       case 'trace':
         await this.#trace(message.from, message.question);
         break;
@@ -147,6 +175,7 @@ export class TopologyHost {
     this.#resetIfNeeded();
     this.#sendMoment();
     this.#sendOutage();
+    this.#sendMap();
     while (this.#inFlight < maxInFlight) {
       const message = this.#containers.next(!this.#feed.isEmpty) ?? this.#feed.next(objectsPerMessage);
       if (!message) break;
@@ -168,6 +197,28 @@ export class TopologyHost {
     if (moment === this.#moment) return;
     this.#moment = moment;
     this.#environment.post({ kind: 'moment', played: playing });
+  }
+
+  #sendMap(): void {
+    const { connections, model } = this.#context;
+    const { status, tried, note } = connections.state;
+    const { mapOffer, openDeclaration } = this.#environment;
+    const { services } = model.objects;
+
+    if (!this.#isViewDecided && tried.length > 0)
+      this.#environment.post({ kind: 'view', view: 'connections', isDefault: true });
+    this.#isViewDecided ||= tried.length > 0 || (status === 'current' && services.size > 0);
+
+    const drawn = tried.length > 0 ? [...services.values()] : [];
+    this.#map.show({
+      connections: tried,
+      services: drawn.map((service) => ({ name: service.Spec.Name, stack: stackOf(service) })),
+      note: [note, mapOffer?.note].filter(Boolean).join(' '),
+      actions: mapOffer && [{ id: 'offer', title: mapOffer.title }],
+      isOld: status === 'outdated' || status === 'failed',
+      isPending: status === 'unknown',
+      hasNoFiles: openDeclaration === undefined,
+    });
   }
 
   #sendOutage(): void {
@@ -194,6 +245,8 @@ export class TopologyHost {
       traces: model.simulated,
       ...(empty && { empty }),
     });
+    this.#isViewDecided = false;
+    this.#map.dispose();
     this.#containers.begin();
     this.#feed.begin();
   }

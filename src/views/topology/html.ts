@@ -59,7 +59,6 @@ ${icon('smaller', 'smaller', drawings.smaller)}${icon('larger', 'larger', drawin
 <section id="map-bar" data-label="result" hidden>
 <p id="map-empty" role="status"></p>
 <div id="map-legend" role="group" data-label="legend"></div>
-<p id="map-age"></p>
 <div id="map-note" role="status" hidden></div>
 </section>
 <footer><strong id="real" hidden></strong><span id="counts"></span><span id="story" role="status"></span></footer>

@@ -80,8 +80,6 @@ export interface MapState {
   readonly isOld?: boolean | undefined;
   /** True while the first results are on their way. */
   readonly isPending?: boolean | undefined;
-  /** The time at which a real swarm was copied, as `Date.now()` gives it. */
-  readonly copiedAt?: number | undefined;
   /** A stack that doesn't fold by itself. */
   readonly openStack?: string | undefined;
   /** True if the host can't open the line that declares a connection. */

@@ -27,7 +27,7 @@ export function mapStrings(): Record<string, string> {
     remark: t('Note'),
     fix: t('Fix'),
     declaredAt: t('Declared in'),
-    declaration: t('{0} of {1}', '{0}', '{1}'),
+    declaration: t('{0} of the service {1}', '{0}', '{1}'),
     needs: t('Needs'),
     neededBy: t('Needed by'),
     noneDeclared: t('No connection is declared.'),
@@ -37,8 +37,6 @@ export function mapStrings(): Record<string, string> {
     ),
     noMatches: t('No connection matches the filter.'),
     tryingConnections: t('Trying the connections…'),
-    copiedSeconds: t('These results come from a copy of the swarm, made {0} s ago.', '{0}'),
-    copiedMinutes: t('These results come from a copy of the swarm, made {0} min ago.', '{0}'),
     mapHint: t('Find: db, 5432, fails…'),
     mapHelp: t(
       'Use the arrow keys to move between services and connections, Enter to show details or to fold and unfold a stack, and Escape to close the details. The Table view shows the same as text.',

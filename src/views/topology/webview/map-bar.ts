@@ -13,7 +13,6 @@ import { parseSvg } from './map-stage';
 
 export class MapBar {
   readonly #note = element('map-note');
-  readonly #age = element('map-age');
   readonly #buttons = new Map(arrowStatuses.map((status) => [status, make('button')]));
   readonly #run: (action: string) => void;
   #state: MapState = {};
@@ -27,19 +26,12 @@ export class MapBar {
       button.addEventListener('click', () => filter(status));
       element('map-legend').append(button);
     }
-    setInterval(() => this.#showAge(), 1_000);
-  }
-
-  /** The text that an exported picture needs, so that it claims no more than the screen. */
-  get caveat(): string {
-    return [this.#state.isOld && this.#state.note, this.#age.textContent].filter(Boolean).join(' ');
   }
 
   showState(state: MapState): void {
     const { note = '', actions = [], isOld = false } = state;
     const isSame = note === this.#state.note && JSON.stringify(state.actions) === JSON.stringify(this.#state.actions);
     this.#state = state;
-    this.#showAge();
     this.#note.classList.toggle('old', isOld);
     if (isSame) return;
 
@@ -62,17 +54,5 @@ export class MapBar {
       button.setAttribute('aria-pressed', String(status === chosen));
       button.replaceChildren(sample, `${say(status)} `, make('strong', '', String(count)));
     }
-  }
-
-  #showAge(): void {
-    const { copiedAt } = this.#state;
-    if (copiedAt === undefined) {
-      this.#age.textContent = '';
-      return;
-    }
-
-    const seconds = Math.max(0, Math.floor((Date.now() - copiedAt) / 1_000));
-    this.#age.textContent =
-      seconds < 120 ? say('copiedSeconds', seconds) : say('copiedMinutes', Math.floor(seconds / 60));
   }
 }

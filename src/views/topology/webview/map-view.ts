@@ -34,6 +34,8 @@ export interface MapViewOptions {
 
 /** Changes of the swarm and of the window's size within this many milliseconds cause one drawing. */
 const drawDelay = 150;
+/** New results often follow within this many milliseconds, so the map would only flicker if it faded at once. */
+const fadeDelay = 600;
 
 export class MapView {
   readonly #options: MapViewOptions;
@@ -66,6 +68,7 @@ export class MapView {
   #selected: string | undefined;
   #hasHostDetails = false;
   #hasBegun = false;
+  #fadeTimer: number | undefined;
   #timer: number | undefined;
 
   constructor(options: MapViewOptions) {
@@ -117,6 +120,13 @@ export class MapView {
   }
 
   show(state: MapState, services?: readonly MapService[]): void {
+    clearTimeout(this.#fadeTimer);
+    if (state.isOld && !this.#state.isOld && !services)
+      this.#fadeTimer = window.setTimeout(() => this.#apply(state), fadeDelay);
+    else this.#apply(state, services);
+  }
+
+  #apply(state: MapState, services?: readonly MapService[]): void {
     const isFirst = this.#model.connections.length === 0;
     this.#state = state;
     this.#model.openStack = state.openStack;
@@ -182,7 +192,7 @@ export class MapView {
   /** Exports the whole map: SVG as text, or PNG as base64. */
   save(format: 'svg' | 'png'): string {
     const scene = { ...this.#scene(), foldable: new Set<string>() };
-    const picture = mapPicture(scene, this.#bar.caveat);
+    const picture = mapPicture(scene, this.#state.note);
     const { font } = this.#theme;
     return format === 'svg' ? pictureSvg(picture, say('viewConnections'), font) : pngOf(picture, font);
   }
