@@ -94,7 +94,9 @@ export default async function test(swarm, step, workbench) {
         return undefined;
       }, 'a plan that stays current');
       await workbench.shot('connections-light');
-      await broken.locator('a', { hasText: 'Ask DNS' }).first().click();
+      await broken.getByText('Ask DNS').first().click();
+      await broken.getByText('After this deployment, db doesn’t resolve').first().waitFor();
+      await broken.getByText('Compare with the swarm as it runs now').first().click();
       await workbench.until(
         async () => (await (await workbench.webview('#name')).locator('#name').inputValue()) === 'db',
         'the question in the DNS panel',

@@ -54,12 +54,15 @@ export class StackDiagnostics implements vscode.Disposable {
    */
   readonly #turns = new Map<string, symbol>();
   readonly #subscriptions: vscode.Disposable[];
+  readonly #changed = new vscode.EventEmitter<void>();
+  readonly onDidChange = this.#changed.event;
 
   constructor(app: App, documents: StackDocuments) {
     this.#app = app;
     this.#documents = documents;
     this.#subscriptions = [
       this.#collection,
+      this.#changed,
       vscode.workspace.onDidOpenTextDocument((document) => this.#schedule(document, 0)),
       vscode.workspace.onDidChangeTextDocument(({ document }) => this.#schedule(document, typingDelay)),
       vscode.workspace.onDidCloseTextDocument((document) => this.#forget(document.uri)),
@@ -85,6 +88,14 @@ export class StackDiagnostics implements vscode.Disposable {
     return known.offers.filter((offer) => offer.range.intersection(range));
   }
 
+  /** Returns the findings that are underlined as errors or warnings. A merged duplicate has no underline. */
+  underlinedIn(file: vscode.Uri): readonly FixOffer[] {
+    const offers = this.#offers.get(file.toString())?.offers ?? [];
+    return offers.filter(
+      ({ diagnostic, range }) => diagnostic.severity <= severities.warning && diagnostic.range.isEqual(range),
+    );
+  }
+
   dispose(): void {
     for (const timer of this.#timers.values()) clearTimeout(timer);
     for (const subscription of [...this.#subscriptions, ...this.#watches.values()]) subscription.dispose();
@@ -108,7 +119,7 @@ export class StackDiagnostics implements vscode.Disposable {
   #forget(uri: vscode.Uri): void {
     clearTimeout(this.#timers.get(uri.toString()));
     this.#timers.delete(uri.toString());
-    this.#offers.delete(uri.toString());
+    if (this.#offers.delete(uri.toString())) this.#changed.fire();
     this.#watches.get(uri.toString())?.dispose();
     this.#watches.delete(uri.toString());
     this.#turns.delete(uri.toString());
@@ -174,6 +185,7 @@ export class StackDiagnostics implements vscode.Disposable {
     });
     this.#offers.set(document.uri.toString(), { version: document.version, offers });
     this.#collection.set(document.uri, [...new Set(offers.map(({ diagnostic }) => diagnostic))]);
+    this.#changed.fire();
   }
 
   #toEditor(document: vscode.TextDocument, finding: Diagnostic): vscode.Diagnostic {

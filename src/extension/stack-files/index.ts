@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import type { App } from '../app';
+import { registerPreview } from '../preview';
 import { StackDiagnostics } from './diagnostics';
 import { StackDocuments } from './documents';
 import { StackLanguage } from './language';
@@ -25,6 +26,7 @@ export function registerStackFiles(app: App): StackDocuments {
   const documents = new StackDocuments(names, variables, projects, () => app.model.objects.services.values());
   const diagnostics = new StackDiagnostics(app, documents);
   registerPages(context);
+  registerPreview(app, documents, diagnostics);
   context.subscriptions.push(
     diagnostics,
     projects,

@@ -58,7 +58,7 @@ async function chooseDeclared(names: string[], file: vscode.Uri, call: StackCall
 }
 
 /** Returns a file, after the base file beside it if it is an override. */
-async function withBase(file: vscode.Uri): Promise<StackOrigin['files']> {
+export async function withBase(file: vscode.Uri): Promise<StackOrigin['files']> {
   const beside = (name: string) => vscode.Uri.joinPath(file, '..', name);
   const read = (name: string) => readerFor(file)(pathOfUri(beside(name))).then(decodeTextFile);
   const loaded = await loadFile(file, {}).catch(() => undefined);

@@ -2,7 +2,7 @@ import type { Service } from '../../api';
 import { closestSpelling } from '../../formats/spelling';
 import { quoteIfNeeded } from '../../formats/words';
 import type { ComposeConfig } from '../../stack/compose/types';
-import { scopedName } from '../../stack/convert/namespace';
+import { scopedName, shortName } from '../../stack/convert/namespace';
 
 /** A service of another stack on a shared network. */
 export interface Neighbour {
@@ -27,6 +27,7 @@ export function missedNeighbours(
     const name = Object.keys(services).find((key) => scopedName(stack, key) === service);
     const joined = Object.keys(services[name ?? '']?.networks ?? {}).find((key) => networks[key]?.external);
     if (host === undefined || joined === undefined) return [];
+    if (Object.hasOwn(services, shortName(stack, host))) return [];
     // Short names resemble each other by chance, so they aren't checked for typos.
     if (host.length > 3 && closestSpelling(host, Object.keys(services)) !== undefined) return [];
     return [[host, { host, network: networks[joined]?.name ?? joined }] as const];

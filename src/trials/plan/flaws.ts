@@ -91,7 +91,7 @@ export function withFlaws(
     const ofServers = (broken.leadsTo ?? []).flatMap(about).filter(({ code }) => code === 'shared-name');
     return withPlace(
       broken,
-      [...about(broken.service), ...ofServers].filter((flaw) => reports(flaw, broken)),
+      [...about(broken.service), ...ofServers].filter((flaw) => reportsConnection(flaw, broken)),
     );
   });
   const connectionChanges = tried.connectionChanges?.map((change) => {
@@ -146,8 +146,10 @@ const isAboutHost = (flaw: Diagnostic, host: string): boolean =>
   flaw.host !== undefined && bareName(flaw.host.toLowerCase()) === bareName(host.toLowerCase());
 
 /** True if a finding of `check` reports the same problem as a broken connection. */
-const reports = (flaw: Diagnostic, { codes, kind, host }: BrokenConnection): boolean =>
-  codes.includes(flaw.code) && (kind === 'port' || kind === 'route' || isAboutHost(flaw, host));
+export const reportsConnection = (
+  flaw: Diagnostic,
+  { codes, kind, host }: Pick<BrokenConnection, 'codes' | 'kind' | 'host'>,
+): boolean => codes.includes(flaw.code) && (kind === 'port' || kind === 'route' || isAboutHost(flaw, host));
 
 /** True if the deployment brings in an error that stops a real task, although the simulated task runs. */
 function stopsTask({ code }: Diagnostic, name: string, { services = [], rollouts }: Plan): boolean {

@@ -8,6 +8,7 @@ import { shortName } from '../../stack/convert/namespace';
 import type { ResolveImage, StackHost } from '../../stack/deploy/deploy';
 import { wordsFor } from '../change/result';
 import type { Rollout } from '../copy/rollout';
+import type { TrialCluster } from '../copy/trial-cluster';
 import type { WaitingTask } from '../copy/waiting-tasks';
 import type { LeftData } from '../data/left-data';
 import type { Examples, MissingInputs } from '../fitting/complete-stack';
@@ -19,7 +20,9 @@ import type { ObjectChange } from './changes';
 import type { PlannedConnections } from './connections';
 import type { Doubt } from './doubts';
 import type { Guess } from './guesses';
+import type { PlannedLookup } from './lookups';
 import type { LostName } from './names';
+import type { MountedLine } from './places';
 import type { RegistryAnswers } from './registry';
 import type { ServicePlan } from './services';
 import type { TriedStack } from './try-stacks';
@@ -80,6 +83,9 @@ export interface Plan extends PlannedConnections {
   readonly doubts: readonly string[];
   /** The unchecked assumptions with their kinds and services. Those specific to this deployment come first. */
   readonly notChecked?: readonly Doubt<string>[];
+  /** The answers of *Ask DNS* and the targets of links, for the editor's page. */
+  readonly lookups?: readonly PlannedLookup[];
+  readonly mountedLines?: readonly MountedLine[];
 }
 
 export interface PlanWarning {
@@ -162,6 +168,8 @@ export interface PlanOptions {
   readonly missing?: MissingInputs;
   /** The values and files that were invented while reading the files. */
   readonly examples?: Examples;
+  /** Examines the copy of the swarm in its planned state. If the trial is repeated, the last call counts. */
+  readonly afterTrial?: ((trial: TrialCluster, plans: readonly Plan[]) => Promise<void>) | undefined;
 }
 
 const maxNeighbours = 10;
@@ -231,7 +239,8 @@ async function withUnsetVariables(plan: Plan, options: PlanOptions): Promise<Pla
   const lost = cluster ? lostValues(cluster, loaded, stack, env) : [];
   const warnings = lost.map(({ code, services, message }) => ({ code, services, message: words(message) }));
 
-  const refusalOf = async (other: LoadedStack) => (await tryStacks([{ ...options, loaded: other }]))[0]?.plan.refusal;
+  const refusalOf = async (other: LoadedStack) =>
+    (await tryStacks([{ ...options, loaded: other, afterTrial: undefined }]))[0]?.plan.refusal;
   const cause = plan.refusal && (await variablesCausingRefusal(plan.refusal, loaded, env, refusalOf));
 
   return {

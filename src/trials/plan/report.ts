@@ -4,7 +4,7 @@ import type { Plan } from './plan';
 import { outagesOf, planSucceeds } from './verdict';
 
 /** Removes the fields that only maps and pages need. */
-export function withoutPageData({ compared: _, ...plan }: Plan): Plan {
+export function withoutPageData({ compared: _, lookups: __, mountedLines: ___, ...plan }: Plan): Plan {
   return plan.withExamples ? { ...plan, withExamples: withoutPageData(plan.withExamples) } : plan;
 }
 

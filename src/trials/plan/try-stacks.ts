@@ -123,6 +123,11 @@ async function deployTogether(
       }),
     );
     const results = await tryChange(trial, { ...shared, ...known, snapshot: shared.cluster }, parts);
+    if (!signal?.aborted)
+      await shared.afterTrial?.(
+        trial,
+        results.map(({ plan }) => plan),
+      );
 
     return inputs.map(({ options, hidden }, index) => {
       const result = results[index]!;

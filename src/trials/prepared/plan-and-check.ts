@@ -2,6 +2,9 @@ import { checkStacks, readContents } from '../../stack/checks';
 import { SourceDocument } from '../../stack/yaml/source';
 import { wordsFor } from '../change/result';
 import { newErrors, withFlaws } from '../plan/flaws';
+import type { PlannedLookup } from '../plan/lookups';
+import { plannedLookups } from '../plan/lookups';
+import { withPlaces } from '../plan/places';
 import type { Plan, PlanOptions } from '../plan/plan';
 import { planStack } from '../plan/plan';
 
@@ -15,10 +18,17 @@ export async function planAndCheck(given: PlanOptions, ignore: readonly string[]
   const options = { ...given, loaded: { ...given.loaded, sources } };
 
   const { stack, loaded, cluster, read, signal } = options;
-  const plan = await planStack(options);
+  let lookups: PlannedLookup[] | undefined;
+  const plan = await planStack({
+    ...options,
+    async afterTrial(trial, [tried]) {
+      lookups = tried && (await plannedLookups(trial, tried));
+    },
+  });
   if (signal?.aborted) return plan;
 
   const contents = await readContents(loaded, read);
   const found = checkStacks([{ stack: loaded, name: stack }], { cluster, contents, ignore });
-  return withFlaws(plan, loaded, found, wordsFor(options), newErrors(found, options, cluster));
+  const checked = withFlaws(plan, loaded, found, wordsFor(options), newErrors(found, options, cluster));
+  return withPlaces({ ...checked, lookups }, options);
 }

@@ -1,6 +1,13 @@
 // The connections of stack files, for `swarmscope connections` and the editor's preview.
 import { scopedName } from '../../stack/convert/namespace';
 import type { TriedConnection } from '../connections/connection';
+import { connectionKey } from '../connections/connection';
+import { CopyView } from '../connections/copy-view';
+import { withoutInventedFailure } from '../connections/invented';
+import { noTaskOutcome } from '../connections/outcomes';
+import { tryDespiteCrashes } from '../connections/try-on-copy';
+import type { TrialCluster } from '../copy/trial-cluster';
+import { inventionsOf } from '../inventions/inventions';
 import type { MapService } from '../map/connection-map';
 import type { PlanFailure, PlanOptions } from '../plan/plan';
 import { planStacks } from '../plan/plan';
@@ -24,21 +31,31 @@ export interface StackConnections {
 
 /** Deploys stacks to one copy of a swarm, as a plan does, and returns their connections afterwards. */
 export async function connectionsOfStacks(stacks: readonly PlanOptions[]): Promise<StackConnections> {
-  const plans = await planStacks(stacks);
-  const compared = plans.flatMap((plan) => plan.compared ?? []);
   const owners = new Map(
     stacks.flatMap((own) =>
       Object.keys(own.loaded.config.services).map((key) => [scopedName(own.stack, key), own] as const),
     ),
   );
 
+  let ofCrashed: TriedConnection[] = [];
+  const afterTrial = async (trial: TrialCluster) => {
+    ofCrashed = await connectionsOfCrashed(trial, owners);
+  };
+  const plans = await planStacks(stacks.map((stack) => ({ ...stack, afterTrial })));
+
+  const compared = plans.flatMap((plan) => plan.compared ?? []);
+  const services = new Map(compared.flatMap((part) => part.services).map((service) => [service.name, service]));
+  const tried = [
+    ...compared.flatMap((part) => part.connections),
+    ...ofCrashed.filter(({ service }) => services.has(service)),
+  ];
+
   const connections: DeclaredConnection[] = [];
-  for (const { before: _, ...connection } of compared.flatMap((part) => part.connections)) {
+  for (const { before: _, ...connection } of new Map(tried.map((one) => [connectionKey(one), one])).values()) {
     const owner = owners.get(connection.service);
     connections.push({ ...connection, declaration: owner && (await declarationOf(connection, owner)) });
   }
 
-  const services = new Map(compared.flatMap((part) => part.services).map((service) => [service.name, service]));
   return {
     connections,
     services: [...services.values()],
@@ -46,4 +63,35 @@ export async function connectionsOfStacks(stacks: readonly PlanOptions[]): Promi
     failures: plans.flatMap(({ failures = [] }) => failures),
     assumed: [...new Set(plans.flatMap(({ assumed = [] }) => assumed))],
   };
+}
+
+/**
+ * Tries the names that crashing services use, because a broken connection is often why they crash. Only a failure
+ * counts: a service that doesn't run has no working connection.
+ */
+async function connectionsOfCrashed(
+  trial: TrialCluster,
+  owners: ReadonlyMap<string, PlanOptions>,
+): Promise<TriedConnection[]> {
+  const copy = new CopyView(trial);
+  const failed = trial.all('task').filter(({ Status }) => Status.State === 'failed');
+  const names = new Set(
+    failed.map(({ ServiceAnnotations }) => ServiceAnnotations.Name).filter((name) => owners.has(name)),
+  );
+  const crashed = copy.names.services.filter(
+    ({ Spec }) => names.has(Spec.Name) && copy.tasksOf(Spec.Name).length === 0,
+  );
+  if (crashed.length === 0) return [];
+
+  const examplesOf = (service: string) =>
+    inventionsOf(service, {}, owners.get(service) ?? {}).filter((invention) => invention.kind === 'value');
+  const clients = new Set(crashed.map(({ Spec }) => Spec.Name));
+
+  return (await tryDespiteCrashes(trial, crashed, clients))
+    .filter(({ kind, service }) => clients.has(service) && (kind === 'reference' || kind === 'upstream'))
+    .map((tried) =>
+      tried.result === 'fails'
+        ? withoutInventedFailure(tried, examplesOf)
+        : { ...tried, ...noTaskOutcome(tried.service), isPartial: undefined },
+    );
 }

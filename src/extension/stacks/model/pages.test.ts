@@ -34,6 +34,7 @@ describe("the deployment plan's page", () => {
       ...empty,
       brokenConnections: [broken(true), broken(false)],
       connections: [working],
+      lookups: [{ ...question, services: [], trace: [] }],
       connectionNotes: ['1 connection works.'],
     };
     const page = planPage(plan, { ...options, ask: ({ name }) => `ask:${name}` });
@@ -41,7 +42,7 @@ describe("the deployment plan's page", () => {
       /verdict bad">The tasks would start, but a connection would fail.*&#60;true.*fail already.*&#60;false.*1 connection works.*to db/s,
     );
     expect(page.match(/href="ask:db"/g)).toHaveLength(3);
-    expect(planPage(plan, options)).not.toContain('Ask DNS');
+    expect(planPage(plan, options)).not.toContain('as it runs now');
     expect(planPage({ ...plan, brokenConnections: [broken(false)] }, options)).toContain('verdict warn');
   });
 

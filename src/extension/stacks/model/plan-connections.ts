@@ -1,49 +1,95 @@
 import type { ConnectionQuestion } from '../../../trials/connections/connection';
+import type { BrokenConnection } from '../../../trials/plan/connections';
+import type { PlannedLookup } from '../../../trials/plan/lookups';
 import type { Plan } from '../../../trials/plan/plan';
 import { brokenConnectionsOf, otherConnectionChanges } from '../../../trials/plan/verdict';
+import { traceText } from '../../../views/dns/model/trace-text';
 import { t } from '../../../views/model/l10n';
 import { htmlList, htmlText, section } from './html';
+import type { PlaceLinks } from './plan-links';
 import type { MarkOf } from './plan-marks';
+
+type Entry = Pick<BrokenConnection, 'service' | 'message' | 'place' | 'question'> & { readonly fix?: string };
 
 /**
  * Renders a plan's connections between services: those that would break or change, those that are already broken, and
  * the rest in a collapsed section.
  * `ask` returns a link to the DNS panel, and is set only if that panel shows the plan's swarm.
  */
-export function connectionParts(plan: Plan, mark: MarkOf, ask?: (question: ConnectionQuestion) => string): string[] {
-  const { connections = [], connectionNotes = [] } = plan;
-  const link = (question: ConnectionQuestion | undefined) =>
-    question && ask ? ` <a href="${htmlText(ask(question))}">${htmlText(t('Ask DNS'))}</a>` : '';
-  const broken = (title: string, areNew: boolean) => {
-    const found = brokenConnectionsOf(plan, areNew);
-    const items = found.map((entry) => {
-      const { message, place, fix, question } = entry;
-      const where = place ? `<code>${htmlText(place.replace(/^.*[/\\]/, ''))}</code> ` : '';
-      return `${where}<span class="${areNew ? 'bad' : 'warn'}">${htmlText(message)}</span>${mark(entry)}${link(question)}${fix && `<br>${htmlText(fix)}`}`;
-    });
-    const note =
-      areNew && found.some(({ question }) => link(question))
-        ? `<p class="quiet">${htmlText(t('The DNS panel asks the swarm as it runs now, without this deployment.'))}</p>`
-        : '';
-    return section(title, items.length, htmlList(items) + note);
+export function connectionParts(
+  plan: Plan,
+  mark: MarkOf,
+  links: PlaceLinks,
+  ask?: (question: ConnectionQuestion) => string,
+): string[] {
+  const { connections = [], connectionNotes = [], lookups = [] } = plan;
+  const answers = new Map(lookups.map((lookup) => [`${lookup.from} ${lookup.name}`, lookup]));
+  const askDns = (question: ConnectionQuestion | undefined, fails = false) => {
+    const lookup = question && answers.get(`${question.from} ${question.name}`);
+    return lookup ? lookupPart(lookup, fails, ask?.(question)) : '';
   };
-  const changed = otherConnectionChanges(plan).map((entry) => {
-    const fix = entry.fix ? `<br>${htmlText(entry.fix)}` : '';
-    return `${htmlText(entry.message)}${mark(entry)}${link(entry.question)}${fix}`;
-  });
+
+  const list = (title: string, entries: readonly Entry[], mood = '') => {
+    const items = entries.map((entry) => {
+      const { service, message, place, fix, question } = entry;
+      return [
+        place && `${links.place(place)} `,
+        `<span class="${mood}">${links.text(message, service)}</span>${mark(entry)}`,
+        fix && `<br>${htmlText(fix)}`,
+        askDns(question, mood !== ''),
+      ].join('');
+    });
+    return section(title, items.length, htmlList(items));
+  };
+
   const others = connections
     .filter(({ result }) => result !== 'fails')
-    .map(({ title, result, isPartial, cause, question }) => {
+    .map(({ service, title, result, isPartial, cause, question }) => {
       const success = isPartial ? t('partly checked') : t('works');
       const state = [result === 'works' ? success : t('not checked'), ...(cause ? [cause] : [])].join(': ');
-      return `${htmlText(title)} <span class="quiet">${htmlText(state)}</span>${link(question)}`;
+      return `${links.text(title, service)} <span class="quiet">${htmlText(state)}</span>${askDns(question)}`;
     });
+
   return [
-    broken(t('Connections that would fail'), true),
-    section(t('Connections that would change'), changed.length, htmlList(changed)),
-    broken(t('Connections that fail already'), false),
+    list(t('Connections that would fail'), brokenConnectionsOf(plan, true), 'bad'),
+    list(t('Connections that would change'), otherConnectionChanges(plan)),
+    list(t('Connections that fail already'), brokenConnectionsOf(plan, false), 'warn'),
     others.length === 0
       ? ''
       : `<details class="connections"><summary>${connectionNotes.map(htmlText).join('<br>')}</summary>${htmlList(others)}</details>`,
   ];
+}
+
+/** Renders *Ask DNS*, which unfolds the answer that the client would get after the deployment. */
+function lookupPart(lookup: PlannedLookup, fails: boolean, panelUrl: string | undefined): string {
+  const steps = traceText(lookup.trace, t).map(({ title, detail }) => htmlText(`${title}: ${detail}`));
+  const parts = [
+    `<summary>${htmlText(t('Ask DNS'))}</summary>`,
+    `<p class="${fails ? 'bad' : ''}">${htmlText(answerText(lookup, fails))}</p>`,
+    htmlList(steps),
+    panelUrl && `<a href="${htmlText(panelUrl)}">${htmlText(t('Compare with the swarm as it runs now'))}</a>`,
+  ];
+  return `<details class="lookup">${parts.join('')}</details>`;
+}
+
+function answerText({ from, name, services }: PlannedLookup, fails: boolean): string {
+  const owners = services.join(', ');
+  if (services.length === 0) {
+    return fails
+      ? t('After this deployment, {0} doesn’t resolve from {1}.', name, from)
+      : t(
+          'After this deployment, {1} finds no service named {0}. DNS servers outside the swarm aren’t checked.',
+          name,
+          from,
+        );
+  }
+
+  return fails
+    ? t(
+        'After this deployment, {1} resolves {0} to {2}, but the connection fails for the reason above.',
+        name,
+        from,
+        owners,
+      )
+    : t('After this deployment, {1} resolves {0} to {2}.', name, from, owners);
 }

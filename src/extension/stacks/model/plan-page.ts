@@ -29,6 +29,8 @@ import type { Findings } from '../../commands/forecast-text';
 import { isDangerous, losesQuorum, quorumLines } from '../../commands/forecast-text';
 import { htmlList, htmlText, section } from './html';
 import { connectionParts } from './plan-connections';
+import type { LineUrl } from './plan-links';
+import { placeLinks } from './plan-links';
 import { objectionMarks } from './plan-marks';
 import { planStyle } from './plan-style';
 import { durationText, timelineSvg } from './timeline-svg';
@@ -50,6 +52,9 @@ export interface PageOptions {
   readonly isUnwatched?: boolean;
   /** Returns a link that runs a query in the DNS panel. Absent unless that panel shows the plan's swarm. */
   readonly ask?: (question: ConnectionQuestion) => string;
+  readonly lineUrl?: LineUrl;
+  /** The part of the map that the change touches, as SVG. */
+  readonly map?: string | undefined;
   readonly link: (
     command: 'deployStack' | 'planStack' | 'choosePlanCluster' | 'choosePlanVariables' | 'openStackFile',
   ) => string;
@@ -72,12 +77,12 @@ export function planPage(plan: Plan, options: PageOptions): string {
       ? `<p class="verdict warn" role="status">${htmlText([t('This plan is outdated.'), ...changes].join(' '))}</p><p class="quiet">${htmlText(t('Its result was: {0}', verdict.text))}</p>`
       : `<p class="verdict ${verdict.mood}">${htmlText(verdict.text)}</p>`,
     navigation(plan, options),
-    ...resultParts(plan, plannedRows(plan), options.ask),
+    ...resultParts(plan, plannedRows(plan), options),
   ];
   return htmlPage(t('Plan of {0}', plan.stack), parts, nonce, isOutdated);
 }
 
-export interface ForecastPageOptions {
+export interface ForecastPageOptions extends Pick<PageOptions, 'lineUrl' | 'map'> {
   readonly question: string;
   readonly applyLink: string;
   readonly time: string;
@@ -85,7 +90,8 @@ export interface ForecastPageOptions {
 }
 
 /** Renders everything that a confirmation dialog had to shorten, with a button that applies the change. */
-export function forecastPage(findings: Findings, { question, applyLink, time, nonce }: ForecastPageOptions): string {
+export function forecastPage(findings: Findings, options: ForecastPageOptions): string {
+  const { question, applyLink, time, nonce } = options;
   const { swarm, changes, forecast, notes = [], warning, deletesData } = findings;
   const plan = typeof forecast === 'string' ? undefined : forecast;
   let verdict =
@@ -102,23 +108,25 @@ export function forecastPage(findings: Findings, { question, applyLink, time, no
     `<p class="verdict ${verdict.mood}">${htmlText(verdict.text)}</p>`,
     warning && warning !== verdict.text ? `<p>${htmlText(warning)}</p>` : '',
     `<nav>${button(applyLink, t('Apply to {0}', swarm), isDangerous(findings) ? '' : 'primary')}</nav>`,
-    ...(plan ? resultParts(plan, rows) : [changesSection(rows)]),
+    ...(plan ? resultParts(plan, rows, options) : [changesSection(rows)]),
   ];
   return htmlPage(question, parts, nonce);
 }
 
-const folderOfPath = /^.*[/\\]/;
-
 /** Renders a plan's facts, the worst first. Those that raise an objection are marked with its level and code. */
-function resultParts(plan: Plan, changeRows: readonly string[], ask?: PageOptions['ask']): string[] {
+function resultParts(
+  plan: Plan,
+  changeRows: readonly string[],
+  { ask, lineUrl, map }: Pick<PageOptions, 'ask' | 'lineUrl' | 'map'>,
+): string[] {
   const { refusal, rollouts, assumedImages = [], failures = [], refusalNotes = [], warnings = [] } = plan;
   const { leftData = [], unusedData = [], notChecked = [] } = plan;
   const mark = objectionMarks(plan);
-  const line = (entry: { readonly message: string }) => htmlText(entry.message) + mark(entry);
+  const links = placeLinks(plan, lineUrl);
+  const line = (entry: { readonly message: string; readonly service?: string }) =>
+    links.text(entry.message, entry.service ?? '') + mark(entry);
   const flaws = (severity: 'error' | 'warning') =>
-    flawsOf(plan, severity).map(
-      (flaw) => `<code>${htmlText(`${flaw.file.replace(folderOfPath, '')}:${flaw.line}`)}</code> ${line(flaw)}`,
-    );
+    flawsOf(plan, severity).map((flaw) => `${links.place(`${flaw.file}:${flaw.line}`)} ${line(flaw)}`);
   const lostNames = unexplainedNames(plan);
   const pending = unexplainedTasks(plan);
   // Extend the axis past the last event, so that bars starting then are visible.
@@ -130,12 +138,13 @@ function resultParts(plan: Plan, changeRows: readonly string[], ask?: PageOption
     ...refusalNotes.map((note) => `<p>${htmlText(note)}</p>`),
     ...failures.map(
       (failure) =>
-        `<p class="bad">${line(failure)}</p><pre>${htmlText(failure.evidence.join('\n'))}</pre>${failure.fix && `<p>${htmlText(failure.fix)}</p>`}`,
+        `<p class="bad">${line(failure)}</p><pre>${links.text(failure.evidence.join('\n'), failure.service)}</pre>${failure.fix && `<p>${htmlText(failure.fix)}</p>`}`,
     ),
     listSection(t('Data stays behind'), leftData.map(line)),
     listSection(t('Goes down'), outagesOf(plan).map(outageText).map(htmlText)),
     listSection(t('Managers'), quorumLines(plan).map(htmlText)),
-    ...connectionParts(plan, mark, ask),
+    map ? `<figure tabindex="0" aria-label="${htmlText(t('Connections that would change'))}">${map}</figure>` : '',
+    ...connectionParts(plan, mark, links, ask),
     listSection(t('Data that is no longer used'), unusedData.map(line)),
     listSection(t('Not checked'), notChecked.map(line)),
     section(

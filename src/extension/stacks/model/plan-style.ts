@@ -36,7 +36,7 @@ nav { display: flex; flex-wrap: wrap; gap: 8px; margin: 14px 0; }
 .update td:first-child { color: var(--vscode-gitDecoration-modifiedResourceForeground); }
 .remove td:first-child { color: var(--vscode-gitDecoration-deletedResourceForeground); }
 svg { display: block; }
-svg text { fill: var(--vscode-foreground); font-size: 11px; }
+section svg text { fill: var(--vscode-foreground); font-size: 11px; }
 svg .slot, svg .time { fill: var(--vscode-descriptionForeground); }
 svg .capacity { fill: var(--vscode-charts-blue); opacity: .35; }
 svg .running { fill: var(--vscode-charts-green); opacity: .35; }
@@ -45,6 +45,10 @@ svg .stopping { fill: var(--vscode-disabledForeground); opacity: .4; }
 svg .failed { fill: var(--vscode-charts-red); opacity: .5; }
 details { margin-top: 28px; }
 details.connections { margin-top: 14px; }
-li a { white-space: nowrap; }
+details.lookup { margin-top: 2px; }
+.lookup summary { width: fit-content; color: var(--vscode-textLink-foreground); }
+.lookup[open] { padding-left: 10px; border-left: 2px solid var(--vscode-textBlockQuote-border); }
+li a, p a, pre a { text-decoration: underline; }
+figure { margin: 14px 0 0; max-height: 80vh; overflow: auto; }
 summary { cursor: pointer; }
 `;

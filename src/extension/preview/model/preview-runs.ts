@@ -1,0 +1,96 @@
+// Decides when the preview runs a trial, and what its map shows meanwhile.
+import { messageOf } from '../../../api/errors';
+import { shortList } from '../../../diagnosis/finding';
+import { t } from '../../../views/model/l10n';
+import type { MapContent } from '../../../views/topology/map/map-host';
+import type { Preview } from './try-preview';
+
+/** In milliseconds: the pause after a keystroke before a trial starts, and the time after which its map counts as old. */
+const typingDelay = 100;
+const patience = 1_000;
+
+const emptyMap = { connections: [], services: [] };
+
+export class PreviewRuns {
+  #last: Preview | undefined;
+  #running: AbortController | undefined;
+  #startTimer: ReturnType<typeof setTimeout> | undefined;
+  #slowTimer: ReturnType<typeof setTimeout> | undefined;
+  /** The trials take turns, so that fast typing never piles up copies of the swarm. */
+  #turn = Promise.resolve();
+
+  constructor(
+    private readonly attempt: (signal: AbortSignal) => Promise<Preview>,
+    /** `current` is absent while the map doesn't stand for the present text. */
+    private readonly show: (content: MapContent, current?: Preview) => void,
+  ) {}
+
+  /** Starts anew, without the map of an earlier file. */
+  restart(): void {
+    this.#last = undefined;
+    this.#showWaiting();
+    this.touch(0);
+  }
+
+  /** Notes that an input has changed. */
+  touch(delay = typingDelay): void {
+    this.#running?.abort();
+    this.#running = new AbortController();
+    const { signal } = this.#running;
+
+    clearTimeout(this.#startTimer);
+    this.#startTimer = setTimeout(() => {
+      this.#turn = this.#turn.then(() => this.#run(signal));
+    }, delay);
+    this.#slowTimer ??= setTimeout(() => this.#showWaiting(), patience);
+  }
+
+  dispose(): void {
+    this.#running?.abort();
+    clearTimeout(this.#startTimer);
+    clearTimeout(this.#slowTimer);
+  }
+
+  async #run(signal: AbortSignal): Promise<void> {
+    if (signal.aborted) return;
+
+    const result = await this.attempt(signal).catch(messageOf);
+    if (signal.aborted) return;
+
+    clearTimeout(this.#slowTimer);
+    this.#slowTimer = undefined;
+    if (typeof result !== 'string') {
+      this.#last = result;
+      this.show({ ...mapOf(result), note: noteOf(result) }, result);
+    } else if (this.#last) {
+      this.show({
+        ...mapOf(this.#last),
+        isOld: true,
+        note: t('This map is old, because the stack has an error: {0}', result),
+      });
+    } else {
+      this.show({ ...emptyMap, isOld: true, note: t('The map appears once this error is fixed: {0}', result) });
+    }
+  }
+
+  #showWaiting(): void {
+    if (this.#last) this.show({ ...mapOf(this.#last), isOld: true, note: t('Trying your edit…') });
+    else this.show({ ...emptyMap, isPending: true });
+  }
+}
+
+const mapOf = ({ connections, services, own }: Preview): MapContent => ({ connections, services, openStack: own });
+
+function noteOf({ refused, failures, examples }: Preview): string {
+  const lines = [t('This preview deploys nothing.')];
+
+  const [first, ...others] = refused;
+  if (failures.length > 0)
+    lines.push(t('These services wouldn’t run: {0}.', shortList(failures.map(({ service }) => service))));
+  if (examples.length > 0) lines.push(t('These variables have example values: {0}.', shortList(examples)));
+  if (others.length > 0)
+    lines.push(t('Docker would refuse these stacks: {0}.', shortList(refused.map(({ stack }) => stack))));
+  else if (first) lines.push(t('The stack {0} can’t run: {1}', first.stack, first.error));
+
+  return lines.join(' ');
+}

@@ -1,0 +1,128 @@
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
+import { loadStack } from '../../../stack';
+import { checkStacks } from '../../../stack/checks';
+import type { MapContent } from '../../../views/topology/map/map-host';
+import { PreviewRuns } from './preview-runs';
+import type { Preview, PreviewInputs } from './try-preview';
+import { tryPreview } from './try-preview';
+import { underlinesFor } from './underlined';
+
+/** Previews `shop.yml` among the other YAML files. */
+function previewOf(files: Readonly<Record<string, string>>, more: Partial<PreviewInputs> = {}) {
+  const names = Object.keys(files).filter((name) => name.endsWith('.yml'));
+  return tryPreview({
+    own: 'shop',
+    sources: names.map((name) => ({ stack: path.parse(name).name, files: [`/p/${name}`], env: {} })),
+    read: async (file) => new TextEncoder().encode(files[path.basename(file)]),
+    host: nodeTimers,
+    ...more,
+  });
+}
+
+const results = ({ connections }: Preview) =>
+  connections
+    .map(
+      ({ host, result, declaration }) => `${host} ${result} ${path.basename(declaration!.file)}:${declaration!.line}`,
+    )
+    .sort();
+
+const shop = (networks: string) => `services:
+  web:
+    image: acme/web
+    environment: {CACHE_URL: "redis://cache:6379"}
+    networks: [${networks}]
+  cache: {image: redis:7, networks: [back]}
+networks: {front: {}, back: {}}
+`;
+
+describe("the preview's trial", () => {
+  it('a connection fails without its network, and works with it', async () => {
+    expect(results(await previewOf({ 'shop.yml': shop('front') }))).toEqual(['cache fails shop.yml:4']);
+    expect(results(await previewOf({ 'shop.yml': shop('front, back') }))).toEqual(['cache works shop.yml:4']);
+  });
+
+  it.each(['{}', '{external: true}'])(
+    'a proxy that crashes for a lost network keeps its arrows (front: %s)',
+    async (front) => {
+      const preview = await previewOf({
+        'shop.yml': `services:
+  gate: {image: nginx:1.27, networks: [front], configs: [{source: site, target: /etc/nginx/conf.d/default.conf}]}
+  web: {image: traefik/whoami, networks: [front]}
+  api: {image: traefik/whoami, networks: [back]}
+networks: {front: ${front}, back: {}}
+configs: {site: {file: site.conf}}`,
+        'site.conf': 'server {\nlocation / { proxy_pass http://web; }\nlocation /a { proxy_pass http://api; }\n}',
+      });
+
+      expect(results(preview)).toEqual(['api fails site.conf:3', 'web not checked site.conf:2']);
+    },
+  );
+
+  it("reads a bind mount's unsaved text", async () => {
+    const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'preview-'));
+    onTestFinished(() => fs.rmSync(folder, { recursive: true }));
+    const file = path.join(folder, 'app.ini');
+    fs.writeFileSync(file, 'cache = cache:6379');
+    const files = { 'shop.yml': shop('back').replace(/environment.*/, `volumes: ["${file}:/app.ini"]`) };
+
+    const saved = await previewOf(files, { unsaved: new Map() });
+    const edited = await previewOf(files, { unsaved: new Map([[file, 'cache = cache:6380']]) });
+    expect(saved).toMatchObject({ mounted: [file], connections: [{ result: 'works' }] });
+    expect(edited.connections).toMatchObject([{ result: 'fails' }]);
+  });
+
+  it("throws for the stack's own error, and goes on without other stacks that are broken or clash", async () => {
+    const published = 'services: {web: {image: nginx, ports: ["80:80"]}}';
+    const preview = await previewOf({ 'a.yml': published, 'b.yml': 'services: [', 'shop.yml': published });
+
+    expect(results(preview)).toEqual(['shop_web works shop.yml:1']);
+    expect(preview.refused.map(({ stack }) => stack)).toEqual(['a', 'b']);
+    await expect(previewOf({ 'shop.yml': 'services: [' })).rejects.toThrow('yaml');
+    await expect(previewOf({ 'shop.yml': shop('missing') })).rejects.toThrow('undefined network');
+  });
+});
+
+it('a broken connection is underlined once, and not at all where check underlines its problem', async () => {
+  const text = shop('front');
+  const { connections } = await previewOf({ 'shop.yml': text });
+  const stack = loadStack({ files: [{ name: 'shop.yml', text }], folder: '/p', env: {} });
+  const finding = checkStacks([{ stack }], {}).find(({ host }) => host === 'cache')!;
+  const place = connections[0]!.declaration!;
+  const elsewhere = { ...place, line: 1 };
+
+  expect(underlinesFor([...connections, ...connections], [])).toMatchObject([{ place }]);
+  expect(underlinesFor(connections, [{ finding, service: 'shop_other', place: elsewhere }])).toHaveLength(1);
+  expect(underlinesFor(connections, [{ finding, service: 'shop_web', place: elsewhere }])).toEqual([]);
+  expect(underlinesFor(connections, [{ finding, service: 'shop_other', place }])).toEqual([]);
+});
+
+it('the last map stays as old during an error or a slow trial, and an overtaken trial never shows', async () => {
+  const working = await previewOf({ 'shop.yml': shop('back') });
+  const overtaken = { ...working, connections: [] };
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const attempt = vi.fn(async () => working);
+  const shown: MapContent[] = [];
+  const runs = new PreviewRuns(attempt, (content) => shown.push(content));
+  const type = async () => {
+    runs.touch();
+    runs.touch();
+    await vi.advanceTimersByTimeAsync(2_000);
+  };
+
+  await type();
+  attempt.mockRejectedValueOnce(new Error('line 3'));
+  await type();
+  attempt.mockImplementationOnce(() => new Promise((resolve) => setTimeout(resolve, 3_000, overtaken)));
+  await type();
+  await type();
+
+  expect(attempt).toHaveBeenCalledTimes(4);
+  expect(shown.map(({ isOld }) => isOld === true)).toEqual([false, true, true, false]);
+  expect(shown[1]?.note).toContain('line 3');
+  expect(shown.every(({ connections }) => connections === working.connections)).toBe(true);
+});

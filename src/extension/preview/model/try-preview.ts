@@ -1,0 +1,89 @@
+// The preview's trial. It runs in the trials' thread, which also parses the files.
+import { profileFor } from '../../../api';
+import { disk, nativePath } from '../../../client/user-files/node/disk';
+import { decodeTextFile } from '../../../formats/text';
+import type { Files } from '../../../simulation/unix/files';
+import { readCluster } from '../../../stack/checks';
+import { folderOf } from '../../../stack/compose/paths';
+import { beforeDeploy } from '../../../stack/deploy/read';
+import { inDeploymentOrder } from '../../../stack/project/together';
+import type { Project } from '../../../stack/project/types';
+import { completeStack } from '../../../trials/fitting/complete-stack';
+import { shownRefusal } from '../../../trials/plan/credentials';
+import type { PlanOptions } from '../../../trials/plan/plan';
+import { completeStacks } from '../../../trials/project/complete-stacks';
+import type { StackConnections } from '../../../trials/project/stack-connections';
+import { connectionsOfStacks } from '../../../trials/project/stack-connections';
+import { traefikFitter } from '../../../trials/project/traefik-settings';
+
+export interface PreviewSource {
+  readonly stack: string;
+  readonly files: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+}
+
+export interface PreviewInputs extends Pick<PlanOptions, 'host' | 'read' | 'signal'> {
+  /** The name of the stack whose file is previewed. */
+  readonly own: string;
+  readonly sources: readonly PreviewSource[];
+  readonly project?: Pick<Project, 'leftOut' | 'cluster' | 'images'> | undefined;
+  /** The unsaved texts by path. If this is absent, the trial reads no bind mounts from this machine. */
+  readonly unsaved?: ReadonlyMap<string, string> | undefined;
+}
+
+export interface Preview extends StackConnections {
+  readonly own: string;
+  /** The variables that got example values. */
+  readonly examples: readonly string[];
+  /** The paths of the bind-mounted files that the trial has read. */
+  readonly mounted: readonly string[];
+}
+
+/** Reads the stacks as `swarmscope connections` does. Throws if Docker would refuse the previewed stack. */
+export async function tryPreview(inputs: PreviewInputs): Promise<Preview> {
+  const { own, sources, project, unsaved, read, host, signal } = inputs;
+  const cluster = project?.cluster === undefined ? undefined : readCluster(decodeTextFile(await read(project.cluster)));
+  const images = project?.images && decodeTextFile(await read(project.images));
+  const profile = cluster?.engine === undefined ? undefined : profileFor(cluster.engine);
+
+  const fit = project && !cluster ? await traefikFitter(project, read, disk.exists) : undefined;
+  const { stacks, unread } = await completeStacks(sources, async ({ files, env }, exampleValues) => {
+    const from = { folder: folderOf(files[0] ?? ''), env, read };
+    const stack = await completeStack(files, from, {
+      fillsGaps: !cluster,
+      fillsAll: true,
+      readsDotEnv: false,
+      exampleValues,
+    });
+    return fit?.(stack) ?? stack;
+  });
+
+  const isOwn = ({ stack }: { readonly stack: string }) => stack === own;
+  const previewed = stacks.find(isOwn);
+  if (!previewed) throw new Error(unread.find(isOwn)?.error);
+
+  const { refusal } = beforeDeploy(previewed.loaded);
+  if (refusal !== undefined) throw new Error(shownRefusal(refusal));
+
+  const mounted = new Set<string>();
+  const shared = { cluster, images, profile, host, signal, disk: unsaved && editedDisk(unsaved, mounted) };
+  // If two stacks clash, as over a port, the previewed one wins.
+  const ordered = inDeploymentOrder([previewed, ...stacks]);
+  const found = await connectionsOfStacks(ordered.map((stack) => ({ ...shared, ...stack })));
+
+  const refused = found.refused.find(isOwn);
+  if (refused) throw new Error(refused.error);
+
+  const examples = new Set(stacks.flatMap((stack) => stack.examples.variables));
+  return { ...found, own, refused: [...unread, ...found.refused], examples: [...examples], mounted: [...mounted] };
+}
+
+function editedDisk(unsaved: ReadonlyMap<string, string>, opened: Set<string>): Files {
+  return {
+    ...disk,
+    read(path) {
+      opened.add(nativePath(path));
+      return unsaved.get(nativePath(path)) ?? disk.read(path);
+    },
+  };
+}

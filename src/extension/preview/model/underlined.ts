@@ -1,0 +1,43 @@
+// Chooses the broken connections that the preview underlines.
+import { groupBy } from '../../../formats/collections';
+import type { Diagnostic } from '../../../stack/checks';
+import { connectionCodes } from '../../../trials/connections/words';
+import { reportsConnection } from '../../../trials/plan/flaws';
+import type { Declaration } from '../../../trials/project/declaration';
+import type { DeclaredConnection } from '../../../trials/project/stack-connections';
+
+/** A finding of `check` that the editor underlines. `service` is the full name of its subject. */
+export interface CheckUnderline {
+  readonly finding: Diagnostic;
+  readonly service: string;
+  readonly place: Declaration;
+}
+
+export interface Underline {
+  readonly place: Declaration;
+  /** Several services may share one declaration, as through an anchor or an env file. */
+  readonly connections: readonly DeclaredConnection[];
+}
+
+/** Returns one underline for each place with broken connections, unless `check` underlines their problem already. */
+export function underlinesFor(
+  connections: readonly DeclaredConnection[],
+  checked: readonly CheckUnderline[],
+): Underline[] {
+  const broken = connections.filter(({ result }) => result === 'fails');
+  const byPlace = groupBy(broken, ({ declaration }) => JSON.stringify(declaration));
+
+  return [...byPlace.values()].flatMap((same) => {
+    const place = same[0]?.declaration;
+    if (!place || checked.some((other) => overlaps(other.place, place))) return [];
+
+    const unreported = same.filter((connection) => !checked.some((other) => isSameProblem(other, connection)));
+    return unreported.length > 0 ? { place, connections: unreported } : [];
+  });
+}
+
+const overlaps = (a: Declaration, b: Declaration): boolean =>
+  a.file === b.file && a.line === b.line && a.start < b.end && b.start < a.end;
+
+const isSameProblem = ({ finding, service }: CheckUnderline, connection: DeclaredConnection): boolean =>
+  service === connection.service && reportsConnection(finding, { ...connection, codes: connectionCodes(connection) });

@@ -1,0 +1,151 @@
+import * as vscode from 'vscode';
+import type { DeclaredConnection } from '../../trials/project/stack-connections';
+import { t } from '../../views/model/l10n';
+import { topologyHtml } from '../../views/topology/html';
+import { MapHost } from '../../views/topology/map/map-host';
+import { readFromPage } from '../../views/topology/protocol';
+import type { App } from '../app';
+import { timers } from '../cluster/simulation';
+import type { StackDiagnostics } from '../stack-files/diagnostics';
+import type { StackDocuments } from '../stack-files/documents';
+import { FileWatch } from '../stack-files/file-watch';
+import { readingOnce } from '../stacks/deployment';
+import { baseName, fileBeside, readerFor } from '../stacks/files';
+import { openLine } from '../stacks/open-place';
+import { trials } from '../thread/trials';
+import { savePicture } from '../topology/save';
+import { showError } from '../ui/errors';
+import { setTabIcon } from '../ui/older-editors';
+import { showPage } from '../ui/webview-page';
+import { PreviewRuns } from './model/preview-runs';
+import type { Preview } from './model/try-preview';
+import type { StacksAround } from './stacks-around';
+import { stacksAround } from './stacks-around';
+import { ConnectionUnderlines } from './underlines';
+
+/** An idle thread ends, and a new one needs longer than an edit may take. So the preview calls on it this often. */
+const keepAliveMilliseconds = 10_000;
+
+/** The tab with the map of a stack file. Like Markdown's preview, it follows the active editor. */
+export class PreviewPanel implements vscode.Disposable {
+  readonly #map: MapHost;
+  readonly #runs: PreviewRuns;
+  readonly #watch = new FileWatch(() => this.#runs.touch());
+  readonly #subscriptions: vscode.Disposable[];
+  #search: Promise<StacksAround> | undefined;
+  #stacks: StacksAround['stacks'] = [];
+
+  constructor(
+    app: App,
+    private readonly documents: StackDocuments,
+    checks: StackDiagnostics,
+    readonly tab: vscode.WebviewPanel,
+    private file: vscode.Uri,
+    private stack?: string,
+  ) {
+    const underlines = new ConnectionUnderlines(checks);
+    this.#map = new MapHost((message) => void tab.webview.postMessage(message));
+    this.#runs = new PreviewRuns(
+      (signal) => this.#try(signal),
+      (content, current) => {
+        this.#map.show(content);
+        underlines.show(current?.connections ?? [], this.#stacks);
+      },
+    );
+
+    const keepAlive = setInterval(() => trials.prepare(), keepAliveMilliseconds);
+    const yaml = vscode.workspace.createFileSystemWatcher('**/*.{yml,yaml}');
+    const projectEvents = [
+      yaml.onDidCreate,
+      yaml.onDidChange,
+      yaml.onDidDelete,
+      documents.names.onDidChange,
+      documents.variables.onDidChange,
+    ];
+    this.#subscriptions = [
+      this.#runs,
+      this.#map,
+      this.#watch,
+      underlines,
+      yaml,
+      { dispose: () => clearInterval(keepAlive) },
+      ...projectEvents.map((on) => on(() => this.#searchAgain())),
+      vscode.window.onDidChangeActiveTextEditor((editor) => editor && this.#follow(editor.document)),
+      tab.webview.onDidReceiveMessage((raw) => this.#receive(raw).catch((error: unknown) => showError(app.log, error))),
+    ];
+
+    setTabIcon(tab, 'open-preview');
+    void showPage(tab.webview, app.context.extensionUri, 'topology', topologyHtml);
+    this.show(file, stack);
+  }
+
+  show(file: vscode.Uri, stack?: string): void {
+    this.file = file;
+    this.stack = stack;
+    this.tab.title = t('Connections of {0}', baseName(file));
+    this.#watch.add(file);
+    this.#searchAgain();
+
+    const isOnMap = this.#stacks.some(({ files }) => files.some((known) => known.toString() === file.toString()));
+    if (!isOnMap) this.#runs.restart();
+  }
+
+  dispose(): void {
+    for (const subscription of this.#subscriptions.splice(0)) subscription.dispose();
+  }
+
+  #follow(document: vscode.TextDocument): void {
+    const { uri } = document;
+    // Another scheme is another version of a file, as on the left side of a diff.
+    const isOther = uri.scheme === this.file.scheme && uri.toString() !== this.file.toString();
+    if (isOther && this.documents.isStackDocument(document)) this.show(uri);
+  }
+
+  #searchAgain(): void {
+    this.#search = undefined;
+    this.#runs.touch();
+  }
+
+  async #try(signal: AbortSignal): Promise<Preview> {
+    const { file, documents } = this;
+    this.#search ??= stacksAround(documents, file, this.stack);
+    const { own, stacks, sources, project } = await this.#search;
+    this.#stacks = stacks;
+    signal.throwIfAborted();
+
+    const preview = await trials.run('tryPreview', {
+      own: own.stack,
+      sources,
+      project,
+      unsaved: file.scheme === 'file' && vscode.workspace.isTrusted ? unsavedTexts() : undefined,
+      read: readingOnce((path) => {
+        this.#watch.add(fileBeside(file, path));
+        return readerFor(file)(path);
+      }),
+      host: timers,
+      signal,
+    });
+    for (const path of preview.mounted) this.#watch.add(fileBeside(file, path));
+    return preview;
+  }
+
+  async #receive(raw: unknown): Promise<void> {
+    const message = readFromPage(raw);
+    if (message?.kind === 'ready') this.#map.beginAlone();
+    else if (message?.kind === 'save') await savePicture(message.format, message.data);
+    else if (message?.kind === 'declaration') await this.#open(this.#map.connection(message.id));
+  }
+
+  async #open(connection: DeclaredConnection | undefined): Promise<void> {
+    if (!connection) return;
+
+    const { service, declaration } = connection;
+    if (!declaration) throw new Error(t('No stack file of this project has the service {0}.', service));
+    await openLine(fileBeside(this.file, declaration.file), declaration);
+  }
+}
+
+function unsavedTexts(): Map<string, string> {
+  const edited = vscode.workspace.textDocuments.filter(({ isDirty, uri }) => isDirty && uri.scheme === 'file');
+  return new Map(edited.map((document) => [document.uri.fsPath, document.getText()]));
+}

@@ -1,0 +1,46 @@
+import { expect, it } from 'vitest';
+import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
+import { readCluster } from '../../../stack/snapshot/read-swarm';
+import type { Services } from '../../../trials/connections/testing/stacks';
+import { client, nginx, openSwarm, postgres, stackOf, whoami } from '../../../trials/connections/testing/stacks';
+import { touchedMap } from '../../../trials/map/plan-map';
+import { planReport } from '../../../trials/plan/report';
+import { planAndCheck } from '../../../trials/prepared/plan-and-check';
+import { planPage } from './plan-page';
+
+async function planned(before: Services, after: Services) {
+  const { trial, deploy } = await openSwarm();
+  await deploy(before);
+  const cluster = await readCluster(trial.client);
+  const plan = await planAndCheck({ ...stackOf({ ...before, ...after }), stack: 's', cluster, host: nodeTimers });
+
+  const lineUrl = (path: string, line: number) => `open:${path}#${line}`;
+  return { plan, page: planPage(plan, { file: 's.yml', cluster: 'it', nonce: 'n', link: String, lineUrl }) };
+}
+
+it('the map has new, lost and broken arrows, and Ask DNS answers for the planned state', async () => {
+  const { plan, page } = await planned(
+    { web: client({ DB_HOST: 'db', OLD_URL: 'http://old' }), db: postgres(), old: whoami() },
+    { web: client({ DB_HOST: 'db', API_URL: 'http://api' }), db: postgres({ networks: ['back'] }), api: whoami() },
+  );
+
+  expect(touchedMap([plan])?.arrows.map(({ label, change }) => `${label} ${change}`)).toEqual([
+    'api:80 new',
+    'db broken',
+    'old:80 lost',
+  ]);
+  expect(page).toMatch(/class="bad">After this deployment, db doesn’t resolve from s_web.*s_default: does not know db/);
+  expect(page).toContain('After this deployment, s_web resolves api to s_api.');
+  expect(page).toContain('<a href="open:s.yml#1"><code>s.yml:1</code></a>');
+  expect(JSON.stringify(planReport(plan))).not.toMatch(/"(compared|lookups|mountedLines)"/);
+});
+
+it('a plan that changes no connection has no map', async () => {
+  const { plan } = await planned({ web: client({ DB_HOST: 'db' }), db: postgres() }, { other: whoami() });
+  expect(touchedMap([plan])).toBeUndefined();
+});
+
+it("a line in a proxy's error links to the config's file", async () => {
+  const { page } = await planned({ api: whoami() }, { gate: nginx('\nlocation / { proxy_pass http://apii; }') });
+  expect(page).toContain('<a href="open:/s/0#2"><code>/etc/nginx/conf.d/default.conf:2</code></a>');
+});
