@@ -1,8 +1,11 @@
 // Opens the page behind *Show Details*, and keeps the prepared changes that pages offer to apply.
 import * as vscode from 'vscode';
+import type { Plan } from '../../trials/plan/plan';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
+import type { PlanLayout } from '../stacks/model/plan-layout';
 import { forecastPage } from '../stacks/model/plan-page';
+import { trials } from '../thread/trials';
 import { showError } from '../ui/errors';
 import { setTabIcon } from '../ui/older-editors';
 import type { Command } from './command';
@@ -10,6 +13,16 @@ import type { Findings } from './forecast-text';
 
 export const linkTo = (command: string, argument: object): string =>
   `command:swarmscope.${command}?${encodeURIComponent(JSON.stringify([argument]))}`;
+
+export const linkToLine = (file: vscode.Uri, line: number): string =>
+  linkTo('openPlace', { file: file.toString(), line });
+
+/** Lays out the map of a plan's page. If that fails, the page still lists all connections. */
+export async function mapOfPlan({ log }: App, { compared }: Plan): Promise<PlanLayout> {
+  if (!compared || compared.connections.length + compared.changes.length === 0) return undefined;
+
+  return trials.run('layOutPlan', { compared }).catch((error: unknown) => void log.error(String(error)));
+}
 
 const offers = new Map<string, () => Promise<unknown>>();
 
@@ -43,7 +56,7 @@ export function openPlanPanel(
   const panel = vscode.window.createWebviewPanel('swarmscope.plan', title, where, {
     // Scripts can't run despite this option: the plan page has none, and its content security policy forbids them.
     enableScripts: true,
-    enableCommandUris: [applyOffer.id, ...commands].map((command) => `swarmscope.${command}`),
+    enableCommandUris: [applyOffer.id, 'openPlace', ...commands].map((command) => `swarmscope.${command}`),
     localResourceRoots: [],
   });
   setTabIcon(panel, 'checklist');
@@ -62,11 +75,19 @@ export function showChangePage(app: App, question: string, findings: Findings, a
   });
   // The change belongs to this connection, so its page goes with it.
   const switching = app.onWillSwitch(() => panel.dispose());
+  let isOpen = true;
   panel.onDidDispose(() => {
+    isOpen = false;
     offer.dispose();
     switching.dispose();
   });
 
-  const options = { question, applyLink: offer.link, time: presentTime(), nonce: crypto.randomUUID() };
+  const lineUrl = (path: string, line: number) => linkToLine(vscode.Uri.file(path), line);
+  const options = { question, lineUrl, applyLink: offer.link, time: presentTime(), nonce: crypto.randomUUID() };
   panel.webview.html = forecastPage(findings, options);
+
+  if (typeof findings.forecast === 'string') return;
+  void mapOfPlan(app, findings.forecast).then((map) => {
+    if (map && isOpen) panel.webview.html = forecastPage(findings, { ...options, map });
+  });
 }

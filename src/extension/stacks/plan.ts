@@ -8,7 +8,7 @@ import { warningTexts } from '../../trials/plan/verdict';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { loginsFor } from '../cluster/logins';
-import { linkTo, offerChange, openPlanPanel, presentTime } from '../commands/change-page';
+import { linkTo, linkToLine, mapOfPlan, offerChange, openPlanPanel, presentTime } from '../commands/change-page';
 import type { StackDocuments } from '../stack-files/documents';
 import type { SwarmIdentity } from '../stack-files/variables';
 import { notifyProgress } from '../ui/notify';
@@ -21,7 +21,8 @@ import type { PlannedDeployment } from './deploy';
 import { deployPlanned } from './deploy';
 import type { Deployment, StackInputs } from './deployment';
 import { deploymentClient, planDeployment, proposeDeployment, readingOnce } from './deployment';
-import { baseName, loadFile, usesVariables } from './files';
+import { baseName, fileBeside, loadFile, usesVariables } from './files';
+import type { PlanLayout } from './model/plan-layout';
 import { planPage } from './model/plan-page';
 import { planCluster } from './plan-cluster';
 import { PlanInputs } from './plan-inputs';
@@ -31,6 +32,7 @@ const keyOf = ({ file, stack }: Pick<ChosenStack, 'file' | 'stack'>): string => 
 
 interface Planned {
   readonly plan: Plan;
+  readonly map?: PlanLayout;
   /** The change that *Deploy* sends. Absent if the editor couldn't deploy when it made the plan. */
   readonly prepared?: PlannedDeployment;
 }
@@ -68,7 +70,9 @@ export class StackPlans implements vscode.Disposable {
     const title = t('Testing the stack {0} on a copy of the swarm', stack);
     const planned = await notifyProgress({ title, cancellable: true }, async (_, signal) => {
       const found = await this.#try(files, inputs, call, signal);
-      return signal.aborted ? undefined : found;
+      if (!found || signal.aborted) return undefined;
+
+      return call.isProgram ? found : { ...found, map: await mapOfPlan(this.app, found.plan) };
     });
     if (!planned || call.isProgram) return planned && withoutPageData(planned.plan);
 
@@ -124,7 +128,7 @@ export class StackPlans implements vscode.Disposable {
     return { plan, prepared: proposal && { deployment, proposal, changedFiles: () => inputs.changedFiles() } };
   }
 
-  #show(file: vscode.Uri, { plan, prepared }: Planned, inputs: PlanInputs, variables: string | undefined): void {
+  #show(file: vscode.Uri, { plan, map, prepared }: Planned, inputs: PlanInputs, variables: string | undefined): void {
     const { app } = this;
     const key = keyOf({ file, stack: plan.stack });
     const panel = this.#panels.get(key) ?? this.#open(key);
@@ -156,6 +160,8 @@ export class StackPlans implements vscode.Disposable {
         variables,
         nonce: crypto.randomUUID(),
         link,
+        map,
+        lineUrl: (path, line) => linkToLine(fileBeside(file, path), line),
         ...(state.isCurrentSwarm && { ask: (connection) => linkTo('askDns', { connection }) }),
       });
     };

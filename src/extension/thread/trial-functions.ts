@@ -1,3 +1,4 @@
+import { projectOfFolder } from '../../stack/project/project';
 import { tryChaos } from '../../trials/chaos/stack-chaos';
 import { copySwarm } from '../../trials/copy/copy-swarm';
 import { tryUpdate } from '../../trials/copy/try-update';
@@ -9,6 +10,8 @@ import { forecastRequests } from '../../trials/forecast/forecast-requests';
 import { planAndCheck } from '../../trials/prepared/plan-and-check';
 import { runTest } from '../../trials/scenario/run-scenario';
 import { tryLiveConnections } from '../../views/connections/live-trial';
+import { tryPreview } from '../preview/model/try-preview';
+import { layOutPlan } from '../stacks/model/plan-layout';
 
 /** The functions that the worker thread for plans and forecasts can run, by name. */
 export const trialFunctions = {
@@ -16,11 +19,14 @@ export const trialFunctions = {
   expectedAnswers,
   forecastRequests,
   fullReport,
+  layOutPlan,
   planAndCheck,
   probeCopy,
+  projectOfFolder,
   runTest,
   tryChaos,
   tryLiveConnections,
+  tryPreview,
   tryUpdate,
   whatIf,
 };

@@ -4,7 +4,7 @@ import { changeMap, markChanges } from './change-map';
 import type { ConnectionMap } from './connection-map';
 
 /** Returns the part of the map that plans touch, or undefined if they change no connection. */
-export function touchedMap(plans: readonly Plan[]): ConnectionMap<ChangedConnection> | undefined {
+export function touchedMap(plans: readonly Pick<Plan, 'compared'>[]): ConnectionMap<ChangedConnection> | undefined {
   const compared = plans.flatMap((plan) => plan.compared ?? []);
   const services = compared.flatMap((part) => part.services);
 

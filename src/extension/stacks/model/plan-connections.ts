@@ -5,11 +5,22 @@ import type { Plan } from '../../../trials/plan/plan';
 import { brokenConnectionsOf, otherConnectionChanges } from '../../../trials/plan/verdict';
 import { traceText } from '../../../views/dns/model/trace-text';
 import { t } from '../../../views/model/l10n';
+import { staticMapSvg } from '../../../views/topology/map/static-map';
 import { htmlList, htmlText, section } from './html';
+import type { PlanLayout } from './plan-layout';
 import type { PlaceLinks } from './plan-links';
 import type { MarkOf } from './plan-marks';
 
 type Entry = Pick<BrokenConnection, 'service' | 'message' | 'place' | 'question'> & { readonly fix?: string };
+
+export function mapPart(laidOut: PlanLayout): string {
+  if (!laidOut) return '';
+
+  const { map, layout, total } = laidOut;
+  const note = t('The map shows {0} of {1} arrows, the broken and lost ones first.', map.arrows.length, total);
+  const caption = total > map.arrows.length ? `<p class="quiet">${htmlText(note)}</p>` : '';
+  return `<figure tabindex="0">${staticMapSvg(map, layout)}</figure>${caption}`;
+}
 
 /**
  * Renders a plan's connections between services: those that would break or change, those that are already broken, and

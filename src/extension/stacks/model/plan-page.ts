@@ -28,7 +28,8 @@ import { t } from '../../../views/model/l10n';
 import type { Findings } from '../../commands/forecast-text';
 import { isDangerous, losesQuorum, quorumLines } from '../../commands/forecast-text';
 import { htmlList, htmlText, section } from './html';
-import { connectionParts } from './plan-connections';
+import { connectionParts, mapPart } from './plan-connections';
+import type { PlanLayout } from './plan-layout';
 import type { LineUrl } from './plan-links';
 import { placeLinks } from './plan-links';
 import { objectionMarks } from './plan-marks';
@@ -53,8 +54,8 @@ export interface PageOptions {
   /** Returns a link that runs a query in the DNS panel. Absent unless that panel shows the plan's swarm. */
   readonly ask?: (question: ConnectionQuestion) => string;
   readonly lineUrl?: LineUrl;
-  /** The part of the map that the change touches, as SVG. */
-  readonly map?: string | undefined;
+  /** The part of the map that the change touches. */
+  readonly map?: PlanLayout;
   readonly link: (
     command: 'deployStack' | 'planStack' | 'choosePlanCluster' | 'choosePlanVariables' | 'openStackFile',
   ) => string;
@@ -143,7 +144,7 @@ function resultParts(
     listSection(t('Data stays behind'), leftData.map(line)),
     listSection(t('Goes down'), outagesOf(plan).map(outageText).map(htmlText)),
     listSection(t('Managers'), quorumLines(plan).map(htmlText)),
-    map ? `<figure tabindex="0" aria-label="${htmlText(t('Connections that would change'))}">${map}</figure>` : '',
+    mapPart(map),
     ...connectionParts(plan, mark, links, ask),
     listSection(t('Data that is no longer used'), unusedData.map(line)),
     listSection(t('Not checked'), notChecked.map(line)),
