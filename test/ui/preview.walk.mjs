@@ -73,7 +73,7 @@ export default async function walk(workbench, step) {
       await count(underlines, 1);
       await arrows('fails').locator('text').first().click();
       await workbench.shot('selected');
-      await map.getByText('LINKTEXT').click();
+      await map.locator('[data-declaration]').click();
       await workbench.statusItem('Ln 10,');
 
       await page.locator('.tab', { hasText: 'Connections of stack.yml' }).click({ button: 'middle' });

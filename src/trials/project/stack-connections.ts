@@ -9,7 +9,7 @@ import { tryDespiteCrashes } from '../connections/try-on-copy';
 import type { TrialCluster } from '../copy/trial-cluster';
 import { inventionsOf } from '../inventions/inventions';
 import type { MapService } from '../map/connection-map';
-import type { PlanFailure, PlanOptions } from '../plan/plan';
+import type { Plan, PlanFailure, PlanOptions } from '../plan/plan';
 import { planStacks } from '../plan/plan';
 import type { UnreadStack } from './complete-stacks';
 import type { Declaration } from './declaration';
@@ -22,7 +22,7 @@ export interface DeclaredConnection extends TriedConnection {
 export interface StackConnections {
   readonly connections: readonly DeclaredConnection[];
   readonly services: readonly MapService[];
-  /** The stacks that Docker would refuse. Their connections are unknown. */
+  /** The stacks that Docker would refuse, if only for an example value. Their connections are unknown. */
   readonly refused: readonly UnreadStack[];
   /** The services that wouldn't run. */
   readonly failures: readonly PlanFailure[];
@@ -59,10 +59,15 @@ export async function connectionsOfStacks(stacks: readonly PlanOptions[]): Promi
   return {
     connections,
     services: [...services.values()],
-    refused: plans.flatMap(({ stack, refusal }) => (refusal === undefined ? [] : { stack, error: refusal.trim() })),
+    refused: plans.flatMap(refusalOf),
     failures: plans.flatMap(({ failures = [] }) => failures),
     assumed: [...new Set(plans.flatMap(({ assumed = [] }) => assumed))],
   };
+}
+
+function refusalOf({ stack, refusal, isUntried, doubts }: Plan): UnreadStack[] {
+  const error = isUntried ? `Not checked: ${doubts.join(' ')}` : refusal?.trim();
+  return error === undefined ? [] : [{ stack, error }];
 }
 
 /**

@@ -217,6 +217,8 @@ function navigation(plan: Plan, { file, link, variables, deploys = true, changes
 
 function verdictOf(plan: Plan): { mood: string; text: string } {
   const { refusal, settledAt, rollouts, pending, failures = [] } = plan;
+  if (plan.isUntried)
+    return { mood: 'warn', text: t('The deployment isn’t checked, because Docker refuses an example value.') };
   if (isRefusedByChance(plan))
     return { mood: 'bad', text: t('The engine may refuse the deployment: the outcome is random.') };
   if (refusal !== undefined)
