@@ -3,7 +3,7 @@
 // The folder isn't part of this repository. It holds the client `record.mjs` and the recordings: `goldens/` for engine
 // 20.10, and `goldens28/` and `goldens29/` for the newer engines. Without the variable, this script does nothing;
 // recordings.test.ts checks the project's own recordings either way.
-// Needs the docker CLI on the PATH. A differing step counts as failed, unless docs/differences.md explains it.
+// Needs the docker CLI on the PATH. A differing step counts as failed, unless `differencesFile` explains it.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -12,6 +12,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import esbuild from 'esbuild';
+import { parse } from 'yaml';
 import { compareRecording, recordedStep } from './test/replay-comparison.mjs';
 
 const oracle = process.env.SWARMSCOPE_ORACLE;
@@ -40,22 +41,14 @@ await esbuild.build({
   outfile: program,
 });
 
-/**
- * Returns the steps that docs/differences.md explains. Its table cells list them as `02-networks 31; 20-service-create
- * 59, 61`.
- */
+const differencesFile = 'test/fixtures/replay-differences.yml';
+
+/** Returns the steps that may differ on the chosen engine, each as `02-networks 31`. */
 function explainedSteps() {
-  // Each engine version has its own section in that document.
-  const page = fs
-    .readFileSync(path.join(root, 'docs/differences.md'), 'utf8')
-    .split(/^## /m)
-    .filter((part) => part.startsWith(`Recordings of engine ${engine}`))
-    .join('');
-  return new Set(
-    [...page.matchAll(/(\d\d-[\w-]+) (\d+(?:, \d+)*)(?=;| \|)/g)].flatMap(([, scenario, list]) =>
-      list.split(', ').map((step) => `${scenario} ${step}`),
-    ),
-  );
+  const differences = parse(fs.readFileSync(path.join(root, differencesFile), 'utf8'))[engine] ?? [];
+  const recordings = differences.flatMap(({ steps }) => Object.entries(steps));
+
+  return new Set(recordings.flatMap(([scenario, steps]) => steps.map((step) => `${scenario} ${step}`)));
 }
 
 const client = await import(pathToFileURL(path.join(oracle, 'record.mjs')).href);
@@ -88,12 +81,12 @@ try {
     console.log(`${scenario}: ${differing.length} of ${results.length} steps differ`);
     const needless = results.filter(({ step, agrees }) => agrees && explained.has(`${scenario} ${step}`));
     if (needless.length > 0)
-      console.log(`  explained in docs/differences.md, and agree: ${needless.map(({ step }) => step).join(', ')}`);
+      console.log(`  explained in ${differencesFile}, and agree: ${needless.map(({ step }) => step).join(', ')}`);
     for (const { step, agrees, what, lines } of results) {
       const isExplained = explained.has(`${scenario} ${step}`);
       count[agrees ? 'agree' : isExplained ? 'explained' : 'failed']++;
       if (agrees || (isExplained && !values.show)) continue;
-      console.log(`  ${step} ${isExplained ? 'differs' : 'is not explained in docs/differences.md'}: ${what}`);
+      console.log(`  ${step} ${isExplained ? 'differs' : `is not explained in ${differencesFile}`}: ${what}`);
       for (const line of lines.slice(0, 12)) console.log(`      ${line.slice(0, 200)}`);
     }
   }
