@@ -21,9 +21,10 @@ import { Slots, visibilityOf } from './slots';
 export function serviceHealthFields(
   { health }: ClusterModel,
   service: string,
-): Pick<ServiceItem, 'running' | 'desired' | 'sickness'> {
-  const { kind, running = 0, wanted = 0, reason } = health.stateOf(service) ?? {};
-  return { running, desired: wanted, sickness: kind === 'sick' && reason ? formatMessage(reason, t) : '' };
+): Pick<ServiceItem, 'running' | 'desired' | 'sickness' | 'isLooping'> {
+  const { kind, running = 0, wanted = 0, looping = 0, reason } = health.stateOf(service) ?? {};
+  const sickness = kind === 'sick' && reason ? formatMessage(reason, t) : '';
+  return { running, desired: wanted, sickness, isLooping: kind !== 'well' && looping > 0 };
 }
 
 type Kind = 'nodes' | 'services' | 'networks' | 'tasks';

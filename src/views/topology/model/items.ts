@@ -38,6 +38,8 @@ export interface ServiceItem {
   readonly stack: string;
   /** A short reason why the service is sick, or empty. */
   readonly sickness: string;
+  /** True if one of the service's running tasks belongs to a crash loop. */
+  readonly isLooping?: boolean;
   /** The index of the colour scheme, which a stack's services share. The workspace stores it. */
   readonly colorScheme: number;
   readonly running: number;

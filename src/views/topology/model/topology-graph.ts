@@ -1,6 +1,7 @@
 import { byName } from '../../model/rows/rows';
 import type { NetworkItem, NodeItem, ServiceItem, TaskItem } from './items';
-import { isStandalone } from './items';
+import { isStandalone, isTrouble } from './items';
+import { SoleStack } from './sole-stack';
 import { TaskSet } from './task-set';
 
 /** A task's state before and after an update from the host, for announcements and animations. */
@@ -24,6 +25,9 @@ export class TopologyGraph {
   readonly #removedNames = new Map<number, string>();
   #sortedNodes: readonly NodeItem[] | undefined;
   #sortedServices: readonly ServiceItem[] | undefined;
+  #soleStack = new SoleStack([]);
+  #serviceNames: ReadonlySet<string> = new Set();
+  #networkNames: ReadonlySet<string> = new Set();
 
   updateObjects(things: {
     readonly nodes: readonly NodeItem[];
@@ -36,7 +40,8 @@ export class TopologyGraph {
     if (things.nodes.length + things.gone.length > 0) this.#sortedNodes = undefined;
     let renamed = things.gone.length > 0;
     for (const service of things.services) {
-      renamed ||= this.services.get(service.key)?.name !== service.name;
+      const before = this.services.get(service.key);
+      renamed ||= before?.name !== service.name || before.stack !== service.stack;
       this.services.set(service.key, service);
     }
     for (const key of things.gone) {
@@ -47,9 +52,12 @@ export class TopologyGraph {
       this.networks.delete(key);
     }
     if (things.services.length > 0) this.#sortedServices = undefined;
+    if (things.networks.length + things.gone.length > 0) this.#networkNames = namesOf(this.networks);
     if (!renamed) return;
     this.#sortedServices = undefined;
     this.#ranks = undefined;
+    this.#serviceNames = namesOf(this.services);
+    this.#soleStack = new SoleStack([...this.services.values()], this.#soleStack);
     for (const taskSet of this.#byNode.values()) taskSet.unsort();
   }
 
@@ -101,6 +109,31 @@ export class TopologyGraph {
     return Boolean(this.services.get(service)?.sickness);
   }
 
+  /** Returns the number of a slot's failures that its task is marked with. It is 0 once the service has recovered. */
+  markedFailures(task: TaskItem): number {
+    const isFailing = isTrouble(task) || this.isSick(task.service) || this.services.get(task.service)?.isLooping;
+    return isFailing ? task.failures : 0;
+  }
+
+  colorSchemeOf(key: number): number {
+    const service = this.services.get(key);
+    return service ? this.#soleStack.colorSchemeOf(service) : 0;
+  }
+
+  /** Returns a service's name as the diagram draws it. Tooltips and tables have the full name. */
+  serviceLabel(key: number): string {
+    const name = this.serviceName(key);
+    return this.services.get(key)?.stack === '' ? name : this.#soleStack.labelOf(name, this.#serviceNames);
+  }
+
+  networkLabel({ name }: NetworkItem): string {
+    return this.#soleStack.labelOf(name, this.#networkNames);
+  }
+
+  taskLabel(task: TaskItem): string {
+    return this.serviceLabel(task.service) + this.#taskSuffix(task);
+  }
+
   /** Returns the networks in display order: ingress, overlays by name, then local networks. */
   sortedNetworks(): readonly NetworkItem[] {
     const rank = (network: NetworkItem) => (network.ingress ? 0 : network.swarm ? 1 : 2);
@@ -139,10 +172,13 @@ export class TopologyGraph {
 
   /** Returns a task's name, such as `web.2`. A global task has its node in place of the slot. */
   taskName(task: TaskItem): string {
-    const service = this.serviceName(task.service);
-    if (isStandalone(task)) return service;
-    if (task.slot > 0) return `${service}.${task.slot}`;
-    return `${service}.${this.nodes.get(task.node)?.name ?? '?'}`;
+    return this.serviceName(task.service) + this.#taskSuffix(task);
+  }
+
+  #taskSuffix(task: TaskItem): string {
+    if (isStandalone(task)) return '';
+    if (task.slot > 0) return `.${task.slot}`;
+    return `.${this.nodes.get(task.node)?.name ?? '?'}`;
   }
 
   /** Returns a task's address on a network as a number, or 0. */
@@ -173,3 +209,6 @@ export class TopologyGraph {
 }
 
 const noTasks = new TaskSet();
+
+const namesOf = (items: ReadonlyMap<number, { readonly name: string }>): Set<string> =>
+  new Set([...items.values()].map(({ name }) => name));

@@ -122,7 +122,7 @@ describe("the topology's layout", () => {
 
 it('an expanded network in the topology has room for every service, above the nodes', () => {
   const graph = makeGraph(3, 14, 14);
-  expect(arrange(graph, options(600, 500)).rails[0]!.more).toBeGreaterThan(0);
+  expect(arrange(graph, options(600, 350)).rails[0]!.more).toBeGreaterThan(0);
   const { rails, lanes, foot } = arrange(graph, options(600, 500, { unfolded: true }));
   const rail = rails[0]!;
   expect(rail.pills.filter((pill) => inside(pill, rail))).toHaveLength(14);

@@ -1,5 +1,5 @@
 import type { Lane } from './arrangement';
-import { serviceColors } from './draw-tasks';
+import { schemeColors, serviceColors } from './draw-tasks';
 import type { Emphasis } from './emphasis';
 import { groupFont, groupInset } from './groups';
 import type { Pen } from './pen';
@@ -15,13 +15,12 @@ export function drawGroups(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasi
   // The managers still list the tasks of a node that is down, but these don't run.
   const isDown = graph.nodes.get(lane.key)?.state === 'down';
   const ink = isDown ? theme.quiet : theme.text;
-  const bar = (service: number, x: number, y: number, height: number) => {
-    const [main, second] = serviceColors(scene, service);
+  const bar = ([main, second]: readonly [string, string], x: number, y: number, height: number) => {
     pen.box(x, y, 3, height, { fill: main });
     if (second !== main) pen.box(x, y + height / 2, 3, height / 2, { fill: second });
   };
   for (const { stack, service, x, y, width, height } of lane.bands ?? []) {
-    bar(service, x, y, height);
+    bar(schemeColors(theme, graph.services.get(service)?.colorScheme ?? 0), x, y, height);
     pen.text(stack, x + groupInset.bar, y + 8.5, width - groupInset.bar, {
       color: ink,
       size: groupFont,
@@ -52,7 +51,7 @@ export function drawGroups(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasi
     });
     let start = x + 5;
     if (lane.kind === 'waiting' || !graph.services.get(service)?.stack) {
-      bar(service, x, y, height);
+      bar(serviceColors(scene, service), x, y, height);
       start += 3;
     }
     if (alarm) {

@@ -154,7 +154,7 @@ function drawCells(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasis): void
     if (second !== main) pen.box(x, y + chip.height / 2, 4, chip.height / 2, { fill: second });
     const hasSign = trouble > 0 || graph.isSick(key);
     const end = hasSign ? 36 : 24;
-    pen.text(graph.serviceName(key), x + 8, y + chip.height / 2, width - 10 - end, {
+    pen.text(graph.serviceLabel(key), x + 8, y + chip.height / 2, width - 10 - end, {
       color: theme.text,
       size: 10.5,
     });
@@ -239,7 +239,7 @@ function drawNetwork(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasis): vo
   const { x, y, width } = lane;
   if (look?.encrypted) pen.shape('lock', x + 17, y + 16, 11, theme.quiet);
   const inset = look?.encrypted ? 26 : 12;
-  pen.text(look?.name ?? say('noNetwork'), x + inset, y + 16, width - inset - 20, {
+  pen.text(look ? graph.networkLabel(look) : say('noNetwork'), x + inset, y + 16, width - inset - 20, {
     color: look ? theme.text : theme.quiet,
     size: 13,
     bold: look !== undefined,

@@ -48,8 +48,12 @@ export function stateText({ graph, say }: Pick<Scene, 'graph' | 'say'>, task: Ta
 /** Returns a service's main and second colour. Standalone containers get a neutral colour. */
 export function serviceColors(scene: Pick<Scene, 'graph' | 'theme'>, service: number): readonly [string, string] {
   if (scene.graph.isContainer(service)) return [scene.theme.quiet, scene.theme.quiet];
-  const [main, second] = coloursOf(scene.graph.services.get(service)?.colorScheme ?? 0);
-  return [serviceColour(scene.theme, main), serviceColour(scene.theme, second)];
+  return schemeColors(scene.theme, scene.graph.colorSchemeOf(service));
+}
+
+export function schemeColors(theme: Theme, scheme: number): readonly [string, string] {
+  const [main, second] = coloursOf(scheme);
+  return [serviceColour(theme, main), serviceColour(theme, second)];
 }
 
 export function drawTask(scene: Scene, pen: Pen, task: TaskItem, block: Block, rect: Rect): void {
@@ -70,16 +74,16 @@ export function drawTask(scene: Scene, pen: Pen, task: TaskItem, block: Block, r
 }
 
 /** Draws a task as a dot: solid if it runs well, otherwise a frame around its state's colour. */
-function drawDot({ theme }: Scene, pen: Pen, task: TaskItem, { x, y, width, height }: Rect, main: string): void {
-  const isWell = phaseOf(task) === 'well' && task.failures === 0;
+function drawDot({ theme, graph }: Scene, pen: Pen, task: TaskItem, { x, y, width, height }: Rect, main: string): void {
+  const isMarked = graph.markedFailures(task) > 0;
+  const isWell = phaseOf(task) === 'well' && !isMarked;
   pen.box(x, y, width, height, { fill: main });
   if (!isWell) pen.box(x + 1, y + 1, width - 2, height - 2, { fill: theme.background });
-  if (!isWell)
-    pen.box(x + 2, y + 2, width - 4, height - 4, { fill: task.failures > 0 ? theme.bad : stateColour(task, theme) });
+  if (!isWell) pen.box(x + 2, y + 2, width - 4, height - 4, { fill: isMarked ? theme.bad : stateColour(task, theme) });
 }
 
 function drawMark(
-  { theme }: Scene,
+  { theme, graph }: Scene,
   pen: Pen,
   task: TaskItem,
   { x, y, width, height }: Rect,
@@ -94,7 +98,7 @@ function drawMark(
     pen.box(x + 0.5, y + 0.5, width - 1, height - 1, { fill: theme.background, stroke: main, radius: 2 });
     pen.shape(stateShape(task), x + width / 2, y + height / 2, height - 4, stateColour(task, theme));
   }
-  if (task.failures > 0 && phase !== 'failed') pen.shape('corner', x + width - 3, y + 3, 12, theme.bad);
+  if (graph.markedFailures(task) > 0 && phase !== 'failed') pen.shape('corner', x + width - 3, y + 3, 12, theme.bad);
 }
 
 /** Returns up to two characters for a global task's node: `2` for swarm-2. */
@@ -126,15 +130,16 @@ function drawChip(
   pen.box(x, y, 5, height, { fill: main, radius: 2 });
   if (second !== main) pen.box(x, y + height / 2, 5, height / 2, { fill: second, radius: 2 });
   const colour = stateColour(task, theme);
-  const name = graph.taskName(task);
+  const name = graph.taskLabel(task);
+  const isMarked = graph.markedFailures(task) > 0;
   if (block.look === 'numbers') {
     const label = task.slot > 0 ? String(task.slot) : nodeMark(graph, task);
     pen.text(label, x + 10, y + height / 2, width - 24, { color: theme.text, size: 11, cut: 'middle' });
     pen.shape(stateShape(task), x + width - 9, y + height / 2, 9, colour);
-    if (task.failures > 0) pen.shape('warning', x + width - 3, y + 4, 9, theme.bad);
+    if (isMarked) pen.shape('warning', x + width - 3, y + 4, 9, theme.bad);
     return;
   }
-  const failures = task.failures > 0 ? 26 : 0;
+  const failures = isMarked ? 26 : 0;
   const sheet = block.look === 'sheets';
   const large = sheet || block.look === 'cards';
   const middle = sheet ? y + 15 : large ? y + 14 : y + height / 2;

@@ -44,7 +44,7 @@ export function drawRail(scene: Scene, pen: Pen, rail: Rail, emphasis: Emphasis)
       radius: 5,
     });
   }
-  const name = look?.name ?? say('noNetwork');
+  const name = look ? graph.networkLabel(look) : say('noNetwork');
   if (look?.encrypted) pen.shape('lock', x + 6, middle - 1, 10, theme.quiet);
   const inset = look?.encrypted ? 15 : 0;
   const detail = look && step > 32 ? look.subnet : '';

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { ServiceItem } from '../model/items';
 import { standaloneSlot } from '../model/items';
 import type { TopologyGraph } from '../model/topology-graph';
 import { makeGraph, node, options, service, stackedGraph, task } from '../testing/testbed';
@@ -147,4 +148,53 @@ describe('the topology as an SVG file', () => {
     ];
     expect(texts(svg(graph, { path }))).toEqual(expect.arrayContaining(['1, 4', '2', '3']));
   });
+});
+
+describe('a swarm with one stack', () => {
+  const put = (graph: TopologyGraph, ...services: ServiceItem[]) =>
+    graph.updateObjects({ nodes: [], networks: [], services, gone: [] });
+  const inStack = (index: number, stack: string, name: string) =>
+    service(index, { name: `${stack}_${name}`, stack, colorScheme: 0 });
+  const schemesOf = (graph: TopologyGraph) => [...graph.services.keys()].map((key) => graph.colorSchemeOf(key));
+
+  it('has no prefix and a colour for each service, until a second stack comes', () => {
+    const graph = makeGraph(3, 2, 4);
+    put(graph, inStack(0, 'demo', 'web'), inStack(1, 'demo', 'db'));
+    expect(texts(svg(graph))).toEqual(expect.arrayContaining(['web', 'db.1']));
+    expect(svg(graph)).not.toContain('demo_');
+    expect(schemesOf(graph)).toEqual([0, 1]);
+
+    graph.updateObjects({ nodes: [], networks: [], services: [], gone: [service(0).key] });
+    expect(schemesOf(graph)).toEqual([1]);
+
+    put(graph, inStack(2, 'blog', 'db'));
+    expect(texts(svg(graph))).toEqual(expect.arrayContaining(['blog_db', 'demo_db.1']));
+    expect(schemesOf(graph)).toEqual([0, 0]);
+  });
+
+  it('keeps a service apart from one of the same name outside the stack', () => {
+    const graph = makeGraph(3, 2, 4);
+    put(graph, inStack(1, 'demo', 'web'));
+    expect(texts(svg(graph))).toEqual(expect.arrayContaining(['web.1', 'demo_web.1']));
+    expect(schemesOf(graph)).toEqual([0, 1]);
+  });
+});
+
+it.each([0, 2, 5])('a task after failures is red in a crash loop, but not after a recovery (format %i)', (format) => {
+  const graph = makeGraph(3, 1, 1);
+  graph.updateTasks([task(0, { failures: 2 })], []);
+  expect(svg(graph, {}, format)).not.toContain(theme.bad);
+
+  graph.updateObjects({ nodes: [], networks: [], services: [service(0, { isLooping: true })], gone: [] });
+  expect(svg(graph, {}, format)).toContain(theme.bad);
+});
+
+it('a network folds its services only if the diagram has no room left', () => {
+  const roomy = arrange(makeGraph(3, 8, 8), options(580, 600));
+  expect(roomy.rails).toMatchObject([{ more: 0 }]);
+  expect(roomy.height).toBeLessThanOrEqual(600);
+
+  const tight = arrange(makeGraph(3, 8, 8), options(580, 280));
+  expect(tight.rails[0]?.more).toBeGreaterThan(0);
+  expect(tight.height).toBeLessThanOrEqual(280);
 });

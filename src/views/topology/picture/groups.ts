@@ -17,7 +17,7 @@ type Groups = { readonly blocks: Block[]; readonly bands: Band[]; readonly heigh
 
 /**
  * Lays out a node's groups. Each stack starts a line with its name, followed by its services and their counts. Services
- * without a stack come last. With `isFlat`, all services have their full names and share the lines.
+ * without a stack come last. With `isFlat`, the stacks have no lines of their own.
  */
 export function layOutTaskGroups(
   graph: TopologyGraph,
@@ -33,7 +33,7 @@ export function layOutTaskGroups(
     .map(([key, counts]) => ({
       key,
       ...counts,
-      name: graph.serviceName(key),
+      name: isFlat ? graph.serviceLabel(key) : graph.serviceName(key),
       stack: isFlat ? '' : (graph.services.get(key)?.stack ?? ''),
     }))
     .sort((a, b) => Number(!a.stack) - Number(!b.stack) || byName(a.stack, b.stack) || byName(a.name, b.name));

@@ -21,7 +21,9 @@ export function networkLanes(graph: TopologyGraph, format: Format, options: Arra
   let y = top;
   const longest = graph
     .sortedServices()
-    .flatMap(({ name, networks }) => networks.map(({ vip }) => pillWidth(name, vip, options.measure)));
+    .flatMap(({ key, networks }) =>
+      networks.map(({ vip }) => pillWidth(graph.serviceLabel(key), vip, options.measure)),
+    );
   const column = Math.min(width * 0.4, Math.max(120, ...longest.slice(0, 10_000))) + 12;
   const room = width - 2 * pad - column;
   const chip = { ...format.chip, width: Math.min(room, Math.max(format.chip.width, nameWidth(graph, options))) };
@@ -44,13 +46,14 @@ export function networkLanes(graph: TopologyGraph, format: Format, options: Arra
       vip: service.networks.find(({ network }) => network === key)?.vip ?? '',
     }));
     for (const { service, vip } of names) {
+      const text = graph.serviceLabel(service.key);
       const pill: Pill = {
         service: service.key,
-        text: service.name,
+        text,
         detail: vip,
         x: margin + pad,
         y: at,
-        width: Math.min(column - 12, pillWidth(service.name, vip, options.measure)),
+        width: Math.min(column - 12, pillWidth(text, vip, options.measure)),
         height: pillHeight,
       };
       const rest = { x: margin + pad + column, y: at, width: room };
@@ -85,7 +88,9 @@ function nameWidth(graph: TopologyGraph, { measure }: ArrangeOptions): number {
   const widths = graph
     .sortedServices()
     .slice(0, 1_000)
-    .map(({ name, mode }) => measure(`${name}.`) + (mode.startsWith('global') ? node : measure('00')));
+    .map(
+      ({ key, mode }) => measure(`${graph.serviceLabel(key)}.`) + (mode.startsWith('global') ? node : measure('00')),
+    );
   return Math.max(0, ...widths) + 44;
 }
 

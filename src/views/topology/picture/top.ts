@@ -1,6 +1,6 @@
 import type { PortItem, ServiceItem } from '../model/items';
 import type { TopologyGraph } from '../model/topology-graph';
-import type { ArrangeOptions, Pill, Rail } from './arrangement';
+import type { ArrangeOptions, Pill, Rail, Rect } from './arrangement';
 import type { Format } from './formats';
 import { margin } from './formats';
 
@@ -8,28 +8,41 @@ import { margin } from './formats';
 const railName = 168;
 const pillHeight = 24;
 const pillGap = 8;
+const rowHeight = pillHeight + 4;
+const footHeight = 18;
 
-/** Lays out the published ports, and below them a line (rail) for each network with its services. */
-export function arrangeTop(graph: TopologyGraph, format: Format, options: ArrangeOptions) {
+/**
+ * Lays out the published ports, and below them a line (rail) for each network with its services. `spare` is the height
+ * that the diagram would leave empty. It goes to further networks first, and then to further rows of labels.
+ */
+export function arrangeTop(graph: TopologyGraph, format: Format, options: ArrangeOptions, spare = 0) {
   const { width, height, view, unfolded } = options;
   const services = graph.sortedServices().filter(({ key }) => isServiceShown(graph, key, options));
   const published = services.flatMap((service) => service.ports.map((port) => ({ service, port })));
   const name = width < 260 ? 80 : width < 560 ? 110 : railName;
-  const ports = row(
-    published.map(({ service, port }) => ({ service, text: portText(port), detail: service.name })),
-    margin + name,
+
+  const all = view === 'nodes' ? railsOf(graph, services) : [];
+  const step = format.chip.height > 30 ? 36 : 30;
+  const usual = Math.min(all.length, Math.max(1, Math.floor((height * 0.32) / step)));
+  let free = unfolded ? Number.POSITIVE_INFINITY : spare;
+  const most = Math.min(all.length, usual + Math.floor(free / step));
+  free -= (most - usual) * step;
+
+  const wrap = (items: readonly PillContent[], y: number) => {
+    const room = { x: margin + name, y, width: width - 2 * margin - name, height: pillHeight + free };
+    const made = layOutPills(items, room, options);
+    free -= furtherRows(made.pills);
+    return made;
+  };
+  const ports = wrap(
+    published.map(({ service, port }) => ({ service, text: portText(port), detail: graph.serviceLabel(service.key) })),
     10,
-    width - 2 * margin - name,
-    options,
   );
   let y = published.length > 0 ? 10 + pillHeight + 8 + furtherRows(ports.pills) : margin;
   const edge = published.length > 0 ? 10 + pillHeight / 2 : 0;
   const rails: Rail[] = [];
   let moreRails = 0;
   if (view === 'nodes') {
-    const step = format.chip.height > 30 ? 36 : 30;
-    const most = unfolded ? Number.POSITIVE_INFINITY : Math.max(1, Math.floor((height * 0.32) / step));
-    const all = railsOf(graph, services);
     // If not all networks fit, keep those with a selected, matching or unhealthy service, and prefer the service's own
     // network to ingress.
     const rank = ({ network, on }: (typeof all)[number]) => {
@@ -39,7 +52,7 @@ export function arrangeTop(graph: TopologyGraph, format: Format, options: Arrang
     const ranked = all.map((rail) => ({ rail, rank: rank(rail) })).sort((a, b) => a.rank - b.rank);
     const kept = new Set(ranked.slice(0, most).map(({ rail }) => rail));
     for (const { network, on } of all.filter((rail) => kept.has(rail))) {
-      const pills = row(on, margin + name, y + (step - pillHeight) / 2, width - 2 * margin - name, options);
+      const pills = wrap(on, y + (step - pillHeight) / 2);
       const line = margin + name - 8;
       const whole = step + furtherRows(pills.pills);
       rails.push({ network, x: margin, y, width: width - 2 * margin, height: whole, step, line, ...pills });
@@ -48,7 +61,7 @@ export function arrangeTop(graph: TopologyGraph, format: Format, options: Arrang
     moreRails = Math.max(0, all.length - rails.length);
   }
   const foot = moreRails > 0 || unfolded ? { x: margin - 2, y: y - 2 } : undefined;
-  if (foot) y += 18;
+  if (foot) y += footHeight;
   if (rails.length > 0 || foot) y += 10;
   return { edge, ports: ports.pills, morePorts: ports.more, rails, moreRails, foot, bottom: y };
 }
@@ -67,7 +80,7 @@ function railsOf(graph: TopologyGraph, services: readonly ServiceItem[]): { netw
   const on = new Map<number, PillContent[]>();
   const put = (network: number, service: ServiceItem, detail: string) => {
     const list = on.get(network);
-    const named = { service, text: service.name, detail };
+    const named = { service, text: graph.serviceLabel(service.key), detail };
     if (list) list.push(named);
     else on.set(network, [named]);
   };
@@ -83,34 +96,26 @@ function railsOf(graph: TopologyGraph, services: readonly ServiceItem[]): { netw
 }
 
 /**
- * Lays out as many service labels in a row as fit. If some don't, selected or matching services come first, then
+ * Lays out as many service labels as fit in `room`. If some don't, selected or matching services come first, then
  * unhealthy services.
  */
-function row(
+function layOutPills(
   items: readonly PillContent[],
-  x: number,
-  y: number,
-  width: number,
+  room: Rect,
   options: ArrangeOptions,
 ): { readonly pills: readonly Pill[]; readonly more: number } {
-  const inOrder = pillsOf(items, x, y, width, options);
+  const inOrder = pillsOf(items, room, options);
   if (inOrder.more === 0) return inOrder;
   return pillsOf(
     items.toSorted((a, b) => rankOf(a, options) - rankOf(b, options)),
-    x,
-    y,
-    width,
+    room,
     options,
   );
 }
 
-function pillsOf(
-  items: readonly PillContent[],
-  x: number,
-  y: number,
-  width: number,
-  { measure, unfolded }: ArrangeOptions,
-) {
+function pillsOf(items: readonly PillContent[], room: Rect, { measure }: ArrangeOptions) {
+  const { x, width } = room;
+  let { y } = room;
   const pills: Pill[] = [];
   let at = x;
   for (const [index, { service, text, detail: more }] of items.entries()) {
@@ -118,11 +123,12 @@ function pillsOf(
     const detail = pillWidth(text, more, measure) > width ? '' : more;
     const size = pillWidth(text, detail, measure);
     const last = index === items.length - 1;
+    const canWrap = y + rowHeight + pillHeight <= room.y + room.height;
     // Leave room for the "+N" count of the remaining labels.
-    if (at + size > x + width - (last || unfolded ? 0 : 44) && pills.length > 0) {
-      if (!unfolded) break;
+    if (at + size > x + width - (last || canWrap ? 0 : 44) && pills.length > 0) {
+      if (!canWrap) break;
       at = x;
-      y += pillHeight + 4;
+      y += rowHeight;
     }
     pills.push({ service: service.key, text, detail, x: at, y, width: Math.min(size, width), height: pillHeight });
     at += size + pillGap;

@@ -11,7 +11,7 @@ import { hitAreaAt, hitAreasOf } from '../picture/hit-areas';
 import { Motion } from '../picture/motion';
 import type { PathStop, Scene } from '../picture/scene';
 import { SvgPen } from '../picture/svg-pen';
-import { CanvasPen } from './canvas-pen';
+import { CanvasPen, pngOf } from './canvas-pen';
 import { ExpandButtons } from './expand-buttons';
 import { readTheme } from './theme';
 
@@ -20,8 +20,6 @@ const pathAnimationTime = 9_000;
 /** A task without a node is shown in the box of waiting tasks after this many milliseconds. */
 const unassignedDelay = 1_500;
 const maxCachedWidths = 10_000;
-/** The largest canvas side, in pixels, that browsers reliably draw. */
-const maxCanvasSize = 16_000;
 
 /** The diagram's UI state, without the cluster's data. */
 export interface ViewState {
@@ -152,14 +150,7 @@ export class TopologyCanvas {
       draw(scene, pen, whole);
       return pen.finish(width, height, say('title'), this.#theme.font);
     }
-    const canvas = document.createElement('canvas');
-    const scale = Math.min(2, maxCanvasSize / Math.max(width, height));
-    canvas.width = Math.ceil(width * scale);
-    canvas.height = Math.ceil(height * scale);
-    const pen = new CanvasPen(canvas.getContext('2d')!, this.#theme.font);
-    pen.begin(scale, 0);
-    draw(scene, pen, whole);
-    return canvas.toDataURL('image/png').replace(/^data:image\/png;base64,/, '');
+    return pngOf({ width, height, draw: (pen) => draw(scene, pen, whole) }, this.#theme.font);
   }
 
   #only(): SearchMatcher | undefined {
