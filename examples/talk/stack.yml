@@ -13,7 +13,7 @@ services:
   go-demo:
     image: vfarcic/go-demo
     environment:
-      DB: go-demo-db
+      DB: go-demo-db:27017
     networks:
       - go-demo
       - proxy
@@ -47,6 +47,9 @@ services:
     environment:
       MODE: swarm
       CONSUL_ADDRESS: consul:8500
+      DFP_SERVICE_SERVICE_NAME: go-demo
+      DFP_SERVICE_SERVICE_PATH: /demo
+      DFP_SERVICE_PORT: 8080
     networks:
       - proxy
     ports:

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 
 /** The same environment variable as `npm start` sets. */
-export const options = { viewport: { width: 1440, height: 900 }, env: { SWARMSCOPE_FIRST_LOOK: '1' } };
+export const options = { viewport: { width: 1366, height: 768 }, env: { SWARMSCOPE_FIRST_LOOK: '1' } };
 
 export default async function walk(workbench, step) {
   await step('the first start shows the Swarmscope views and the README', async () => {
@@ -12,25 +12,33 @@ export default async function walk(workbench, step) {
     await workbench.shot('first-look');
   });
 
-  await step('one click starts the example stack and shows it in the topology', async () => {
-    const began = Date.now();
+  let topology;
+  const arrow = (ends, status) =>
+    topology.locator(`#map .arrow[data-status="${status}"]`).and(topology.getByLabel(ends));
+  const toDatabase = /go-demo\b.*go-demo-db/;
+
+  await step('one click starts the example, and the map leads from the outside to its database', async () => {
     await workbench.welcomeButton('Services', 'Start with an Example');
-    const picture = async () => {
-      const topology = await workbench.webview('#counts');
-      await topology.locator('#counts', { hasText: '13 tasks' }).waitFor();
-      console.log(`    from click to the picture: ${Date.now() - began} ms`);
-    };
-    const running = async () => {
-      await workbench.notification('is running');
-      console.log(`    from click to the running example: ${Date.now() - began} ms`);
-      await workbench.shot('running');
-    };
-    // Waits for both at once, because on a busy machine the notification may close before the topology is drawn.
-    await Promise.all([picture(), running()]);
+    await workbench.notification('is running');
+    topology = await workbench.webview('#map');
+    for (const ends of [/\b80\b.*proxy/, /proxy.*go-demo/, toDatabase]) await arrow(ends, 'works').first().waitFor();
+    await topology.locator('#counts', { hasText: '13 tasks' }).waitFor();
+    await workbench.row('Services', /^demo\s*\d/);
+    await workbench.until(async () => (await workbench.rows('Services').count()) === 6, 'the five services');
     await workbench.shot('started');
-    const [stack, ...services] = await workbench.rowTexts('Services');
-    assert.match(stack, /^demo \d/);
-    assert.equal(services.length, 5);
+  });
+
+  await step('one lens breaks the connection to the database, and the map offers the way back', async () => {
+    await workbench.press('Control+1');
+    await workbench.lens('Break a connection');
+    await arrow(toDatabase, 'fails').waitFor();
+    await workbench.row('Services', /^go-demo.*reach go-demo-db/);
+    await workbench.shot('broken');
+
+    const wayBack = topology.getByRole('button', { name: 'Reconnect go-demo-db' });
+    await wayBack.click();
+    await arrow(toDatabase, 'works').waitFor();
+    await wayBack.waitFor({ state: 'hidden' });
   });
 
   await step('scaling, draining and updating take one click each, and scaling can be undone', async () => {

@@ -9,6 +9,8 @@ export interface Example {
   readonly teaches: () => string;
   readonly scale: { readonly service: string; readonly replicas: number };
   readonly update: { readonly service: string; readonly image: string };
+  /** The server that *Break a connection* takes off a network. */
+  readonly link?: { readonly server: string; readonly network: string };
 }
 
 /** The bundled example stacks. The first is the default. Their ports differ, so that several can run side by side. */
@@ -20,6 +22,7 @@ export const examples: readonly Example[] = [
     teaches: () => t('Five services find each other by name on two networks.'),
     scale: { service: 'go-demo', replicas: 8 },
     update: { service: 'go-demo', image: 'vfarcic/go-demo:1.1' },
+    link: { server: 'go-demo-db', network: 'go-demo' },
   },
   {
     id: 'library',

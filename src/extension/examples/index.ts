@@ -11,16 +11,12 @@ import type { Example } from './catalogue';
 import { examples } from './catalogue';
 import { exampleUri, registerExampleFiles } from './files';
 import { nextSteps, offerSteps } from './next-steps';
+import { speedUpClock } from './speed-up';
 import { registerStepLenses } from './step-lenses';
-
-/**
- * The faster clock speed for an example that is slow to start. It applies from `after` to `until` wall-clock
- * milliseconds after the start. Most tasks are running before `after`.
- */
-const speedUp = { speed: 5, after: 2_000, until: 8_000 };
+import { registerWayBack } from './way-back';
 
 export function registerExamples(app: App, documents: StackDocuments): void {
-  app.context.subscriptions.push(registerExampleFiles(app.context), registerStepLenses(app));
+  app.context.subscriptions.push(registerExampleFiles(app.context), registerStepLenses(app), registerWayBack(app));
   const run = async (_app: App, input: CommandInput) => {
     const isProgram = input.text('example') !== undefined;
     const started = start(app, documents, input.text('example', 'id'), isProgram);
@@ -45,8 +41,11 @@ async function start(
     if (wanted === undefined) return undefined;
     throw new Error(`"${wanted}" isn’t an example. Choose one of: ${examples.map(({ id }) => id).join(', ')}`);
   }
-  // Open the topology first, so that the user sees the tasks appear.
-  await vscode.commands.executeCommand('swarmscope.showTopology', { beside: true });
+  // Open the topology first, so that the user sees the services appear.
+  await vscode.commands.executeCommand('swarmscope.showTopology', {
+    beside: true,
+    view: example.link && 'connections',
+  });
   const file = { viewColumn: vscode.ViewColumn.One, preview: false };
   const [deployed] = await Promise.all([
     run(app, documents, example, isProgram),
@@ -70,26 +69,6 @@ async function run(
     const text = t('"{0}" is running. Try one of these, and watch the topology:', example.title());
     void offerSteps(app, text, nextSteps(app, example));
   });
-}
-
-/**
- * Speeds up the clock for a while, so that the user doesn't wait for a large image. Returns a function that restores
- * the speed.
- */
-function speedUpClock({ client, model }: App): () => void {
-  const change = async (from: number, speed: number): Promise<void> => {
-    // Leave the speed alone if the user has changed it.
-    if (model.clock?.speed === from) model.setClock(await client.lab.setClock({ speed }));
-  };
-  const timers = [
-    setTimeout(() => void change(1, speedUp.speed).catch(() => {}), speedUp.after),
-    setTimeout(() => restoreSpeed(), speedUp.until),
-  ];
-  const restoreSpeed = () => {
-    for (const timer of timers) clearTimeout(timer);
-    void change(speedUp.speed, 1).catch(() => {});
-  };
-  return restoreSpeed;
 }
 
 async function choose(): Promise<Example | undefined> {

@@ -4,20 +4,38 @@ import { hostname } from '../../views/model/rows/node-rows';
 import type { App } from '../app';
 import { showError } from '../ui/errors';
 import { notify } from '../ui/notify';
+import type { BreakableLink } from './breakable-link';
+import { breakableLinkOf } from './breakable-link';
 import type { Example } from './catalogue';
+import { speedUpClock } from './speed-up';
+
+/** A notification has room for this many buttons. */
+const maxButtons = 3;
 
 export interface Step {
   readonly label: string;
-  /** The message shown after the step, which describes the swarm's reaction. */
-  readonly done: string;
+  /** The topology's view that shows the step's effect, if that isn't the view of the nodes. */
+  readonly view?: 'connections';
+  /** The message shown after the step, which describes the swarm's reaction. Absent if the map describes it. */
+  readonly done?: string;
   readonly run: () => Thenable<unknown>;
-  readonly undo: () => Thenable<unknown>;
+  readonly undo?: () => Thenable<unknown>;
 }
 
 const call = (command: string, form: Readonly<Record<string, unknown>>) => () =>
   vscode.commands.executeCommand(`swarmscope.${command}`, form);
 
-/** Returns an example's suggested next steps that the user hasn't taken yet: scale, drain and update, in this order. */
+export const linkStep = (app: App, { label, toggle }: BreakableLink): Step => ({
+  label,
+  view: 'connections',
+  async run() {
+    await toggle();
+    // The server's new task may start on a node that has to pull its image.
+    speedUpClock(app);
+  },
+});
+
+/** Returns an example's next steps that the user hasn't taken yet: break a connection, scale, drain and update. */
 export function nextSteps(app: App, example: Example): Step[] {
   const { scale, update } = example;
   const service = (name: string) => `${example.id}_${name}`;
@@ -25,7 +43,8 @@ export function nextSteps(app: App, example: Example): Step[] {
   const before = scaled?.Spec.Mode?.Replicated?.Replicas ?? 1;
   const current = app.model.objects.services.values().find(({ Spec }) => Spec.Name === service(update.service));
   const isUpdated = current?.Spec.TaskTemplate.ContainerSpec?.Image?.startsWith(update.image) === true;
-  const steps: Step[] = [];
+  const link = breakableLinkOf(app, example);
+  const steps = link ? [linkStep(app, link)] : [];
   if (before < scale.replicas) {
     steps.push({
       label: t('Scale {0}', scale.service),
@@ -63,7 +82,10 @@ export function nextSteps(app: App, example: Example): Step[] {
 }
 
 export async function takeStep(app: App, steps: readonly Step[], step: Step): Promise<void> {
+  await vscode.commands.executeCommand('swarmscope.showTopology', { beside: true, view: step.view ?? 'nodes' });
   await step.run();
+  if (step.done === undefined) return;
+
   const others = steps.filter((other) => other !== step);
   await offerSteps(app, step.done, others, step);
 }
@@ -71,8 +93,8 @@ export async function takeStep(app: App, steps: readonly Step[], step: Step): Pr
 /** Offers steps in a notification, with Undo for the `last` step. */
 export async function offerSteps(app: App, text: string, steps: readonly Step[], last?: Step): Promise<void> {
   const undo = t('Undo');
-  const labels = steps.map(({ label }) => label);
-  const chosen = await notify('information', text, ...(last ? [undo] : []), ...labels);
+  const labels = [...(last ? [undo] : []), ...steps.map(({ label }) => label)];
+  const chosen = await notify('information', text, ...labels.slice(0, maxButtons));
   const step = steps.find(({ label }) => label === chosen);
   try {
     // The user may have connected to a real swarm meanwhile, which may have services of the same names.
@@ -80,7 +102,7 @@ export async function offerSteps(app: App, text: string, steps: readonly Step[],
       throw new Error(t('Examples run on the simulated swarm. Disconnect from {0} first.', app.real));
     if (step) await takeStep(app, steps, step);
     else if (last && chosen === undo) {
-      await last.undo();
+      await last.undo?.();
       await offerSteps(app, t('The last step is undone. Try another one.'), [last, ...steps]);
     }
   } catch (error) {

@@ -28,11 +28,12 @@ export function registerStepLenses(app: App): vscode.Disposable {
       {
         onDidChangeCodeLenses: changed.event,
         provideCodeLenses: ({ uri }) =>
-          stepsAt(uri).map(({ label }, index) => {
-            // Only the first code lens has an icon, so that the line fits beside the topology.
+          stepsAt(uri).map(({ label, view }, index, steps) => {
+            // Each view's steps have their own line, and only the first has an icon, so that they fit beside the topology.
+            const line = view === steps[0]?.view ? 0 : 1;
             const title = index === 0 ? `$(play) ${label}` : label;
             const command = { title, command: COMMAND, arguments: [uri, label] };
-            return new vscode.CodeLens(new vscode.Range(0, 0, 0, 0), command);
+            return new vscode.CodeLens(new vscode.Range(line, 0, line, 0), command);
           }),
       },
     ),

@@ -7,6 +7,7 @@ import { settingList } from '../trial/known-settings';
 import { RequestParts } from '../trial/requests';
 import type { ProxyService } from './proxy-service';
 import { matchesProxyService } from './proxy-service';
+import { isImitatedRouteVariable } from './variables';
 
 /** The labels and variables that the simulation imitates, or that can't affect a route. */
 const isListed = settingList(`
@@ -16,7 +17,9 @@ const isListed = settingList(`
 
 export function unknownFlowSettings({ env }: Process, labels: Labelled['labels']): string[] {
   const own = Object.entries(labels).filter(([label]) => label.startsWith('com.df.'));
-  return [...env, ...own].flatMap(([name, value]) => (isListed(name, value) ? [] : name));
+  return [...env, ...own].flatMap(([name, value]) =>
+    isListed(name, value) || isImitatedRouteVariable(name) ? [] : name,
+  );
 }
 
 export function flowRoute(service: ProxyService): ProxyRoute {

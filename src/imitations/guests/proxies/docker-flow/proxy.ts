@@ -12,6 +12,7 @@ import { haproxyConfig, sortedByAclName } from './haproxy-cfg';
 import { flowRoute, unknownFlowSettings } from './listing';
 import type { ProxyService } from './proxy-service';
 import { matchesProxyService, ProxyRequestError, readService } from './proxy-service';
+import { routesInVariables } from './variables';
 
 const configFile = '/cfg/haproxy.cfg';
 const api = '/v1/docker-flow-proxy';
@@ -44,6 +45,7 @@ export class FlowProxy implements Server {
       return;
     }
     this.#readStore();
+    this.#readVariables();
     this.#reload();
   }
 
@@ -51,10 +53,28 @@ export class FlowProxy implements Server {
     return [...this.#services.values()];
   }
 
-  /** Lists only the routes from labels, because a copy of a swarm lacks those that someone sent to the API. */
+  /** Lists only the routes from labels and variables, because a copy of a swarm lacks those that were sent to the API. */
   routes(): readonly ProxyRoute[] {
     this.#readListener();
-    return [...this.#services.values()].filter((service) => 'com.df.notify' in this.#labelsOf(service)).map(flowRoute);
+    return [...this.#services.values()]
+      .filter((service) => 'com.df.notify' in this.#labelsOf(service) || this.#variableOf(service))
+      .map((service) => this.#routeOf(service));
+  }
+
+  /** A route from variables belongs to the proxy, and not to the service that it leads to. */
+  #routeOf(service: ProxyService): ProxyRoute {
+    const route = flowRoute(service);
+    const declaredAt = this.#variableOf(service);
+    if (declaredAt === undefined) return route;
+
+    // Another variable may move the route to another port, so that a failed request would prove nothing.
+    const unknown = unknownFlowSettings(this.process, {}).filter((name) => name.startsWith('DFP_SERVICE_'));
+    const own = { ...route, declaredAt, owner: undefined, intended: undefined };
+    return unknown.length > 0 ? { ...own, requests: [], unknown } : own;
+  }
+
+  #variableOf({ serviceName }: ProxyService): string | undefined {
+    return routesInVariables(this.process.env).find(({ fields }) => fields.serviceName === serviceName)?.declaredAt;
   }
 
   #labelsOf({ serviceName }: ProxyService) {
@@ -140,7 +160,7 @@ export class FlowProxy implements Server {
     if (!service) return { ...unavailable, hops: [`haproxy on ${me}: no rule fits ${path}, 503`] };
     const { serviceName, outboundHostname } = service;
     if (visit) {
-      visit.route = flowRoute(service);
+      visit.route = this.#routeOf(service);
       noteUnknown(visit, unknownFlowSettings(this.process, this.#labelsOf(service)));
     }
 
@@ -213,6 +233,13 @@ export class FlowProxy implements Server {
     for (const key of asList(names.body)) {
       const pair = key.endsWith('/route') ? this.#ask('GET', `/v1/kv/${key}?raw`) : undefined;
       const service = pair?.status === 200 ? storedService(tryParseJson(pair.body)) : undefined;
+      if (service) this.#services.set(service.serviceName, service);
+    }
+  }
+
+  #readVariables(): void {
+    for (const { fields } of routesInVariables(this.process.env)) {
+      const service = storedService(fields);
       if (service) this.#services.set(service.serviceName, service);
     }
   }

@@ -1,0 +1,50 @@
+// Breaks and repairs an example's connection. The state is read from the swarm, so the way back survives a reload.
+import { t } from '../../views/model/l10n';
+import type { App } from '../app';
+import type { Example } from './catalogue';
+
+export interface BreakableLink {
+  readonly isBroken: boolean;
+  /** The label of the button that calls `toggle`. */
+  readonly label: string;
+  /** The sentence that explains the broken connection. */
+  readonly note: string;
+  readonly toggle: () => Promise<void>;
+}
+
+/** Returns the link of a running example, if it has one. */
+export function breakableLinkOf(
+  { client, model }: Pick<App, 'client' | 'model'>,
+  { id, link }: Example,
+): BreakableLink | undefined {
+  if (!link || !model.simulated) return undefined;
+
+  const server = model.objects.services.values().find(({ Spec }) => Spec.Name === `${id}_${link.server}`);
+  const network = model.objects.networks.values().find(({ Name }) => Name === `${id}_${link.network}`);
+  if (!server || !network) return undefined;
+
+  const isBroken = !server.Spec.TaskTemplate.Networks?.some(({ Target }) => Target === network.Id);
+  const toggle = async () => {
+    const { Spec, Version } = await client.services.inspect(server.ID);
+    const Networks = (Spec.TaskTemplate.Networks ?? []).filter(({ Target }) => Target !== network.Id);
+    // Clients use the short name, which `docker stack deploy` adds as an alias.
+    if (isBroken) Networks.push({ Target: network.Id, Aliases: [link.server] });
+
+    await client.services.update(server.ID, Version.Index, {
+      ...Spec,
+      TaskTemplate: { ...Spec.TaskTemplate, Networks },
+    });
+    model.touch(server.ID);
+  };
+
+  return {
+    isBroken,
+    label: isBroken ? t('Reconnect {0}', link.server) : t('Break a connection'),
+    note: t(
+      'The service {0} has left the network {1}, so its name no longer resolves there.',
+      link.server,
+      link.network,
+    ),
+    toggle,
+  };
+}
