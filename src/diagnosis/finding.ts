@@ -26,6 +26,8 @@ export interface Finding<Code extends string = string> {
   readonly command?: string | undefined;
   /** True if a rollback may help, but only the user knows whether the previous version worked. */
   readonly mayRollBack?: boolean;
+  /** The image that the fix suggests in place of a mistyped one. */
+  readonly suggestedImage?: string | undefined;
   /** The IDs of the affected services. Absent when the whole swarm is affected. */
   readonly services?: readonly string[] | undefined;
   /** The DNS name that the finding is about. */

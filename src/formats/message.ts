@@ -2,6 +2,8 @@
 export interface Message {
   readonly text: string;
   readonly values: readonly MessageValue[];
+  /** The wording for the editor, if `text` names a command or an option of `swarmscope`, which the editor lacks. */
+  readonly inEditor?: Message;
 }
 
 /** A placeholder's value. Nested messages are joined with semicolons. */
@@ -14,6 +16,8 @@ export type MessageValue = string | number | readonly Message[];
 export function say(text: string, ...values: MessageValue[]): Message {
   return { text, values };
 }
+
+export const orInEditor = (message: Message, inEditor: Message): Message => ({ ...message, inEditor });
 
 /** Formats a message. `translate` returns a text in the user's language with its placeholders filled. */
 export function formatMessage(

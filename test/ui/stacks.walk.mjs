@@ -126,8 +126,8 @@ export default async function walk(workbench, step) {
 
   await step('Run It Here deploys a file with missing prerequisites after a single form', async () => {
     await workbench.openFile('own-stack.yml');
-    await workbench.until(async () => (await workbench.lenses()).includes('Run It Here'), 'the lenses');
-    await workbench.lens('Run It Here');
+    await workbench.until(async () => (await workbench.lenses()).includes('Deploy (as written)'), 'the lenses');
+    await workbench.lens('Run It Here (add what is missing)');
     const form = await workbench.webview('#form');
     await form.locator('li', { hasText: 'shop.env' }).waitFor();
     assert.match(await form.locator('pre').innerText(), /network create .* edge\n.*--label-add disk=ssd/);

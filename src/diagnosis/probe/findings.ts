@@ -1,6 +1,6 @@
 import type { Node } from '../../api';
 import { groupBy } from '../../formats/collections';
-import { say } from '../../formats/message';
+import { orInEditor, say } from '../../formats/message';
 import { causeOf, traceCauses } from '../causes';
 import type { Finding } from '../finding';
 import { aboutNode, hostnameOf, shortList, theSwarm } from '../finding';
@@ -105,6 +105,7 @@ function adviceFor(step: Failure, { port, network }: ProbePlan, node: Node, wher
       };
     case 'large': {
       const mtu = Number(options['com.docker.network.driver.mtu']) || 1500;
+      const lower = traceCauses['large-packets'].fix({ network: network?.Name ?? 'NAME', largest: mtu - 100 });
       return {
         code: 'mtu-too-large',
         message: say(
@@ -112,9 +113,10 @@ function adviceFor(step: Failure, { port, network }: ProbePlan, node: Node, wher
           where,
           mtu,
         ),
-        fix: say('{0}. Do so for each overlay network, and probe one with --network.', [
-          traceCauses['large-packets'].fix({ network: network?.Name ?? 'NAME', largest: mtu - 100 }),
-        ]),
+        fix: orInEditor(
+          say('{0}. Do so for each overlay network, and probe one with --network.', [lower]),
+          say('{0}. Do so for each overlay network, and then probe one of them.', [lower]),
+        ),
         command: `docker network create --driver overlay --opt com.docker.network.driver.mtu=${mtu - 100} NAME`,
       };
     }

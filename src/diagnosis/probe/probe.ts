@@ -3,7 +3,7 @@ import { isTerminal } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
-import { english, say } from '../../formats/message';
+import { english, orInEditor, say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
 import { stripPrefixLength } from '../../simulation/network/address';
 import type { Diagnosis } from '../finding';
@@ -297,10 +297,21 @@ function resultOf(plan: ProbePlan, members: readonly Member[]): ProbeResult {
         shortList(unasked.map(({ node }) => hostnameOf(node))),
       ),
     );
-  if (!mesh) unchecked.push(say('The routing mesh: the probe published no port. Name a free one with --probe-port.'));
+  if (!mesh)
+    unchecked.push(
+      orInEditor(
+        say('The routing mesh: the probe published no port. Name a free one with --probe-port.'),
+        say('The routing mesh: the probe published no port.'),
+      ),
+    );
   unchecked.push(
-    say(
-      'Other networks with their own MTU or encryption (probe them with --network), and the virtual IPs and ports of your own services (try them with curl).',
+    orInEditor(
+      say(
+        'Other networks with their own MTU or encryption (probe them with --network), and the virtual IPs and ports of your own services (try them with curl).',
+      ),
+      say(
+        'Other networks with their own MTU or encryption (probe again, and choose one of them), and the virtual IPs and ports of your own services (try them with curl).',
+      ),
     ),
   );
   const matrix = {

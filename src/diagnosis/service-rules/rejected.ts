@@ -135,19 +135,20 @@ function missingImage(task: Task, nodes: string, view: ServiceView): Omit<Sympto
 }
 
 /** Suggests the known image that a mistyped name resembles, or else a command in which the user fills in the image. */
-function nameFix(image: string, fix: Message, view: ServiceView): Advice {
+function nameFix(image: string, fix: Message, view: ServiceView): Advice & Pick<Symptom, 'suggestedImage'> {
   const earlier = view.slots.flatMap(({ tasks }) => tasks.filter(hadContainer));
   const meant = suggestImage(
     image,
     earlier.map(({ Spec }) => Spec.ContainerSpec?.Image?.split('@')[0] ?? ''),
   );
-  return meant
-    ? changeFix(view, say('The name is probably a typo for {0}.', meant), {
-        flags: `--image ${quoteIfNeeded(meant)}`,
-        key: 'image',
-        value: meant,
-      })
-    : changeFix(view, fix, { flags: '--with-registry-auth --image IMAGE', key: 'image' });
+  if (!meant) return changeFix(view, fix, { flags: '--with-registry-auth --image IMAGE', key: 'image' });
+
+  const advice = changeFix(view, say('The name is probably a typo for {0}.', meant), {
+    flags: `--image ${quoteIfNeeded(meant)}`,
+    key: 'image',
+    value: meant,
+  });
+  return { ...advice, suggestedImage: meant };
 }
 
 /**

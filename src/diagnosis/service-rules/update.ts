@@ -83,6 +83,7 @@ function paused(view: ServiceView, symptom: Symptom | undefined): Symptom {
     severity: symptom || isPartial ? 'error' : 'warning',
     evidence: [...why, verbatim(Message)],
     task: symptom ? symptom.task : failed && hadContainer(failed) ? failed.ID : undefined,
+    suggestedImage: symptom?.suggestedImage,
     ...(State === 'paused'
       ? { reason: say('update paused'), ...afterPausedUpdate(view, symptom) }
       : {

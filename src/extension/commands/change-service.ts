@@ -113,11 +113,15 @@ export async function updateImage(app: App, input: CommandInput): Promise<{ serv
   const object = await commandTarget(app, 'service', input);
   if (!object) return undefined;
   const service = await app.client.services.inspect(object.id);
+  const question = { ...settingQuestion(mainSettings.image), title: '' };
+  const suggested = app.model.health.of(service.ID)?.suggestedImage;
+  if (suggested) question.prompt = t('The image {0} is probably a typo for {1}.', imageOfSpec(service.Spec), suggested);
+
   const done = await runWizard(quickInput, {
     title: formTitle(app, t('Update image of {0}', object.name)),
     command: (spec) => dockerCommand('service update', [['image', mainSettings.image.read(spec)]], object.name),
-    questions: [{ ...settingQuestion(mainSettings.image), title: '' }],
-    state: service.Spec,
+    questions: [question],
+    state: suggested ? mainSettings.image.write(suggested, service.Spec) : service.Spec,
     finish: async (spec) => {
       await send(app, input, service, spec, t('Updating {0}', object.name), { resolvesImage: true });
       return true;

@@ -4,7 +4,7 @@ import type { Finding } from '../../diagnosis';
 import { oneLine } from '../../formats/one-line';
 import { t } from '../../views/model/l10n';
 import type { Remedy } from '../../views/model/remedies';
-import { remediesOf } from '../../views/model/remedies';
+import { editorCommand, remediesOf } from '../../views/model/remedies';
 import { hostname } from '../../views/model/rows/node-rows';
 import type { App } from '../app';
 import { changesSwarm } from '../manifest/commands';
@@ -16,7 +16,7 @@ export const remedyCommand = 'swarmscope.applyRemedy';
 export interface RemedyButton {
   readonly label: string;
   readonly argument:
-    | ({ readonly remedy: string; readonly service?: string | undefined } & Pick<Remedy, 'entries' | 'node'>)
+    | ({ readonly remedy: string; readonly service?: string | undefined } & Pick<Remedy, 'entries' | 'node' | 'stack'>)
     | { readonly copy: string };
 }
 
@@ -26,11 +26,12 @@ export interface RemedyButton {
  */
 export function remedyButtons(app: App, finding: Finding, service: Service | undefined): RemedyButton[] {
   const isFixed = app.real === undefined && (app.readOnly || Boolean(app.model.clock?.present));
+  const line = editorCommand(finding.command);
   return [
     ...remediesOf(finding, service)
       .filter(({ command }) => !(isFixed && changesSwarm(command)))
       .map(({ command, label, ...more }) => ({ label, argument: { remedy: command, service: service?.ID, ...more } })),
-    ...(finding.command ? [{ label: t('Copy Command'), argument: { copy: oneLine(finding.command) } }] : []),
+    ...(line ? [{ label: t('Copy Command'), argument: { copy: oneLine(line) } }] : []),
   ];
 }
 
@@ -49,6 +50,12 @@ export const applyRemedy: Command = {
       return;
     }
     const remedy = input.text('remedy') ?? '';
+    const stack = input.text('stack');
+    if (stack !== undefined) {
+      await vscode.commands.executeCommand(`swarmscope.${remedy}`, { stack, asks: true });
+      return;
+    }
+
     const id = input.text('service');
     const name = id && app.model.objects.services.get(id)?.Spec.Name;
     if (id && !name) throw new Error(t('The service doesn’t exist any more.'));

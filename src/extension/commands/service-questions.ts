@@ -33,6 +33,14 @@ interface Row {
   readonly group: SettingGroup;
   readonly question: Question;
   readonly read: (spec: ServiceSpec) => string;
+  readonly choices?: readonly string[] | undefined;
+}
+
+/** Returns a setting's value with its other choices, so that typing one of them, such as `dnsrr`, finds the setting. */
+function describeRow({ read, choices = [] }: Row, spec: ServiceSpec): string {
+  const value = read(spec);
+  const others = choices.filter((choice) => choice !== value);
+  return others.length > 0 ? t('{0} (or {1})', value, others.join(', ')) : value;
 }
 
 const groupTitles = (): Readonly<Record<SettingGroup, string>> => ({
@@ -77,7 +85,7 @@ const modeRow = (): Row => {
     value: (spec) => [mode(spec)],
     write: ([chosen], spec) => withMode(spec, (chosen ?? 'replicated') as Mode),
   };
-  return { key: 'mode', group: 'service', question, read: mode };
+  return { key: 'mode', group: 'service', question, read: mode, choices: ['replicated', 'global'] };
 };
 
 /** Returns the swarm's networks except ingress, which services can't name (ALLOC-35). */
@@ -151,11 +159,17 @@ export function settingsMenu(
     ...allSettings
       .filter(({ key }) => !(key in lists))
       .map((setting): Row => {
-        const { key, group, read, write } = setting;
+        const { key, group, read, write, choices } = setting;
         const check: Setting['check'] = (text, spec) =>
           setting.check(text, spec) ??
           (key === 'publish' ? checkPortsFree(write(text, spec), app.model.objects.services.values()) : undefined);
-        return { key, group, read: (spec) => shownText(read(spec)), question: settingQuestion({ ...setting, check }) };
+        return {
+          key,
+          group,
+          choices,
+          read: (spec) => shownText(read(spec)),
+          question: settingQuestion({ ...setting, check }),
+        };
       }),
     ...Object.entries(lists).map(
       ([key, list]): Row => ({
@@ -181,12 +195,12 @@ export function settingsMenu(
       done(spec),
       ...rows
         .filter(({ question }) => question.when?.(spec) !== false)
-        .map(({ key, group, question, read }) => ({
-          label: question.title,
-          value: key,
-          description: read(spec),
+        .map((row) => ({
+          label: row.question.title,
+          value: row.key,
+          description: describeRow(row, spec),
           icon: 'edit',
-          group: titles[group],
+          group: titles[row.group],
         })),
     ],
     choose: (value) => rows.filter(({ key }) => key === value).map(({ question }) => question),

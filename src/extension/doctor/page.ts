@@ -2,21 +2,23 @@ import type { Finding, Observation } from '../../diagnosis';
 import { aboutService } from '../../diagnosis/finding';
 import { byID } from '../../diagnosis/observation';
 import type { Message } from '../../formats/message';
-import { formatMessage } from '../../formats/message';
 import { oneLine } from '../../formats/one-line';
 import type { Report } from '../../trials/doctor/report';
 import { headlineOf, tablesOf } from '../../trials/doctor/sections';
+import { editorText } from '../../views/model/editor-text';
 import { t } from '../../views/model/l10n';
+import { editorCommand } from '../../views/model/remedies';
 import type { App } from '../app';
 import { remedyButtons, remedyCommand } from '../commands/remedies';
-import type { Button, PageReport } from './protocol';
+import { splitAtPlaces } from './places';
+import type { Button, LinkedText, PageReport } from './protocol';
 
 export interface Link {
   readonly command: string;
   readonly argument: object;
 }
 
-export const messageLine = (message: Message): string => oneLine(formatMessage(message, t));
+export const messageLine = (message: Message): string => oneLine(editorText(message));
 
 /**
  * Converts a diagnosis report for the webview. The buttons' commands stay in the extension, so the page can't run other
@@ -33,6 +35,14 @@ export function toPageReport(
     links.set(id, link);
     return { id, label };
   };
+  const byName = new Map(swarm.services?.map((service) => [service.Spec.Name, service]));
+  const linked = (message: Message, finding?: Finding): LinkedText =>
+    splitAtPlaces(messageLine(message), byName, finding?.subject.name).map((part) => {
+      if (typeof part === 'string') return part;
+
+      const connection = { kind: 'upstream', host: '', ...part };
+      return button(part.declaredAt, { command: 'swarmscope.openPlace', argument: { connection } });
+    });
   const linksOf = (finding: Finding): Button[] => {
     const { subject, services = [], question } = finding;
     const affected = [...new Set(services)]
@@ -56,10 +66,12 @@ export function toPageReport(
     cards: report.findings.map((finding) => ({
       severity: finding.severity,
       badge: badges[finding.severity],
-      message: messageLine(finding.message),
-      evidence: finding.evidence.map(messageLine).filter((line) => line !== messageLine(finding.message)),
-      fix: messageLine(finding.fix),
-      command: finding.command && oneLine(finding.command),
+      message: linked(finding.message, finding),
+      evidence: finding.evidence
+        .filter((line) => messageLine(line) !== messageLine(finding.message))
+        .map((line) => linked(line, finding)),
+      fix: linked(finding.fix, finding),
+      command: editorCommand(finding.command && oneLine(finding.command)),
       links: linksOf(finding),
     })),
     tables: tablesOf(report).map(({ title, header, rows, legend }) => ({
@@ -70,7 +82,7 @@ export function toPageReport(
       ),
       legend: messageLine(legend),
     })),
-    unchecked: { title: t('Not checked'), lines: report.unchecked.map(messageLine) },
+    unchecked: { title: t('Not checked'), lines: report.unchecked.map((line) => linked(line)) },
   };
   return { page, links };
 }

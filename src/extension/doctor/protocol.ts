@@ -8,13 +8,16 @@ export interface Button {
   readonly isOff?: boolean;
 }
 
+/** A text in which each `file:line` is a link. */
+export type LinkedText = readonly (string | Button)[];
+
 export interface Card {
   readonly severity: Severity;
   /** The severity in the user's language. */
   readonly badge: string;
-  readonly message: string;
-  readonly evidence: readonly string[];
-  readonly fix: string;
+  readonly message: LinkedText;
+  readonly evidence: readonly LinkedText[];
+  readonly fix: LinkedText;
   readonly command: string | undefined;
   readonly links: readonly Button[];
 }
@@ -28,6 +31,8 @@ export interface PageTable {
 
 export interface Page {
   readonly title: string;
+  /** A sentence with the time of the report; empty without a report. */
+  readonly time: string;
   readonly buttons: readonly Button[];
   /** The current step of the diagnosis, or the error that ended the diagnosis. */
   readonly status: string;
@@ -41,5 +46,5 @@ export interface PageReport {
   readonly headline: string;
   readonly cards: readonly Card[];
   readonly tables: readonly PageTable[];
-  readonly unchecked: { readonly title: string; readonly lines: readonly string[] };
+  readonly unchecked: { readonly title: string; readonly lines: readonly LinkedText[] };
 }

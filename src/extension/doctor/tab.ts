@@ -25,18 +25,24 @@ import { confirm } from '../ui/undo';
 import { showPage } from '../ui/webview-page';
 import { messageLine, toPageReport } from './page';
 import type { Page } from './protocol';
+import { ReportWatch } from './report-watch';
 
 interface Results {
   readonly swarm: Observation;
   readonly diagnosis: Report;
+  readonly time: Date;
+  readonly watch: ReportWatch;
   readonly whatIf?: WhatIf;
   readonly probe?: ProbeResult;
 }
 
 const maxExactTasks = 500;
 
+/** Matches the requests that start or end a fault. The managers notice some faults late, and others never. */
+const faultPath = /^\/lab\/(?:faults|nodes\/[^/]+\/power)/;
+
 const body =
-  '<main><h1 id="title"></h1><div id="buttons" class="buttons"></div><p id="status" role="status"></p><div id="report"></div></main>';
+  '<main><h1 id="title"></h1><p id="time"></p><div id="buttons" class="buttons"></div><p id="status" role="status"></p><div id="report"></div></main>';
 
 /** The tab with the current swarm's diagnosis. It runs one operation at a time. */
 export class DoctorTab implements Tab {
@@ -47,18 +53,23 @@ export class DoctorTab implements Tab {
   #status = { status: '', hasFailed: false };
   /** True if an outage has been detected since the report was made. */
   #hasSeenOutage = false;
+  /** True if a simulated fault has begun or ended since the report was made. */
+  #hasSeenFault = false;
+  #drawnCondition = '';
   #isClosed = false;
 
   constructor(
     private readonly app: App,
     private readonly panel: vscode.WebviewPanel,
   ) {
-    let connection = '';
     const stopWatching = app.model.onDidChange(() => {
       this.#hasSeenOutage ||= app.model.connection.outage !== undefined;
-      const now = `${app.real} ${app.readOnly} ${this.#outdated}`;
-      if (now !== connection) this.#draw();
-      connection = now;
+      if (this.#condition !== this.#drawnCondition) this.#draw();
+    });
+    const faults = app.onDidChangeLab((path) => {
+      if (app.real !== undefined || !faultPath.test(path)) return;
+      this.#hasSeenFault = true;
+      this.#draw();
     });
     const switching = app.onWillSwitch(() => {
       this.#running?.abort();
@@ -69,6 +80,7 @@ export class DoctorTab implements Tab {
       this.#isClosed = true;
       this.#running?.abort();
       stopWatching();
+      faults.dispose();
       switching.dispose();
       this.onDispose();
     });
@@ -86,13 +98,16 @@ export class DoctorTab implements Tab {
     await this.#runExclusive(async (signal) => {
       this.#setResults(undefined);
       this.#hasSeenOutage = this.app.model.connection.outage !== undefined;
-      const { client, real } = this.app;
+      this.#hasSeenFault = false;
+      const { client, model, real } = this.app;
+      const time = new Date();
       const swarm = await readForReport(client, { signal });
       // Load the full state, with faults and files, only for a small simulation, because it is slow to load for a large
       // one.
       const isSmall = real === undefined && swarm.tasks !== undefined && swarm.tasks.length <= maxExactTasks;
       const state = isSmall ? await client.lab.state() : undefined;
-      return { swarm, diagnosis: await trials.run('fullReport', { swarm, state, host: timers, signal }) };
+      const diagnosis = await trials.run('fullReport', { swarm, state, host: timers, signal });
+      return { swarm, diagnosis, time, watch: new ReportWatch(model, swarm, diagnosis.findings) };
     });
     return this.#report;
   }
@@ -180,13 +195,22 @@ export class DoctorTab implements Tab {
     this.#setStatus(failure || (signal.aborted ? t('Cancelled.') : ''), failure !== '');
   }
 
-  /** Returns a notice if an outage has begun or ended since the report was made, or else an empty string. */
+  /** Returns the facts about the swarm that the page depends on, as a text to compare. */
+  get #condition(): string {
+    return `${this.app.real} ${this.app.readOnly} ${this.#outdated}`;
+  }
+
+  /** Returns a notice if the swarm has changed since the report was made, or else an empty string. */
   get #outdated(): string {
     if (!this.#results) return '';
     const outage = outageTexts(this.app.model.connection);
     if (!this.#results.diagnosis.examined)
       return this.#hasSeenOutage && !outage ? t('The swarm answers again. This report is from its outage.') : '';
-    return outage ? t('{0} This report is from before that. Diagnose again.', outage.text) : '';
+
+    let change = outage?.text;
+    if (this.app.model.state === 'running') change ??= this.#results.watch.change();
+    if (this.#hasSeenFault) change ??= t('A fault has begun or ended.');
+    return change ? t('Outdated: {0} This report is from before that. Diagnose again.', change) : '';
   }
 
   get #report(): Report | undefined {
@@ -212,8 +236,14 @@ export class DoctorTab implements Tab {
     if (this.#isClosed) return;
     const { real } = this.app;
     const isOff = this.#running !== undefined || !this.#results;
+    const outdated = this.#outdated;
+    const time = this.#results?.time.toLocaleString(vscode.env.language, { dateStyle: 'medium', timeStyle: 'medium' });
+    this.#drawnCondition = this.#condition;
+    this.panel.title = outdated ? t('Diagnosis (outdated)') : t('Diagnosis');
+
     const page: Page = {
       title: real === undefined ? t('Diagnosis of the simulated swarm') : t('Diagnosis of {0}', real),
+      time: time ? t('Diagnosed at {0}', time) : '',
       buttons: [
         { id: 'again', label: t('Diagnose Again'), isOff: this.#running !== undefined },
         { id: 'what-if', label: t('What If a Node Fails?'), isOff },
@@ -227,7 +257,7 @@ export class DoctorTab implements Tab {
         ...(this.#running ? [{ id: 'cancel', label: t('Cancel') }] : []),
       ],
       ...this.#status,
-      outdated: this.#outdated,
+      outdated,
       report: this.#shown?.page,
     };
     void this.panel.webview.postMessage(page);

@@ -58,14 +58,15 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
       new vscode.CodeLens(range, { title, command: `swarmscope.${command}`, tooltip, arguments: [uri] });
     const isThere = services.length > 0;
     const here = lens(
-      t('Run It Here'),
+      t('Run It Here (add what is missing)'),
       'runHere',
       t('Add what this file expects to the simulated swarm, and deploy it there'),
     );
+    const deploy = this.app.real === undefined ? t('Deploy (as written)') : t('Deploy');
     return [
       ...(isThere || this.app.real !== undefined ? [] : [here]),
       lens(
-        isThere ? t('Update {0}', stack) : t('Deploy'),
+        isThere ? t('Update {0}', stack) : deploy,
         'deployStack',
         t('Deploy this file as a stack to the current swarm'),
       ),

@@ -63,7 +63,7 @@ export async function choosePlanCluster(app: App): Promise<Choice | undefined> {
         item('repo', t('The project’s cluster'), { kind: 'file', name }, vscode.workspace.asRelativePath(name)),
       ),
       ...contexts.map(({ name, endpoint }) => item('plug', name, { kind: 'context', name }, endpoint.host)),
-      item('file', t('A saved snapshot…'), 'open', 'swarmscope snapshot -o FILE'),
+      item('file', t('A saved snapshot…'), 'open', t('A JSON or YAML file that describes a swarm')),
     ],
     {
       title: t('Swarm for plans'),

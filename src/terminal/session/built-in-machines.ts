@@ -110,7 +110,7 @@ export class BuiltInMachines {
     const name = process.args.flatMap((word) => word.split('=')).find((word) => names.includes(word));
     if (name === undefined) return;
     this.#say(process, 'name', [
-      `${name} is a built-in machine. Choose another name, or run the script outside of this terminal: swarmscope sh FILE`,
+      `${name} is a built-in machine. Choose another name.`,
       `To free the names here, give up the built-in swarm: ${tool} ${removals[tool]} ${names.slice(0, mostNamed).join(' ')}`,
     ]);
   }

@@ -9,7 +9,7 @@ import { latestChange } from '../../diagnosis/read';
 import { probeLabel } from '../../diagnosis/rules/leftovers';
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
-import { say } from '../../formats/message';
+import { orInEditor, say } from '../../formats/message';
 import type { ClusterView } from '../../stack/checks';
 import { runningTextsOn, usesName } from '../../stack/checks/discovery/name-users';
 import type { TriedConnection } from '../connections/connection';
@@ -42,8 +42,14 @@ export interface Connections {
 export const stackServiceFilter = (stack: string | undefined) =>
   stack === undefined ? undefined : (service: Service) => stackOf(service) === stack;
 
-const traffic = say('Traffic between nodes: a blocked VXLAN port and a small MTU show only in a probe (--probe).');
-const powerLoss = say('The loss of a node. Try it on a copy (--what-if).');
+const traffic = orInEditor(
+  say('Traffic between nodes: a blocked VXLAN port and a small MTU show only in a probe (--probe).'),
+  say('Traffic between nodes. Press "Probe the Network…" to find a blocked VXLAN port or a small MTU.'),
+);
+const powerLoss = orInEditor(
+  say('The loss of a node. Try it on a copy (--what-if).'),
+  say('The loss of a node. Press "What If a Node Fails?" to try it on a copy of the swarm.'),
+);
 
 /** Builds the doctor's report. Throws if the swarm has no such stack. */
 export function reportOf(
@@ -71,8 +77,12 @@ export function reportOf(
     risks = withoutConnectionRisks(runningSpecRisks(swarm, stacks), tried);
   } catch (error) {
     // A spec that no stack file can express must not abort the diagnosis.
+    const reason = shownText((error as Error).message);
     unchecked.push(
-      say('Risks in the specs ({0}). Run "swarmscope check" on the stack files.', shownText((error as Error).message)),
+      orInEditor(
+        say('Risks in the specs ({0}). Run "swarmscope check" on the stack files.', reason),
+        say('Risks in the specs ({0}). Open the stack files, where the editor underlines them.', reason),
+      ),
     );
   }
   unchecked.push(

@@ -6,7 +6,7 @@ import type { Observation } from '../../diagnosis/observation';
 import { stackOf } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
-import { say } from '../../formats/message';
+import { orInEditor, say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
 import { quoteIfNeeded } from '../../formats/words';
 import type { ClusterView } from '../../stack/checks';
@@ -177,7 +177,12 @@ function notesOf(risks: readonly Risk[]): Finding[] {
         ? say('{0}: {1} The same goes for {2}.', name, [message], others)
         : say('{0}: {1}', name, [message]),
       evidence: group.map((risk) => say('{0}: {1}', risk.name, [risk.message])),
-      fix: say('Check the stack file, or export the running stack and check that.'),
+      fix: orInEditor(
+        say('Check the stack file, or export the running stack and check that.'),
+        stack
+          ? say('Open the stack file, where the editor underlines the risk.')
+          : say('Change the settings of the service.'),
+      ),
       command: stack ? `swarmscope export ${quoteIfNeeded(stack)}` : undefined,
       services: group.flatMap((risk) => risk.service?.ID ?? []),
     };

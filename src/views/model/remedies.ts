@@ -11,9 +11,24 @@ export interface Remedy {
   /** The node labels that the finding suggests. `node` is their node, and is absent if the user must choose one. */
   readonly entries?: readonly string[];
   readonly node?: string;
+  /** The stack whose file the command acts on. */
+  readonly stack?: string;
 }
 
-/** Returns the editor commands that match a finding's docker command, and the command that shows its log. */
+/** Returns a finding's command if a terminal can run it. The editor has buttons in place of `swarmscope`. */
+export const editorCommand = (command: string | undefined): string | undefined =>
+  command?.startsWith('swarmscope ') ? undefined : command;
+
+/** Returns the buttons that replace `swarmscope plan --stack STACK FILE` and `swarmscope export STACK`. */
+function stackRemedies(command: string): Remedy[] {
+  if (editorCommand(command) !== undefined) return [];
+
+  const [, verb, stack] = splitWords(command).filter((word) => word !== '--stack');
+  const open = { command: 'openStackFile', label: t('Open Stack File'), stack };
+  return verb === 'plan' ? [open, { command: 'planStack', label: t('Plan Stack'), stack }] : [open];
+}
+
+/** Returns the editor commands that match a finding's command, and the command that shows its log. */
 export function remediesOf(
   { code, command = '', task, mayRollBack }: Partial<Pick<Finding, 'code' | 'command' | 'task' | 'mayRollBack'>>,
   service?: Service,
@@ -35,9 +50,10 @@ export function remediesOf(
     [command.startsWith('docker node promote '), 'promoteNode', t('Promote Node…')],
     [service && (task || command.startsWith('docker service logs ')), 'showLogs', t('Show Logs')],
   ];
-  return offers.flatMap(([fits, name, label]) =>
+  const direct = offers.flatMap(([fits, name, label]) =>
     fits ? { command: name, label, ...(name === 'editNodeLabels' && labelsIn(command)) } : [],
   );
+  return [...stackRemedies(command), ...direct];
 }
 
 function labelsIn(command: string): Pick<Remedy, 'entries' | 'node'> {

@@ -89,9 +89,9 @@ it("the tree's filter finds services by name, image, port and address", () => {
 it.each([
   ['shop_checkout', ['rollbackService', 'updateImage', 'showLogs']],
   ['shop_payments', ['showLogs']],
-  ['blog_search', ['updateImage']],
+  ['blog_search', ['openStackFile', 'planStack', 'updateImage']],
   ['ci_artifacts', ['editNodeLabels']],
-  ['analytics_warehouse', ['updateService']],
+  ['analytics_warehouse', ['openStackFile', 'planStack', 'updateService']],
   ['monitoring_agent', []],
 ])('the diagnosis of the service %s offers the commands %j', (name, commands) => {
   const remedies = remediesOf(model.health.of(service(name).ID)!, service(name));

@@ -3,10 +3,11 @@ import type { EngineClient } from '../../client/engine-client';
 import { errorLine, showsError } from '../../diagnosis/failures';
 import { logOf, withTimeout } from '../../diagnosis/requests';
 import type { Message } from '../../formats/message';
-import { formatMessage } from '../../formats/message';
 import type { ClusterModel } from './cluster-model';
+import { editorText } from './editor-text';
 import { t } from './l10n';
 import { escapeMarkdown, markdownCode } from './markdown';
+import { editorCommand } from './remedies';
 
 /** The limits for the log in a hover: lines read, lines shown, line width, and timeout in milliseconds. */
 const limits = { read: 50, lines: 5, width: 200, wait: 2_000 };
@@ -23,7 +24,7 @@ export async function sicknessText(
 ): Promise<string> {
   const finding = model.health.of(service);
   if (!finding) return '';
-  const words = (message: Message) => escapeMarkdown(formatMessage(message, t));
+  const words = (message: Message) => escapeMarkdown(editorText(message));
   const task = model.connection.outage ? undefined : model.objects.tasks.get(finding.task ?? '');
   const log =
     task &&
@@ -31,7 +32,8 @@ export async function sicknessText(
       logBlock,
       (error: unknown) => escapeMarkdown(t('The log can’t be read: {0}', messageOf(error))),
     ));
-  const { message, evidence, fix, command } = finding;
+  const { message, evidence, fix } = finding;
+  const command = editorCommand(finding.command);
   const next = `**${t('Next step')}**  \n${words(fix)}${command ? `  \n${markdownCode(command)}` : ''}`;
   return [`**${words(message)}**`, evidence.map(words).join('  \n'), next, buttons, log, '---\n\n']
     .filter(Boolean)

@@ -1,5 +1,5 @@
 import { element, make, showOutage } from '../../../views/webview/dom';
-import type { Button, Card, Page, PageReport, PageTable } from '../protocol';
+import type { Button, Card, LinkedText, Page, PageReport, PageTable } from '../protocol';
 import '../../../views/webview/page.css';
 import './style.css';
 
@@ -12,10 +12,23 @@ function withChildren<T extends HTMLElement>(parent: T, children: readonly (Node
   return parent;
 }
 
-const list = (lines: readonly string[]) =>
+function link({ id, label }: Button): HTMLElement {
+  const made = Object.assign(make('a', '', label), { href: '#' });
+  made.addEventListener('click', (event) => {
+    // The editor would scroll to the top for a link to "#".
+    event.preventDefault();
+    event.stopPropagation();
+    api.postMessage(id);
+  });
+  return made;
+}
+
+const nodesOf = (text: LinkedText) => text.map((part) => (typeof part === 'string' ? part : link(part)));
+
+const list = (lines: readonly LinkedText[]) =>
   withChildren(
     make('ul'),
-    lines.map((line) => make('li', '', line)),
+    lines.map((line) => withChildren(make('li'), nodesOf(line))),
   );
 
 function button({ id, label, hint = '', isOff = false }: Button): HTMLElement {
@@ -26,9 +39,9 @@ function button({ id, label, hint = '', isOff = false }: Button): HTMLElement {
 
 function card({ severity, badge, message, evidence, fix, command, links }: Card): HTMLElement {
   return withChildren(Object.assign(make('details', severity), { open: severity !== 'note' }), [
-    withChildren(make('summary'), [make('strong', '', badge), ' ', message]),
+    withChildren(make('summary'), [make('strong', '', badge), ' ', ...nodesOf(message)]),
     ...(evidence.length > 0 ? [list(evidence)] : []),
-    make('p', '', fix),
+    withChildren(make('p'), nodesOf(fix)),
     ...(command ? [make('pre', '', command)] : []),
     withChildren(make('div', 'links'), links.map(button)),
   ]);
@@ -78,6 +91,7 @@ let shownButtons: readonly Button[] = [];
 
 window.addEventListener('message', ({ data: page }: MessageEvent<Page>) => {
   element('title').textContent = page.title;
+  element('time').textContent = page.time;
   if (!same(page.buttons, shownButtons)) element('buttons').replaceChildren(...page.buttons.map(button));
   shownButtons = page.buttons;
   element('status').textContent = page.status;

@@ -7,6 +7,6 @@ import { CliError } from '../errors';
  */
 export const dialStdio: Handler = async () => {
   throw new CliError(
-    'this engine has no connection to hand on: to reach it from elsewhere, run swarmscope serve and use its address as DOCKER_HOST',
+    'this engine has no connection to hand on: to reach it from elsewhere, use the address of its socket as DOCKER_HOST',
   );
 };
