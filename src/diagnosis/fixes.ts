@@ -81,7 +81,7 @@ function replaceTasks(view: ServiceView, fix: Message, flags: string): Advice {
       fix: joinSentences(
         fix,
         say('A new task may start on another node, and local data in {0} stays behind.', data),
-        say('Constrain the service to the nodes that have the data, in the same update as {0}.', flags),
+        say('Constrain the service to the nodes that have the data, in the same update that sets {0}.', flags),
       ),
     };
 

@@ -161,7 +161,7 @@ it('plan names the GPU, the platform or the certificate file that a failing task
   const generic_resources = [{ discrete_resource_spec: { kind: 'GPU', value: 1 } }];
   const gpu = await planned(shop({ deploy: { resources: { reservations: { generic_resources } } } }));
   expect(gpu.out).toMatch(/would fail\n.*add a node that offers 1 GPU.*^Changes/ms);
-  expect(gpu.out).not.toMatch(/reserve less/i);
+  expect(gpu.out).not.toMatch(/reserve less|lower the reservation/i);
   expect((await planned(shop({ image: 'arm64v8/nginx:1.27' }))).out).toMatch(
     /linux\/arm64: build it for amd64\n +add a node/,
   );

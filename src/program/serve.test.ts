@@ -45,7 +45,7 @@ describe('swarmscope serve', () => {
     const host = `unix://${path.join(folder, 'swarm-1.sock')}`;
     const ended = serve(['--nodes', '1', '--host', host, '--journal', journal, '--log-level', 'debug']);
     await vi.waitUntil(() => out.includes('"ready":true'), 20_000);
-    await expect(serve(['--journal', journal])).rejects.toThrow('another swarmscope keeps its cluster there');
+    await expect(serve(['--journal', journal])).rejects.toThrow('another swarmscope keeps its swarm there');
     out = '';
     await lab(['--host', host, 'clock']);
     expect(JSON.parse(out)).toMatchObject({ speed: 1, paused: false });

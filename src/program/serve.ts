@@ -58,7 +58,7 @@ async function lockJournal(journal: string): Promise<HeldLock> {
   const release = await lock(`${journal}.lock`).catch((error: unknown) => {
     throw new Error(fileErrorText(journal, error));
   });
-  if (!release) throw new Error(`${journal}: another swarmscope keeps its cluster there; end it, or name another file`);
+  if (!release) throw new Error(`${journal}: another swarmscope keeps its swarm there; end it, or name another file`);
   return release;
 }
 
@@ -200,7 +200,7 @@ async function open(options: ServeOptions, fence: Fence | undefined): Promise<Op
   const ignored = withoutEffect(options, simulation.cluster.config);
   if (ignored.length > 0 && options.log !== 'error')
     process.stderr.write(
-      `swarmscope: ${journal}: the saved cluster has other settings; ignoring ${ignored.join(', ')}. Name another file for a new cluster\n`,
+      `swarmscope: ${journal}: the saved swarm has other settings; ignoring ${ignored.join(', ')}. Name another file for a new swarm\n`,
     );
   return simulation;
 }
@@ -219,7 +219,7 @@ async function undo(journal: string): Promise<string> {
 async function undoHint(journal: string): Promise<string> {
   const stopped = await findStuckEntry(journal);
   const how = stopped ? `without ${stopped.name}, which it replayed last` : 'as it was before its last change';
-  return `the program ended while it opened this cluster. To open it ${how}, add --undo`;
+  return `swarmscope ended while it opened this swarm. To open it ${how}, add --undo`;
 }
 
 /**

@@ -93,7 +93,7 @@ it.each(['{NONE: "$SHOP_X", NEW: "$SHOP_Y"}', '{DB_PASSWORD: "${SHOP_PW:-other}"
   "plan doesn't warn about an emptied value for %s",
   async (environment) => {
     expect(await planOf(`image: "nginx:1", environment: ${environment}`)).toMatch(
-      /would (work|start)(?![\s\S]*empties)/,
+      /would (work|start)(?![\s\S]*becomes empty)/,
     );
   },
 );
@@ -101,7 +101,7 @@ it.each(['{NONE: "$SHOP_X", NEW: "$SHOP_Y"}', '{DB_PASSWORD: "${SHOP_PW:-other}"
 it("plan doesn't warn about an emptied value when a later stack file sets it", async () => {
   const later = write('later.yml', 'services: {db: {environment: {URL: other}}}');
   expect(await planOf('image: "nginx:1", environment: {URL: $SHOP_URL}', later)).toMatch(
-    /would work(?![\s\S]*empties)/,
+    /would work(?![\s\S]*becomes empty)/,
   );
 });
 

@@ -62,7 +62,10 @@ async function queryNames(workbench, step) {
     await workbench.press('Enter');
     await grows(0);
     assert.match(await frame.locator('#answer').innerText(), /ANSWER: 3/);
-    assert.match(await frame.locator('#summary').innerText(), /^tasks\.web resolves straight to 3 tasks/);
+    assert.match(
+      await frame.locator('#summary').innerText(),
+      /^tasks\.web resolves directly to the addresses of 3 tasks/,
+    );
     const order = [];
     for (let i = 0; i < 6; i++) {
       await workbench.press('Tab');

@@ -27,7 +27,7 @@ export default async function walk(workbench, step) {
       await shows('#outcomes .seen', 'has all its tasks again');
       await workbench.shot('worker');
       await (await page()).locator('#heal').click();
-      await shows('#healed', 'Healed');
+      await shows('#healed', 'The fault is healed');
     },
   );
 

@@ -73,7 +73,7 @@ async function newUserJourneys(workbench, step) {
       await workbench.dialog('Start over with a new swarm?', 'Start Over');
       assert.match(await workbench.welcome('Services'), /Connect to a Real Swarm/);
       await opensPanel(() => workbench.page.locator('.welcome-view-content a', { hasText: 'ask DNS' }).click());
-      await (await workbench.webview('#name')).locator('#age', { hasText: 'web.1 is gone' }).waitFor();
+      await (await workbench.webview('#name')).locator('#age', { hasText: 'web.1 no longer exists' }).waitFor();
       await workbench.shot('gone');
       await workbench.runCommand('View: Toggle Panel Visibility');
       await workbench.clearNotifications();

@@ -72,7 +72,7 @@ export default async function walk(workbench, step) {
         await page.getByText('Variables: environment only').click();
         await workbench.pick('Variables of vault-stack.yml', /prod\.env/);
         const again = await workbench.webview('a:has-text("Variables: vault/prod.env")');
-        assert.doesNotMatch(await again.locator('main').innerText(), /empties/);
+        assert.doesNotMatch(await again.locator('main').innerText(), /becomes empty/);
       },
     );
 
@@ -124,7 +124,7 @@ export default async function walk(workbench, step) {
   await step('Edit Aliases doesn’t copy the workspace’s aliases into the user’s settings', async () => {
     await workbench.runCommand('Swarmscope: Edit Aliases…', /New alias/);
     await workbench.answer('Name of the alias, as you will type it', 'mine');
-    await workbench.answer('Command behind mine', 'docker ps');
+    await workbench.answer('Command that mine runs', 'docker ps');
     await workbench.quickRow('mine').waitFor();
     await workbench.press('Escape');
     const settings = JSON.parse(fs.readFileSync(path.join(workbench.dataDir, 'data/User/settings.json'), 'utf8'));

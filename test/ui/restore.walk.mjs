@@ -32,7 +32,7 @@ export default async function walk(workbench, step) {
       await workbench.shot('runs');
       await workbench.press('Enter');
       await workbench.dialog('Undo these changes', 'Restore Files');
-      await workbench.notification('Files restored: 1. Removed: 1. Left alone: 1.');
+      await workbench.notification('Files restored: 1. Removed: 1. Files not restored: 1.');
       await workbench.shot('result');
       await workbench.notificationButton('Files not restored', 'Show Files');
       await workbench.pick('Choose a file to compare', 'unlock.key');

@@ -82,7 +82,7 @@ async function fixProblems(workbench, step) {
       .first()
       .click({ modifiers: ['ControlOrMeta'] });
     const page = await workbench.webview('h1');
-    assert.match(await page.locator('h1').innerText(), /does not resolve/);
+    assert.match(await page.locator('h1').innerText(), /share no network/);
     await workbench.shot('page');
   });
 

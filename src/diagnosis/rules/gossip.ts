@@ -58,7 +58,12 @@ export function gossip(swarm: Observation): Finding[] {
         ({ task, Network }) => `${byID(swarm.services, task.ServiceID)?.Spec.Name ?? task.ID} (${Network.Spec.Name})`,
       );
       evidence.push(
-        say('{0} has no record of tasks that run on {1}: {2}.', hostnameOf(self), hostnameOf(node), shortList(names)),
+        say(
+          '{0} has no DNS record of tasks that run on {1}: {2}.',
+          hostnameOf(self),
+          hostnameOf(node),
+          shortList(names),
+        ),
       );
     }
     if (evidence.length === 0) return [];

@@ -130,7 +130,9 @@ export function setRole(role: NodeRole) {
     const node = await client.nodes.inspect(object.id);
     if (node.Spec.Role === role) {
       const text =
-        role === 'manager' ? `Node ${object.name} is already a manager.` : `Node ${object.name} is already a worker.`;
+        role === 'manager'
+          ? t('Node {0} is already a manager.', object.name)
+          : t('Node {0} is already a worker.', object.name);
       if (!input.form) void notify('information', text);
       return { node: object.id };
     }
@@ -141,8 +143,8 @@ export function setRole(role: NodeRole) {
     const write: Write = (to) => updateNode(to, node.ID, () => ({ Role: role }));
     const text =
       role === 'manager'
-        ? `Node ${object.name} promoted to a manager in the swarm.`
-        : `Manager ${object.name} demoted in the swarm.`;
+        ? t('Node {0} promoted to a manager in the swarm.', object.name)
+        : t('Manager {0} demoted in the swarm.', object.name);
     const done = await sendWrite(app, client, input.asking(question), write, () => {
       if (!input.form) void notify('information', text);
     });

@@ -53,7 +53,9 @@ async function runOne(
   const test = tests.find(({ name }) => name === item.id);
   const at = (offset: number) => new vscode.Location(document.uri, document.positionAt(offset));
   if (!test || problems.length > 0) {
-    const message = new vscode.TestMessage(problems[0]?.message ?? t('The file no longer has this test.'));
+    const message = new vscode.TestMessage(
+      problems[0]?.message ?? t('The scenario file no longer contains this test.'),
+    );
     if (problems[0]) message.location = at(problems[0].place.start);
     run.errored(item, message);
     return;

@@ -13,7 +13,7 @@ export function scriptContext(app: App, document: vscode.TextDocument): Completi
     variables: [],
     alias: () => undefined,
     engine() {
-      if (app.model.state !== 'running') throw new Error('no cluster is open');
+      if (app.model.state !== 'running') throw new Error('no swarm is open');
       return app.client;
     },
   };

@@ -56,7 +56,7 @@ export class SharedEditor implements vscode.CustomReadonlyEditorProvider<SharedD
     token.onCancellationRequested(() => abort.abort());
     try {
       const { size } = await vscode.workspace.fs.stat(uri);
-      if (size > maxFileBytes) throw new Error(`the file is longer than ${maxFileBytes / 2 ** 20} MB`);
+      if (size > maxFileBytes) throw new Error(t('the file is longer than {0} MB', maxFileBytes / 2 ** 20));
       const file = fromFile(await vscode.workspace.fs.readFile(uri));
       const title = t('Reading {0}', name);
       const simulation = await notifyProgress({ title, cancellable: true }, (_, cancel) => {

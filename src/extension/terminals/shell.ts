@@ -101,7 +101,7 @@ class ContainerShell implements vscode.Pseudoterminal {
       this.#write.fire(`\x1b[31m${text.replaceAll('\n', '\r\n')}\x1b[0m\r\n`);
       const next =
         isRefusal(error) && error.status === 403
-          ? t('This shell has ended. Open a new one once changes are allowed.')
+          ? t('This shell has ended. Open a new one after you allow changes to the swarm.')
           : t('Close this terminal, and try again once the container runs.');
       this.#write.fire(`${next}\r\n`);
     });

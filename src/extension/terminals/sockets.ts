@@ -7,6 +7,7 @@ import type { HttpListener, RequestHandler } from '../../simulation/engine/liste
 import { listenHttp } from '../../simulation/engine/listeners/http-listener';
 import { lock } from '../../simulation/engine/listeners/lock';
 import { makeFolder } from '../../simulation/engine/listeners/make-folder';
+import { t } from '../../views/model/l10n';
 
 /** The number of windows that may have the same workspace open at once. */
 const maxWindows = 20;
@@ -78,7 +79,7 @@ export class NodeSockets {
       const release = await lock(path.join(folder, 'lock'));
       if (release) return { folder, release };
     }
-    throw new Error('too many windows on this workspace');
+    throw new Error(t('Too many windows have this workspace open. Close one of them.'));
   }
 
   async #pipes(): Promise<{ folder: string; release(): Promise<void> }> {
@@ -87,7 +88,7 @@ export class NodeSockets {
       const release = await lock(path.join(os.tmpdir(), `${name}.lock`));
       if (release) return { folder: name, release };
     }
-    throw new Error('too many windows on this workspace');
+    throw new Error(t('Too many windows have this workspace open. Close one of them.'));
   }
 }
 
@@ -105,12 +106,13 @@ async function privateFolder(): Promise<string> {
   // Reserve 40 bytes of the socket's path for the workspace's ten-character key, the window's number and the node's
   // name.
   const fits = candidates.filter((folder) => Buffer.byteLength(folder) + 40 <= longestSocketPath);
-  let refusal = new Error('no folder has a path that is short enough for a socket');
+  let refusal = new Error(t('No temporary folder has a path that is short enough for a socket.'));
   for (const folder of fits) {
     try {
       makeFolder(folder, 0o700);
       const state = await fs.lstat(folder);
-      if (!state.isDirectory() || state.uid !== uid) throw new Error(`${folder} belongs to another user`);
+      if (!state.isDirectory() || state.uid !== uid)
+        throw new Error(t('The folder {0} belongs to another user.', folder));
       if (state.mode & 0o077) await fs.chmod(folder, 0o700);
       return folder;
     } catch (error) {

@@ -6,7 +6,9 @@ export const contextName = 'swarmscope';
 
 const refuse = (): Promise<never> =>
   Promise.reject(
-    new Error(t('An editor in a browser can’t open sockets for your docker command. Use the Swarm terminal instead.')),
+    new Error(
+      t('An editor in a browser can’t open a socket for your own docker command. Use the Swarm terminal instead.'),
+    ),
   );
 
 /** A stub for browsers, which can't open sockets for local programs. */

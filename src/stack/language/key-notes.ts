@@ -12,12 +12,12 @@ const notes: Readonly<Record<string, Message>> = {
   'deploy.restart_policy.max_attempts': say(
     'Maximum number of restarts of each replica, including those after a node goes down. With a window, only recent restarts count.',
   ),
-  'deploy.restart_policy.window': say('Only restarts within this time count as attempts.'),
+  'deploy.restart_policy.window': say('Only restarts within this time window count towards max_attempts.'),
   // The notes on updates follow ORCH-85 to ORCH-91 and ORCH-93.
   'deploy.update_config.parallelism': say(
     'Number of tasks that are replaced at the same time; 0 replaces all at once.',
   ),
-  'deploy.update_config.delay': say('Time between two batches of tasks.'),
+  'deploy.update_config.delay': say('Time to wait between updating one batch of tasks and the next.'),
   'deploy.update_config.order': say(
     '"stop-first" stops the old task before the new one starts, so fewer tasks run meanwhile. "start-first" keeps the old task until the new one runs, which needs room for both.',
   ),
@@ -35,7 +35,7 @@ const notes: Readonly<Record<string, Message>> = {
     'A node must satisfy all constraints. Without such a node, the tasks stay pending.',
   ),
   'deploy.placement.preferences': say(
-    'Spreads the tasks evenly over the values of a label. Nodes without the label count as one more value.',
+    'Spreads the tasks evenly over the values of a label. Nodes without the label form a group of their own.',
   ),
   'deploy.placement.max_replicas_per_node': say(
     'Maximum number of replicas on one node. Tasks that don’t fit stay pending, even when nodes are idle.',

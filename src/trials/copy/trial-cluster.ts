@@ -65,8 +65,7 @@ export class TrialCluster {
     const config = { seed: seed ?? 1, profile, nodes, managers, ...(images === undefined ? {} : { images }) };
     const journal = state && (seed === undefined ? state : state.map((line) => withSeed(line, seed)));
     const simulation = await openSimulation({ host, config, paused: true, ...(journal && { journal }) });
-    if (simulation.damage !== undefined)
-      throw new Error(`the state of the cluster can't be read: ${simulation.damage}`);
+    if (simulation.damage !== undefined) throw new Error(`the state of the swarm can't be read: ${simulation.damage}`);
     return new TrialCluster(simulation, host, state !== undefined);
   }
 

@@ -93,7 +93,7 @@ describe("waiting for a stack's deployment", () => {
       UpdateConfig: { Parallelism: 1, FailureAction: 'rollback' } as const,
     });
     await swarm.create('app', checking('true'));
-    expect((await wait(swarm)).text).toMatch(/rests on passed health checks \(app\)\.\n$/);
+    expect((await wait(swarm)).text).toMatch(/is based on passed health checks \(app\)\.\n$/);
     await swarm.update('app', checking('test -e /ready'));
     const { text } = await wait(swarm);
     expect(text).toMatch(

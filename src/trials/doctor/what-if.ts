@@ -188,7 +188,7 @@ async function powerOff(
     if (neverReturns) report(say('its restart policy allows no new task'));
     else if (image) report(say('{0} has no digest, and may exist only on this node', image));
     else if (isReal && finding?.code === 'bind-path-missing')
-      report(say('unless another node has its folders (not checked)'));
+      report(say('unless another node has the folders that it mounts (not checked)'));
     else if (isShort) report(finding?.reason ?? say('still starting at the end of the simulation'));
   }
   return { down, noPlace };

@@ -62,7 +62,7 @@ describe('how plan judges the settings of a service', () => {
     const found = await plan(web(service), await swarmWith(web()));
     expect([planSucceeds(found), found.failures!.length]).toEqual([false, 1]);
     expect(planText(found).split(error)).toHaveLength(2);
-    expect(planText(found)).not.toMatch(/Wrong in the files|Correct the cause/);
+    expect(planText(found)).not.toMatch(/Wrong in the files|Correct the cause|fix its cause/);
   });
 
   it('plan lists a new sysctl as unchecked for the nodes on which no task runs with it yet', async () => {

@@ -149,7 +149,7 @@ async function fromCache(
   const stale = answerText(truth) !== answerText(kept.reply);
   const finding = await explainDnsReply(question, kept, view);
   const age = Math.floor((now - kept.at) / second);
-  const detail = t('{0} s old, still valid {1}', age, lifetimeText(kept, now));
+  const detail = t('cached {0} s ago, still valid {1}', age, lifetimeText(kept, now));
   const place = t('Container {0}', shortName(asker));
   const replies = Array.from({ length: question.times }, () => kept.reply);
   return {
@@ -159,7 +159,7 @@ async function fromCache(
     finding: { ...finding, isGood: finding.isGood && !stale, ...(stale && { causes: [] }) },
     text: digText(kept.reply, kept.at, digArguments(question)).trim(),
     trace: [
-      { title: t('The client’s own cache answers'), detail, outcome: stale ? 'miss' : 'hit', place },
+      { title: t('The answer comes from the client’s own cache'), detail, outcome: stale ? 'miss' : 'hit', place },
       {
         title: t('Answer'),
         detail: [dnsOutcome(kept.reply), ...kept.reply.answers.map(({ data }) => data)].join(', ').replace(', ', ' '),

@@ -123,7 +123,7 @@ function verdictOf(expected: DnsReply, real: Reply, { node }: Asker): Cause {
   return {
     text: t('The real answer differs from the expected one.'),
     advice: t(
-      'If no task has changed meanwhile, {0} has missing or old records. Check port 7946 between the nodes.',
+      'If no task has changed meanwhile, {0} has missing or stale DNS records. Check port 7946 between the nodes.',
       node,
     ),
   };

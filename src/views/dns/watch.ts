@@ -154,7 +154,7 @@ export class NameWatch {
     if (kept && answerText(kept.reply) !== truth)
       this.#addLine(
         found.now,
-        `${text} · ${t('the client still uses {0}', await textWithOwners(kept.reply, view))}`,
+        `${text} · ${t('the client still uses the cached answer {0}', await textWithOwners(kept.reply, view))}`,
         true,
         finding,
       );

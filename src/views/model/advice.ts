@@ -31,7 +31,7 @@ const rules: readonly Rule[] = [
   },
   {
     match: /network .* is in use by (service|task)/,
-    advice: () => ({ text: t('Take the services off the network, or remove them, then try again.') }),
+    advice: () => ({ text: t('Disconnect the services from the network, or remove them, then try again.') }),
   },
   {
     match: /ingress network cannot be removed/,

@@ -1,6 +1,7 @@
 import { runToCompletion } from '../../formats/steps';
 import { readJournal } from '../../simulation/engine/journal/read';
 import { leaveOutSecrets } from '../../simulation/engine/journal/sharing/without-secrets';
+import { t } from '../model/l10n';
 
 /** The file format for sharing a cluster with its history: the journal, with the origin in its header. */
 
@@ -31,7 +32,7 @@ export function* toFileInSteps(journal: readonly string[], origin: Origin): Gene
 
 /** Parses an untrusted shared file. Throws if it is invalid. */
 export function fromFile(bytes: Uint8Array): SharedCluster {
-  if (bytes.length > maxFileBytes) throw new Error(`the file is longer than ${maxFileBytes / 2 ** 20} MB`);
+  if (bytes.length > maxFileBytes) throw new Error(t('the file is longer than {0} MB', maxFileBytes / 2 ** 20));
   const lines = new TextDecoder().decode(bytes).split('\n');
   const filled = lines.filter((line) => line.trim() !== '');
   const { damage, entries, header } = readJournal(filled);

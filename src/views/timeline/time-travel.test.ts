@@ -119,8 +119,8 @@ describe('time travel', () => {
     expect(shown()).toEqual(['one', 'two']);
     expect([...before].filter((name) => !networks().includes(name))).toEqual(['late']);
     expect([travel.going, travel.following]).toEqual([false, false]);
-    expect(travel.limit).toContain('no memory for a second cluster');
-    await expect(client.lab.containers()).rejects.toThrow('no memory for a second cluster');
+    expect(travel.limit).toContain('no memory for a second swarm');
+    await expect(client.lab.containers()).rejects.toThrow('no memory for a second swarm');
     await travel.present();
     expect(travel.limit).toBeUndefined();
     expect(networks()).toEqual(before);

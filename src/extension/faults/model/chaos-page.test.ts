@@ -13,7 +13,7 @@ it('the chaos report starts with the verdict, lists services and probes, and esc
     violations: [{ kind: 'down' as const, service: 'web_1', lasted: 12_000, allowed: 0 }],
   };
   const page = chaosPage(report);
-  expect(page).toMatch(/^# Some limits were exceeded\n/);
+  expect(page).toMatch(/^# The chaos test exceeded some limits\n/);
   expect(page).toContain('- ✕ `web_1` had no task for 12s');
   expect(page).toContain('| `web_1` | 0/3 | 1m10s | 40s | 12s |');
   expect(page).toContain('| `http://NODE:80/` | outside the swarm | 30/120 |');
@@ -21,7 +21,7 @@ it('the chaos report starts with the verdict, lists services and probes, and esc
   expect(page).toContain('- service odd\\_1\\: name conflicts');
   expect(page).toContain('1 of 1 DNS lookups and requests failed at times.');
   const calm = chaosPage({ ...report, violations: [], probes: [], doubts: [] });
-  expect(calm).toMatch(/^# Everything stayed within the limits\n/);
+  expect(calm).toMatch(/^# The chaos test stayed within all limits\n/);
   expect(calm).toContain('There was nothing to test');
   expect(calm).not.toContain('copied');
 });

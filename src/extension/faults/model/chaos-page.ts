@@ -27,7 +27,7 @@ export function chaosPage(report: ChaosResult): string {
   ].sort((a, b) => a.at - b.at);
   const failing = probes.filter(({ failed }) => failed > 0);
   return [
-    `# ${violations.length === 0 ? t('Everything stayed within the limits') : t('Some limits were exceeded')}`,
+    `# ${violations.length === 0 ? t('The chaos test stayed within all limits') : t('The chaos test exceeded some limits')}`,
     '',
     t(
       'The chaos test ran for {0} on a copy of the swarm, with seed {1}. Use the same seed to repeat it.',
@@ -112,7 +112,7 @@ function violationText(violation: Violation): string {
     default: {
       const { probe } = violation;
       const share = Math.round((probe.failed / probe.asked) * 1_000) / 10;
-      return t('{0} from {1} failed {2} % of the time', markdownCode(probeText(probe)), from(probe), share);
+      return t('Requests to {0} from {1} failed {2} % of the time', markdownCode(probeText(probe)), from(probe), share);
     }
   }
 }

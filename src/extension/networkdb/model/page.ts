@@ -47,7 +47,8 @@ function verdict(differing: number): string {
 function deadText(nodes: readonly NodeDatabase[]): string {
   const lines = nodes.flatMap(({ node, failed }) =>
     failed.map(
-      (dead) => `- ${escapeMarkdown(t('{0} considers {1} dead since {2}', node, dead.node, time(dead.since)))}`,
+      (dead) =>
+        `- ${escapeMarkdown(t('{0} has considered the node {1} dead since {2}', node, dead.node, time(dead.since)))}`,
     ),
   );
   return lines.join('\n');

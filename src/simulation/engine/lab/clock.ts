@@ -83,8 +83,7 @@ function isResetKind(text: string): text is ResetKind {
 /** Returns the cluster's `ClusterControl`, or throws 501 if it has none. */
 export function requireClusterControl(engine: NodeEngine): ClusterControl {
   const { clusterControl: control } = engine.cluster;
-  if (!control)
-    throw new EngineError(501, 'this cluster has no clock: its time is advanced by the program that created it');
+  if (!control) throw new EngineError(501, 'this swarm has no clock: its time is advanced by the code that created it');
   return control;
 }
 

@@ -28,6 +28,6 @@ export const resolverRoutes: readonly NodeRoute[] = [
 
 function resolvers(engine: NodeEngine): Resolvers {
   const { clusterControl: control } = engine.cluster;
-  if (!control) throw new EngineError(501, "this cluster runs without a clock, so programs can't ask it from outside");
+  if (!control) throw new EngineError(501, "this swarm runs without a clock, so clients can't query it from outside");
   return control.resolvers;
 }

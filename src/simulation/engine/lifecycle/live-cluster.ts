@@ -320,7 +320,7 @@ export class LiveCluster implements ClusterControl {
       const managers = kind === 'managers3' ? nodes : 1;
       const start = this.#options.wallClock?.() ?? config.start;
       const pace = this.#pace();
-      this.#retire('the cluster was reset');
+      this.#retire('the swarm was reset');
       await this.#begin({ ...config, init, managers, start }, pace);
     });
   }
@@ -342,7 +342,7 @@ export class LiveCluster implements ClusterControl {
 
   /** Rewinds to a moment, and discards everything after it. */
   rewind(to: Moment): Promise<void> {
-    return this.#exclusively(() => this.#return(to, 'the cluster was rewound'));
+    return this.#exclusively(() => this.#return(to, 'the swarm was rewound'));
   }
 
   /** Continues from an earlier moment. Saves the current history as a branch, and returns the branch's ID. */
@@ -350,7 +350,7 @@ export class LiveCluster implements ClusterControl {
     let id = '';
     await this.#exclusively(async () => {
       id = await this.branches.keep(this.whole, { from: to.t, until: this.cluster.sim.now });
-      await this.#return(to, 'the cluster continues from an earlier moment');
+      await this.#return(to, 'the swarm continues from an earlier moment');
     });
     return id;
   }

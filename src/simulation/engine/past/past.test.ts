@@ -153,12 +153,12 @@ describe('reading the past', () => {
         other.request('swarm-1', { method: 'GET', path: '/nodes', headers: at(timestamp(start)) }),
       ]);
       expect(answers.map((answer) => answer.status)).toEqual([status, status]);
-      if (status === 501) expect((answers[1].json as Error).message).toContain('no memory for a second cluster');
+      if (status === 501) expect((answers[1].json as Error).message).toContain('no memory for a second swarm');
       await other.close();
     }
   });
 
-  it('without memory for a second cluster, past lists and events still work if recorded from the start', async () => {
+  it('without memory for a second swarm, past lists and events still work if recorded from the start', async () => {
     const other = await LiveCluster.create({
       config: defaultConfig,
       host: nodeTimers,

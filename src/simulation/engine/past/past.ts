@@ -31,11 +31,11 @@ import { ReplicaPool } from './replica-pool';
  */
 const idleTimeout = 3 * (minute / 1_000);
 const tooLarge =
-  'there is no memory for a second cluster of this size, which an earlier moment needs: only nodes, services and tasks can be shown there. A smaller cluster shows everything';
+  'there is no memory for a second swarm of this size, which an earlier moment needs: only nodes, services and tasks can be shown there. A smaller swarm shows everything';
 const noMemoryToRewind =
-  'there is no memory for a second cluster of this size, which going back needs for a while. A smaller cluster can go back';
+  'there is no memory for a second swarm of this size, which going back needs for a while. A smaller swarm can go back';
 const noMemoryForHistory =
-  'the history of this cluster is not known, and there is no memory to read it: that needs a second cluster of this size. A smaller cluster can look back';
+  'the history of this swarm is not known, and there is no memory to read it: that needs a second swarm of this size. A smaller swarm can look back';
 /** The milliseconds that a timeline request waits for the history to be read. */
 const readingTime = 250;
 

@@ -62,7 +62,7 @@ function jsonIn(text: string): YamlValue | undefined {
 function readSections(root: ValueReader): ClusterView {
   if (isList(root.value)) return groupByKind(root.items());
   if (!root.isMap) {
-    throw new Error('a cluster is described by sections such as "nodes", or by what docker inspect prints');
+    throw new Error('a swarm is described by sections such as "nodes", or by what docker inspect prints');
   }
   if (!root.at('snapshot').isPresent) root.entries(...sections);
   const read = <T>(key: Section, readItem: (item: ValueReader) => readonly T[]) =>

@@ -53,7 +53,7 @@ export function checkPreferences(view: StackView, report: Report): void {
       // Spreading over a built-in key such as `node.id` is harmless, because tasks are spread over nodes anyway.
       const isHarmless = keys.includes(lower);
       const message = say(
-        'Spreading over "{0}" has no effect. Use a node label, such as {1}.',
+        'Spreading tasks over "{0}" has no effect. Use a node label, such as {1}.',
         spread,
         isHarmless ? 'node.labels.zone' : label,
       );
@@ -91,7 +91,7 @@ function checkKey(view: StackView, report: Report, path: Path, { key, operator, 
   }
   const machine = lower === 'node.platform.arch' ? kernelArchitectures[value.toLowerCase()] : undefined;
   if (machine && operator === '==') {
-    const message = say('No node has the architecture "{0}". Nodes call it "{1}".', value, machine);
+    const message = say('No node has the architecture "{0}". Nodes report it as "{1}".', value, machine);
     const fixes = [changeTo(view, path, `${key} == ${machine}`)];
     report.add(view, path, 'error', 'impossible-constraint', message, { fixes });
     return false;

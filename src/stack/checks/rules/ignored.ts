@@ -100,7 +100,9 @@ function restartMessage({ restart = '', deploy }: ComposeService): Message | und
   if (deploy?.restart_policy) return say('A swarm ignores "restart", because "deploy.restart_policy" is set.');
   if (restart.startsWith('on-failure')) return undefined;
   if (restart === 'no') {
-    return say('"restart: no" has no effect. Set "condition: none" in "deploy.restart_policy" to stop restarts.');
+    return say(
+      '"restart: no" has no effect in a swarm. Set "condition: none" in "deploy.restart_policy" to stop restarts.',
+    );
   }
   return say('"restart" isn’t needed, because a swarm always restarts tasks.');
 }

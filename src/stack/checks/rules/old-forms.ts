@@ -20,7 +20,7 @@ export function checkOldForms(view: StackView, report: Report): void {
       const fixes = view.has([section, key, 'name'])
         ? []
         : [
-            fix(view, path, say('Write "name" beside "external"'), (file) => [
+            fix(view, path, say('Move "name" out of "external"'), (file) => [
               ...entryBefore(file, path, `name: ${name}`),
               ...replacementEdits(file, path, 'true'),
             ]),

@@ -52,7 +52,7 @@ function checkOneNode(view: StackView, report: Report, name: string, service: Co
   const wanted = view.replicasOf(service) ?? 1;
   if (!demand || !isPinned(demand) || isJob(service) || wanted <= demand.maximum) return;
   const message = say(
-    '"{0}" needs {1} tasks on the only node that it may use, which has room for {2}.',
+    '"{0}" needs {1} tasks, but the only node that it may use has room for {2}.',
     name,
     wanted,
     demand.maximum,

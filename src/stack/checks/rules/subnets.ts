@@ -37,7 +37,7 @@ export function checkSubnets(view: StackView, report: Report, cluster: ClusterVi
         path,
         'error',
         'bad-subnet',
-        say('"{0}" isn’t a valid subnet. Write it as 10.20.0.0/24.', subnet),
+        say('"{0}" isn’t a valid subnet. Use CIDR notation, such as 10.20.0.0/24.', subnet),
       );
       return [];
     });

@@ -1,6 +1,6 @@
 /** The definitions of the swarm, node, stack, secret and config commands. */
 export const swarmTree = `
-swarm |  |  | Work with the cluster as a whole
+swarm |  |  | Work with the swarm as a whole
 swarm ca {manager} | 0 | [OPTIONS] | Print or replace the root certificate
   --ca-cert pem-file | PEM file with the next root certificate
   --ca-key pem-file | PEM file with the next root key

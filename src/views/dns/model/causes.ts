@@ -72,7 +72,7 @@ export function unknownNameCause(question: string, asker: Asker, directory: Dire
     (candidate) => same(candidate.name, name) || same(shortName(candidate.name), name),
   );
   if (container && !same(container.name, name))
-    return { text: t('The name of a task ends in its ID.'), fixes: [lookUpNameFix(container.name)] };
+    return { text: t('A task’s DNS name ends in its ID.'), fixes: [lookUpNameFix(container.name)] };
   if (container && !tasks) return whyContainerUnknown(container, asker, directory);
 
   const spelled = name.replace(/[._-]\d+$/, '').replace(/[.-]/g, '_');

@@ -105,7 +105,7 @@ const ownerText = ({ owner, node }: Target): string => (node === undefined ? own
 function sentenceOf(name: string, targets: readonly Target[]): string {
   if (targets.length > 1) {
     return targets.every(({ kind }) => kind === 'task')
-      ? t('{0} resolves straight to {1} tasks, and the client picks one.', name, targets.length)
+      ? t('{0} resolves directly to the addresses of {1} tasks, and the client picks one.', name, targets.length)
       : t('{0} resolves to {1} addresses, and the client picks one.', name, targets.length);
   }
   const { address, owner, behind } = targets[0]!;
@@ -152,7 +152,7 @@ function failure(
       text: t('Not checked: DNS servers outside the swarm, and standalone containers.'),
       isNote: true,
     };
-    const sentence = t('{0} finds no service record of type {2} for {1}.', from, name, type);
+    const sentence = t('{0} finds no DNS record of type {2} for {1}.', from, name, type);
     return { sentence, targets: [], causes: cause ? [cause, unchecked] : [unchecked] };
   }
   if (type !== 'A') {

@@ -153,7 +153,7 @@ export const mainSettings = {
     group: 'network',
     prompt: () =>
       t(
-        'Published port and port of the container, such as 8080:80. Add @host to publish on the node of the task only.',
+        'Published port and port of the container, such as 8080:80. Add @host to publish it only on the nodes that run a task.',
       ),
     read: (spec) => formatPorts(spec.EndpointSpec?.Ports ?? []),
     check: (text, spec) => {
@@ -267,7 +267,7 @@ export const moreSettings: readonly Setting[] = [
     key: 'healthRetries',
     title: () => t('Health retries'),
     group: 'health',
-    prompt: () => t('Number of failed checks in a row that make a task unhealthy'),
+    prompt: () => t('Number of failed health checks in a row that make a task unhealthy'),
     appliesTo: isChecked,
     read: (spec) => String(health(spec).Retries || ''),
     check: (text) => (/^\d*$/.test(text) ? undefined : t('Enter a whole number.')),
