@@ -7,6 +7,7 @@ import type { TransportRequest } from '../../client/transport';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { ClusterModel } from '../../views/model/cluster-model';
 import { emptyService, withForceUpdate } from '../../views/model/forms/spec';
+import { noConnections } from '../../views/connections/testing/no-connections';
 import type { App } from '../app';
 import { withoutLab } from '../cluster/real';
 import type { Command } from '../manifest/commands';
@@ -120,6 +121,7 @@ const client = new EngineClient({
 });
 const model = new ClusterModel(client);
 const app = {
+  connections: noConnections,
   ...{ real: 'prod', client, model, start: async () => {}, session: { clientForCommand: () => client } },
   ...{ context: { subscriptions: [], workspaceState: { get() {} } }, onWillSwitch() {}, log: { info() {}, warn() {} } },
 } as unknown as App;

@@ -10,6 +10,7 @@ import { prepareChange } from '../../trials/prepared/prepare';
 import { revertSteps } from '../../trials/prepared/revert';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
+import { reportingConnections } from '../ui/broken-connections';
 import { notify } from '../ui/notify';
 import { confirm } from '../ui/undo';
 import { showChangePage } from './change-page';
@@ -107,13 +108,18 @@ class ChangeRun<T, R> {
     return undefined;
   }
 
-  async #send({ change }: Proposal<T>): Promise<R | undefined> {
+  #send(proposal: Proposal<T>): Promise<R | undefined> {
+    return reportingConnections(this.app, (changed) => this.#apply(proposal, changed));
+  }
+
+  async #apply({ change }: Proposal<T>, changed: string[]): Promise<R | undefined> {
     const apply: Apply<T> = (options) => applyChange(this.client, change, { ...options, pause });
     const applied = await (this.intent.send?.(apply) ?? apply());
     const { sent, failed, conflicts } = applied;
     if (conflicts.length > 0 && sent.length + failed.length === 0) return this.#offerAgain(conflicts);
 
-    for (const { kind, id } of sent) if (kind === 'services') this.app.model.touch(id);
+    changed.push(...sent.filter(({ kind }) => kind === 'services').map(({ id }) => id));
+    for (const id of changed) this.app.model.touch(id);
     return this.intent.done(applied);
   }
 

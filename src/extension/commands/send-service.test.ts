@@ -4,6 +4,7 @@ import { openSimulation } from '../../client/simulation';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { applyForm } from '../../views/model/forms/service-settings';
 import { emptyService } from '../../views/model/forms/spec';
+import { noConnections } from '../../views/connections/testing/no-connections';
 import type { App } from '../app';
 import { sendService } from './send-service';
 
@@ -42,6 +43,7 @@ async function send(real: string | undefined, answer: string | undefined, { isPr
     real,
     context: { globalState },
     model: { touch() {}, connection: {}, objects: { networks: { values: () => [] } } },
+    connections: noConnections,
     log: { warn() {} },
   } as unknown as App;
   const [service] = updates ? await client.services.list() : [];

@@ -9,6 +9,7 @@ import type { OpenSimulation } from '../../client/simulation';
 import { openSimulation } from '../../client/simulation';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { ClusterState } from '../../views/model/cluster-state';
+import { noConnections } from '../../views/connections/testing/no-connections';
 import type { App } from '../app';
 import type { StackDocuments } from '../stack-files/documents';
 import type { Form } from './run-form/protocol';
@@ -155,7 +156,7 @@ beforeAll(async () => {
   objects.nodes.values = () => nodes;
   const model = { simulated: true, connection: {}, objects, touch() {}, touchAll() {}, onDidChange: () => () => {} };
   const session = { client: () => client, clientForCommand: () => client, simulation: async () => simulation };
-  app = { client, session, log, model, context: { secrets, globalState: { get: () => ({}) } } } as unknown as App;
+  app = { client, session, log, model, connections: noConnections, context: { secrets, globalState: { get: () => ({}) } } } as unknown as App;
   Object.assign(documents, { variables: new StackVariables(app) });
 });
 afterAll(() => simulation.close());

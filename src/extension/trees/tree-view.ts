@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { brokenHover } from '../../views/connections/broken';
 import { t } from '../../views/model/l10n';
 import { commandLink } from '../../views/model/markdown';
 import { OutageRows, outageNote, outageRowID } from '../../views/model/rows/outage-rows';
@@ -35,8 +36,8 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
   #ageTimer: ReturnType<typeof setTimeout> | undefined;
   #refreshTimer: ReturnType<typeof setTimeout> | undefined;
   /**
-   * The rows whose hovers contain an outage notice, with that notice. VS Code caches a hover until its row is
-   * refreshed.
+   * The rows whose hovers contain an outage notice or broken connections, with that text. VS Code caches a hover until
+   * its row is refreshed.
    */
   readonly #notedHovers = new Map<TreeElement, string>();
   #refreshed = 0;
@@ -111,11 +112,19 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
     const { kind, object } = element.row;
     const sickness = kind === 'service' && object ? await this.#sickness(object.id) : '';
     const note = outageNote(this.#app.model);
-    if (note) this.#notedHovers.set(element, note);
+    const passing = this.#passingText(element);
+    if (passing) this.#notedHovers.set(element, passing);
     const hover = new vscode.MarkdownString(note + sickness + this.rows.tooltip(element));
     if (sickness) hover.isTrusted = { enabledCommands: [remedyCommand] };
     item.tooltip = hover.value ? hover : undefined;
     return item;
+  }
+
+  /** Returns the parts of a row's hover that can change while the row stays the same. */
+  #passingText({ row }: TreeElement): string {
+    const { model } = this.#app;
+    const service = model.objects.services.get(row.object?.id ?? '');
+    return outageNote(model) + brokenHover(service ? model.health.brokenConnectionsOf(service) : [], !model.simulated);
   }
 
   #sickness(id: string): Promise<string> {
@@ -159,7 +168,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
     this.showNote(this.#note);
     const changed = this.rows.refresh();
     for (const [element, note] of this.#notedHovers) {
-      if (note === outageNote(this.#app.model)) continue;
+      if (note === this.#passingText(element)) continue;
       this.#notedHovers.delete(element);
       if (changed !== 'all' && this.rows.get(element.row.id) === element) changed.push(element);
     }

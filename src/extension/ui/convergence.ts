@@ -4,6 +4,7 @@ import type { FollowResult } from '../../views/model/follow';
 import { followServices } from '../../views/model/follow';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
+import { brokenSince, takeConnectionsBefore, warnOfConnections } from './broken-connections';
 import { showError } from './errors';
 import { notify } from './notify';
 import { notifyWithUndo } from './undo';
@@ -35,7 +36,7 @@ export interface ProgressOptions {
   readonly undo?: Undo | undefined;
   /** True if the user requested the rollback, so that it doesn't count as a failure. */
   readonly isRollback?: boolean;
-  /** Called as soon as all tasks run, in place of the final message. */
+  /** Called as soon as all tasks run, in place of the success message. */
   readonly ready?: (() => void) | undefined;
 }
 
@@ -60,19 +61,30 @@ export function showProgress(app: App, ids: readonly string[], title: string, op
   const show = () => showInView([...activeChanges].map(({ text }) => text).join('; '));
   const stop = app.model.onDidChange(() => app.model.state !== 'running' && own.abort.abort());
   activeChanges.add(own);
-  const ended = vscode.window.withProgress({ location: vscode.ProgressLocation.Window, title }, (progress) =>
-    followServices(app.session.clientForCommand(), app.model, ids, {
-      sickTimeout: sickTimeouts.person,
-      untilRunning: options.ready !== undefined,
-      signal,
-      report(message) {
-        if (own.text === `${title}: ${message}`) return;
-        own.text = `${title}: ${message}`;
-        progress.report({ message });
-        show();
-      },
-    }),
-  );
+  const before = takeConnectionsBefore(app);
+  const client = app.session.clientForCommand();
+
+  const ended = vscode.window.withProgress({ location: vscode.ProgressLocation.Window, title }, async (progress) => {
+    const report = (message: string) => {
+      if (own.text === `${title}: ${message}`) return;
+      own.text = `${title}: ${message}`;
+      progress.report({ message });
+      show();
+    };
+    const follow = (untilRunning: boolean) =>
+      followServices(client, app.model, ids, { sickTimeout: sickTimeouts.person, untilRunning, signal, report });
+
+    let ending = await follow(options.ready !== undefined);
+    if (options.ready && ending.outcome === 'ready' && !signal.aborted) {
+      options.ready();
+      // Most failures of a connection count only once its services have settled.
+      ending = await follow(false);
+    }
+    if (signal.aborted || ending.outcome === 'removed') return { ...ending, broken: '' };
+
+    report(t('trying the connections'));
+    return { ...ending, broken: await brokenSince(app, before, ids) };
+  });
   Promise.resolve(vscode.window.withProgress({ location: { viewId: 'swarmscope.services' } }, () => ended))
     .finally(() => {
       stop();
@@ -91,12 +103,12 @@ export function showProgress(app: App, ids: readonly string[], title: string, op
 
 async function reportOutcome(
   app: App,
-  { outcome, text = '', service }: FollowResult,
+  { outcome, text = '', service, broken }: FollowResult & { readonly broken: string },
   { undo, isRollback, ready }: ProgressOptions,
 ): Promise<void> {
   if (outcome === 'ready' || (outcome === 'rolled back' && isRollback)) {
-    if (ready) ready();
-    else if (undo) notifyWithUndo(app.log, undo.text, undo.run);
+    if (broken) await warnOfConnections(`${undo?.text ?? ''} ${broken}`.trim(), undo?.run);
+    else if (undo && !ready) notifyWithUndo(app.log, undo.text, undo.run);
     return;
   }
   if (!service) return;
@@ -109,5 +121,5 @@ async function reportOutcome(
   actions.set(t('Update Settings…'), command('updateService'));
   if (undo) actions.set(t('Undo'), undo.run);
   else if (service.PreviousSpec && outcome === 'failed') actions.set(t('Roll Back'), command('rollbackService'));
-  await actions.get((await notify('warning', text, ...actions.keys())) ?? '')?.();
+  await actions.get((await notify('warning', `${text} ${broken}`.trim(), ...actions.keys())) ?? '')?.();
 }

@@ -34,6 +34,7 @@ export class ViewHosts {
     this.#options = options;
     this.dns = this.#openDns();
     options.shown.model.onDidChange(() => this.dns.changed());
+    options.shown.connections.onDidChange(() => this.dns.connectionsChanged());
   }
 
   /** Updates the views after a `/lab` request changed the simulation. */

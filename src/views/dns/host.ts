@@ -1,4 +1,5 @@
 import { messageOf } from '../../api/errors';
+import type { LiveConnections } from '../connections/live-connections';
 import { engineWords } from '../model/forms/plain-words';
 import { t } from '../model/l10n';
 import type { RowObject } from '../model/rows/rows';
@@ -11,7 +12,7 @@ import { describeAsker, nextQueryContainer, pickContainerOnSharedNetwork, sameOr
 import { ClientCaches } from './model/client-cache';
 import { digArguments, questionName } from './model/dig';
 import { Directory } from './model/directory';
-import { knownNames, shortName } from './model/names';
+import { declaredNames, knownNames, shortName } from './model/names';
 import { formatQueryInput, isAddress } from './model/query-input';
 import { resultText } from './model/result';
 import type { Answer, AnswerTable, Asker, FromPage, OpenResolver, Question, ToPage } from './protocol';
@@ -56,9 +57,11 @@ export interface OpenTarget {
   readonly container?: string | undefined;
 }
 
+type DnsContext = Pick<ViewContext, 'client' | 'model'> & { readonly connections: Pick<LiveConnections, 'of'> };
+
 /** The back end of the DNS panel. It sends queries, keeps their history and watches a name. */
 export class DnsHost {
-  readonly #context: Pick<ViewContext, 'client' | 'model'>;
+  readonly #context: DnsContext;
   readonly #environment: DnsEnvironment;
   readonly #caches = new ClientCaches();
   #history: readonly Answer[];
@@ -77,7 +80,7 @@ export class DnsHost {
   /** Messages to post after the next state message. */
   #pending: ToPage[] = [];
 
-  constructor(context: Pick<ViewContext, 'client' | 'model'>, place: DnsEnvironment) {
+  constructor(context: DnsContext, place: DnsEnvironment) {
     this.#context = context;
     this.#environment = place;
     this.#history = (place.memory.get(historyKey) as Answer[] | undefined) ?? [];
@@ -91,6 +94,12 @@ export class DnsHost {
     if (this.#environment.visible) this.#follower?.touch();
     else this.#unfollow();
     this.#refreshSoon();
+  }
+
+  /** Offers the names of a new trial. The displayed answer stays. */
+  connectionsChanged(): void {
+    if (!this.#environment.visible) return;
+    this.#environment.post({ kind: 'declared', names: this.#declaredBy(this.#lastAsker?.id ?? '') });
   }
 
   /** Cancels all queries and watches before another cluster is shown. */
@@ -139,6 +148,7 @@ export class DnsHost {
       case 'ready':
         return undefined;
       case 'select':
+        this.#environment.post({ kind: 'declared', names: this.#declaredBy(message.from) });
         return this.#remember(message.from);
       case 'cancel':
         return this.#running?.abort();
@@ -464,6 +474,14 @@ export class DnsHost {
     await this.#environment.memory.update(askerKey, this.#lastAsker);
   }
 
+  /** Returns the names that a container's service declares. */
+  #declaredBy(container: string): string[] {
+    const { model, connections } = this.#context;
+    const asker = this.#askers.find(({ id }) => id === container);
+    const service = asker && new Directory(model.objects, this.#askers).serviceOf(asker);
+    return service ? declaredNames(connections.of(service.Spec.Name)) : [];
+  }
+
   #refreshSoon(): void {
     if (!this.#environment.visible) return;
     this.#refresh ??= setTimeout(() => {
@@ -497,6 +515,7 @@ export class DnsHost {
       kind: 'state',
       askers: this.#askers,
       selected,
+      declared: this.#declaredBy(selected),
       names: knownNames(services.values(), wanted, networks.values()).slice(0, 5_000),
       history: this.#answers.map((answer) => ({ ...answer, result: resultText(answer) })),
       halted: this.#halted,

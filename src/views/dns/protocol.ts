@@ -172,10 +172,13 @@ export interface Answer {
 }
 
 export type ToPage =
+  | { readonly kind: 'declared'; readonly names: readonly string[] }
   | {
       readonly kind: 'state';
       readonly askers: readonly Asker[];
       readonly selected: string;
+      /** The names that the selected container's service declares. */
+      readonly declared: readonly string[];
       readonly names: readonly string[];
       readonly history: readonly (Answer & { readonly result: string })[];
       /** The reason why the displayed answer isn't being updated at present. */

@@ -1,4 +1,6 @@
 import type { NetworkResource, Service, Task } from '../../../api';
+import type { TriedConnection } from '../../../trials/connections/connection';
+import { formatQueryInput } from './query-input';
 
 /**
  * Strips the 25-character IDs from a container name: `web.1.<task>` becomes `web.1`, `util.<node>.<task>` becomes
@@ -6,6 +8,14 @@ import type { NetworkResource, Service, Task } from '../../../api';
  */
 export function shortName(container: string): string {
   return container.replace(/(\.[0-9a-z]{25})+$/, '');
+}
+
+/** Lists the names that a service connects to, broken ones first, and then the same names with their ports. */
+export function declaredNames(connections: readonly TriedConnection[]): string[] {
+  const outgoing = connections
+    .filter(({ kind }) => kind === 'reference' || kind === 'upstream')
+    .sort((a, b) => Number(b.result === 'fails') - Number(a.result === 'fails'));
+  return [...new Set([...outgoing.map(({ host }) => host), ...outgoing.map(formatQueryInput)])];
 }
 
 /** Lists the names that should resolve: services and aliases, also with `tasks.` or their network, and containers. */

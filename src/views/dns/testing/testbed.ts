@@ -4,6 +4,8 @@ import { EngineClient } from '../../../client/engine-client';
 import { openSimulation } from '../../../client/simulation';
 import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { stackLabel } from '../../../stack/convert/namespace';
+import type { LiveConnections } from '../../connections/live-connections';
+import { noConnections } from '../../connections/testing/no-connections';
 import { ClusterModel } from '../../model/cluster-model';
 import { withNetwork } from '../../model/forms/spec';
 import type { DnsEnvironment } from '../host';
@@ -14,7 +16,7 @@ import { readFromPage } from '../protocol';
 /**
  * Opens a DNS panel on a paused swarm with the networks `front` and `shop_back`. The container `client` is on `front`.
  */
-export async function openPanel() {
+export async function openPanel(connections: Pick<LiveConnections, 'of'> = noConnections) {
   const simulation = await openSimulation({ host: nodeTimers, paused: true });
   const client = new EngineClient(simulation.transportFor('swarm-1'));
   const model = new ClusterModel(client);
@@ -64,7 +66,7 @@ export async function openPanel() {
     createService() {},
     run: async () => {},
   };
-  const host = new DnsHost({ client, model }, place);
+  const host = new DnsHost({ client, model, connections }, place);
   await model.start();
   await settle();
 

@@ -105,15 +105,24 @@ function bringToFront(next: typeof shown): void {
   element('spoken').textContent = document.getElementById('summary')?.textContent ?? '';
 }
 
-/** Returns a few example names to look up: some services, and the first one's `tasks.` name. */
-function examplesOf(names: readonly string[]): string[] {
+/** Returns a few example names to look up: the declared ones, some services, and a `tasks.` name. */
+function examplesOf({ declared, names }: State): string[] {
   const plain = names.filter((candidate) => !candidate.includes('.'));
-  return [...plain.slice(0, 6), ...plain.slice(0, 1).map((service) => `tasks.${service}`)];
+  const first = [...new Set([...declared, ...plain])].slice(0, 6);
+  return [...first, ...plain.slice(0, 1).map((service) => `tasks.${service}`)];
+}
+
+/** Looks up a declared name from the selected container, and any other name from a container that can resolve it. */
+function askExample(example: string): void {
+  if (state?.declared.includes(example)) {
+    name.value = example;
+    sendQuestion('ask');
+  } else send({ kind: 'askNear', name: example });
 }
 
 function showResult(): void {
   if (!state) return;
-  const { real, readOnly, names, askers } = state;
+  const { real, readOnly, askers } = state;
   if (!(typeof shown === 'number' ? state.history[shown] : state[shown])) shown = 0;
   const answer = typeof shown === 'number' ? state.history[shown] : undefined;
   const everywhere = shown === 'everywhere' ? state.everywhere : undefined;
@@ -122,7 +131,7 @@ function showResult(): void {
     entry.setAttribute('aria-current', String(index === shown));
   const question = (answer ?? everywhere ?? watch)?.question;
   element('result').classList.toggle('other-name', question !== undefined && !isInForm(question));
-  const examples = question || askers.length === 0 ? undefined : examplesOf(names);
+  const examples = question || askers.length === 0 ? undefined : examplesOf(state);
   const live = watch && (watch.finding ?? watch.lines[0]?.text);
   showAge();
   if (
@@ -158,7 +167,7 @@ function showResult(): void {
   element('start').replaceChildren(
     make('p', 'quiet', say(examples ? 'nothingYet' : 'startFirst')),
     ...(examples || readOnly ? [] : [button(say('createService'), () => send({ kind: 'createService' }), 'primary')]),
-    ...(examples ?? []).map((example) => button(example, () => send({ kind: 'askNear', name: example }))),
+    ...(examples ?? []).map((example) => button(example, () => askExample(example))),
   );
 }
 
@@ -277,6 +286,12 @@ function setBusy(busy: boolean): void {
   for (const askButton of form.querySelectorAll<HTMLButtonElement>('button.ask')) askButton.disabled = busy;
 }
 
+function showNames({ declared, names }: State): void {
+  const offered = [...new Set([...declared, ...names])];
+  if (isNew('names', offered))
+    element('names').replaceChildren(...offered.map((value) => Object.assign(make('option'), { value })));
+}
+
 function showState(next: State): void {
   // Clear the name field when the swarm changes, because the old name would hide the new swarm's last answer.
   if (state && state.real !== next.real) name.value = '';
@@ -289,8 +304,7 @@ function showState(next: State): void {
   watchToggle.setAttribute('aria-pressed', String(next.watch !== undefined));
   if (isNew('resolvers', next.resolvers)) showResolvers(next.resolvers, send);
   if (isNew('askers', [next.askers, next.selected])) showAskers(next.askers, next.selected);
-  if (isNew('names', next.names))
-    element('names').replaceChildren(...next.names.map((value) => Object.assign(make('option'), { value })));
+  showNames(next);
   if (isNew('history', next.history)) showHistory(next.history);
   showResult();
   setBusy(next.busy);
@@ -300,6 +314,12 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
   switch (data.kind) {
     case 'state':
       showState(data);
+      break;
+    case 'declared':
+      if (!state) break;
+      state = { ...state, declared: data.names };
+      showNames(state);
+      showResult();
       break;
     case 'show':
       bringToFront(data.what === 'answer' ? 0 : data.what);

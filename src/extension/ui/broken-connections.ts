@@ -1,0 +1,63 @@
+// Tells the user which connections a change has broken.
+import * as vscode from 'vscode';
+import { brokenByChangeText } from '../../views/connections/broken';
+import type { ConnectionsState } from '../../views/connections/live-connections';
+import { t } from '../../views/model/l10n';
+import type { App } from '../app';
+import { showError } from './errors';
+import { notify } from './notify';
+
+/** The connections before the change that is being sent, until its progress takes over the report. */
+const unreported = new WeakMap<App, ConnectionsState>();
+
+/**
+ * Runs `send`, which adds the IDs of the services that it changes to its argument. If it shows no progress, as for a
+ * removal, a notification names the broken connections afterwards.
+ */
+export async function reportingConnections<T>(app: App, send: (changed: string[]) => Promise<T>): Promise<T> {
+  const before = app.connections.state;
+  const changed: string[] = [];
+  unreported.set(app, before);
+
+  try {
+    return await send(changed);
+  } finally {
+    if (unreported.delete(app) && changed.length > 0) {
+      brokenSince(app, before, changed)
+        .then((broken) => (broken ? warnOfConnections(broken) : undefined))
+        .catch((error: unknown) => showError(app.log, error));
+    }
+  }
+}
+
+/** Returns the connections before the current change. The caller then has to report the broken ones. */
+export function takeConnectionsBefore(app: App): ConnectionsState {
+  const before = unreported.get(app) ?? app.connections.state;
+  unreported.delete(app);
+  return before;
+}
+
+/** Waits for a trial, and returns the sentences about a change's broken connections, or '' if it has none. */
+export async function brokenSince(app: App, before: ConnectionsState, ids: readonly string[]): Promise<string> {
+  const after = await app.connections.whenCurrent();
+  if (app.model.clock?.present || after.status === 'unknown') return '';
+  if (after.status === 'failed') return after.note;
+
+  const services = app.model.objects.services.values();
+  const changedIDs = new Set(ids);
+  return brokenByChangeText({
+    before: before.status === 'current' || before.status === 'outdated' ? before.tried : undefined,
+    after: after.tried,
+    changed: new Set(services.filter(({ ID }) => changedIDs.has(ID)).map(({ Spec }) => Spec.Name)),
+    existing: new Set(services.map(({ Spec }) => Spec.Name)),
+  });
+}
+
+export async function warnOfConnections(text: string, undo?: () => Promise<unknown>): Promise<void> {
+  const show = () => vscode.commands.executeCommand('swarmscope.showTopology', { view: 'connections' });
+  const actions = new Map<string, () => Thenable<unknown>>([[t('Show Connections'), show]]);
+  if (undo) actions.set(t('Undo'), undo);
+
+  const chosen = await notify('warning', text, ...actions.keys());
+  await actions.get(chosen ?? '')?.();
+}
