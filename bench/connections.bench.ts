@@ -7,69 +7,18 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { nodeTimers } from '../src/simulation/engine/listeners/host-timers';
-import { loadStack } from '../src/stack/compose/load';
-import { deployStack } from '../src/stack/deploy/deploy';
 import { readSnapshot } from '../src/stack/snapshot/read-swarm';
 import { tryOnCopy } from '../src/trials/connections/try-on-copy';
 import { TrialCluster } from '../src/trials/copy/trial-cluster';
 import type { Result } from './result';
+import { deployShops, shop } from './shops';
 
 const { EARLIER } = process.env;
-const stacks = 150;
 const rounds = 3;
-const networks = { edge: { external: true } };
-
-const proxy = {
-  image: 'traefik:v3.6',
-  command: [
-    '--providers.swarm.network=edge',
-    '--providers.swarm.exposedbydefault=false',
-    '--entrypoints.web.address=:80',
-  ],
-  ports: ['80:80'],
-  networks: ['edge'],
-  volumes: ['/var/run/docker.sock:/var/run/docker.sock:ro'],
-  deploy: { placement: { constraints: ['node.role==manager'] } },
-};
-
-/** Returns a stack file with four services, two routes and four names in variables. */
-function shop(stack: string, image = 'nginx:1.27'): string {
-  const routed = (name: string) => ({
-    image: 'nginx:1.27',
-    networks: ['edge', 'default'],
-    environment: { DB_URL: 'postgres://db/shop', CACHE_URL: 'redis://cache' },
-    deploy: {
-      labels: [
-        'traefik.enable=true',
-        `traefik.http.routers.${stack}-${name}.rule=Host(\`${name}.${stack}.test\`)`,
-        `traefik.http.services.${stack}-${name}.loadbalancer.server.port=80`,
-      ],
-    },
-  });
-  const services = {
-    web: { ...routed('web'), image },
-    api: routed('api'),
-    db: { image: 'postgres:17', environment: { POSTGRES_PASSWORD: 'x' } },
-    cache: { image: 'redis:7' },
-  };
-  return JSON.stringify({ networks, services });
-}
 
 async function snapshotOfShops() {
   const trial = await TrialCluster.open({ host: nodeTimers, nodes: 10 });
-  const silent = { read: () => Promise.reject(new Error('no file')), out() {}, err() {} };
-  const deploy = (stack: string, text: string) => {
-    const { config } = loadStack({ files: [{ name: 'stack.yml', text }], folder: '/', env: {} });
-    return deployStack(trial.client, config, { stack }, silent);
-  };
-
-  await trial.client.networks.create({
-    Name: 'edge',
-    Driver: 'overlay',
-    IPAM: { Config: [{ Subnet: '10.200.0.0/16' }] },
-  });
-  await deploy('front', JSON.stringify({ networks, services: { proxy } }));
-  for (let index = 0; index < stacks; index++) await deploy(`s${index}`, shop(`s${index}`));
+  await deployShops(trial.client);
   await trial.pass(10 * 60_000);
 
   const snapshot = await readSnapshot(trial.client, true);

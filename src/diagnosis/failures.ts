@@ -57,8 +57,14 @@ export function failuresByEnd(
 }
 
 /** Returns the short reason for a service that exits repeatedly. */
-export const exitsWith = (status: number, { count, mayBeMore }: Failures): Message =>
+export const exitsWith = (status: number, { count, mayBeMore }: Pick<Failures, 'count' | 'mayBeMore'>): Message =>
   mayBeMore ? say('exits with {0}, {1} times or more', status, count) : say('exits with {0}, {1} times', status, count);
+
+/** Returns a short reason without its number of exits, so that it stays the same from one restart to the next. */
+export function withoutExitCount(reason: Message): Message {
+  const isCounted = [true, false].some((mayBeMore) => exitsWith(0, { count: 0, mayBeMore }).text === reason.text);
+  return isCounted ? say('exits with {0}', ...reason.values.slice(0, 1)) : reason;
+}
 
 /** Returns the error line of a task's log, and the task's error or state. */
 export function taskEvidence(task: Task, swarm: Observation): Message[] {

@@ -23,6 +23,17 @@ const blog = `services:
     deploy: {replicas: 2}
 `;
 
+const calls = `services:
+  caller:
+    image: acme/web:1
+    environment: {API_URL: 'http://api', STORE_URL: 'http://store'}
+    networks: [front]
+    deploy: {placement: {constraints: [node.role==manager]}}
+  api: {image: busybox, command: httpd -f -p 80, networks: [front], deploy: {endpoint_mode: dnsrr}}
+  store: {image: busybox, command: httpd -f -p 80, networks: [back], deploy: {endpoint_mode: dnsrr}}
+networks: {front: {}, back: {}}
+`;
+
 export default async function test(swarm, step, workbench) {
   const inspect = (service, template) => swarm.docker('service', 'inspect', '--format', template, service);
 
@@ -52,6 +63,9 @@ export default async function test(swarm, step, workbench) {
 
   await step('Show Logs shows the line that docker service logs prints', async () => {
     assert.match(await swarm.docker('service', 'logs', 'shop_payments'), /FATAL: DATABASE_URL is missing/);
+    // From the second crash on, the stack's row stays the same. VS Code loses a click's row while it refreshes the parent.
+    await workbench.row('Services', /^shop\s*2\/3 · payments: exits with 3$/);
+    await workbench.row('Services', /^payments.*[3-9] times/);
     await workbench.rowAction('Services', /^payments/, 'Show Logs');
     await workbench.outputShows(/FATAL:\sDATABASE_URL\sis\smissing/);
     await workbench.shot('log');
@@ -106,4 +120,34 @@ export default async function test(swarm, step, workbench) {
     await swarm.deploy('blog', blog);
     assert.deepEqual(ours, JSON.parse(await inspect('blog_site', '{{json .Spec}}')));
   });
+
+  await step("the map's green and red arrows agree with a real task's requests", () => compareArrows(swarm, workbench));
+}
+
+async function compareArrows(swarm, workbench) {
+  await swarm.deploy('calls', calls);
+  for (const name of ['caller', 'api', 'store']) await swarm.replicas(`calls_${name}`, '1/1');
+  const caller = await swarm.docker('ps', '--quiet', '--filter', 'name=calls_caller.');
+  const request = async (host) =>
+    (await swarm.tryDocker('exec', caller, 'sh', '-c', `timeout 20 wget -O- http://${host}/ 2>&1`)).out;
+  // The servers have no pages, so a 404 response proves that the connection works.
+  const answers = (host) => workbench.until(async () => /404/.test(await request(host)), `an answer from ${host}`);
+
+  await workbench.runCommand('Swarmscope: Show Topology');
+  const map = await workbench.webview('#counts');
+  await map.locator('[data-view="connections"]').click();
+  const arrow = (host, status) =>
+    map.locator(`#map .arrow[data-status="${status}"][aria-label*="${host}"]`).waitFor({ state: 'attached' });
+
+  await arrow('api', 'works');
+  await answers('api');
+  await arrow('store', 'fails');
+  assert.match(await request('store'), /bad address/);
+  await map.locator('#map-note', { hasText: /^Tried on a copy of the swarm .* ago/ }).waitFor();
+  await workbench.row('Services', /can't reach store/);
+  await workbench.shot('arrows');
+
+  await swarm.deploy('calls', calls.replace('[back]', '[front]'));
+  await arrow('store', 'works');
+  await answers('store');
 }

@@ -125,7 +125,8 @@ const greenRows = () => trees().flatMap((rows) => rows.filter(({ icon }) => icon
 /** Opens the topology, and returns a function that reads its banner's text. */
 function openTopology(): () => string {
   let banner = '';
-  const host = new TopologyHost({ model, real: 'prod', travel: {} } as ViewContext, {
+  const connections = { state: { status: 'unknown', tried: [], note: '' }, onDidChange: () => () => {} };
+  const host = new TopologyHost({ model, real: 'prod', travel: {}, connections } as unknown as ViewContext, {
     visible: true,
     post(message) {
       if (message.kind === 'outage') banner = message.text;

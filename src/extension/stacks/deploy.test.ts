@@ -156,7 +156,14 @@ beforeAll(async () => {
   objects.nodes.values = () => nodes;
   const model = { simulated: true, connection: {}, objects, touch() {}, touchAll() {}, onDidChange: () => () => {} };
   const session = { client: () => client, clientForCommand: () => client, simulation: async () => simulation };
-  app = { client, session, log, model, connections: noConnections, context: { secrets, globalState: { get: () => ({}) } } } as unknown as App;
+  app = {
+    client,
+    session,
+    log,
+    model,
+    connections: noConnections,
+    context: { secrets, globalState: { get: () => ({}) } },
+  } as unknown as App;
   Object.assign(documents, { variables: new StackVariables(app) });
 });
 afterAll(() => simulation.close());

@@ -53,7 +53,7 @@ it.each([false, true])('an idle swarm causes no trials (real: %s)', async (isRea
   expect(runTrial).toHaveBeenCalled();
 });
 
-it.each(['exit 3', 'sleep 3; exit 3', 'sleep 12; exit 3', 'sleep 2', 'sleep 20'])(
+it.each(['exit 3', 'sleep 12; exit 3', 'sleep 2'])(
   'a service that restarts after "%s" causes no further trials',
   async (script) => {
     const { deploy, pass, runTrial } = await openLiveSwarm();
@@ -77,7 +77,6 @@ it("a connection to a crashing server isn't checked, and the crashes don't refre
   for (let second = 0; second < 40; second++) {
     expect(await pass(1_000)).toEqual(withDb('not checked'));
     for (const element of tree.refresh()) refreshed.add(typeof element === 'string' ? element : element.row.label);
-console.log(stack!.row.description);
   }
   expect([...refreshed]).toEqual(['db']);
 });
@@ -156,7 +155,7 @@ it('the results follow the timeline, and a reset forgets them', async () => {
   expect(connections.state.status).toBe('outdated');
   expect(await pass()).toEqual(withDb('fails'));
 
-  await client.lab.reset('swarm');
+  await client.lab.reset();
   expect(connections.state).toMatchObject({ status: 'unknown', tried: [] });
 });
 

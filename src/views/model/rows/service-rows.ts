@@ -1,5 +1,6 @@
 import type { Service } from '../../../api';
 import type { ServiceState } from '../../../diagnosis';
+import { withoutExitCount } from '../../../diagnosis/failures';
 import { isUpdating } from '../../../diagnosis/observation';
 import { formatMessage } from '../../../formats/message';
 import { brokenHover, brokenRowText } from '../../connections/broken';
@@ -128,16 +129,19 @@ export function serviceRow(model: ClusterModel, service: Service, note?: string)
 }
 
 /** Summarizes a service's problem or update. A normal start has no text, since the count and icon show it. */
-export function serviceProblemText({ health }: ClusterModel, service: Service): string | undefined {
+export function serviceProblemText({ health }: ClusterModel, service: Service, isBrief = false): string | undefined {
   const state = health.stateOf(service.ID);
   const isStarting = state?.kind === 'changing' && !isUpdating(service);
   const reason = (isStarting ? undefined : state?.reason) ?? health.of(service.ID)?.reason;
-  return reason && formatMessage(reason, t);
+  return reason && formatMessage(isBrief ? withoutExitCount(reason) : reason, t);
 }
 
 /** Summarizes a service's own problem and its broken connections. */
-export function serviceTroubleText(model: ClusterModel, service: Service): string {
-  return joinDescription(serviceProblemText(model, service), brokenRowText(model.health.brokenConnectionsOf(service)));
+export function serviceTroubleText(model: ClusterModel, service: Service, isBrief = false): string {
+  return joinDescription(
+    serviceProblemText(model, service, isBrief),
+    brokenRowText(model.health.brokenConnectionsOf(service)),
+  );
 }
 
 /** Describes what a service's name resolves to. Skips the ingress network, which has no DNS. */

@@ -25,7 +25,12 @@ export function stackNameOfRow(row: Row): string | undefined {
   return row.id.startsWith(PREFIX) ? row.id.slice(PREFIX.length) : undefined;
 }
 
-/** The tree of stacks, each with its services and their tasks. */
+/**
+ * The tree of stacks, each with its services and their tasks.
+ *
+ * A stack's row stays the same through a crash loop. While VS Code refreshes a row, it forgets the rows below it, and a
+ * click on one of their buttons reaches the command without its service.
+ */
 export class StackRows implements RowSource {
   readonly #services: ServiceRows;
 
@@ -80,7 +85,9 @@ export class StackRows implements RowSource {
   #sickText(stack: string, services: readonly Service[]): string {
     const sick = services.filter((service) => needsAttention(this.model, service)).sort(byServiceName);
     return joinDescription(
-      ...sick.map((service) => `${shortName(stack, service.Spec.Name)}: ${serviceTroubleText(this.model, service)}`),
+      ...sick.map(
+        (service) => `${shortName(stack, service.Spec.Name)}: ${serviceTroubleText(this.model, service, true)}`,
+      ),
     );
   }
 
@@ -98,15 +105,17 @@ export class StackRows implements RowSource {
 }
 
 /**
- * Formats a stack's running and desired tasks, as `5/6`. A service's extra tasks aren't counted as running, and
- * completed tasks aren't counted as desired.
+ * Formats a stack's running and desired tasks, as `5/6`. A service's extra tasks and the tasks of a crash loop aren't
+ * counted as running, and completed tasks aren't counted as desired.
  */
 export function stackCount(model: ClusterModel, services: readonly Service[]): string {
   const sum = { running: 0, wanted: 0 };
   for (const service of services) {
     const { running, completed, wanted } = serviceTaskCounts(model, service);
     const open = Math.max(0, wanted - completed);
-    sum.running += Math.min(running, open);
+    const state = model.health.stateOf(service.ID);
+    const looping = state?.kind === 'sick' ? state.looping : 0;
+    sum.running += Math.min(running - looping, open);
     sum.wanted += open;
   }
   return `${sum.running}/${sum.wanted}`;

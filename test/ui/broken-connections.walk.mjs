@@ -1,0 +1,73 @@
+// Deploys a stack with two of four connections broken, and finds them in the notification, the rows and the DNS panel.
+import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import path from 'node:path';
+
+export const options = { viewport: { width: 1366, height: 768 }, settings: { 'swarmscope.speed': 10 } };
+export const follows = 'sick-topology';
+
+const stack = `services:
+  web:
+    image: nginx
+    environment: {API_URL: 'http://api', DB_URL: 'postgres://db:5432/shop'}
+    networks: [front]
+  api:
+    image: nginx
+    environment: {DB_URL: 'postgres://db:5432/shop', CACHE_URL: 'redis://cache:6380'}
+    networks: [front, back]
+  db: {image: 'postgres:17', environment: {POSTGRES_PASSWORD: x}, networks: [back]}
+  cache: {image: 'redis:7', networks: [back]}
+networks: {front: {}, back: {}}
+`;
+
+export default async function walk(workbench, step) {
+  const file = path.join(workbench.folder, 'calls-stack.yml');
+
+  await step('the notification after a deployment names the broken connections, and opens their map', async () => {
+    fs.writeFileSync(file, stack);
+    await workbench.openContainer('Swarmscope');
+    await workbench.row('Nodes', 'swarm-1');
+    await workbench.openFile('calls-stack.yml');
+    await workbench.lens(/^Deploy/);
+    await workbench.answer('Name of the stack', 'shop');
+
+    const text = await (await workbench.notification('Broken connections')).innerText();
+    assert.deepEqual(text.match(/\w+ → \w+:\d+/g).sort(), ['shop_api → cache:6380', 'shop_web → db:5432']);
+    await workbench.shot('notification');
+
+    await workbench.notificationButton('Broken connections', 'Show Connections');
+    const map = await workbench.webview('#counts');
+    await workbench.until(async () => (await map.locator('.arrow[data-status="fails"]').count()) === 2, 'red arrows');
+  });
+
+  await step('a row says what its service cannot reach, and its hover has the fix', async () => {
+    const row = await workbench.row('Services', /^web\s*1\/1 · can't reach db/);
+    assert.equal(await row.locator('.codicon-warning').count(), 1);
+    assert.equal(await (await workbench.row('Services', /^db/)).locator('.codicon-warning').count(), 0);
+    assert.match((await workbench.tooltip('Services', /^api.*can't reach cache/)).text, /Fix:\sUse\sport\s6379/);
+    await workbench.shot('hover');
+  });
+
+  await step("the DNS panel offers the chosen service's declared names first", async () => {
+    await workbench.themeOfShots('light');
+    await workbench.runCommand('Swarmscope: Ask DNS…');
+    const panel = await workbench.webview('#name');
+    const offered = () =>
+      panel.locator('#names option').evaluateAll((all) => all.slice(0, 2).map(({ value }) => value));
+
+    for (const [service, names] of Object.entries({ shop_api: 'cache,db', shop_web: 'db,api' })) {
+      const container = await panel.locator('#from option', { hasText: service }).getAttribute('value');
+      await panel.locator('#from').selectOption(container);
+      await workbench.until(async () => String(await offered()) === names, `the names of ${service}`);
+    }
+    await workbench.shot('dns');
+  });
+
+  await step('the notification after a removal names the connection that lost its server', async () => {
+    await workbench.runCommand('Swarmscope: Remove Service', 'shop_api');
+    await workbench.dialog('shop_api', 'Remove');
+    await workbench.notification('Broken connections: shop_web → api:80.');
+    await workbench.shot('removed');
+    fs.rmSync(file);
+  });
+}
