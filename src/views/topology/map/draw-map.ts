@@ -10,7 +10,6 @@ import type { MapLayout } from './layout';
 import type { Direction, PlacedArrow, PlacedBox, Point } from './place';
 import {
   changeRoom,
-  frameHead,
   framePadding,
   hostFont,
   iconRoom,
@@ -21,6 +20,7 @@ import {
   nameFont,
   shortened,
   stackFont,
+  tabRoom,
 } from './sizes';
 import type { Measure } from './sizes';
 
@@ -55,7 +55,7 @@ const looks: Readonly<Record<ArrowStatus, Look>> = {
 };
 
 const icons = { entrance: 'globe', proxy: 'fork', service: 'cube', host: 'cloud' } as const;
-const fadedOpacity = 0.3;
+const fadedOpacity = 0.4;
 /** The layout has made room for every text. */
 const anyWidth = 1_000;
 
@@ -79,6 +79,8 @@ export function drawMap(scene: MapScene, pen: Pen): void {
     pen.group({ kind: 'line', data: { id } }, () => drawLine(scene, pen, arrow, way));
     pen.group({ kind: 'arrow', title, data: { id, status, change } }, () => drawLabel(scene, pen, arrow, way));
   }
+
+  for (const frame of layout.frames) drawTab(scene, pen, frame);
 
   for (const box of map.boxes) {
     const { id, name, members = [box] } = box;
@@ -107,23 +109,46 @@ function colourOf(theme: Theme, { status, change }: Pick<Arrow, 'status' | 'chan
   return theme.isFaded && status !== 'fails' ? theme.quiet : theme[looks[status].colour];
 }
 
-function drawFrame({ theme, foldable, say }: MapScene, pen: Pen, { id: stack, x, y, width, height }: PlacedBox): void {
-  pen.setOpacity(0.04);
-  pen.box(x, y, width, height, { fill: theme.text, radius: 12 });
-  pen.setOpacity(isContrast(theme) ? 1 : 0.14);
-  pen.box(x, y, width, height, { stroke: isContrast(theme) ? theme.border : theme.text, radius: 12 });
-  pen.setOpacity(1);
+/** These colours suit dark and light themes, and all are cool, so that only a failure is warm. */
+const stackColours = ['#4c8df6', '#1aa5b8', '#9a7bf7'];
 
+/** A stack's colour depends only on its name, so it is the same in every map. */
+function stackColour(theme: Theme, stack = ''): string {
+  const hash = [...stack].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) % 1_009, 0);
+  return (!theme.isFaded && stackColours[hash % stackColours.length]) || theme.quiet;
+}
+
+const tabHeight = 18;
+
+function drawFrame({ theme }: MapScene, pen: Pen, { id: stack, x, y, width, height }: PlacedBox): void {
+  const colour = stackColour(theme, stack);
+  const rect = [x, y + tabHeight / 2, width, height - tabHeight / 2] as const;
+
+  pen.setOpacity(1);
+  pen.box(...rect, { fill: theme.background, radius: 12 });
+  pen.setOpacity(isContrast(theme) ? 0 : 0.07);
+  pen.box(...rect, { fill: colour, radius: 12 });
+  pen.setOpacity(isContrast(theme) ? 1 : 0.4);
+  pen.box(...rect, { stroke: colour, radius: 12 });
+}
+
+/** Draws a stack's name on the edge of its frame. */
+function drawTab(scene: MapScene, pen: Pen, { id: stack, x: left, y }: PlacedBox): void {
+  const { theme, foldable, say, measure } = scene;
+  const id = stackID(stack);
+  const x = left + framePadding;
+  const colour = stackColour(theme, stack);
   const canFold = foldable?.has(stack);
-  const drawHead = () => {
-    const middle = y + frameHead / 2;
-    if (canFold) pen.box(x + 4, y + 3, width - 8, frameHead - 6, { fill: 'none', radius: 8 });
-    pen.shape(canFold ? 'chevron' : 'layers', x + framePadding + 6, middle, 11, theme.quiet);
-    pen.text(shortened(stack), x + framePadding + 17, middle, anyWidth, { ...stackFont, color: theme.quiet });
+
+  const draw = () => {
+    const place = { id, x, y, width: measure(shortened(stack), stackFont) + tabRoom, height: tabHeight };
+    drawCard({ ...scene, emphasized: undefined }, pen, place, { colour, radius: 5, tint: 0.22, edge: 0.4 });
+    pen.shape(canFold ? 'chevron' : 'layers', x + 11, y + tabHeight / 2, 10, colour);
+    pen.text(shortened(stack), x + 21, y + tabHeight / 2, anyWidth, { ...stackFont, color: theme.text });
   };
 
-  if (canFold) pen.group({ kind: 'stack', title: say('fold', stack), data: { id: stackID(stack) } }, drawHead);
-  else drawHead();
+  if (canFold) pen.group({ kind: 'stack', title: say('fold', stack), data: { id } }, draw);
+  else draw();
 }
 
 interface Card {
@@ -170,7 +195,7 @@ function drawBox(
 
   const icon = box.members && !isOutside(box) ? 'layers' : icons[box.kind];
   if (state.isSick) pen.shape('warning', x + 16, middle, 15, theme.bad);
-  else pen.shape(icon, x + 16, middle, 15, isOutside(box) || theme.isFaded ? theme.quiet : theme.accent);
+  else pen.shape(icon, x + 16, middle, 15, isOutside(box) ? theme.quiet : card.colour);
 
   const font = isOutside(box) ? hostFont : nameFont;
   pen.text(shortened(box.label), x + iconRoom, middle, anyWidth, { ...font, color: theme.text });
@@ -186,10 +211,10 @@ function drawBox(
 
 function cardOf(theme: Theme, box: FoldedBox, isNeedy: boolean): Card {
   if (isOutside(box)) return { colour: theme.text, radius: 14, tint: 0, edge: 0.4, dash: box.kind === 'host' };
-  if (box.kind === 'proxy' && !theme.isFaded) return { colour: theme.accent, radius: 8, tint: 0.16, edge: 0.8 };
-  if (isNeedy) return { colour: theme.bad, radius: 8, tint: 0.1, edge: 0.8 };
+  if (isNeedy && box.kind !== 'proxy') return { colour: theme.bad, radius: 8, tint: 0.1, edge: 0.9 };
 
-  return { colour: theme.text, radius: 8, tint: theme.kind === 'light' ? 0 : 0.11, edge: 0.35 };
+  const colour = stackColour(theme, box.members ? box.name : box.stack);
+  return { colour, radius: 8, tint: theme.kind === 'light' ? 0.02 : 0.17, edge: 0.7 };
 }
 
 function drawLabel(scene: MapScene, pen: Pen, arrow: Arrow, way: PlacedArrow): void {
@@ -221,7 +246,8 @@ const headLength = 7;
 
 function drawLine(scene: MapScene, pen: Pen, arrow: Arrow, { before, after }: PlacedArrow): void {
   const { direction } = scene.layout;
-  const { line, dashes } = looks[arrow.status];
+  const { dashes } = looks[arrow.status];
+  const line = looks[arrow.status].line + Number(arrow.id === scene.selected);
   const stroke = colourOf(scene.theme, arrow);
 
   const [[lastX, lastY] = [0, 0], [x, y] = [0, 0]] = after.slice(-2);

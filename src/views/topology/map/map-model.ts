@@ -72,14 +72,13 @@ export class MapModel {
   /** Unfolds the stacks that hide a box or an arrow. */
   unfoldAround(id: string): void {
     const box = this.whole.boxes.find((other) => other.id === id);
-    if (box?.stack) {
-      this.setFolded(stackID(box.stack), false);
+    if (box && !isOutside(box)) {
+      if (box.stack) this.setFolded(stackID(box.stack), false);
       return;
     }
 
     const { boxes, arrows } = partAround(this.whole, new Set([id]));
     const owners = new Set(this.connectionsOf(arrows).flatMap(({ service, leadsTo = [] }) => [service, ...leadsTo]));
-    if (box && !isOutside(box)) return;
 
     for (const { stack } of [...boxes, ...this.whole.boxes.filter(({ name }) => owners.has(name))]) {
       if (stack) this.setFolded(stackID(stack), false);

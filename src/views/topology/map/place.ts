@@ -6,7 +6,7 @@ import type { FoldedBox, FoldedMap } from './fold';
 import type { RankedMap, Spot } from './ranks';
 import { rankMap } from './ranks';
 import type { Measure, Size } from './sizes';
-import { boxSize, frameHead, framePadding, labelSize, shortened, stackFont } from './sizes';
+import { boxSize, frameHead, framePadding, labelSize, shortened, stackFont, tabRoom } from './sizes';
 
 export type Direction = 'right' | 'down';
 export type Point = readonly [x: number, y: number];
@@ -90,7 +90,10 @@ class Placer {
   /** A box is at least as wide as its stack's name, which stands above it. */
   #sizeOf(box: FoldedBox): Size {
     const { width, height } = boxSize(box, this.#measure);
-    return { width: Math.max(width, Math.ceil(this.#measure(shortened(box.stack ?? ''), stackFont)) + 14), height };
+    return {
+      width: Math.max(width, Math.ceil(this.#measure(shortened(box.stack ?? ''), stackFont)) + tabRoom),
+      height,
+    };
   }
 
   #stackOf({ from, to }: Arrow): string | undefined {
@@ -116,7 +119,7 @@ class Placer {
       const way = this.#wayOf(spot);
       for (const [index, next] of way.slice(1).entries()) {
         const last = way[index] ?? next;
-        const bend = Math.min(64, 3.4 * Math.sqrt(Math.abs(next.across - last.across)));
+        const bend = Math.min(50, 3.2 * Math.sqrt(Math.abs(next.across - last.across)));
         widen(Math.max(last.rank, next.rank), Math.max(10, bend) + (next === way.at(-1) ? 8 : 0));
       }
     }
@@ -178,14 +181,14 @@ class Placer {
       return { ...label, before, after: [centre, this.#point(end, from.across + 8)] };
     }
 
-    const through = (stop: Spot, across = stop.across): Point[] => {
+    const edgeOf = (stop: Spot, towards: Spot = stop, across = stop.across): Point => {
       const { start, end } = this.#bandOf(stop);
-      return (from.rank < to.rank ? [start, end] : [end, start]).map((along) => this.#point(along, across));
+      return this.#point(towards.rank < stop.rank ? start : end, across);
     };
     const points = [
-      ...through(from, meeting(from, way[1])).slice(1),
-      ...way.slice(1, -1).flatMap((stop) => through(stop)),
-      ...through(to, meeting(to, way.at(-2))).slice(0, 1),
+      edgeOf(from, way[1], meeting(from, way[1])),
+      ...way.slice(1, -1).flatMap((stop, index) => [edgeOf(stop, way[index]), edgeOf(stop, way[index + 2])]),
+      edgeOf(to, way.at(-2), meeting(to, way.at(-2))),
     ];
 
     const cut = 2 * way.findIndex(({ rank }) => rank === spot.rank);

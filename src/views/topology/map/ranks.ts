@@ -5,6 +5,7 @@ import { groupBy } from '../../../formats/collections';
 import type { Arrow } from '../../../trials/map/connection-map';
 import type { FoldedBox, FoldedMap } from './fold';
 import { endsOf } from './fold';
+import { depthsOf, rankPlainly } from './plain-ranks';
 
 /** A place in the map. Ranks grow in the direction of the arrows, and `across` counts pixels at a right angle. */
 export interface Spot {
@@ -26,9 +27,82 @@ export interface Breadths {
   readonly frame: readonly [number, number];
 }
 
+/** A map with at most this many boxes gets more room between them. */
+const mostAiryBoxes = 10;
+/** dagre needs about a second for this many, and its time grows faster than their number. */
+const mostCrossedRanks = 900;
+
 export function rankMap(map: FoldedMap, breadths: Breadths): RankedMap {
+  if (map.boxes.length === 1 || crossedRanks(map) > mostCrossedRanks) return rankPlainly(map, breadths);
+
+  try {
+    const ranked = rankWithRows(map, breadths);
+    const spots = [...ranked.boxes, ...ranked.arrows.flatMap(({ passes }) => passes)];
+    if (spots.every(({ rank, across }) => Number.isFinite(rank + across))) return ranked;
+  } catch {
+    // dagre fails on a few graphs with groups and parallel arrows.
+  }
+
+  return rankPlainly(map, breadths);
+}
+
+function rankWithRows(map: FoldedMap, breadths: Breadths): RankedMap {
+  const gap = map.boxes.length <= mostAiryBoxes ? 28 : 8;
+
+  // dagre would scatter the entrances of a proxy. So it gets only the first one, with the breadth of all.
+  const rows = entranceRows(map);
+  const followers = new Set([...rows.values()].flatMap((row) => row.slice(1).map(({ box }) => box.id)));
+  const roomOf = ({ box, arrow }: Entrance) => Math.max(breadths.box(box), breadths.label(arrow)) + gap;
+  const breadthOf = (id: string) => rows.get(id)?.reduce((sum, entrance) => sum + roomOf(entrance), -gap);
+
+  const ranked = rankWithDagre(
+    {
+      boxes: map.boxes.filter(({ id }) => !followers.has(id)),
+      arrows: map.arrows.filter(({ from }) => !followers.has(from)),
+    },
+    {
+      box: (box) => breadthOf(box.id) ?? breadths.box(box),
+      label: (arrow) => breadthOf(arrow.from) ?? breadths.label(arrow),
+      frame: breadths.frame,
+    },
+    gap,
+  );
+
+  const spread = (id: string, { rank, across: middle }: Spot, passes: readonly Spot[] = []) => {
+    let end = middle - ((breadthOf(id) ?? 0) + gap) / 2;
+    return rows.get(id)?.map((entrance) => {
+      end += roomOf(entrance);
+      const spot = { rank, across: end - roomOf(entrance) / 2 };
+      return { ...entrance, ...spot, passes: passes.map((pass) => (pass.rank === rank ? spot : pass)) };
+    });
+  };
+
+  return {
+    boxes: ranked.boxes.flatMap((spot) => spread(spot.box.id, spot) ?? spot),
+    arrows: ranked.arrows.flatMap((spot) => spread(spot.arrow.from, spot, spot.passes) ?? spot),
+  };
+}
+
+interface Entrance {
+  readonly box: FoldedBox;
+  readonly arrow: Arrow;
+}
+
+/** Groups the entrances whose only arrow leads to the same box. The key is the first one's ID. */
+function entranceRows(map: FoldedMap): Map<string | undefined, Entrance[]> {
+  const outgoing = groupBy(map.arrows, ({ from }) => from);
+  const entrances = map.boxes.flatMap((box) => {
+    const [arrow, other] = outgoing.get(box.id) ?? [];
+    return box.kind === 'entrance' && arrow && !other ? { box, arrow } : [];
+  });
+
+  const rows = [...groupBy(entrances, ({ arrow }) => arrow.to).values()].filter(({ length }) => length > 1);
+  return new Map(rows.map((row) => [row[0]?.box.id, row]));
+}
+
+function rankWithDagre(map: FoldedMap, breadths: Breadths, gap: number): RankedMap {
   const graph = new Graph<GraphLabel, NodeLabel, EdgeLabel>({ compound: true, multigraph: true });
-  graph.setGraph({ nodesep: 10, edgesep: 6, ranksep: 10 });
+  graph.setGraph({ nodesep: gap, edgesep: 5, ranksep: 10 });
 
   for (const box of map.boxes) {
     graph.setNode(box.id, { width: breadths.box(box), height: 2 });
@@ -67,24 +141,20 @@ export function rankMap(map: FoldedMap, breadths: Breadths): RankedMap {
   };
 }
 
-/** Returns the length of the longest way to each box. An entrance has 0, and any other box at least 1. */
-function depthsOf({ boxes, arrows }: FoldedMap): Map<string, number> {
-  const incoming = groupBy(arrows, ({ to }) => to);
-  const depths = new Map(boxes.filter(({ kind }) => kind === 'entrance').map(({ id }) => [id, 0]));
-
-  const depthOf = (id: string): number => {
-    const known = depths.get(id);
-    if (known !== undefined) return known;
-
-    // A circle of arrows ends at this provisional depth.
-    depths.set(id, 0);
-    const depth = 1 + Math.max(0, ...(incoming.get(id) ?? []).map(({ from }) => depthOf(from)));
-    depths.set(id, depth);
-    return depth;
+/** Estimates dagre's work: it adds nodes wherever an arrow or the edge of a frame crosses a rank. */
+function crossedRanks(map: FoldedMap): number {
+  const depths = depthsOf(map);
+  const spanOf = (ids: readonly string[]) => {
+    const own = ids.map((id) => depths.get(id) ?? 0);
+    return Math.max(...own) - Math.min(...own);
   };
 
-  for (const { id } of boxes) depthOf(id);
-  return depths;
+  const stacks = [...groupBy(map.boxes, ({ stack }) => stack).values()];
+  const spans = [
+    ...map.arrows.map(({ from, to }) => spanOf([from, to])),
+    ...stacks.map((boxes) => 2 * spanOf(boxes.map(({ id }) => id))),
+  ];
+  return spans.reduce((sum, span) => sum + span, 0);
 }
 
 const idlePerRow = 3;
@@ -97,7 +167,7 @@ function idleRows({ boxes, arrows }: FoldedMap): [string, string][] {
   return [...groupBy(idle, ({ stack }) => stack).values()].flatMap((same) =>
     same.flatMap(({ id }, index): [string, string][] => {
       const previous = same[index - 1];
-      return previous && index % idlePerRow > 0 && same.length > 2 ? [[previous.id, id]] : [];
+      return previous && index % idlePerRow > 0 ? [[previous.id, id]] : [];
     }),
   );
 }

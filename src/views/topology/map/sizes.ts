@@ -17,13 +17,15 @@ export type Measure = (text: string, font: Font) => number;
 export const nameFont = { size: 13, bold: true };
 export const hostFont = { size: 12 };
 export const labelFont = { size: 11 };
-export const stackFont = { size: 12, bold: true };
+export const stackFont = { size: 11, bold: true };
 
 /** The room in a box before its name. */
 export const iconRoom = 30;
 export const labelIconRoom = 19;
 /** The room for the number of a folded box's members. */
 export const countRoom = 30;
+/** The room around a stack's name, in the tab on its frame. */
+export const tabRoom = 28;
 export const framePadding = 10;
 export const frameHead = 26;
 

@@ -253,6 +253,7 @@ function show(next: View): void {
   map.stage.scroller.hidden = view !== 'connections';
   element('map-legend').hidden = table;
   element('map-bar').hidden = !canvas.scroller.hidden;
+  tableHost.parentElement?.classList.remove('flat');
   map.draw();
   map.revealStart();
 

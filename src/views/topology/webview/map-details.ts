@@ -30,7 +30,7 @@ export function connectionDetails(connections: readonly ShownConnection[], hasFi
   const sections = worstFirst(connections, statusOf)
     .slice(0, mostItems)
     .map((connection) => {
-      const section = make('section');
+      const section = make('section', 'connection');
       if (connections.length > 1) section.append(make('h3', '', connection.title));
 
       section.append(statusBadge(statusOf(connection)), factsOf(connection, hasFiles));
@@ -46,8 +46,9 @@ function factsOf(connection: ShownConnection, hasFiles: boolean): HTMLElement {
   const add = (name: string, content: string | HTMLElement | undefined) => {
     if (!content) return;
 
-    facts.append(make('dt', '', say(name)));
-    facts.appendChild(make('dd')).append(content);
+    const fact = facts.appendChild(make('div'));
+    fact.append(make('dt', '', say(name)));
+    fact.appendChild(make('dd')).append(content);
   };
 
   const place = say('declaration', declaredAt, service);
@@ -59,7 +60,7 @@ function factsOf(connection: ShownConnection, hasFiles: boolean): HTMLElement {
 }
 
 /** Lists the client and each address that the trial asked for. A connection that wasn't tried has no steps. */
-function stepsOf({ kind, service, url, hops = [], targetPort }: ShownConnection): HTMLElement | undefined {
+function stepsOf({ kind, service, url, hops = [], targetPort, result }: ShownConnection): HTMLElement | undefined {
   if (hops.length === 0) return undefined;
 
   const client = url ?? (kind === 'port' ? say('outside') : service);
@@ -70,6 +71,7 @@ function stepsOf({ kind, service, url, hops = [], targetPort }: ShownConnection)
 
   const list = make('ol');
   list.append(...[client, ...steps].map((text) => make('li', '', text)));
+  if (result === 'fails') list.append(make('li', 'failure', say('fails')));
   return list;
 }
 

@@ -29,6 +29,8 @@ const zoomKeys: Readonly<Record<string, -1 | 0 | 1>> = { '+': 1, '-': -1, '0': 0
 /** The height of the toolbar, the legend and the footer. */
 const barsHeight = 100;
 const scrollbarWidth = 12;
+/** A map is flat if it needs less than this share of the room's height. */
+const flatShare = 0.55;
 const largestFit = 1.3;
 /** The pointer drags the map once it has moved this many pixels. */
 const dragDistance = 5;
@@ -144,7 +146,13 @@ export class MapStage {
     const height = Math.floor(this.#size.height * this.#scale());
     style.width = `${Math.floor(this.#size.width * this.#scale())}px`;
     style.height = `${height}px`;
-    style.marginTop = `${Math.max(0, Math.floor((this.room.height - height - 40) * 0.4))}px`;
+
+    // A flat map leaves the lower part free for the details.
+    const { height: whole } = this.room;
+    const aboveDetails = whole * flatShare - height;
+    const centred = (whole - height - 40) * 0.4;
+    style.marginTop = `${Math.floor(Math.max(0, aboveDetails > 0 ? Math.min(aboveDetails, centred) : centred))}px`;
+    this.scroller.parentElement?.classList.toggle('flat', aboveDetails > 0);
   }
 
   #onKey(event: KeyboardEvent): void {

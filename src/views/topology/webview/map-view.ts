@@ -235,12 +235,13 @@ export class MapView {
     };
   }
 
-  /** Returns the matches of the search, or else the selection with its neighbours. */
+  /** Returns the matches of the search, or else the selected box with its neighbours. */
   #emphasized({ map }: ArrangedMap): Set<string> | undefined {
     const idsOf = ({ boxes, arrows }: ArrangedMap['map']) => new Set([...boxes, ...arrows].map(({ id }) => id));
     const matches = this.#model.matches();
     const selected = this.#selected ?? '';
-    if (!matches) return this.#isDrawn(selected) ? idsOf(partAround(map, new Set([selected]))) : undefined;
+    if (!matches)
+      return map.boxes.some(({ id }) => id === selected) ? idsOf(partAround(map, new Set([selected]))) : undefined;
     if (this.#model.query.only) return undefined;
 
     const found = idsOf(partAround(this.#model.whole, matches));

@@ -1,0 +1,158 @@
+import fc from 'fast-check';
+import { describe, expect, it, vi } from 'vitest';
+import type { Result } from '../../../trials/connections/connection';
+import { connectionMap } from '../../../trials/map/connection-map';
+import type { Rect } from '../picture/arrangement';
+import type { ShownConnection, ToPage } from '../protocol';
+import { layOutMap } from './layout';
+import { MapHost } from './map-host';
+import { MapModel } from './map-model';
+import { estimateWidth } from './sizes';
+import { staticMapSvg } from './static-map';
+
+const room = { width: 1_000, height: 550 };
+const nameOf = (index: number) => `s${Math.floor(index / 5)}_v${index % 5}`;
+const range = (length: number) => Array.from({ length }, (_, index) => index);
+const servicesOf = (count: number) =>
+  range(count).map((index) => ({ name: nameOf(index), stack: `s${Math.floor(index / 5)}` }));
+
+const call = (from: number, to: number, result: Result = 'works') => ({
+  id: from * 1_000 + to,
+  title: '',
+  kind: 'reference' as const,
+  service: nameOf(from),
+  declaredAt: 'URL',
+  host: nameOf(to),
+  port: 80,
+  leadsTo: [nameOf(to)],
+  result,
+});
+
+const route = (to: number): ShownConnection => ({
+  ...call(to, to),
+  kind: 'route',
+  router: `r${to}`,
+  proxy: nameOf(0),
+  url: `http://h${to}.test/`,
+  hops: [{ host: `h${to}.test`, port: 80 }, { port: 80 }],
+});
+
+function openModel(count: number) {
+  const model = new MapModel((name) => name, estimateWidth);
+  const show = (connections: readonly ShownConnection[]) => {
+    model.update(connections, servicesOf(count));
+    return model.arrange(room);
+  };
+  return { model, show };
+}
+
+const overlaps = (a: Rect, b: Rect) =>
+  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+const collisions = (rects: readonly Rect[]) => rects.filter((a) => rects.some((b) => a !== b && overlaps(a, b)));
+
+function expectTidy(connections: readonly ShownConnection[], count: number, width: number): void {
+  const map = connectionMap(connections, servicesOf(count));
+  const layout = layOutMap(map, { ...room, width });
+
+  expect([layout.boxes.length, layout.arrows.length]).toEqual([map.boxes.length, map.arrows.length]);
+  expect(JSON.stringify(layout)).not.toContain('null');
+  expect(collisions([...layout.boxes, ...layout.arrows])).toEqual([]);
+  expect(collisions(layout.frames)).toEqual([]);
+}
+
+describe("the map's layout", () => {
+  it('lets no boxes, labels or frames overlap, also with circles and parallel arrows', () => {
+    const index = fc.nat(11);
+    const calls = fc.array(
+      fc.tuple(index, index, fc.nat(2)).map(([from, to, port]) => ({ ...call(from, to), port })),
+      { maxLength: 16, size: 'max' },
+    );
+    const property = fc.property(
+      calls,
+      fc.array(index.map(route), { maxLength: 4 }),
+      fc.constantFrom(480, 1_000),
+      (some, routes, width) => expectTidy([...some, ...routes], 12, width),
+    );
+    fc.assert(property, { numRuns: 400 });
+  }, 280_000);
+
+  it('places 600 tangled services', () => {
+    const calls = range(599).flatMap((index) => [call(index, index + 1), call(index, (index * 37) % 600)]);
+    expectTidy([route(5), ...calls], 600, 1_000);
+  });
+
+  it('runs from the outside inwards: to the right, or downwards in a narrow editor', () => {
+    const map = connectionMap([route(1), call(1, 2), call(2, 3)], servicesOf(4));
+    const order = (width: number, axis: 'x' | 'y') => [
+      ...new Set(layOutMap(map, { ...room, width }).boxes.map((box) => box[axis])),
+    ];
+
+    for (const places of [order(1_200, 'x'), order(480, 'y')]) {
+      expect(places).toHaveLength(5);
+      expect(places).toEqual(places.toSorted((a, b) => a - b));
+    }
+  });
+
+  it('keeps the boxes in place when a route loses its proxy and an arrow vanishes', () => {
+    const { show } = openModel(5);
+    const sound = show([route(1), call(1, 2), call(1, 3)]);
+    const untried = { ...route(1), result: 'not checked', proxy: undefined, hops: undefined, url: undefined } as const;
+    const faulty = show([untried, call(1, 2, 'fails')]);
+
+    expect(faulty.layout.boxes).toEqual(sound.layout.boxes);
+    expect(faulty.map.arrows.map(({ status }) => status)).toEqual(['not checked', 'not checked', 'fails']);
+    expect(show([route(1), call(1, 2), call(2, 4)]).layout.boxes).not.toEqual(sound.layout.boxes);
+  });
+});
+
+describe('a map of 60 services', () => {
+  const sound = range(11).flatMap((index) => [route(5 + index * 5), call(5 + index * 5, 6 + index * 5)]);
+  const openStacks = (model: MapModel) => model.arrange(room).layout.frames.map(({ id }) => id);
+
+  it('folds sound stacks, never folds a broken arrow, and stays open after the repair', () => {
+    const { model, show } = openModel(60);
+    show(sound);
+    expect(openStacks(model)).toEqual([]);
+
+    show([...sound, call(11, 22, 'fails')]);
+    model.setFolded('stack s2', true);
+    expect(openStacks(model)).toEqual(['s2', 's4']);
+
+    show([...sound, call(11, 22)]);
+    expect(openStacks(model)).toEqual(['s4']);
+  });
+
+  it('unfolds a service that the search finds, and filters down to its neighbours', () => {
+    const { model, show } = openModel(60);
+    show(sound);
+    model.query = { ...model.query, text: 'S3_v1' };
+    expect(openStacks(model)).toEqual(['s3']);
+
+    model.query = { ...model.query, only: true };
+    expect(model.arrange(room).map.boxes.map(({ name }) => name)).toEqual(['s3_v0', 's3_v1']);
+  });
+});
+
+it("keeps users' names as text in the map's SVG", () => {
+  const map = connectionMap([{ ...route(1), router: '"><script>' }], [{ name: nameOf(1), stack: '<script>' }]);
+  const svg = staticMapSvg(map, layOutMap(map, room));
+
+  expect(svg).toContain('&quot;&gt;&lt;script&gt;:80');
+  expect(svg).not.toContain('<script');
+});
+
+it("sends a map once, in slices and without a route's settings, and ignores the IDs of an earlier map", async () => {
+  const sent: ToPage[] = [];
+  const host = new MapHost((message) => sent.push(message));
+  const content = { connections: range(200).map((to) => ({ ...call(0, to), routeID: 'token' })), services: [] };
+
+  host.show(content);
+  await vi.waitUntil(() => sent.at(-1)?.kind === 'map', { timeout: 10_000 });
+  host.show({ ...content });
+  expect(sent.map(({ kind }) => kind)).toEqual(['connections', 'connections', 'map']);
+  expect(JSON.stringify(sent)).not.toContain('token');
+  expect(host.connection(0)).toBe(content.connections[0]);
+
+  host.show({ ...content, connections: [call(1, 2)] });
+  expect(host.connection(0)).toBeUndefined();
+});
