@@ -17,12 +17,14 @@ export default async function walk(workbench, step) {
     const frame = await page();
     const button = frame.getByRole('button', { name: `${sick.length} sick services` });
     await button.waitFor();
+    await workbench.shot('opened');
+    await frame.locator('[data-view=nodes]').click();
     await workbench.shot('nodes');
     await frame.locator('[data-view=networks]').click();
     await workbench.shot('networks');
     await button.click();
     await frame.locator('[data-view=table]').click();
-    const names = frame.locator('#tables table').nth(1).locator('tbody th');
+    const names = frame.locator('#tables table').nth(2).locator('tbody th');
     await workbench.until(async () => (await names.count()) === sick.length, 'the sick services');
     assert.deepEqual(await names.allInnerTexts(), sick);
     await button.click();

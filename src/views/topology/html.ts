@@ -40,6 +40,7 @@ ${icon('smaller', 'smaller', drawings.smaller)}${icon('larger', 'larger', drawin
 <label class="wide"><span data-text="traceWhat">Name or URL</span><input id="trace-what" maxlength="300" autocomplete="off" spellcheck="false" data-hint="traceHint"></label>
 <button class="primary" data-text="traceGo">Trace</button>
 </form>
+<div id="map-offer"></div>
 <main>
 <p id="help" class="unseen" data-text="help"></p>
 <p id="empty" hidden><span></span><button type="button" class="primary" hidden></button></p>

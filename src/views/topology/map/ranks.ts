@@ -31,9 +31,12 @@ export interface Breadths {
 const mostAiryBoxes = 10;
 /** dagre needs about a second for this many, and its time grows faster than their number. */
 const mostCrossedRanks = 900;
+/** dagre would stretch a longer chain of services over several screens. */
+const longestChain = 12;
 
 export function rankMap(map: FoldedMap, breadths: Breadths): RankedMap {
-  if (map.boxes.length === 1 || crossedRanks(map) > mostCrossedRanks) return rankPlainly(map, breadths);
+  const isTangled = crossedRanks(map) > mostCrossedRanks || Math.max(...depthsOf(map).values()) > longestChain;
+  if (map.boxes.length === 1 || isTangled) return rankPlainly(map, breadths);
 
   try {
     const ranked = rankWithRows(map, breadths);

@@ -40,6 +40,10 @@ export class MapBar {
     );
     this.#note.hidden = note === '' && actions.length === 0;
     this.#note.replaceChildren(make('span', '', note), ...buttons);
+
+    // The editor's notifications would cover a button below the map.
+    const place = element(actions.length > 0 ? 'map-offer' : 'map-bar');
+    if (this.#note.parentElement !== place) place.append(this.#note);
   }
 
   showLegend({ connections, status: chosen }: MapModel, theme: Theme): void {

@@ -151,7 +151,8 @@ export class MapStage {
     const { height: whole } = this.room;
     const aboveDetails = whole * flatShare - height;
     const centred = (whole - height - 40) * 0.4;
-    style.marginTop = `${Math.floor(Math.max(0, aboveDetails > 0 ? Math.min(aboveDetails, centred) : centred))}px`;
+    const top = aboveDetails > 0 ? Math.min(aboveDetails, centred) : centred;
+    style.marginTop = `${Math.floor(Math.max(0, top - element('map-offer').offsetHeight))}px`;
     this.scroller.parentElement?.classList.toggle('flat', aboveDetails > 0);
   }
 
