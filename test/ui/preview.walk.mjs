@@ -69,7 +69,7 @@ export default async function walk(workbench, step) {
     'a fault that only a trial finds has a link to its line, and an underline until the preview closes',
     async () => {
       await remove(6, 16, 'edge, ');
-      await count(arrows('fails'), 1);
+      await arrows('fails').first().waitFor();
       await count(underlines, 1);
       await arrows('fails').locator('text').first().click();
       await workbench.shot('selected');
@@ -82,11 +82,20 @@ export default async function walk(workbench, step) {
     },
   );
 
-  await step('the plan draws the broken arrow, links to its line, and asks DNS in the planned state', async () => {
+  await step("an arrow of the running swarm opens its stack file's line", async () => {
     await workbench.runCommand('Swarmscope: Run All Stacks');
     await (await workbench.webview('#stack-list li')).locator('button.primary').click();
     await workbench.notification('All stacks are deployed');
     await workbench.clearNotifications();
+
+    map = await workbench.webview('#map .box[data-name="shop_cache"]');
+    await arrows('works').getByText('blog:80').click();
+    await map.locator('[data-declaration]').click();
+    await workbench.statusItem('Ln 8,');
+    await workbench.runCommand('View: Close All Editors');
+  });
+
+  await step('the plan draws the broken arrow, links to its line, and asks DNS in the planned state', async () => {
     await workbench.openFile('shop/stack.yml');
     await removeNetwork();
     await workbench.runCommand('Swarmscope: Plan Stack');

@@ -88,11 +88,11 @@ export class StackDiagnostics implements vscode.Disposable {
     return known.offers.filter((offer) => offer.range.intersection(range));
   }
 
-  /** Returns the findings that are underlined as errors or warnings. A merged duplicate has no underline. */
+  /** Returns the findings that are underlined, which hints and merged duplicates aren't. */
   underlinedIn(file: vscode.Uri): readonly FixOffer[] {
     const offers = this.#offers.get(file.toString())?.offers ?? [];
     return offers.filter(
-      ({ diagnostic, range }) => diagnostic.severity <= severities.warning && diagnostic.range.isEqual(range),
+      ({ diagnostic, range }) => diagnostic.severity !== severities.hint && diagnostic.range.isEqual(range),
     );
   }
 

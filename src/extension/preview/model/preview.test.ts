@@ -98,6 +98,9 @@ it('a broken connection is underlined once, and not at all where check underline
   expect(underlinesFor(connections, [{ finding, service: 'shop_other', place: elsewhere }])).toHaveLength(1);
   expect(underlinesFor(connections, [{ finding, service: 'shop_web', place: elsewhere }])).toEqual([]);
   expect(underlinesFor(connections, [{ finding, service: 'shop_other', place }])).toEqual([]);
+
+  const unrelated = { ...finding, code: 'other', severity: 'warning', host: undefined } as const;
+  expect(underlinesFor(connections, [{ finding: unrelated, service: 'shop_web', place }])).toHaveLength(1);
 });
 
 it('the last map stays as old during an error or a slow trial, and an overtaken trial never shows', async () => {

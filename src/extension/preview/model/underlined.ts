@@ -29,12 +29,15 @@ export function underlinesFor(
 
   return [...byPlace.values()].flatMap((same) => {
     const place = same[0]?.declaration;
-    if (!place || checked.some((other) => overlaps(other.place, place))) return [];
+    if (!place || checked.some((other) => overlaps(other.place, place) && mayExplain(other.finding))) return [];
 
     const unreported = same.filter((connection) => !checked.some((other) => isSameProblem(other, connection)));
     return unreported.length > 0 ? { place, connections: unreported } : [];
   });
 }
+
+/** A warning about something else in the same text, such as its password, doesn't stand for a broken connection. */
+const mayExplain = ({ severity, host }: Diagnostic): boolean => severity === 'error' || host !== undefined;
 
 const overlaps = (a: Declaration, b: Declaration): boolean =>
   a.file === b.file && a.line === b.line && a.start < b.end && b.start < a.end;
