@@ -50,7 +50,7 @@ function sections(entries: readonly [string, Page | ShortPage][], tool?: Tool): 
 }
 
 export const checkCodes = (): string[] => [
-  '`swarmscope check` and the editor report these mistakes in [stack files](../stack-files.md). Each message ends with its code.',
+  '`swarmscope check` and the editor report these mistakes in [stack files](../stack-files.md). Each message ends with its code. The examples on this page are excerpts, and most of them belong inside a service.',
   'To hide a finding, write the comment `# swarmscope-ignore-line CODE` on its line, or `# swarmscope-ignore CODE` for its whole file. You can’t hide a mistake that keeps Docker from reading the file.',
   '## Findings',
   ...sections(Object.entries(checkPages), 'check'),
@@ -92,7 +92,7 @@ const connectionsWith = (result: ConnectionPage['result']) =>
   sections(Object.entries(connectionPages).filter(([, page]) => page.result === result));
 
 export const connectionCodes = (): string[] => [
-  'Swarmscope tests the [connections that your stacks declare](../network-troubles.md#declared-connections) on a copy of the swarm. In JSON, a connection’s `code` says why it [fails](#fails), is only [partly checked](#partly-checked) or is [not checked](#not-checked). This page lists each code under its usual result.',
+  'Swarmscope tests the [connections that your stacks declare](../network-troubles.md#declared-connections) on a copy of the swarm. A connection’s code, which `swarmscope connections` prints in square brackets, says why it [fails](#fails), is only [partly checked](#partly-checked) or is [not checked](#not-checked). This page lists each code under its usual result.',
   '## Fails',
   'The connection didn’t reach the intended service. A failure may also have one of the [codes of network traces](lab.md).',
   ...connectionsWith('fails'),

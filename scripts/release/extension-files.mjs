@@ -8,6 +8,7 @@ import { forOtherPages, replaceLinks, repository, shippedManifest, webLink } fro
 /** The file names under which the Marketplace expects the documents. */
 const documents = { 'README.md': 'readme.md', 'CHANGELOG.md': 'changelog.md', LICENSE: 'LICENSE.txt' };
 const packagedName = (file) => documents[file] ?? file;
+const frontPage = 'docs/README.md';
 
 /** Matches the parts of the README that concern only a checkout, such as the commands that build it. */
 const checkoutPart = /^<!-- checkout -->$[\s\S]*?^<!-- \/checkout -->$/gm;
@@ -50,6 +51,12 @@ export function manualPage(text, file, packaged, address) {
   });
 }
 
+/** Starts a page with a link to the manual's front page, because the Markdown preview has no button to go back. */
+function withWayBack(text, file) {
+  if (file === frontPage) return text;
+  return `[← Manual](${path.posix.relative(path.posix.dirname(file), frontPage)})\n\n${text}`;
+}
+
 function packagedPaths() {
   const ignoreText = fs.readFileSync(path.join(root, '.vscodeignore'), 'utf8');
 
@@ -68,8 +75,8 @@ function contentOf(file, packaged) {
   const bytes = fs.readFileSync(path.join(root, file));
   if (file === 'README.md') return detailsPage(String(bytes), repository);
   if (file === 'CHANGELOG.md') return forOtherPages(String(bytes), file, repository);
-  if (file.endsWith('.md')) return manualPage(String(bytes), file, packaged, repository);
-  return bytes;
+  if (!file.endsWith('.md') || file.endsWith('.swarmbook.md')) return bytes;
+  return withWayBack(manualPage(String(bytes), file, packaged, repository), file);
 }
 
 /** Returns the contents of the extension's files, by their paths in the package. */

@@ -206,7 +206,7 @@ export const commands = {
     enablement: whenSimulated,
   },
   removeHistories: {
-    title: ['Delete Old Timelines…', '删除旧时间线…'],
+    title: ['Delete Old Histories…', '删除旧历史…'],
     icon: 'trash',
     enablement: 'swarmscope.real != true && swarmscope.file != true',
     changes: 'swarm',

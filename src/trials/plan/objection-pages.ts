@@ -98,8 +98,8 @@ export const objectionPages: Readonly<Record<string, ObjectionPage>> = {
   },
   'stand-in': {
     level: 'doubt',
-    title: 'A task fails with an example value',
-    what: 'The plan made up a file, a folder or a value that it didn’t have, and a task fails with it. The task may work with the real one.',
+    title: 'A failure depends on an example value',
+    what: 'The plan made up a file, a folder or a value that it didn’t have. A task fails with this example, or Docker refuses it. The deployment may work with the real one.',
     fix: 'Provide the real file or variable, or plan against the running swarm with `--context`.',
   },
   'missing-program': {
