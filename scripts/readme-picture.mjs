@@ -40,7 +40,7 @@ async function record(workbench) {
   await workbench.webview('#canvas');
   await workbench.runCommand('Swarmscope: Ask DNS…');
   const panel = await workbench.webview('#name');
-  const leadsTo = (tasks) => panel.locator('#summary', { hasText: `leads to ${tasks} tasks` }).waitFor();
+  const leadsTo = (tasks) => panel.locator('#summary', { hasText: `forwards to ${tasks} tasks` }).waitFor();
 
   await workbench.runCommand('Swarmscope: Create Service…');
   await workbench.question('Type a name');

@@ -85,7 +85,7 @@ export const traceCauses = {
         largest,
       ),
     fix: ({ network, largest }: { network: string; largest: number }) =>
-      say('Create the network {0} again with the option com.docker.network.driver.mtu={1}', network, largest),
+      say('Recreate the network {0} with the option com.docker.network.driver.mtu={1}', network, largest),
   },
   'checksum-offload': {
     page: pages.nodes,
@@ -168,7 +168,8 @@ export const traceCauses = {
         name,
         address,
       ),
-    fix: ({ proxy, setting }) => say('Reload {0}, or let it resolve the name while it runs: {1}', proxy, setting),
+    fix: ({ proxy, setting }) =>
+      say("Reload {0}, or let it look up the backend's name again at run time: {1}", proxy, setting),
   },
   'hidden-client': {
     check: ['hidden-client'],
@@ -194,7 +195,10 @@ export const traceCauses = {
         network,
       ),
     fix: ({ network }: { network: string }) =>
-      say('To reach a machine in that subnet, create {0} again with a subnet that your LAN doesn’t use.', network),
+      say(
+        'To reach a machine in that subnet, recreate the network {0} with a subnet that your LAN doesn’t use.',
+        network,
+      ),
   },
   'subnet-overlap': {
     check: ['subnet-overlap'],
@@ -207,7 +211,7 @@ export const traceCauses = {
         network,
         bridge,
       ),
-    fix: ({ network, bridge }) => say('Create {0} or {1} again with another subnet.', network, bridge),
+    fix: ({ network, bridge }) => say('Recreate the network {0} or {1} with a different subnet.', network, bridge),
   },
   'subnet-full': {
     doctor: ['subnet-full', 'subnet-nearly-full'],
@@ -216,7 +220,7 @@ export const traceCauses = {
     explain: ({ network, service }) =>
       say('The network {0} has no free address, so tasks of {1} don’t start.', network, service),
     fix: ({ network }: { network: string }) =>
-      say("A subnet can't grow. Create {0} again with a larger subnet, or run fewer tasks on it.", network),
+      say("A subnet can't grow. Recreate the network {0} with a larger subnet, or run fewer tasks on it.", network),
   },
   'ambiguous-name': {
     doctor: ['ambiguous-name'],
@@ -360,7 +364,7 @@ const observed = {
       count > 1
         ? say('{0} tasks of {1} are pending: {2}.', count, service, [reason])
         : say('A task of {0} is pending: {1}.', service, [reason]),
-    say('Add a node that has what the task needs.'),
+    say("Add a node that meets the task's requirements."),
     { check: ['no-suitable-node', 'impossible-constraint', 'too-many-replicas'] },
   ),
   'no-address': entry(

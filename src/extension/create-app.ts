@@ -147,7 +147,7 @@ function offerStartOver(open: () => boolean): (event: vscode.ConfigurationChange
   return async (event) => {
     if (!open() || !needNewCluster.some((name) => event.affectsConfiguration(name))) return;
     const button = t('Start Over');
-    const text = t('This setting applies to a new swarm. Start over to use it.');
+    const text = t('This setting applies only to a new simulated swarm. Choose Start Over to create one.');
     if ((await notify('information', text, button)) === button) {
       await vscode.commands.executeCommand('swarmscope.startOver');
     }

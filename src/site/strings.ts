@@ -38,6 +38,6 @@ export function siteStrings(): Record<string, string> {
     saveFile: t('Save as a File'),
     close: t('Close'),
     keys: t('Press F6 to leave the terminal.'),
-    ended: t('The swarm ended: {0} Reload the page to start a new one.', '{0}'),
+    ended: t('The simulation stopped: {0} Reload the page to start a new one.', '{0}'),
   };
 }

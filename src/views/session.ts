@@ -186,7 +186,7 @@ export class Session {
     const [real, moment] = [this.#other(options.simulated), options.present ? undefined : this.#moment];
     const check = () => {
       if (this.#other(options.simulated) !== real) {
-        throw new Error(t('The editor shows another swarm now. This command began before that, and stops here.'));
+        throw new Error(t('The command was cancelled, because the editor switched to another swarm while it ran.'));
       }
       return moment;
     };

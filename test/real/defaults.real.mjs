@@ -44,7 +44,7 @@ export default async function test(swarm, step, workbench) {
       await workbench.shot('own-file');
       await workbench.press('Enter');
       const text = await workbench.dialogText('The variable DB_PASSWORD isn’t set');
-      assert.match(text, /default replaces another value that runs now: shop_api environment\.DB_PASSWORD/);
+      assert.match(text, /default replaces a different value in the running stack: shop_api environment\.DB_PASSWORD/);
       assert.doesNotMatch(text, new RegExp(`LEVEL|${password}`));
       await workbench.shot('default');
       await workbench.dialog('DB_PASSWORD', 'Cancel');

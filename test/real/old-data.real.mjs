@@ -113,7 +113,7 @@ export default async function test(swarm, step, workbench) {
 
   await step('a window reloaded without quorum offers Diagnose, and recovers when the quorum returns', async () => {
     await workbench.reload();
-    await workbench.statusItem('No quorum · never read');
+    await workbench.statusItem('No quorum · no data yet');
     await workbench.row('Nodes', 'no data yet');
     await workbench.runCommand('Swarmscope: Show Topology');
     await (await banner()).waitFor();

@@ -56,7 +56,7 @@ export default async function walk(workbench, step) {
         await workbench.row('Services', /exits with 3/);
         await press('Diagnose Again');
         await shows('FATAL: <b>DATABASE_URL</b> is not set');
-        await shows('It needs 64GiB');
+        await shows('The task needs 64GiB');
         assert.ok(await page.getByRole('button', { name: 'Probe the Network' }).isDisabled());
         await press('What If');
         await shows('db: waits for swarm-2');
@@ -117,7 +117,7 @@ export default async function walk(workbench, step) {
         const panel = await workbench.webview('#name');
         await panel.locator('#summary').waitFor();
         engine.kill();
-        await shows('This report is from before that');
+        await shows('This report was made before the outage');
         await panel.locator('#outage').waitFor();
         await workbench.clearNotifications();
         await workbench.themeOfShots('dark');

@@ -15,7 +15,7 @@ export default async function walk(workbench, step) {
     await simulateSickSwarm(workbench);
     await workbench.runCommand('Swarmscope: Show Topology');
     const frame = await page();
-    const button = frame.getByRole('button', { name: `${sick.length} sick services` });
+    const button = frame.getByRole('button', { name: `${sick.length} failing services` });
     await button.waitFor();
     await workbench.shot('opened');
     await frame.locator('[data-view=nodes]').click();
@@ -49,7 +49,7 @@ export default async function walk(workbench, step) {
     await (await page()).locator('#details-actions button', { hasText: 'More…' }).click();
     await workbench.menuItem('Ask DNS…');
     const panel = await workbench.webview('#name');
-    await panel.locator('#summary.good', { hasText: 'the virtual address of shop_db' }).waitFor();
+    await panel.locator('#summary.good', { hasText: 'the virtual IP of shop_db' }).waitFor();
     assert.match(await panel.locator('#from option:checked').textContent(), /^shop_/);
     await workbench.shot('asked');
   });

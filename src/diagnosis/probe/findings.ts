@@ -77,7 +77,7 @@ function adviceFor(step: Failure, { port, network }: ProbePlan, node: Node, wher
     case 'name':
       return {
         code: 'gossip-blocked',
-        message: say("Names don't resolve {0}: the gossip doesn't get through.", where),
+        message: say("Names don't resolve {0}: gossip traffic doesn't get through.", where),
         ...gossipFix(node),
       };
     case 'small':
@@ -85,14 +85,19 @@ function adviceFor(step: Failure, { port, network }: ProbePlan, node: Node, wher
         code: 'vxlan-blocked',
         message: say('Names resolve, but no answer arrives {0}: VXLAN packets get lost.', where),
         fix: isEncrypted(network)
-          ? say('Open {0}/udp and, as the network is encrypted, IP protocol 50 (ESP) {1}.', port, where)
-          : say('{0}. If it is open, watch where the packets stop.', [traceCauses['data-port-closed'].fix({ port })]),
+          ? say('Open {0}/udp {1}. The network is encrypted, so also allow IP protocol 50 (ESP).', port, where)
+          : say('{0}. If the port is already open, capture the traffic to see where the packets stop.', [
+              traceCauses['data-port-closed'].fix({ port }),
+            ]),
         command: `sudo tcpdump -ni any udp port ${Number(port)} or esp`,
       };
     case 'esp':
       return {
         code: 'esp-blocked',
-        message: say('A plain network works {0}, but the encrypted one carries nothing: ESP is blocked.', where),
+        message: say(
+          'An unencrypted network works {0}, but the encrypted one carries no traffic: ESP is blocked.',
+          where,
+        ),
         fix: say('{0}. The command accepts ESP from any address, until the next boot.', [
           traceCauses['esp-blocked'].fix(),
         ]),
@@ -101,7 +106,10 @@ function adviceFor(step: Failure, { port, network }: ProbePlan, node: Node, wher
     case 'engines':
       return {
         ...encryptionFault,
-        message: say('A plain network works {0}, but the encrypted one carries nothing: the engines differ.', where),
+        message: say(
+          'An unencrypted network works {0}, but the encrypted one carries no traffic: the engine versions differ.',
+          where,
+        ),
       };
     case 'large': {
       const mtu = Number(options['com.docker.network.driver.mtu']) || 1500;
@@ -109,12 +117,12 @@ function adviceFor(step: Failure, { port, network }: ProbePlan, node: Node, wher
       return {
         code: 'mtu-too-large',
         message: say(
-          "Small answers arrive {0}, but large ones don't: the path's MTU is probably below {1}.",
+          "Small responses arrive {0}, but large ones don't: the path's MTU is probably below {1}.",
           where,
           mtu,
         ),
         fix: orInEditor(
-          say('{0}. Do so for each overlay network, and probe one with --network.', [lower]),
+          say('{0}. Repeat this for each overlay network, and then probe one of them with --network.', [lower]),
           say('{0}. Do so for each overlay network, and then probe one of them.', [lower]),
         ),
         command: `docker network create --driver overlay --opt com.docker.network.driver.mtu=${mtu - 100} NAME`,
@@ -154,17 +162,21 @@ type Advice = Omit<Finding, 'severity' | 'subject'>;
 const noIpvs = (names: string): Advice => ({
   code: 'no-ipvs',
   message: say('Virtual IPs refuse connections from {0}: IPVS is missing there, or its table was emptied.', names),
-  evidence: [say("The probe's name resolves there, and its task answers at its own address.")],
+  evidence: [
+    say("On that node, the probe's service name resolves, and its task responds at the task's own IP address."),
+  ],
   fix: traceCauses['no-ipvs'].fix({ node: names }),
   command: 'sudo modprobe -a ip_vs ip_vs_rr xt_ipvs && sudo systemctl restart docker',
 });
 
 const lostAtVirtualIP = (names: string): Advice => ({
   ...causeOf('vip-failed', names),
-  evidence: [say("The probe's name resolves there, and its task answers at its own address.")],
+  evidence: [
+    say("On that node, the probe's service name resolves, and its task responds at the task's own IP address."),
+  ],
 });
 
 const lostInMesh = (names: string, port: number): Advice => ({
   ...causeOf('mesh-failed', names),
-  evidence: [say('Requests to port {0} failed there, although its virtual IPs work.', port)],
+  evidence: [say('Requests to port {0} failed on that node, although virtual IPs work there.', port)],
 });

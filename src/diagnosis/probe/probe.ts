@@ -104,13 +104,17 @@ export const announcementOf = ({ name, image, nodes, network, published }: Probe
   network
     ? say('The probe creates the global service {0} on the existing network {1}.', name, network.Name)
     : say('The probe creates an overlay network and a global service, both named {0}.', name),
-  ...(isEncrypted(network) ? [say('For comparison, it creates a network of that name without encryption.')] : []),
+  ...(isEncrypted(network) ? [say('For comparison, the probe also creates an unencrypted network.')] : []),
   published === undefined
-    ? say('It publishes no port.')
-    : say('It publishes port {0}/tcp on all nodes, which hides any other server on that port.', published),
-  say('It runs {0} on {1}, without root, capabilities or mounts.', image, shortList(nodes.map(hostnameOf))),
+    ? say('The probe publishes no port.')
+    : say('The probe publishes port {0}/tcp on all nodes, which hides any other server on that port.', published),
   say(
-    'It removes its objects afterwards. If it is killed, its tasks end by themselves after {0} minutes.',
+    'The probe runs the image {0} on {1}, without root, capabilities or mounts.',
+    image,
+    shortList(nodes.map(hostnameOf)),
+  ),
+  say(
+    'The probe removes its objects afterwards. If the probe is killed, its tasks exit by themselves after {0} minutes.',
     probeLifetime / 60,
   ),
 ];
@@ -141,7 +145,7 @@ export async function probe(client: EngineClient, plan: ProbePlan, options: Prob
     // Ignore tasks that have ended in the meantime, because they would look like a blocked port.
     const running = new Set((await client.tasks.list({ service: [service] })).filter(isRunning).map(({ ID }) => ID));
     for (const member of members)
-      if (!running.has(member.task?.ID ?? '')) member.trouble ??= say('its task ended early');
+      if (!running.has(member.task?.ID ?? '')) member.trouble ??= say("the probe's task exited early");
     return resultOf(plan, members);
   } finally {
     options.progress?.(say("Removing the probe's objects"));
@@ -202,7 +206,7 @@ async function awaitTasks(
         ? await withTimeout(5_000, (signal) => rawLogOf(client, task, 1, signal)).catch(() => [])
         : [];
     const said = log[0] ?? task?.Status.Err;
-    member.trouble = said ? verbatim(said) : say("its task didn't start within a minute");
+    member.trouble = said ? verbatim(said) : say("the probe's task didn't start within a minute");
   });
   return members;
 }
@@ -245,8 +249,9 @@ async function collectRounds(
     });
   }
   for (const member of peers) {
-    if (waiting.has(member)) member.trouble = say('its log has no result');
-    else if (member.round?.failedStep(member.address)) member.trouble ??= say("its task doesn't reach itself");
+    if (waiting.has(member)) member.trouble = say("the probe's log has no result");
+    else if (member.round?.failedStep(member.address))
+      member.trouble ??= say("the probe's task can't connect to itself");
   }
 }
 
@@ -269,7 +274,7 @@ function resultOf(plan: ProbePlan, members: readonly Member[]): ProbeResult {
   );
   const unchecked = silent.map((group) =>
     say(
-      'Traffic to and from {0}: {1}. Correct that, and probe again.',
+      "Traffic to and from {0} wasn't tested: {1}. Fix that, and probe again.",
       shortList(group.map(({ node }) => hostnameOf(node))),
       [group[0]!.trouble!],
     ),
@@ -277,14 +282,21 @@ function resultOf(plan: ProbePlan, members: readonly Member[]): ProbeResult {
   if (plan.leftOut.length > 0)
     unchecked.push(
       say(
-        'Traffic to and from {0}. The probe runs only on Linux nodes that are ready and active.',
+        "Traffic to and from {0} wasn't tested. The probe runs only on Linux nodes that are ready and active.",
         shortList(plan.leftOut),
       ),
     );
   if (cells.flat().includes('name'))
-    unchecked.push(say('{0}/udp between nodes that miss names. Probe again when the gossip works.', plan.port));
+    unchecked.push(
+      say(
+        "Port {0}/udp wasn't tested between nodes where names don't resolve. Probe again when gossip works.",
+        plan.port,
+      ),
+    );
   if (cells.flat().includes('small'))
-    unchecked.push(say('The MTU between nodes that get no answer. Probe again when small answers arrive.'));
+    unchecked.push(
+      say("The MTU wasn't tested between nodes that can't reach each other. Probe again when small requests work."),
+    );
   const through = (balancer: Balancer) =>
     members.map(({ trouble, round }): BalancerOutcome => (trouble ? 'unknown' : round!.through(balancer)));
   const virtualIP = through('vip');
@@ -293,21 +305,23 @@ function resultOf(plan: ProbePlan, members: readonly Member[]): ProbeResult {
   if (unasked.length > 0)
     unchecked.push(
       say(
-        'The balancers of {0}: the task there found no address to ask. Probe again.',
+        "Load balancing on {0} wasn't tested, because the probe's task there found no address to connect to. Probe again.",
         shortList(unasked.map(({ node }) => hostnameOf(node))),
       ),
     );
   if (!mesh)
     unchecked.push(
       orInEditor(
-        say('The routing mesh: the probe published no port. Name a free one with --probe-port.'),
+        say(
+          "The routing mesh wasn't tested, because the probe published no port. Choose a free port with --probe-port.",
+        ),
         say('The routing mesh: the probe published no port.'),
       ),
     );
   unchecked.push(
     orInEditor(
       say(
-        'Other networks with their own MTU or encryption (probe them with --network), and the virtual IPs and ports of your own services (try them with curl).',
+        "Other networks with their own MTU or encryption weren't tested: probe them with --network. Test the virtual IPs and ports of your own services with curl.",
       ),
       say(
         'Other networks with their own MTU or encryption (probe again, and choose one of them), and the virtual IPs and ports of your own services (try them with curl).',

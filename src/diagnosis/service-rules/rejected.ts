@@ -99,13 +99,13 @@ function missingImage(task: Task, nodes: string, view: ServiceView): Omit<Sympto
   const started = startedByImage(swarm).get(image) ?? [];
   if (!digest && started.length === 0) return { ...usual, ...nameFix(tagged, usual.fix, view) };
   const pull = (fix: Message) => ({
-    fix: joinSentences(fix, say('A pull on {0} shows the real error.', nodes)),
+    fix: joinSentences(fix, say('Run docker pull on {0} to see the actual error.', nodes)),
     command: `docker pull ${quoteIfNeeded(image)}`,
   });
   // A spec without platforms suggests that the registry didn't find the image, because the docker command adds them
   // from its answer.
   if (started.length === 0 && !task.Spec.Placement?.Platforms?.length)
-    return { ...usual, ...pull(say('Check that the registry answers, and that it has this digest.')) };
+    return { ...usual, ...pull(say("Check that the registry is reachable, and that it has the image's digest.")) };
   const running = nodesOf(
     started.filter((other) => isRunning(other) && other.NodeID !== task.NodeID),
     swarm,
@@ -113,12 +113,12 @@ function missingImage(task: Task, nodes: string, view: ServiceView): Omit<Sympto
   const holders = running || nodesOf(started, swarm);
   const fix = !digest
     ? say(
-        'The image has no digest, so it may exist only on {0}. Otherwise {1} has a full disk, no way to the registry or no login.',
+        "The image has no digest, so it may exist only on {0}. Otherwise {1} has a full disk, can't reach the registry, or has no registry login.",
         holders,
         nodes,
       )
     : say(
-        "The name is right, because the registry has had this digest. Check that the registry answers and still has it, that the nodes have a login (--with-registry-auth), and that the disk of {0} isn't full.",
+        "The image name is right, because the registry once had this digest. Check that the registry is reachable and still has the image, that the nodes have a login (--with-registry-auth), and that the disk of {0} isn't full.",
         nodes,
       );
   return {
@@ -190,7 +190,8 @@ function pathFix(path: string, last: Task, nodes: string, view: ServiceView): Pa
   if (!holdsData) return create ?? {};
 
   const isShared = writtenSources(service).includes(path) && !localSources(service).includes(path);
-  if (isShared) return { fix: say('Its data seems to be on shared storage. Check that {0} has mounted it.', nodes) };
+  if (isShared)
+    return { fix: say("The service's data seems to be on shared storage. Check that {0} has mounted it.", nodes) };
 
   const lacking = new Set(slots.flatMap(({ failures }) => failures.map(({ NodeID }) => NodeID)));
   const users = history.tasks.filter(
@@ -203,14 +204,14 @@ function pathFix(path: string, last: Task, nodes: string, view: ServiceView): Pa
   if (lost)
     return {
       fix: say(
-        "It has used that folder on {0} before. Look there for a disk that isn't mounted, or restore the data from a backup.",
+        "The service has used that folder on {0} before. Look there for a disk that isn't mounted, or restore the data from a backup.",
         lost,
       ),
     };
   if (users.length > 0 && !isGlobal(service))
     return {
       fix: say(
-        'It has used that folder on {0}. Copy the data to {1}, or constrain the service to the nodes that have it.',
+        'The service has used that folder on {0}. Copy the data to {1}, or constrain the service to the nodes that have it.',
         nodesOf(users, swarm),
         nodes,
       ),
@@ -223,21 +224,21 @@ function pathFix(path: string, last: Task, nodes: string, view: ServiceView): Pa
   const where =
     others.length > 0
       ? say(
-          "Its data may be on another node ({0}), or on a disk that isn't mounted.",
+          "The service's data may be on another node ({0}), or on a disk that isn't mounted.",
           shortList(others.map(hostnameOf)),
         )
-      : say("Its data may be on a disk that isn't mounted.");
+      : say("The service's data may be on a disk that isn't mounted.");
   if (create && (hasNeverStarted(view) || isNewOnItsNodes(view)))
     return {
       ...create,
-      fix: joinSentences(where, say('If it has no data yet, create the folder on {0}.', nodes), startsEmpty),
+      fix: joinSentences(where, say('If the service has no data yet, create the folder on {0}.', nodes), startsEmpty),
     };
 
   return {
     fix: joinSentences(
       where,
       say(
-        'Copy the file or folder to {0}, or let the service run on the node that has it. Create an empty folder only if it has no data yet.',
+        'Copy the file or folder to {0}, or let the service run on the node that has it. Create an empty folder only if the service has no data yet.',
         nodes,
       ),
     ),

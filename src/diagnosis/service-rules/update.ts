@@ -64,7 +64,9 @@ function whyEnded(task: Task, view: ServiceView): Message[] {
       : evidence;
   return [
     isClean
-      ? say('The health check probably failed: the task exited with 0 once the check had had time to fail.')
+      ? say(
+          'The health check probably failed: the task exited with 0 at about the time when a failing check would stop it.',
+        )
       : say('The health check failed, so the engine stopped the task.'),
     healthCheckEvidence(task),
     // If the engine stopped the program, its last log line isn't the cause, so show the log only if it has an error.
@@ -113,7 +115,9 @@ function rollBack(view: ServiceView, fix: Message): Advice {
     sameSpec(PreviousSpec?.EndpointSpec, Spec.EndpointSpec)
   )
     return {
-      fix: say("Correct the cause and update again. The previous spec has the same tasks, so a rollback won't help."),
+      fix: say(
+        "Correct the cause and update again. The previous version has the same task settings, so a rollback won't help.",
+      ),
     };
 
   const { kind, proofs } = previousRecord(view);
@@ -125,13 +129,13 @@ function rollBack(view: ServiceView, fix: Message): Advice {
   if (proofs.length > 0)
     return {
       mayRollBack: true,
-      fix: say('Correct the cause and update again. A rollback would run the work of the previous version again.'),
+      fix: say('Correct the cause and update again. A rollback would run the job of the previous version again.'),
     };
 
   return {
     mayRollBack: true,
     fix: say(
-      'Correct the cause and update again. Roll back only if you know that the previous version ran: the swarm lists no task that shows it.',
+      "Correct the cause and update again. Roll back only if you know that the previous version worked, because the task history doesn't show that.",
     ),
   };
 }
@@ -162,7 +166,7 @@ function afterPausedUpdate(view: ServiceView, symptom: Symptom | undefined): Adv
   if (isRetrying && symptom?.severity !== 'error')
     return rollBack(
       view,
-      say("The new tasks haven't shown yet that they keep running. Roll back, or ask again in a minute."),
+      say('It is too early to tell whether the new tasks keep running. Roll back, or check again in a minute.'),
     );
   return rollBack(view, causeOf('update-paused', view.name).fix);
 }
@@ -175,7 +179,7 @@ function afterPausedRollback(view: ServiceView, symptom: Symptom | undefined): A
     });
   if (symptom) return { fix: symptom.fix, command: symptom.command };
   if (hasSoundNewTasks(view)) return resume(view);
-  return { fix: say("The new tasks haven't shown yet that they keep running. Ask again in a minute.") };
+  return { fix: say('It is too early to tell whether the new tasks keep running. Check again in a minute.') };
 }
 
 /**
@@ -183,7 +187,7 @@ function afterPausedRollback(view: ServiceView, symptom: Symptom | undefined): A
  * of date.
  */
 const resume = ({ name }: ServiceView): Advice => ({
-  fix: say('The new tasks are well now. Let the update continue.'),
+  fix: say('The new tasks are running normally now. Resume the update.'),
   command: `docker service update ${name}`,
 });
 
@@ -205,13 +209,15 @@ function stuck(view: ServiceView, symptom: Symptom): Symptom {
             ...rollBack(
               view,
               say(
-                'With start-first, the new task needs room while the old one still runs. Roll back, and deploy again with stop-first.',
+                'With start-first, the new task needs free capacity on a node while the old one still runs. Roll back, and deploy again with stop-first.',
               ),
             ),
           }
         : changeFix(
             view,
-            say('With start-first, the new task needs room while the old one still runs. Stop the old one first.'),
+            say(
+              'With start-first, the new task needs free capacity on a node while the old one still runs. Stop the old one first.',
+            ),
             stopFirst('--force'),
           ))),
   };

@@ -153,7 +153,7 @@ async function untilNodeLsFails(): Promise<void> {
 
 const outages = {
   'a lost quorum': { cause: 'No quorum', begin: () => power('off').then(untilNodeLsFails), end: () => power('on') },
-  'a frozen manager': { cause: 'Manager silent', begin: () => remote.freeze(), end: () => remote.recover() },
+  'a frozen manager': { cause: 'Manager not responding', begin: () => remote.freeze(), end: () => remote.recover() },
   'a stopped engine': { cause: 'Engine unreachable', begin: () => remote.stop(), end: () => remote.recover() },
 };
 
@@ -248,7 +248,7 @@ it('a simulated swarm without a quorum has its data marked as old, or as "never 
   await pass(60);
   expect([statusText(model), greenRows()]).toEqual([expect.stringMatching(/No quorum · \d+ s old/), []]);
   await model.start();
-  expect([model.state, statusText(model)]).toEqual(['running', expect.stringContaining('No quorum · never read')]);
+  expect([model.state, statusText(model)]).toEqual(['running', expect.stringContaining('No quorum · no data yet')]);
   await power('on');
   await pass(60);
   expect([model.connection.kind, labels()]).toEqual(['current', expect.arrayContaining(['web'])]);

@@ -64,7 +64,7 @@ export async function scaleService(
     const after: SendOptions['after'] = (_, sent) => {
       const former = replicas((sent[0]?.before?.spec as ServiceSpec | undefined) ?? service.Spec) ?? 1;
       const undo = {
-        text: `${object.name} scaled to ${count}`,
+        text: t('{0} scaled to {1}', object.name, count),
         run: () => undoWrite(app, client, sent, () => track(former)),
       };
       return track(count, former === count ? {} : { undo });
@@ -87,7 +87,7 @@ export async function scaleService(
         {
           kind: 'input',
           title: '',
-          prompt: t('Number of tasks; now {0}', before ?? 1),
+          prompt: t('Number of tasks (currently {0})', before ?? 1),
           value: String,
           check: checkCount(),
           write: (text) => Number(text),

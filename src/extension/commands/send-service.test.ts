@@ -65,7 +65,7 @@ it('sending a service to a real swarm pins its image, and asks once per swarm be
   expect(await send('prod', 'Send Login', { isProgram: true })).toEqual([pinned, 0, 0]);
   expect(await send('prod', 'Send Login')).toEqual([pinned, 1, 2]);
   expect(await send('prod', undefined, { updates: true })).toEqual(['redis:latest@sha256', 0, 2]);
-  expect(await send('stage', 'Continue Without It')).toEqual([pinned, 1, 0]);
+  expect(await send('stage', 'Continue Without Login')).toEqual([pinned, 1, 0]);
   expect(await send('stage', 'Send Login')).toEqual([pinned, 0, 0]);
   expect(await send(undefined, 'Send Login')).toEqual(['nginx:latest', 0, 0]);
 });

@@ -73,7 +73,7 @@ const modeRow = (): Row => {
   const question: Question = {
     kind: 'pick',
     title: t('Mode'),
-    prompt: t('Number of tasks, and their nodes'),
+    prompt: t('How many tasks run, and on which nodes'),
     items: () => [
       {
         label: 'replicated',
@@ -264,7 +264,9 @@ export function createQuestions(app: App) {
     kind: 'type',
     title: '',
     prompt: '',
-    placeholder: t('Type a name and choose an image, type web nginx --replicas 3, or paste docker service create …'),
+    placeholder: t(
+      'Type a name and choose an image. Or type "web nginx --replicas 3", or paste a docker service create command.',
+    ),
     value: () => accepted?.text ?? '',
     async items(text) {
       const choices = await typedServices(text, formPlace(app), services.values(), network?.Id);

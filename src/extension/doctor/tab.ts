@@ -74,7 +74,7 @@ export class DoctorTab implements Tab {
     const switching = app.onWillSwitch(() => {
       this.#running?.abort();
       this.#setResults(undefined);
-      this.#setStatus(t('The editor shows another swarm now.'));
+      this.#setStatus(t('The editor has switched to another swarm.'));
     });
     panel.onDidDispose(() => {
       this.#isClosed = true;
@@ -205,7 +205,9 @@ export class DoctorTab implements Tab {
     if (!this.#results) return '';
     const outage = outageTexts(this.app.model.connection);
     if (!this.#results.diagnosis.examined)
-      return this.#hasSeenOutage && !outage ? t('The swarm answers again. This report is from its outage.') : '';
+      return this.#hasSeenOutage && !outage
+        ? t('The swarm is reachable again. This report was made during the outage.')
+        : '';
 
     let change = outage?.text;
     if (this.app.model.state === 'running') change ??= this.#results.watch.change();
@@ -251,7 +253,7 @@ export class DoctorTab implements Tab {
           id: 'probe',
           label: t('Probe the Network…'),
           isOff: isOff || !this.#mayProbe,
-          hint: this.#mayProbe ? '' : t('The probe creates a service, and this connection is read only.'),
+          hint: this.#mayProbe ? '' : t('The probe creates a service, and this connection is read-only.'),
         },
         { id: 'copy', label: t('Copy as Markdown'), isOff },
         ...(this.#running ? [{ id: 'cancel', label: t('Cancel') }] : []),

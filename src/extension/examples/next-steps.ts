@@ -103,7 +103,7 @@ export async function offerSteps(app: App, text: string, steps: readonly Step[],
     if (step) await takeStep(app, steps, step);
     else if (last && chosen === undo) {
       await last.undo?.();
-      await offerSteps(app, t('The last step is undone. Try another one.'), [last, ...steps]);
+      await offerSteps(app, t('The last step was undone. Try another step.'), [last, ...steps]);
     }
   } catch (error) {
     void showError(app.log, error);

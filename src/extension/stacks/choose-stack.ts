@@ -162,7 +162,10 @@ export async function renameStack({ names }: StackDocuments, file: vscode.Uri): 
   const project = await projectAbove(file);
   if (project?.file !== undefined && declaredStacks(project, file).length > 0) {
     await vscode.window.showTextDocument(fileBeside(file, project.file));
-    void notify('information', t('The project names the stack of {0}. Change it under "stacks".', baseName(file)));
+    void notify(
+      'information',
+      t('The project file sets the stack name for {0}. Change it under "stacks" in swarmscope.yml.', baseName(file)),
+    );
     return undefined;
   }
 
@@ -174,7 +177,10 @@ export async function renameStack({ names }: StackDocuments, file: vscode.Uri): 
 const askName = (file: vscode.Uri, value: string) =>
   vscode.window.showInputBox({
     title: t('Name of the stack'),
-    prompt: t('All names in the stack start with this name. Swarmscope remembers it for {0}.', baseName(file)),
+    prompt: t(
+      'The stack’s name is the prefix of its services, networks and volumes. Swarmscope remembers it for {0}.',
+      baseName(file),
+    ),
     value,
     validateInput: nameProblem,
   });

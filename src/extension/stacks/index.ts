@@ -62,7 +62,7 @@ export function registerStacks(app: App, documents: StackDocuments): void {
       await documents.names.choose(file, isStack);
       if (isStack) return;
       const text = t(
-        'Swarmscope leaves {0} alone in this workspace. "Treat as a Stack File" changes that.',
+        'Swarmscope no longer checks {0} in this workspace. Run "Treat as a Stack File" to undo that.',
         baseName(file),
       );
       notifyWithUndo(app.log, text, () => documents.names.choose(file, before));

@@ -60,7 +60,9 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
     const here = lens(
       t('Run It Here (add what is missing)'),
       'runHere',
-      t('Add what this file expects to the simulated swarm, and deploy it there'),
+      t(
+        'Add the networks, secrets and other resources that this file needs to the simulated swarm, and deploy it there',
+      ),
     );
     const deploy = this.app.real === undefined ? t('Deploy (as written)') : t('Deploy');
     return [
@@ -70,9 +72,15 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
         'deployStack',
         t('Deploy this file as a stack to the current swarm'),
       ),
-      lens(t('Plan'), 'planStack', t('Test it on a copy of the swarm, and see the result')),
+      lens(t('Plan'), 'planStack', t('Test the deployment on a copy of the swarm, and see the result')),
       ...(usesVariables(read.stack)
-        ? [lens(read.variables.title, 'chooseVariables', t('Choose a file or values for the current swarm'))]
+        ? [
+            lens(
+              read.variables.title,
+              'chooseVariables',
+              t('Choose the variables that this stack uses on the current swarm'),
+            ),
+          ]
         : []),
       ...(isThere
         ? [

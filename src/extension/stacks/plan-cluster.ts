@@ -60,20 +60,20 @@ export async function choosePlanCluster(app: App): Promise<Choice | undefined> {
     [
       item('server-environment', t('The current swarm'), { kind: 'shown' }),
       ...clusters.map((name) =>
-        item('repo', t('The project’s cluster'), { kind: 'file', name }, vscode.workspace.asRelativePath(name)),
+        item('repo', t('The project’s swarm'), { kind: 'file', name }, vscode.workspace.asRelativePath(name)),
       ),
       ...contexts.map(({ name, endpoint }) => item('plug', name, { kind: 'context', name }, endpoint.host)),
       item('file', t('A saved snapshot…'), 'open', t('A JSON or YAML file that describes a swarm')),
     ],
     {
       title: t('Swarm for plans'),
-      placeHolder: t('Swarmscope remembers it for this workspace. A real swarm is only read.'),
+      placeHolder: t('Swarmscope remembers your choice for this workspace. A plan never changes a real swarm.'),
     },
   );
   if (!picked) return undefined;
   let { choice } = picked;
   if (choice === 'open') {
-    const filters = { [t('Snapshot or description')]: ['json', 'yml', 'yaml'] };
+    const filters = { [t('Swarm snapshot or description')]: ['json', 'yml', 'yaml'] };
     const [file] = (await vscode.window.showOpenDialog({ title: t('Choose a snapshot'), filters })) ?? [];
     if (!file) return undefined;
     choice = { kind: 'file', name: file.fsPath };

@@ -17,7 +17,9 @@ export async function attachNetwork(app: App, service: RowObject, network: RowOb
   const confirmation = {
     question: t('Add {0} to the network {1}?', service.name, network.name),
     button: t('Add'),
-    warning: t('The swarm replaces its tasks one after another, because running containers can’t change networks.'),
+    warning: t(
+      'The swarm replaces the service’s tasks one after another, because running containers can’t change networks.',
+    ),
   };
   const write: Write<boolean> = (to) => joinNetwork(to, service.id, network.id);
   const isSent = await sendWrite(app, client, confirmation, write, (_, sent) => {

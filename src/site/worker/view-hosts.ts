@@ -181,7 +181,7 @@ export class ViewHosts {
         break;
       }
       case 'tidy':
-        askToForget(t('Remove the histories that are kept? You can’t return to them after this.'));
+        askToForget(t('Remove the old histories from the timeline? You can’t return to them afterwards.'));
         break;
       case 'share':
         share();

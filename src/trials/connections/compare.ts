@@ -151,7 +151,11 @@ function changeOfWorking(earlier: TriedConnection, tried: TriedConnection, old: 
   if (stranger && tried.result === 'fails') return changeOf('taken', tried);
   if (stranger) {
     const cause = say('{0} of another stack answers in place of {1}.', stranger, former);
-    const fix = say('Keep {0} reachable under this name. If you mean {1}, use its full name.', former, stranger);
+    const fix = say(
+      'Keep {0} reachable under this name. If you do want to reach {1}, use its full name.',
+      former,
+      stranger,
+    );
     return changeOf('taken', { ...tried, ...fails('wrong-service', cause, fix), isPartial: undefined });
   }
 
@@ -169,7 +173,7 @@ function changeOfWorking(earlier: TriedConnection, tried: TriedConnection, old: 
 
   if (!tried.isPartial || earlier.isPartial) return undefined;
 
-  const message = say('{0} worked, and is now only partly checked. {1}', title, causeOf(tried));
+  const message = say('{0} worked before, but is now only partly checked. {1}', title, causeOf(tried));
   return { ...changeOf('unchecked', tried, message), level: undefined };
 }
 
@@ -198,7 +202,7 @@ function hasLostServer(earlier: TriedConnection, { code, host }: TriedConnection
 }
 
 function uncheckedChange(tried: TriedConnection): Change {
-  const message = say('{0} worked, and is no longer checked. {1}', [connectionTitle(tried)], causeOf(tried));
+  const message = say('{0} worked before, but can no longer be checked. {1}', [connectionTitle(tried)], causeOf(tried));
   const change = changeOf('unchecked', tried, message);
 
   // The trial itself judges a service without tasks, which may have been stopped on purpose.
@@ -209,14 +213,22 @@ function changeOfMissing(earlier: TriedConnection, now: CopyView): Change {
   const reader = earlier.proxy ?? earlier.service;
   const isOrphan = earlier.kind === 'route' && !now.services.has(reader) && now.services.has(earlier.service);
   if (isOrphan && hasRouteLabels(now.service(earlier.service))) {
-    return changeOf('lost', earlier, say('{0} loses its proxy {1}.', [connectionTitle(earlier)], reader));
+    return changeOf(
+      'lost',
+      earlier,
+      say('{0} is no longer served by the proxy {1}.', [connectionTitle(earlier)], reader),
+    );
   }
 
   // Only a running task shows the connections in its files.
   const isUnread = now.services.has(earlier.service) && now.services.has(reader) && now.tasksOf(reader).length === 0;
   if (isUnread) return uncheckedChange({ ...earlier, ...noTaskOutcome(reader) });
 
-  return changeOf('vanished', earlier, say('{0} worked, and is no longer declared.', [connectionTitle(earlier)]));
+  return changeOf(
+    'vanished',
+    earlier,
+    say('{0} worked before, but is no longer declared after this change.', [connectionTitle(earlier)]),
+  );
 }
 
 function distinct(changes: readonly Change[]): Change[] {

@@ -60,12 +60,12 @@ const faults: Readonly<Record<string, readonly [Services, Services, RegExp]>> = 
   'an internet host used from an internal network': [
     { app: client({ HOOK_URL: 'https://hooks.example.com/done' }, { networks: ['closed', 'back'] }) },
     { app: client({ HOOK_URL: 'https://hooks.example.com/done' }, { networks: ['closed'] }) },
-    /^s_app → hooks.example.com:443 \(HOOK_URL\): .* no way out/,
+    /^s_app → hooks.example.com:443 \(HOOK_URL\): .* all its networks are internal/,
   ],
   'a mail server outside an internal network': [
     { app: client({ SMTP_HOST: 'mail.example.com:587' }) },
     { app: client({ SMTP_HOST: 'mail.example.com', SMTP_PORT: '587' }, { networks: ['closed'] }) },
-    /mail.example.com:587 .* no way out/,
+    /mail.example.com:587 .* all its networks are internal/,
   ],
   "a client that loses its database's network": [
     { app: client(databaseUrl, { networks: ['front', 'back'] }), db: postgres({ networks: ['back'] }) },
@@ -167,7 +167,7 @@ const faults: Readonly<Record<string, readonly [Services, Services, RegExp]>> = 
   'an alias that moves to another service': [
     { app: client({ API_URL: 'http://api' }), blue: aliased('api'), green: aliased() },
     { blue: aliased(), api2: aliased('api') },
-    /api leads to s_api2, s_blue. The engine keeps the alias for s_blue/,
+    /api resolves to s_api2, s_blue. The engine still keeps this alias for s_blue/,
   ],
 };
 

@@ -112,7 +112,7 @@ export class OriginalSwarm {
     if (code === 'stale-alias' && !servers.some((server) => this.#keepsAliases(this.#byName.get(service), server)))
       return {
         ...connection,
-        ...notChecked(say('A node may still have the former aliases of {0}.', leadsTo.join(', '))),
+        ...notChecked(say('A node may still resolve the old aliases of {0}.', leadsTo.join(', '))),
         fix: undefined,
       };
     return connection;

@@ -14,7 +14,7 @@ export function unknownSettings(proxy: string, settings: readonly string[] = [])
   if (settings.length === 0) return works;
 
   const names = [...new Set(settings)];
-  const cause = say("The copy doesn't simulate these settings of {0}: {1}.", proxy, shortList(names));
+  const cause = say("Swarmscope doesn't simulate these settings of {0}: {1}.", proxy, shortList(names));
   return { ...partly('unknown-setting', cause), unknownSettings: names };
 }
 
@@ -26,13 +26,13 @@ export const failsBy = (trouble: Trouble): Outcome => ({
 });
 
 export const notChecked = (cause: Message, code?: string): Outcome => ({ result: 'not checked', cause, code });
-export const noKnownCause = notChecked(say('The copy gives no answer, and knows no cause.'));
+export const noKnownCause = notChecked(say('The request got no response in the simulation, and the cause is unknown.'));
 export const noTaskOutcome = (service: string): Outcome =>
   notChecked(say('{0} has no running task.', service), 'no-task');
 export const unknownSetup = (service: string): Outcome =>
-  notChecked(say("The copy doesn't know the settings of {0}.", service));
+  notChecked(say("Swarmscope doesn't know the configuration of {0}.", service));
 export const maybeUnused = (service: string, host: string): Outcome =>
-  notChecked(say('{0} may not connect to {1} at all.', service, host));
+  notChecked(say("It isn't certain that {0} ever connects to {1}.", service, host));
 
 /** Ranks outcomes from the best to the worst. */
 export function rankOf({ result, isPartial }: Outcome): number {

@@ -61,7 +61,7 @@ async function tryEach(
   connections: readonly Declared[],
   known?: (connection: Declared) => Outcome | undefined,
 ): Promise<TriedConnection[]> {
-  const tooMany = notChecked(say('Only the first {0} connections are tried.', maxConnections), 'too-many');
+  const tooMany = notChecked(say('Only the first {0} connections are tested.', maxConnections), 'too-many');
   const tried: TriedConnection[] = [];
 
   for (const connection of connections) {

@@ -78,7 +78,7 @@ function followName(copy: CopyView, task: RunningTask, { host, port = 0, protoco
     const outcome = outcomeOfTrace(copy, trace, target, port);
     if (outcome.result !== 'works' || asked === 0 || fitsProtocol(target.container, port, protocol)) return outcome;
 
-    return partly('other-protocol', say('{0} may not speak {1} on port {2}.', service, protocol, port));
+    return partly('other-protocol', say('{0} might not use the protocol {1} on port {2}.', service, protocol, port));
   });
   return { ...shared, ...worstOf(outcomes), leadsTo };
 }
@@ -109,7 +109,7 @@ export function outcomeOfTrace(copy: CopyView, response: LabHttpResponse, target
 
   const others = isStarting(container, copy.trial.clock * 1_000) ? [] : portsInsteadOf(container, port);
   if (others.length === 0)
-    return notChecked(say("The copy doesn't know whether {0} listens on port {1}.", service, port));
+    return notChecked(say("Swarmscope doesn't know whether {0} listens on port {1}.", service, port));
   return fails(
     'port-not-served',
     say('{0} refuses connections on port {1}. It listens on {2}.', service, port, shortList(others.map(String))),
@@ -139,7 +139,7 @@ const hasAlias = (spec: ServiceSpec | undefined, host: string): boolean =>
   ) ?? false;
 
 const staleAlias = (service: string, cause: Message): Outcome =>
-  fails('stale-alias', cause, say('Remove {0} and create it again, or use another name.', service));
+  fails('stale-alias', cause, say('Remove the service {0} and create it again, or use another name.', service));
 
 /**
  * Returns the outcome for a name that resolves to several services, or to a service that no longer has that alias
@@ -151,7 +151,7 @@ function sharedName(copy: CopyView, client: Service, host: string, leadsTo: read
   if (former) {
     const { Name } = former.Spec;
     const cause = say(
-      '{0} leads to {1}. The engine keeps the alias for {2}, which no longer has it.',
+      'The name {0} resolves to {1}. The engine still keeps this alias for {2}, although it was removed from that service.',
       host,
       leadsTo.join(', '),
       Name,
@@ -210,7 +210,9 @@ function withoutOwner(copy: CopyView, task: RunningTask, host: string): Outcome 
     const { Name } = owner.Spec;
     const cause = say("{0} doesn't resolve, because {1} and {2} share no network.", host, task.service, Name);
     const theirs = shortList(copy.networksOf(owner).map(({ Spec }) => Spec.Name));
-    const fix = theirs ? say('Put both on one network. {0} is on {1}.', Name, theirs) : say('Put both on one network.');
+    const fix = theirs
+      ? say('Put both services on the same network. {0} is on {1}.', Name, theirs)
+      : say('Put both services on the same network.');
     return { ...fails('no-shared-network', cause, fix), leadsTo: [Name] };
   }
   // A name such as `tasks.db` or `shop_db` exists only inside a swarm. Report it as missing only if no other stack,
@@ -218,7 +220,7 @@ function withoutOwner(copy: CopyView, task: RunningTask, host: string): Outcome 
   const isAlone = stack !== undefined && networks.every(({ Spec }) => Spec.Labels?.[stackLabel] === stack);
   if (former.length === 0 && !(isAlone && (/^tasks\./i.test(host) || name.startsWith(`${stack}_`)))) return unknown;
   const cause = say('No service on the networks of {0} has the name {1}.', task.service, host);
-  const fix = say('Correct the name, or give it to a service as an alias.');
+  const fix = say('Correct the host name, or add it to a service as a network alias.');
   return { ...fails('unknown-name', cause, fix), leadsTo: namesOf(former) };
 }
 
@@ -243,7 +245,7 @@ function unresolved(copy: CopyView, task: RunningTask, host: string, owners: rea
 function stopped(service: Service): Outcome {
   const outcome = noTaskOutcome(service.Spec.Name);
   return replicasOf(service) === 0
-    ? { ...outcome, result: 'fails', fix: say('Give {0} a replica.', service.Spec.Name) }
+    ? { ...outcome, result: 'fails', fix: say('Scale {0} to at least one replica.', service.Spec.Name) }
     : outcome;
 }
 
@@ -255,7 +257,7 @@ function wayOut(copy: CopyView, { service, engine, container }: RunningTask, hos
   if (hasProxy || isAddress(host) || copy.names.isRouted(host)) return maybeUnused(service, host);
   return fails(
     'no-way-out',
-    say('{0} is outside the swarm, and {1} has no way out: all its networks are internal.', host, service),
+    say("{0} is outside the swarm, and {1} can't reach it, because all its networks are internal.", host, service),
     say("Add a network that isn't internal to {0}.", service),
   );
 }

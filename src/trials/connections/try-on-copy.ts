@@ -37,7 +37,9 @@ export async function tryOnCopy(options: CopyTrialOptions): Promise<TriedConnect
   const scope = inStack(stack);
   const declared = new Map(swarm.services.filter(scope).map((own) => [own, connectionsInSpec(own, swarm.names)]));
   const { clients, copied } = swarm.select(declared, maxServices);
-  const tooMany = notChecked(say('The copy holds at most {0} services. Name one stack.', maxServices));
+  const tooMany = notChecked(
+    say('A copy of the swarm holds at most {0} services. Choose a single stack.', maxServices),
+  );
   let tried: TriedConnection[] = [];
   if (clients.size > 0) {
     const trial = await TrialCluster.open({ host, profile, state, nodes: machinesFor(copied) });

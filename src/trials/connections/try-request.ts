@@ -33,7 +33,7 @@ export function tryRequests(copy: CopyView, trial: RouteTrial): Outcome {
   if (!best)
     return partly(
       'no-request',
-      say('No request was sent through {0}. Only its way to the server was tried.', proxy.service),
+      say('No request was sent through the proxy {0}. Only its connection to the backend was tested.', proxy.service),
     );
 
   const worst = worstOf(outcomes);
@@ -115,7 +115,7 @@ function judgeLoop(trial: RouteTrial, exchange: Exchange, visit: ProxyVisit): Ou
   // A tunnel or another proxy in front may send headers that end the loop.
   if (exchange.published === undefined) return notChecked(cause, 'redirect-loop');
 
-  const fix = say('Remove the redirect from the route or server that takes {0}.', shownUrl(exchange));
+  const fix = say('Remove the redirect from the route or server that handles {0}.', shownUrl(exchange));
   return ifUnderstood(trial, visit, fails('redirect-loop', cause, fix));
 }
 
@@ -172,7 +172,10 @@ function judgeVisit(
   if (rivalry) return { ...ifUnderstood(trial, visit, rivalry), hops: calls.hops };
 
   if (visit.end === 'no server') {
-    return worstOf([calls, notChecked(say('{0} has no server for the route in the copy.', proxy.service))]);
+    return worstOf([
+      calls,
+      notChecked(say('In the simulation, the proxy {0} has no backend for this route.', proxy.service)),
+    ]);
   }
 
   const isAsMeant = onlyRedirects || (isOwn && route.servers.length === 0);
@@ -207,7 +210,7 @@ function judgeRivals(
       return failure(
         name,
         other,
-        say('The route {0} matches {1} with the same priority, so {2} may answer.', name, url, other),
+        say('The route {0} matches {1} with the same priority as this route, so {2} may answer.', name, url, other),
       );
   }
 
@@ -215,6 +218,6 @@ function judgeRivals(
   return failure(
     taker.name,
     reached,
-    say('The route {0} takes the request for {1}, so {2} answers it.', taker.name, url, reached),
+    say('The route {0} matches the request for {1}, so {2} answers it.', taker.name, url, reached),
   );
 }

@@ -27,7 +27,10 @@ export function tryUpstream(copy: CopyView, upstream: ListedRoute & { readonly s
   const { leadsTo } = lastHop;
   const hop = hopTo(copy, server, leadsTo?.[0]);
   if (server.isBackup && lastHop.result !== 'works' && lastHop.cause) {
-    return { ...notChecked(say('It is only a backup server. {0}', [lastHop.cause]), 'backup-server'), leadsTo };
+    return {
+      ...notChecked(say('This backend is only a backup server. {0}', [lastHop.cause]), 'backup-server'),
+      leadsTo,
+    };
   }
 
   const isMeant = ({ host, port }: Backend) => host === server.host && port === (server.port ?? port);
@@ -66,7 +69,10 @@ export function tryRoute(copy: CopyView, { service, router }: Connection): Outco
     return isForOther ? [] : [{ ...outcome, proxy: proxy.service }];
   });
 
-  const none = notChecked(say('No proxy with known settings takes this route in the copy.'), 'no-proxy');
+  const none = notChecked(
+    say('None of the proxies whose configuration Swarmscope knows serves this route.'),
+    'no-proxy',
+  );
   return { leadsTo: [service], ...(bestOf(outcomes) ?? none) };
 }
 
@@ -166,7 +172,7 @@ function droppedOutcome(proxy: string, service: string, dropped: DroppedRoute): 
       return fails(
         'proxy-error',
         say("{0} doesn't read the labels of the swarm's services.", proxy),
-        say("Turn on its provider for swarms, and give it a manager's socket."),
+        say("Enable Traefik's swarm provider, and mount the Docker socket of a manager."),
       );
     case 'constraints':
       return fails(
@@ -177,7 +183,7 @@ function droppedOutcome(proxy: string, service: string, dropped: DroppedRoute): 
           service,
           shownText(dropped.constraints),
         ),
-        say('Give {0} the labels that the constraint asks for, below "deploy".', service),
+        say('Add the labels that the proxy\'s constraint requires to "deploy.labels" of {0}.', service),
       );
     case 'error':
       return errorOutcome(proxy, service, dropped.error);

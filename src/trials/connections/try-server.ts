@@ -59,13 +59,13 @@ function tryOwnContainer({ service, engine, container }: RunningTask, { host, po
     !container.shellServers?.length &&
     !container.given.Entrypoint?.length;
   if (port === 0 || !isAlone || isOnHostNetwork(container)) {
-    return notChecked(say("The copy doesn't know whether {0} listens on port {1}.", host, port));
+    return notChecked(say("Swarmscope doesn't know whether {0} listens on port {1}.", host, port));
   }
 
   return fails(
     'own-localhost',
-    say('{0} is the container of {1} itself, where nothing listens on port {2}.', host, service, port),
-    say("Use the name of the server's service instead of {0}.", host),
+    say('{0} points to the container of {1} itself, where nothing listens on port {2}.', host, service, port),
+    say("Use the backend's service name instead of {0}.", host),
   );
 }
 
@@ -84,12 +84,12 @@ function judgeLateName(
   servers: readonly string[],
 ): Outcome {
   const { earlier, trial } = copy;
-  const cause = say('{0} looks up {1} only at its start, and found no address then.', proxy.service, host);
+  const cause = say("{0} looks up {1} only at startup, and the name didn't resolve then.", proxy.service, host);
   const isLate = servers.every((name) => earlier?.tasksOf(name).length === 0);
   const isSure = earlier ? ranBefore(copy, proxy) && (isLate || trial.isExact) : trial.isExact;
   if (isSure && fix) return fails('proxy-error', cause, fix);
 
-  return notChecked(say('{0} finds {1} only if that server starts first.', proxy.service, host));
+  return notChecked(say('{0} can resolve {1} only if that server starts first.', proxy.service, host));
 }
 
 /**
@@ -159,7 +159,9 @@ function judgeLogin(copy: CopyView, proxy: RunningTask, { server }: ProxyCall): 
 
   return {
     ...outcome,
-    cause: say('{0} asks the login server {1} before each request. {2}', proxy.service, server.host, [outcome.cause]),
+    cause: say('{0} calls the authentication server {1} before each request. {2}', proxy.service, server.host, [
+      outcome.cause,
+    ]),
     question: { from: proxy.service, name: server.host, port: server.port },
   };
 }
@@ -179,7 +181,7 @@ function judgeHealthCheck(copy: CopyView, proxy: RunningTask, call: ProxyCall, i
   if (!target || !isSure || !isUnderstood || answer.kind !== 'answer') {
     return partly(
       'proxy-health-check',
-      say("The copy doesn't know whether the health check of {0} passes.", proxy.service),
+      say("Swarmscope doesn't know whether the health check of {0} passes.", proxy.service),
     );
   }
 
@@ -192,6 +194,6 @@ function judgeHealthCheck(copy: CopyView, proxy: RunningTask, call: ProxyCall, i
       path,
       answer.status,
     ),
-    say('Let the health check of {0} ask for a page that {1} has.', proxy.service, target.service),
+    say('Point the health check of {0} at a path that {1} serves.', proxy.service, target.service),
   );
 }

@@ -32,7 +32,7 @@ function tryFrom(copy: CopyView, task: RunningTask, connection: Declared): Outco
 }
 
 function tryPort(copy: CopyView, task: RunningTask, { service, port, targetPort, detail }: Declared): Outcome {
-  if (detail?.protocol !== 'tcp') return notChecked(say('Only TCP ports are tried.'));
+  if (detail?.protocol !== 'tcp') return notChecked(say('Only TCP ports are tested.'));
 
   const published = port ?? task.container.ports?.find(({ target }) => target === targetPort)?.published;
   if (published === undefined || targetPort === undefined) return unknownSetup(service);

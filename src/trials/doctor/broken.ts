@@ -51,7 +51,7 @@ export function withBrokenConnections(
     const evidence = [
       ...finding.evidence,
       ...own.map((connection) => say('A connection fails on a simulated copy: {0}', [connectionLine(connection)])),
-      ...down.map((connection) => say('A server that it needs is down: {0}', [connectionTitle(connection)])),
+      ...down.map((connection) => say('A server that the service needs is down: {0}', [connectionTitle(connection)])),
     ];
     return { ...finding, evidence, fix: joinSentences(finding.fix, own[0]?.fix), question: own[0]?.question };
   });
@@ -63,7 +63,7 @@ export function withBrokenConnections(
       ...editFix(connection.fix ?? cause.fix, stackOf(service)),
       severity: 'warning',
       subject: aboutService(service),
-      evidence: [say('This result comes from a simulated copy. No request was sent on the swarm.')],
+      evidence: [say('This result comes from a simulated copy. No request was sent to your running services.')],
       services: [connection.service, ...(connection.leadsTo ?? [])].flatMap((name) => byName.get(name)?.ID ?? []),
       question: connection.question,
     };
@@ -92,7 +92,7 @@ export function uncheckedConnections(connections: readonly TriedConnection[]): M
   const partial = connections.filter(({ isPartial, code }) => isPartial && code);
 
   return [
-    ...reasonLines(open, (line) => say('A connection: {0}', [line])),
+    ...reasonLines(open, (line) => say("A connection wasn't checked: {0}", [line])),
     ...reasonLines(partial).map((line) => say('Partly checked: {0}', [line])),
   ];
 }

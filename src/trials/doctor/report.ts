@@ -43,11 +43,13 @@ export const stackServiceFilter = (stack: string | undefined) =>
   stack === undefined ? undefined : (service: Service) => stackOf(service) === stack;
 
 const traffic = orInEditor(
-  say('Traffic between nodes: a blocked VXLAN port and a small MTU show only in a probe (--probe).'),
+  say(
+    "Traffic between nodes wasn't tested. Only a probe (--probe) can find a blocked VXLAN port or an MTU that is too small.",
+  ),
   say('Traffic between nodes. Press "Probe the Network…" to find a blocked VXLAN port or a small MTU.'),
 );
 const powerLoss = orInEditor(
-  say('The loss of a node. Try it on a copy (--what-if).'),
+  say("The loss of a node wasn't tested. Simulate it on a copy of the swarm with --what-if."),
   say('The loss of a node. Press "What If a Node Fails?" to try it on a copy of the swarm.'),
 );
 
@@ -80,7 +82,7 @@ export function reportOf(
     const reason = shownText((error as Error).message);
     unchecked.push(
       orInEditor(
-        say('Risks in the specs ({0}). Run "swarmscope check" on the stack files.', reason),
+        say('Risks in the service specs weren\'t checked ({0}). Run "swarmscope check" on the stack files.', reason),
         say('Risks in the specs ({0}). Open the stack files, where the editor underlines them.', reason),
       ),
     );
@@ -88,7 +90,9 @@ export function reportOf(
   unchecked.push(
     traffic,
     powerLoss,
-    say('The disks of the nodes (run "df" there), and the answers of programs without a health check (add one).'),
+    say(
+      'Free disk space wasn\'t checked: run "df" on the nodes. Services without a health check may run but not respond: add a health check.',
+    ),
   );
   const examined = nodes &&
     services &&
@@ -156,8 +160,12 @@ export function reportOfSnapshot(
           ),
         ]
       : []),
-    ...(lacksHistory ? [say('Crashes: this snapshot has no tasks that ended. Take a new snapshot.')] : []),
-    say("Logs and the gossip, which a snapshot doesn't have. Ask the running swarm (--context or --host)."),
+    ...(lacksHistory
+      ? [say("Crashes can't be detected, because this snapshot has no stopped tasks. Take a new snapshot.")]
+      : []),
+    say(
+      "Logs and gossip weren't checked, because a snapshot doesn't contain them. Diagnose the running swarm with --context or --host.",
+    ),
   ];
   return {
     ...report,

@@ -178,7 +178,7 @@ function notesOf(risks: readonly Risk[]): Finding[] {
         : say('{0}: {1}', name, [message]),
       evidence: group.map((risk) => say('{0}: {1}', risk.name, [risk.message])),
       fix: orInEditor(
-        say('Check the stack file, or export the running stack and check that.'),
+        say('Run "swarmscope check" on the stack file. If you don\'t have the file, export the running stack first.'),
         stack
           ? say('Open the stack file, where the editor underlines the risk.')
           : say('Change the settings of the service.'),

@@ -19,7 +19,7 @@ export function withExampleDoubts(plan: Plan, options: PlanOptions): Plan {
     if (refused.length > 0) return untried(plan, refused, options);
 
     const note = say(
-      'The plan used example values for {0}. If the error is about one, give the real value.',
+      'The plan used example values for {0}. If the error concerns one of them, supply the real value.',
       shortList(variables),
     );
     return { ...plan, refusalNotes: [...(plan.refusalNotes ?? []), words(note)] };
@@ -34,9 +34,11 @@ export function withExampleDoubts(plan: Plan, options: PlanOptions): Plan {
     );
     if (!example) return [];
 
-    const message = say('whether a node suits {0} with the real {1}: none suits the plan’s example', service, [
-      example.what,
-    ]);
+    const message = say(
+      'whether a node can run {0} with the real {1}: none can with the plan’s example value',
+      service,
+      [example.what],
+    );
     return [{ kind: 'specific', code: 'stand-in', services: [service], message: words(message) }];
   });
   if (doubts.length === 0) return plan;

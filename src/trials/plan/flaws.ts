@@ -167,7 +167,9 @@ function adjustSeverity(
   if (code === 'unknown-name')
     return {
       severity: 'warning',
-      message: say('{0} This is a guess: a standalone container or a DNS server may have the name.', [message]),
+      message: say('{0} This is a guess: a standalone container or a DNS server may provide this host name.', [
+        message,
+      ]),
     };
   if (works && isStartError({ severity, code }))
     return {

@@ -186,7 +186,7 @@ function withFileFacts(
   const meantImages = suggestImages(unseen);
   const doubts = spellingDoubts(services, meantImages);
 
-  const notes = [say('Docker stops there and undoes nothing, so a part of the stack may already be deployed.')];
+  const notes = [say('Docker stops at this error and undoes nothing, so a part of the stack may already be deployed.')];
   const race = refusal && explainPortRace(refusal, options);
   if (race) {
     doubts.unshift(race.doubt);

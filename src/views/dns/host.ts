@@ -293,7 +293,7 @@ export class DnsHost {
     const { directory } = options;
     const asker = directory.askers.find((candidate) => directory.serviceOf(candidate)?.Spec.Name === question.from);
     await this.#fill({ ...question, from: asker?.id ?? '' });
-    if (!asker) throw new Error(t('{0} has no running task that could ask.', question.from));
+    if (!asker) throw new Error(t('{0} has no running task to send the DNS query from.', question.from));
     await this.#ask({ ...question, from: asker.id }, options);
   }
 
@@ -359,7 +359,7 @@ export class DnsHost {
   async #askForReal(question: Question, options: AskOptions): Promise<void> {
     const { real, readOnly } = this.#environment;
     if (!real) return;
-    if (readOnly) throw new Error(t('This swarm is read only.'));
+    if (readOnly) throw new Error(t('This swarm is read-only.'));
     const asker = this.#asker(question.from);
     const { name, type } = question;
     const got = await real.ask({ task: asker.id, name: questionName(name, type), type }, options.signal);
@@ -459,9 +459,9 @@ export class DnsHost {
       selected: next.id,
       told:
         isBack || (before.slot && before.slot === this.#lastAsker.slot)
-          ? t('{0} was replaced. You now ask from the new one on {1}.', name, next.node)
+          ? t('{0} was replaced. DNS queries now come from the new task on {1}.', name, next.node)
           : t(
-              '{0} is gone. You now ask from {1} on {2}.',
+              '{0} is gone. DNS queries now come from {1} on {2}.',
               shortName(before.name ?? before.slot ?? ''),
               name,
               next.node,

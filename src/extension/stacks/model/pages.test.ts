@@ -48,7 +48,9 @@ describe("the deployment plan's page", () => {
 
   it('an outdated plan page shows its verdict only as the earlier result, and offers Plan Again', () => {
     const page = planPage(empty, { ...options, changes: ['The swarm has changed.'] });
-    expect(page).toMatch(/verdict warn"[^>]*>This plan is outdated. The swarm has changed.*Its result was: Nothing/);
+    expect(page).toMatch(
+      /verdict warn"[^>]*>This plan is outdated. The swarm has changed.*The earlier result was: Nothing/,
+    );
     expect(page).toMatch(/button primary"[^>]*>Plan Again/);
     expect(page).not.toContain('verdict good');
     expect(planPage(empty, options)).not.toContain('This plan is outdated');

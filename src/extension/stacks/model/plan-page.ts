@@ -68,14 +68,15 @@ export function planPage(plan: Plan, options: PageOptions): string {
   const verdict = verdictOf(plan);
   const origin = [
     t('Tested with {0} on a copy of {1}. The swarm itself stays as it is.', file, cluster),
-    time && t('The copy is from {0}.', time),
-    isUnwatched && t('The editor isn’t connected to that swarm, so this tab won’t notice its changes.'),
+    time && t('The simulated copy is from {0}.', time),
+    isUnwatched &&
+      t('The editor isn’t connected to the swarm of this plan, so this tab won’t notice when that swarm changes.'),
   ];
 
   const parts = [
     `<p class="quiet">${htmlText(origin.filter(Boolean).join(' '))}</p>`,
     isOutdated
-      ? `<p class="verdict warn" role="status">${htmlText([t('This plan is outdated.'), ...changes].join(' '))}</p><p class="quiet">${htmlText(t('Its result was: {0}', verdict.text))}</p>`
+      ? `<p class="verdict warn" role="status">${htmlText([t('This plan is outdated.'), ...changes].join(' '))}</p><p class="quiet">${htmlText(t('The earlier result was: {0}', verdict.text))}</p>`
       : `<p class="verdict ${verdict.mood}">${htmlText(verdict.text)}</p>`,
     navigation(plan, options),
     ...resultParts(plan, plannedRows(plan), options),
@@ -102,7 +103,7 @@ export function forecastPage(findings: Findings, options: ForecastPageOptions): 
   if (deletesData && warning && verdict.mood === 'good') verdict = { mood: 'warn', text: warning };
 
   const origin = [t('{0} is a real swarm.', swarm), t('Nothing has been sent yet.')];
-  if (plan) origin.push(t('The copy is from {0}.', time));
+  if (plan) origin.push(t('The simulated copy is from {0}.', time));
   const rows = changes.flatMap((change) => preparedRow(change, plan));
   const parts = [
     ...[origin.join(' '), ...notes].map((text) => `<p class="quiet">${htmlText(text)}</p>`),
@@ -311,7 +312,7 @@ function pendingRows(pending: Plan['pending']): string {
           remedies.length > 0 ? `<br><span class="quiet">${remedies.map(htmlText).join('<br>')}</span>` : '';
         return `<code>${htmlText(`${service}.${slot}`)}</code> <span class="bad">${htmlText(state)}</span> ${htmlText(message)}${advice}`;
       }),
-      ...(more > 0 ? [htmlText(t('{0} more of {1} for the same reason', more, tasks[0]!.service))] : []),
+      ...(more > 0 ? [htmlText(t('{0} more tasks of {1}, for the same reason', more, tasks[0]!.service))] : []),
     ]),
   );
 }

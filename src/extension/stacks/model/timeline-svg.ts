@@ -29,7 +29,7 @@ export function timelineSvg({ service, tasks, capacity }: PlannedRollout, end: n
     const until = capacity[index + 1]?.at ?? end;
     const size = (running / highest) * (capacityHeight - 8);
     const width = percent(Math.max(0, at(until) - at(from)));
-    const tip = t('Running tasks from {1} on: {0}', running, durationText(from));
+    const tip = t('Running tasks after {1}: {0}', running, durationText(from));
     return `<rect class="capacity" x="${percent(at(from))}" y="${(capacityHeight - 4 - size).toFixed(1)}" width="${width}" height="${size.toFixed(1)}"><title>${htmlText(tip)}</title></rect>`;
   });
   const lines = shown.flatMap((slot, index) => {

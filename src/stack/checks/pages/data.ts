@@ -19,7 +19,7 @@ export const dataPages = {
   },
   'changing-hostname': {
     title: 'RabbitMQ starts empty with each new host name',
-    what: 'Queues, messages and users are gone after each update and each crash. The old data stays in the volume, unused.',
+    what: 'RabbitMQ’s queues, messages and users are gone after each update and each crash. The old data stays in the volume, unused.',
     rule: 'RabbitMQ keeps its data in a folder with the name of its node, `rabbit@HOSTNAME`. Without `hostname`, each task has a different host name.',
     mend: 'Set a fixed `hostname`. With several replicas, put `{{.Task.Slot}}` into it. This change makes a running broker start empty one last time, so export its definitions first.',
     example: 'services:\n  queue:\n    image: rabbitmq:4\n    hostname: queue',
@@ -55,7 +55,7 @@ export const dataPages = {
   'needs-manager': {
     title: 'The service works on managers only',
     what: 'On a worker, the service finds no other services: a proxy has no routes, and a scheduler does nothing.',
-    rule: 'Only the engine of a manager shows services, nodes and the events of the swarm.',
+    rule: 'Only a manager’s engine can list the swarm’s services, nodes and events.',
     mend: 'Constrain the service to manager nodes.',
     example: 'deploy:\n  placement: {constraints: [node.role == manager]}',
   },
@@ -83,7 +83,7 @@ export const dataPages = {
     title: 'The quotes become a part of the value',
     what: 'The process in the container gets a value with quotes, such as a password that the server refuses.',
     rule: 'In a list, `KEY="value"` is one string, and YAML removes only quotes around a whole string. In an `env_file`, docker stack deploy keeps them too, while docker compose removes them.',
-    mend: 'Remove the quotes, put them around the whole item, or write a mapping.',
+    mend: 'Remove the quotes, put them around the whole item, or use the form `KEY: value`.',
     example: 'environment:\n  - "GREETING=hello there"',
   },
   'missing-secret': {

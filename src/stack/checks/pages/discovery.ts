@@ -2,7 +2,7 @@ import type { Page } from './page';
 
 export const discoveryPages = {
   'no-shared-network': {
-    title: 'The name does not resolve from here',
+    title: 'Two services share no network',
     what: 'The service looks for another service that is on none of its networks. The connection fails with "no such host".',
     rule: 'Names belong to networks: only services on the same network find each other. A service without `networks` is on the default network of the stack. A service with `networks` is only on the networks that it lists. The network of published ports, `ingress`, has no DNS names.',
     mend: 'Add both services to the same network.',
@@ -10,7 +10,7 @@ export const discoveryPages = {
   },
   'unknown-name': {
     title: 'No service here has this name',
-    what: 'The engine asks the name servers of the node, but they don’t know the name either.',
+    what: 'The engine forwards the query to the node’s DNS servers, but they don’t know the name either.',
     rule: 'These names resolve on a network: services, their aliases, and the host names of their containers. With `tasks.` in front, a name resolves to the addresses of all tasks.',
     mend: 'Use the name of the service as it is in the file.',
   },
@@ -38,7 +38,7 @@ export const discoveryPages = {
     title: 'The server has a different password for this user',
     what: 'The server refuses the login, so the service exits or runs without its database.',
     rule: 'A database gets its users and passwords from its own variables when its volume is new. Later changes of the variables have no effect.',
-    mend: 'Use one variable or secret for both services.',
+    mend: 'Give both services the password from the same variable or secret.',
     example:
       'services:\n  app:\n    environment:\n      DB_PASSWORD: $DB_PASSWORD\n  db:\n    environment:\n      POSTGRES_PASSWORD: $DB_PASSWORD',
   },
@@ -50,7 +50,7 @@ export const discoveryPages = {
   },
   'engine-side-name': {
     title: 'The engine does not know the names of services',
-    what: 'The engine on the node sends the logs, not the container. The name does not resolve there, so the container may not even start.',
+    what: 'The service’s logging options name another service. The node’s engine sends the logs, and can’t resolve that name, so the container may not even start.',
     rule: 'Names of services resolve only inside containers.',
     mend: 'Publish the port of the log service, and send the logs to `localhost` with that port. The routing mesh answers on every node.',
   },

@@ -29,7 +29,7 @@ export const filePages = {
     mend: 'Compare the indentation with the lines around it, and look for a missing quote or colon.',
   },
   'bad-version': {
-    title: 'docker stack deploy does not know this version',
+    title: 'docker stack deploy does not support this file format version',
     what: 'Docker refuses the whole file. Versions 1 and 2 of the format are for docker compose only.',
     rule: 'The version is a string from "3.0" to "3.13". Without a version, or with "3", Docker uses the newest one. All files of a stack need the same version.',
     mend: 'Remove the line, or write `version: "3.8"`.',
@@ -53,7 +53,7 @@ export const filePages = {
     title: 'The version of the file is too old for this key',
     what: 'Docker refuses the whole file, although a newer file format version supports the key.',
     rule: 'Docker validates a file against the format version that the file declares. Newer versions only add keys.',
-    mend: 'Raise the version, or remove it to use the newest one.',
+    mend: 'Raise the file’s `version`, or remove it to use the newest one.',
   },
   'unknown-key': {
     title: 'docker stack deploy does not recognize this key',
@@ -63,7 +63,7 @@ export const filePages = {
   },
   'bad-value': {
     title: 'docker stack deploy refuses this value',
-    what: 'Docker refuses the whole file. Some of these values are valid for docker compose.',
+    what: 'Docker refuses the whole file because of this value, even if docker compose accepts it.',
     rule: 'Numbers of CPUs, and values that can have a unit, are strings and need quotes. Ports, replicas and modes are numbers. `depends_on` is a plain list of names. Environment variables and labels are strings or numbers, so `true` needs quotes.',
     mend: 'Put quotes around the value, or remove them, as the message says.',
   },
@@ -71,7 +71,7 @@ export const filePages = {
     title: 'The engine refuses this name',
     what: 'The deployment stops at this service. Objects that it has already created stay.',
     rule: 'The full name of a service is the name of the stack, an underscore and the name of the service. It has letters, digits, dashes and underscores, starts and ends with a letter or digit, and has at most 63 characters.',
-    mend: 'Choose a shorter name without dots.',
+    mend: 'Choose a shorter service name without dots.',
   },
   'bad-variable': {
     title: 'Docker can’t substitute a variable',
@@ -98,7 +98,7 @@ export const filePages = {
     title: 'Text after a variable gets lost',
     what: 'In `app:$TAG-alpine`, docker stack deploy reads `-alpine` as the default of `TAG`. The text disappears when `TAG` is set.',
     rule: 'A dash after a variable’s name starts its default value, with or without braces.',
-    mend: 'Put braces around the name.',
+    mend: 'Put braces around the variable’s name.',
     example: `image: "app:\${TAG}-alpine"`,
   },
   'ignored-key': {
@@ -131,7 +131,7 @@ export const filePages = {
     title: 'The service has no image',
     what: 'docker stack deploy refuses the file. It never builds images: every node pulls the image from a registry.',
     rule: 'Docker ignores `build` and requires `image`.',
-    mend: 'Build and push the image, and add its name with the registry.',
+    mend: 'Build the image, push it to a registry, and put its full name under `image`.',
   },
   'override-file': {
     title: 'This file overrides another one',
@@ -149,7 +149,7 @@ export const filePages = {
     title: 'This is not a valid image name',
     what: 'docker stack deploy refuses the file.',
     rule: 'An image name has the form `registry:port/path:tag`, with the path in lower case.',
-    mend: 'Look for capital letters, spaces, or an empty variable.',
+    mend: 'Check the image name for capital letters, spaces, or an empty variable.',
   },
   'gone-image': {
     title: 'The registry no longer has this image',

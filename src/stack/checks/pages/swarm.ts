@@ -26,13 +26,13 @@ export const swarmPages = {
     title: 'No node can satisfy this constraint',
     what: 'The engine creates the service, but its tasks stay pending: "no suitable node".',
     rule: 'A node must satisfy all constraints of a service. Keys are `node.id`, `node.hostname`, `node.role` (manager or worker), `node.ip`, `node.platform.os`, `node.platform.arch`, `node.labels.NAME` and `engine.labels.NAME`. Architectures have the names of the kernel: `x86_64`, `aarch64`.',
-    mend: 'Remove one of two constraints that exclude each other. To allow several nodes, give them the same label.',
+    mend: 'Correct the key or the value, or remove one of two constraints that exclude each other. To allow several nodes, give them the same label.',
   },
   'ignored-preference': {
-    title: 'This preference has no effect',
+    title: 'A placement preference has no effect',
     what: 'The scheduler places tasks as if the preference did not exist.',
     rule: 'A swarm can spread tasks over the values of a label: `node.labels.NAME` or `engine.labels.NAME`. With any other key, all nodes fall into one group.',
-    mend: 'Give the nodes a label, and use its name with the prefix.',
+    mend: 'Give the nodes a label, and refer to it as `node.labels.NAME`.',
     example: 'preferences:\n  - spread: node.labels.zone',
   },
   'no-suitable-node': {
@@ -40,14 +40,14 @@ export const swarmPages = {
     title: 'No node of this swarm can run the service',
     what: 'The engine creates the service, but its tasks stay pending until a node changes. The message gives the reason for each node.',
     rule: 'A node must be active and ready, satisfy all constraints, and have enough free CPUs and memory.',
-    mend: 'Label a node (`docker node update --label-add zone=a NODE`), or reserve less.',
+    mend: 'Label a node (`docker node update --label-add zone=a NODE`), or lower the service’s reservations.',
   },
   'too-many-replicas': {
     stopsTasks: {},
     title: 'The swarm has no room for all tasks',
     what: 'Some tasks stay pending.',
     rule: 'Reserved CPUs and memory aren’t available to other tasks, even while they are unused. `max_replicas_per_node` and ports in host mode limit the number of tasks on a node.',
-    mend: 'Run fewer tasks, reserve less, or add nodes.',
+    mend: 'Run fewer tasks, lower their reservations, or add nodes.',
   },
   'reservation-above-limit': {
     title: 'The service reserves more than it may use',
@@ -97,7 +97,7 @@ export const swarmPages = {
     title: 'This is not a valid subnet',
     what: 'The engine refuses the network.',
     rule: 'A subnet is an address and the length of its prefix.',
-    mend: 'Write it as `10.20.0.0/24`.',
+    mend: 'Write the subnet in CIDR notation, such as `10.20.0.0/24`.',
   },
   'bad-health-check': {
     stopsTasks: { keys: ['healthcheck'] },
@@ -119,7 +119,7 @@ export const swarmPages = {
     title: 'Services wait for each other',
     what: 'No task becomes ready. If health checks wait for each other, Docker kills each task after its retries, and starts it again.',
     rule: 'The name of a service resolves after one of its tasks is healthy. A health check that needs this name can’t succeed the first time. The same is true for two services whose health checks need each other.',
-    mend: 'Let a health check test only its own container, at `localhost`.',
+    mend: 'Let a health check test only its own container, at `127.0.0.1`.',
     example: 'healthcheck:\n  test: curl -f http://localhost/ || exit 1',
   },
   'anonymous-volume': {
@@ -133,13 +133,13 @@ export const swarmPages = {
     title: 'The swarm lacks an object that the stack needs',
     what: 'docker stack deploy stops. If a secret or config is missing, it may already have created other objects of the stack.',
     rule: 'External objects must exist before the deployment, and a network must span the whole swarm.',
-    mend: 'Create it first: `docker network create -d overlay NAME`, `docker secret create NAME FILE`.',
+    mend: 'Create the missing object first: `docker network create -d overlay NAME`, `docker secret create NAME FILE`.',
   },
   'fixed-contents': {
     title: 'You can’t change the contents of secrets and configs',
     what: 'The deployment fails with "only updates to Labels are allowed", and services keep the old contents.',
     rule: 'Docker writes a secret or config only once. The swarm never shows the contents of secrets, so Swarmscope can’t compare them with the file.',
-    mend: 'Use a new name for each change. Docker then updates the services that use it.',
+    mend: 'Give the secret or config a new name for each change. Docker then updates the services that use it.',
     example: `configs:\n  site:\n    name: site-\${VERSION}\n    file: ./site.conf`,
   },
 } as const satisfies Record<string, Page>;

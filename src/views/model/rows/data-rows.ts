@@ -63,7 +63,8 @@ export class DataRows implements RowSource {
         kind: 'group',
         label: labels[type],
         description:
-          failure ?? joinDescription(count, type === 'volume' && t('used by services, or on {0}', this.model.nodeName)),
+          failure ??
+          joinDescription(count, type === 'volume' && t('used by services, or stored on {0}', this.model.nodeName)),
         icon: failure ? { name: 'warning', color: colors.warn } : { name: icons[type] },
         context: ` ${type}s `,
         folding: 'unfolded',

@@ -98,7 +98,7 @@ export class ServiceTree implements RowSource {
   }
 
   #firstRow(service: Service): Row {
-    const row = serviceRow(this.model, service, isSick(this.model, service) ? undefined : t('was sick'));
+    const row = serviceRow(this.model, service, isSick(this.model, service) ? undefined : t('was failing'));
     // Prefix the row's ID if the service also appears under its stack, because two rows can't share an ID.
     return this.#isInStack(service) ? { ...row, id: `sick/${row.id}` } : row;
   }
@@ -106,4 +106,4 @@ export class ServiceTree implements RowSource {
 
 /** Summarizes a filter for the view's title. */
 export const filterText = (filter: ServiceFilter | undefined): string =>
-  joinDescription(filter?.onlySick && t('only sick'), filter?.text && `“${filter.text}”`);
+  joinDescription(filter?.onlySick && t('only failing'), filter?.text && `“${filter.text}”`);

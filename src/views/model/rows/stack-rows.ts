@@ -77,7 +77,7 @@ export class StackRows implements RowSource {
     return factsMarkdown(stack, [
       [t('Services'), services.map(({ Spec }) => shortName(stack, Spec.Name)).join(', ')],
       [t('Tasks'), stackCount(this.model, services)],
-      [t('Sick'), this.#sickText(stack, services)],
+      [t('Failing'), this.#sickText(stack, services)],
       [t('File'), this.fileOf(stack)],
     ]);
   }
