@@ -1,6 +1,7 @@
 import type { Service } from '../../api';
 import { attachmentsOf, stackOf } from '../../diagnosis/observation';
 import { bareName } from '../../stack/checks/discovery/names';
+import { shortName } from '../../stack/convert/namespace';
 
 /** An index of the DNS names in the services' specs: full names, aliases and host names. */
 export class SwarmNames {
@@ -14,6 +15,8 @@ export class SwarmNames {
       const { Name, TaskTemplate } = service.Spec;
       const stack = stackOf(service);
       this.#add('', Name, service);
+      // A service loses its alias when it leaves a network, but its stack still means it by its short name.
+      if (stack !== undefined) this.#add(`/${stack}`, shortName(stack, Name), service);
       for (const { Target = '', Aliases } of attachmentsOf(service)) {
         for (const name of [Name, ...(Aliases ?? []), TaskTemplate.ContainerSpec?.Hostname ?? Name]) {
           this.#add(Target, name, service);

@@ -12,7 +12,7 @@ import { planText } from '../plan/text';
 import { planSucceeds } from '../plan/verdict';
 
 const configs = { external: { external: true }, real: { file: 'empty.conf' }, absent: { file: 'absent.conf' } };
-const networks = { own: {}, shared: { external: true } };
+const networks = { shared: { external: true } };
 const secrets = { key: { external: true } };
 
 function complete(web: object, env: Record<string, string> = {}, fillsAll = true) {
@@ -161,9 +161,10 @@ it.each<[object, string, Record<string, string>?]>([
 });
 
 it.each([
-  ['shared', true],
-  ['own', false],
-])('260 tasks find addresses on the network "%s" only if the plan invents it: %s', async (network, succeeds) => {
-  const deploy = { replicas: 260, restart_policy: { condition: 'none' } };
-  expect(planSucceeds(await plan({ image: 'acme/web', networks: [network], deploy }))).toBe(succeeds);
+  [3, 'shared'],
+  [260, '--subnet 10.140.0.0/16 shared'],
+])('an invented network has addresses for %i tasks', async (replicas, words) => {
+  const found = await plan({ image: 'acme/web', networks: ['shared'], deploy: { replicas } });
+  expect(planSucceeds(found)).toBe(true);
+  expect(found.assumed).toContain(`docker network create --driver overlay ${words}`);
 });

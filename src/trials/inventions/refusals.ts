@@ -24,7 +24,7 @@ export function refusedExamples(refusal: string, { loaded, examples }: PlanOptio
 
 /** A wrong type doesn't count, because a variable always gives a string. */
 const isBadValueAt = ({ path, message }: LoadProblem, place: Path): boolean =>
-  path.join('/') === place.join('/') && !message.includes(' must be a');
+  path.join('/') === place.join('/') && !message.startsWith('must be a');
 
 const quotedText = /"([^"]+)"|(?<!\w)'([^']+)'/g;
 const plainWord = /^\w*$/;
