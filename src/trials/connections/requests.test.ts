@@ -245,6 +245,14 @@ const repairs: readonly (readonly [RegExp, Services, (...words: string[]) => Ser
       ),
     }),
   ],
+  [
+    /use the full name (\w+)/,
+    {
+      app: client({ API_URL: 'http://rest' }),
+      api: whoami({ networks: { default: {}, back: { aliases: ['rest'] } } }),
+    },
+    (name) => ({ app: client({ API_URL: `http://${name}` }) }),
+  ],
   [/Remove the redirect from/, brokenBy('a server that redirects in a loop'), () => ({ web: secureSite })],
   [/Remove the redirect, or/, brokenBy('a redirect to a port that nothing serves'), () => ({ web: routedSite('web') })],
   [
@@ -257,7 +265,7 @@ const repairs: readonly (readonly [RegExp, Services, (...words: string[]) => Ser
     brokenBy('two sites that share the name of a Traefik service'),
     () => ({ blog: routedSite('blog') }),
   ],
-  [/health check .* a page that/, brokenBy("a page that Traefik's health check lacks"), () => ({ web: checked('/') })],
+  [/health check .* a path that/, brokenBy("a page that Traefik's health check lacks"), () => ({ web: checked('/') })],
   [
     /the labels that .*constraint/,
     brokenBy("a service that doesn't meet Traefik's constraints"),
@@ -279,7 +287,7 @@ const repairs: readonly (readonly [RegExp, Services, (...words: string[]) => Ser
     (network) => ({ proxy: traefik({ networks: ['default', network] }) }),
   ],
   [
-    /service instead of 127.0.0.1/,
+    /service name instead of 127.0.0.1/,
     { proxy: passing('proxy_pass http://127.0.0.1:3000'), app: nginx('listen 3000;') },
     () => ({ proxy: passing('proxy_pass http://app:3000') }),
   ],

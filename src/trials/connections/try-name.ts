@@ -208,6 +208,13 @@ function withoutOwner(copy: CopyView, task: RunningTask, host: string): Outcome 
     .find((other) => other !== client && (stackOf(other) === stack || !mayBeContainer));
   if (owner) {
     const { Name } = owner.Spec;
+    const shared = copy.networksOf(owner).find((network) => networks.includes(network))?.Spec.Name;
+    if (shared !== undefined && !name.includes('.')) {
+      const cause = say('The service {0} lacks the alias {1} on the network {2}.', Name, name, shared);
+      const fix = say('Add that alias to {0}, or use the full name {0}.', Name);
+      return { ...fails('unknown-name', cause, fix), leadsTo: [Name] };
+    }
+
     const cause = say("{0} doesn't resolve, because {1} and {2} share no network.", host, task.service, Name);
     const theirs = shortList(copy.networksOf(owner).map(({ Spec }) => Spec.Name));
     const fix = theirs
