@@ -206,7 +206,7 @@ export const commands = {
     enablement: whenSimulated,
   },
   removeHistories: {
-    title: ['Delete Old Histories…', '删除旧历史…'],
+    title: ['Remove Old Histories…', '删除旧历史…'],
     icon: 'trash',
     enablement: 'swarmscope.real != true && swarmscope.file != true',
     changes: 'swarm',
