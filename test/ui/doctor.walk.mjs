@@ -38,6 +38,18 @@ export default async function walk(workbench, step) {
     await workbench.shot('healthy');
   });
 
+  await step('the report shows its time, and is outdated as soon as the manager loses its power', async () => {
+    await shows(/Diagnosed at .*\d:\d\d/);
+    assert.equal(await page.locator('#outage').count(), 0);
+    await workbench.rowMenu('Nodes', 'swarm-1', 'Power Off');
+    await shows('This report is from before that');
+    await workbench.activeTab('Diagnosis (outdated)');
+    await workbench.shot('outdated');
+    await workbench.runCommand('Swarmscope: Start Over…');
+    await workbench.dialog('Start over with a new swarm?', 'Start Over');
+    await workbench.row('Nodes', 'swarm-1');
+  });
+
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'doctor-'));
   const socket = path.join(folder, 's');
   const engine = await serve(socket);

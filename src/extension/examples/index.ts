@@ -63,12 +63,17 @@ async function run(
   await app.start(true);
   if (app.travel.moment !== undefined) await app.travel.present();
   if (app.model.clock?.paused) await vscode.commands.executeCommand('swarmscope.resumeTime');
-  const restoreSpeed = isProgram ? () => {} : speedUpClock(app);
-  return deploy(app, documents, { file: exampleUri(example.id), stack: example.id, isProgram, wait: true }, () => {
+
+  let restoreSpeed = () => {};
+  const call = { file: exampleUri(example.id), stack: example.id, isProgram, wait: true };
+  const deployed = await deploy(app, documents, call, () => {
     restoreSpeed();
     const text = t('"{0}" is running. Try one of these, and watch the topology:', example.title());
     void offerSteps(app, text, nextSteps(app, example));
   });
+  // Speed up only now that the services exist: a busy machine needs seconds to create them.
+  if (!isProgram) restoreSpeed = speedUpClock(app);
+  return deployed;
 }
 
 async function choose(): Promise<Example | undefined> {
