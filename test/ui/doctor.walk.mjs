@@ -41,7 +41,7 @@ export default async function walk(workbench, step) {
   await step('the report shows its time, and is outdated as soon as the manager loses its power', async () => {
     await shows(/Diagnosed at .*\d:\d\d/);
     assert.equal(await page.locator('#outage').count(), 0);
-    await workbench.rowMenu('Nodes', 'swarm-1', 'Power Off');
+    await workbench.rowMenu('Nodes', 'swarm-1', 'Power Node Off');
     await shows('This report is from before that');
     await workbench.activeTab('Diagnosis (outdated)');
     await workbench.shot('outdated');
