@@ -3,6 +3,12 @@ import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import type { Example } from './catalogue';
 
+/**
+ * The simulated milliseconds that pass at once after each change. If the server came back before its old task is gone,
+ * the nodes would keep its old virtual IP (DISC-53). Its new task may also have to pull the image.
+ */
+const settlingTime = 30_000;
+
 export interface BreakableLink {
   readonly isBroken: boolean;
   /** The label of the button that calls `toggle`. */
@@ -34,7 +40,8 @@ export function breakableLinkOf(
       ...Spec,
       TaskTemplate: { ...Spec.TaskTemplate, Networks },
     });
-    model.touch(server.ID);
+    await client.lab.step({ milliseconds: settlingTime });
+    model.setClock(await client.lab.setClock({ paused: false }));
   };
 
   return {

@@ -23,7 +23,6 @@ it("the talk's connections lead from the outside to the database, and the last o
   });
   const link = () => breakableLinkOf({ client, model }, example);
   const results = async () => {
-    await trial.pass(60_000);
     await model.refresh();
     const state = await client.lab.state();
     const tried = await tryOnCopy({ cluster: await readCluster(client), state, host: nodeTimers });
@@ -37,6 +36,7 @@ it("the talk's connections lead from the outside to the database, and the last o
   const text = fs.readFileSync(path.resolve(import.meta.dirname, '../../../examples', example.file), 'utf8');
   const { config } = loadStack({ files: [{ name: 'stack.yml', text }], folder: '/', env: {} });
   await deployStack(client, config, { stack: example.id }, { read: fs.promises.readFile, out() {}, err() {} });
+  await trial.pass(60_000);
   const sound = await results();
   const toDatabase = 'demo_go-demo go-demo-db:27017';
   expect(Object.keys(sound)).toEqual(

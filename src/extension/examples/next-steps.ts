@@ -4,10 +4,8 @@ import { hostname } from '../../views/model/rows/node-rows';
 import type { App } from '../app';
 import { showError } from '../ui/errors';
 import { notify } from '../ui/notify';
-import type { BreakableLink } from './breakable-link';
 import { breakableLinkOf } from './breakable-link';
 import type { Example } from './catalogue';
-import { speedUpClock } from './speed-up';
 
 /** A notification has room for this many buttons. */
 const maxButtons = 3;
@@ -25,16 +23,6 @@ export interface Step {
 const call = (command: string, form: Readonly<Record<string, unknown>>) => () =>
   vscode.commands.executeCommand(`swarmscope.${command}`, form);
 
-export const linkStep = (app: App, { label, toggle }: BreakableLink): Step => ({
-  label,
-  view: 'connections',
-  async run() {
-    await toggle();
-    // The server's new task may start on a node that has to pull its image.
-    speedUpClock(app);
-  },
-});
-
 /** Returns an example's next steps that the user hasn't taken yet: break a connection, scale, drain and update. */
 export function nextSteps(app: App, example: Example): Step[] {
   const { scale, update } = example;
@@ -44,7 +32,7 @@ export function nextSteps(app: App, example: Example): Step[] {
   const current = app.model.objects.services.values().find(({ Spec }) => Spec.Name === service(update.service));
   const isUpdated = current?.Spec.TaskTemplate.ContainerSpec?.Image?.startsWith(update.image) === true;
   const link = breakableLinkOf(app, example);
-  const steps = link ? [linkStep(app, link)] : [];
+  const steps: Step[] = link ? [{ label: link.label, view: 'connections', run: link.toggle }] : [];
   if (before < scale.replicas) {
     steps.push({
       label: t('Scale {0}', scale.service),

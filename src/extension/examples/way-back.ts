@@ -4,7 +4,6 @@ import { offerOnMap } from '../topology/map-offer';
 import { showError } from '../ui/errors';
 import { breakableLinkOf } from './breakable-link';
 import { examples } from './catalogue';
-import { linkStep } from './next-steps';
 
 /** Shows a button on the map that repairs an example's connection, for as long as that connection is broken. */
 export function registerWayBack(app: App): vscode.Disposable {
@@ -12,10 +11,7 @@ export function registerWayBack(app: App): vscode.Disposable {
     if (app.readOnly || app.model.clock?.present) return undefined;
     return examples.map((example) => breakableLinkOf(app, example)).find((link) => link?.isBroken);
   };
-  const repair = async () => {
-    const link = brokenLink();
-    if (link) await linkStep(app, link).run();
-  };
+  const repair = async () => brokenLink()?.toggle();
   const run = () => repair().catch((error: unknown) => showError(app.log, error));
 
   let shown: string | undefined;

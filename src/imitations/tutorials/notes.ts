@@ -5,14 +5,14 @@ import { outsideOf } from '../../terminal/tools/own-machine';
 export type Say = (line: string) => void;
 
 /**
- * Returns the function that prints a shell's guesses. Each is printed once, and the first also says how to turn guesses
- * off.
+ * Returns the function that prints a shell's guesses. Each is printed once, and the first gets `remark` in
+ * parentheses.
  */
-export function guessNotes(print: Say): Say {
+export function guessNotes(print: Say, remark = 'a guess: swarmscope sh --strict makes none'): Say {
   const said = new Set<string>();
   return (line) => {
     if (said.has(line)) return;
-    print(said.size === 0 ? line.replace(/\n$/, ' (a guess: swarmscope sh --strict makes none)\n') : line);
+    print(said.size === 0 ? line.replace(/\n$/, ` (${remark})\n`) : line);
     said.add(line);
   };
 }

@@ -16,4 +16,7 @@ export const usualGuesses = (say: Say): ShellGuesses => ({
 });
 
 /** The tutorial guesses for an interactive shell. A person can correct a command, so only the basic ones are needed. */
-export const promptGuesses: Guesses = { readPasted, forShell: ({ stderr }) => usualGuesses(guessNotes(stderr)) };
+export const promptGuesses: Guesses = {
+  readPasted,
+  forShell: ({ stderr }) => usualGuesses(guessNotes(stderr, 'a guess')),
+};
