@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { client, nginx, openSwarm, postgres, routedSite, traefik } from '../connections/testing/stacks';
 import type { Services } from '../connections/testing/stacks';
+import { client, nginx, openSwarm, postgres, routedSite, traefik } from '../connections/testing/stacks';
 import { compareAroundChange, tryAll, whenListening } from '../connections/try-all';
 import { changeMap, markChanges } from './change-map';
 import type { ConnectionMap } from './connection-map';

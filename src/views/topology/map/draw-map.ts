@@ -8,6 +8,7 @@ import type { FoldedBox, FoldedMap, Say } from './fold';
 import { stackID } from './fold';
 import type { MapLayout } from './layout';
 import type { Direction, PlacedArrow, PlacedBox, Point } from './place';
+import type { Measure } from './sizes';
 import {
   changeRoom,
   framePadding,
@@ -22,7 +23,6 @@ import {
   stackFont,
   tabRoom,
 } from './sizes';
-import type { Measure } from './sizes';
 
 export interface MapScene {
   readonly map: FoldedMap;

@@ -7,6 +7,7 @@ import type { ShownConnection, ToPage } from '../protocol';
 import { layOutMap } from './layout';
 import { MapHost } from './map-host';
 import { MapModel } from './map-model';
+import { overlaps } from './place';
 import { estimateWidth } from './sizes';
 import { staticMapSvg } from './static-map';
 
@@ -46,8 +47,6 @@ function openModel(count: number) {
   return { model, show };
 }
 
-const overlaps = (a: Rect, b: Rect) =>
-  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 const collisions = (rects: readonly Rect[]) => rects.filter((a) => rects.some((b) => a !== b && overlaps(a, b)));
 
 function expectTidy(connections: readonly ShownConnection[], count: number, width: number): void {

@@ -70,9 +70,14 @@ class Placer {
     const frames = [...groupBy(boxes, ({ box }) => box.stack)].flatMap(([stack, members]) => {
       if (stack === undefined) return [];
 
-      const inner = arrows.filter(({ arrow }) => this.#stackOf(arrow) === stack);
+      const own = arrows.filter(({ arrow }) => this.#stacksOf(arrow).includes(stack));
+      const inner = own.filter(({ arrow }) => this.#stacksOf(arrow).every((other) => other === stack));
       const rects = [...members.map((spot) => this.#placeBox(spot)), ...inner.map((spot) => this.#placeLabel(spot))];
-      return frameAround(stack, rects);
+
+      // The label of an arrow that leaves the stack must not lie on the frame's edge.
+      const least = frameAround(stack, rects);
+      const onEdge = own.map((spot) => this.#placeLabel(spot)).filter((label) => overlaps(label, least));
+      return frameAround(stack, [...rects, ...onEdge]);
     });
 
     return {
@@ -96,9 +101,8 @@ class Placer {
     };
   }
 
-  #stackOf({ from, to }: Arrow): string | undefined {
-    const stack = this.#spots.get(from)?.box.stack;
-    return stack === this.#spots.get(to)?.box.stack ? stack : undefined;
+  #stacksOf({ from, to }: Arrow): (string | undefined)[] {
+    return [from, to].map((id) => this.#spots.get(id)?.box.stack);
   }
 
   #measureRanks(): void {
@@ -195,6 +199,9 @@ class Placer {
     return { ...label, before: [...points.slice(0, cut), centre], after: [centre, ...points.slice(cut)] };
   }
 }
+
+export const overlaps = (a: Rect, b: Rect): boolean =>
+  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
 export function boundsOf(rects: readonly Rect[]): Rect {
   const x = rects.reduce((least, rect) => Math.min(least, rect.x), Infinity);

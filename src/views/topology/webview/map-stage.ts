@@ -60,7 +60,10 @@ export class MapStage {
       this.#dragged = 0;
     });
     scroller.addEventListener('click', (event) => {
-      if (this.#dragged < dragDistance) options.activate(idAt(event), false);
+      if (this.#dragged >= dragDistance) return;
+
+      this.goTo(idAt(event), true);
+      options.activate(idAt(event), false);
     });
   }
 
@@ -204,6 +207,7 @@ export class MapStage {
     event.preventDefault();
     event.stopPropagation();
     const id = idAt(event);
+    this.goTo(id, true);
     if (id) this.#options.menu(id, event.clientX, event.clientY);
   }
 

@@ -76,7 +76,7 @@ export class MapView {
 
     const themes = new MutationObserver(() => {
       this.#theme = readTheme();
-      this.drawSoon();
+      this.draw();
     });
     for (const node of [document.documentElement, document.body])
       themes.observe(node, { attributeFilter: ['style', 'class'] });
@@ -127,7 +127,10 @@ export class MapView {
   }
 
   #apply(state: MapState, services?: readonly MapService[]): void {
+    const hasFailure = () => this.#model.connections.some(({ result }) => result === 'fails');
     const isFirst = this.#model.connections.length === 0;
+    const wasSound = !hasFailure();
+
     this.#state = state;
     this.#model.openStack = state.openStack;
     if (services) this.#model.update(this.#incoming, services);
@@ -135,7 +138,7 @@ export class MapView {
     this.#bar.showState(state);
     this.draw();
     this.#showDetails();
-    if (isFirst) this.revealStart();
+    if (isFirst || (wasSound && hasFailure())) this.revealStart();
   }
 
   /** Scrolls to the selection, or else to the topmost broken arrow, or else to the stack that stays open. */
