@@ -133,7 +133,7 @@ async function readSmallMap(workbench, step) {
 
     await frame.locator('#map .box[data-name=shop_db]').click();
     await workbench.press('ArrowLeft', 'Enter');
-    await frame.locator('#details', { hasText: /share no network.*Put both on one network.*db:5432/s }).waitFor();
+    await frame.locator('#details', { hasText: /share no network.*shop_db is on shop_back.*db:5432/s }).waitFor();
     assert.deepEqual(await workbench.accessibility('body', frame), []);
     await shots('5');
 

@@ -69,7 +69,7 @@ function hostFolds(map: ConnectionMap, folds: Folds, say: Say): FoldedBox[] {
     const sound = hosts.filter((box) => arrowsOf(box).every(({ connections }) => connections.every(isOfFolded)));
     return [...groupBy(sound, neighboursOf)].flatMap(([neighbours, members]) => {
       const name = say('addresses');
-      return members.length > 1 ? { id: `${kind}s ${neighbours}`, kind, name, label: name, members } : [];
+      return members.length > 2 ? { id: `${kind}s ${neighbours}`, kind, name, label: name, members } : [];
     });
   });
 }

@@ -17,11 +17,13 @@ const partGap = 18;
 export const leastScale = 0.8;
 /** A map with more boxes always runs to the right, because its ranks would be too wide as rows. */
 const mostBoxesDown = 40;
+/** Up to this many boxes, all entrances share one column. A larger map puts its parts side by side. */
+const mostAlignedBoxes = 80;
 
 /** Lays out a map from left to right, or downwards if that shows more of it. */
 export function layOutMap(map: FoldedMap, room: Size, measure: Measure = estimateWidth): MapLayout {
-  const parts = connectedParts(map);
   const towards = (direction: Direction): MapLayout => {
+    const parts = connectedParts(map, direction === 'right' && map.boxes.length <= mostAlignedBoxes);
     const placed = parts.map((part) => placeMap(part, direction, measure));
     return { direction, ...packed(placed, room.width) };
   };
@@ -36,10 +38,11 @@ export function layOutMap(map: FoldedMap, room: Size, measure: Measure = estimat
 }
 
 /** Splits a map into parts that share no arrow and no stack. The part with the most arrows comes first. */
-function connectedParts({ boxes, arrows }: FoldedMap): FoldedMap[] {
+function connectedParts({ boxes, arrows }: FoldedMap, joinsEntrances: boolean): FoldedMap[] {
   const graph = new graphlib.Graph();
   for (const { id, stack } of boxes) graph.setEdge(id, stack === undefined ? id : `frame ${stack}`);
   for (const { from, to } of arrows) graph.setEdge(from, to);
+  for (const { id, kind } of boxes) if (joinsEntrances && kind === 'entrance') graph.setEdge('outside', id);
 
   const partOf = new Map(graphlib.alg.components(graph).flatMap((ids, part) => ids.map((id) => [id, part])));
   const arrowsOf = groupBy(arrows, ({ from }) => partOf.get(from));
@@ -68,7 +71,7 @@ function packed(parts: readonly Placement[], roomWidth: number): Placement & Siz
     moved.push(shifted(part, margin + x - bounds.x, margin + y - bounds.y));
     width = Math.max(width, x + bounds.width);
     height = Math.max(height, y + bounds.height);
-    x += bounds.width + partGap;
+    x += bounds.width + 2 * partGap;
   }
 
   return {

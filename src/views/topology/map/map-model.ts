@@ -115,7 +115,9 @@ export class MapModel {
 
     const matches = this.matches();
     const found = stacksOf(services.filter(({ id }) => matches?.has(id)));
-    const open = new Set([this.openStack ?? '', ...(found.length <= mostFoundStacks ? found : [])].map(stackID));
+    const open = new Set(
+      [this.openStack ?? '', ...(this.query.trouble || found.length <= mostFoundStacks ? found : [])].map(stackID),
+    );
 
     return (id) => this.#folds.get(id) ?? (isCrowded && !open.has(id));
   }

@@ -14,18 +14,16 @@ export function rankPlainly(map: FoldedMap, breadths: Breadths): RankedMap {
   const ranks = ranksOf(map);
   const boxes: RankedMap['boxes'][number][] = [];
   const arrows: RankedMap['arrows'][number][] = [];
-  /** The first free place in each rank. */
-  const ends = new Map<number, number>();
+  let bottom = 0;
 
   for (const members of groupBy(map.boxes, ({ stack }) => stack).values()) {
-    const own = members.map(({ id }) => ranks.get(id) ?? 0);
-    const isSpanned = (rank: number) => rank >= Math.min(...own, 2 * ranksPerColumn);
-    const top = Math.max(0, ...[...ends].map(([rank, end]) => (isSpanned(rank) ? end : 0)));
-    const start = top + breadths.frame[0] + breadths.frame[1];
+    const start = bottom + breadths.frame[0] + breadths.frame[1];
+    /** The first free place in each rank. */
+    const ends = new Map<number, number>();
 
     for (const box of members) {
       const rank = ranks.get(box.id) ?? 0;
-      const first = Math.max(start, ends.get(rank) ?? 0);
+      const first = ends.get(rank) ?? start;
       let end = first;
 
       for (const arrow of outgoing.get(box.id) ?? []) {
@@ -38,6 +36,8 @@ export function rankPlainly(map: FoldedMap, breadths: Breadths): RankedMap {
       end = Math.max(end, first + breadths.box(box) + gap);
       boxes.push({ box, rank, across: (first + end - gap) / 2 });
       ends.set(rank, end);
+      // No frame reaches the entrances' column.
+      if (box.kind !== 'entrance') bottom = Math.max(bottom, end);
     }
   }
 

@@ -4,12 +4,10 @@ import { shapes } from './pen';
 
 const round = (value: number): string => String(Math.round(value * 100) / 100);
 const escapes: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
+// biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern must match control characters
+const forbiddenInXml = /[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]/g;
 const escapeText = (text: string): string =>
-  // Remove the characters that XML forbids.
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern must match control characters
-  text
-    .replace(/[&<>"]/g, (sign) => escapes[sign]!)
-    .replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]/g, '');
+  text.replace(/[&<>"]/g, (sign) => escapes[sign]!).replace(forbiddenInXml, '');
 
 /** Draws the diagram as SVG, with the same strokes as on the screen. */
 export class SvgPen implements Pen {
