@@ -3,7 +3,7 @@ import '../../imitations/guests/install';
 import { say } from '../../formats/message';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
 import { readCluster } from '../../stack/snapshot/read-swarm';
-import { neighbourhood } from '../plan/neighbourhood';
+import { neighbourhood, networksNear } from '../plan/neighbourhood';
 import type { Services } from './testing/stacks';
 import { client, openSwarm, routedSite, stackOf, traefik, whoami } from './testing/stacks';
 import { compareAroundChange, inStack } from './try-all';
@@ -166,4 +166,18 @@ it('the copy of a large swarm keeps the services that a stack can touch, and all
     's_base',
   ]);
   expect(keptFor({ app: shared(whoami({ deploy: { replicas: 950 } })) })).toHaveLength(cluster.services.length);
+});
+
+it("a copy leaves out the other stacks' networks, unless a new network needs a subnet", async () => {
+  const { trial, deploy } = await openSwarm();
+  await deploy({ web: whoami() });
+  await deploy({ web: whoami() }, 'far');
+  const cluster = await readCluster(trial.client);
+  const own = cluster.services!.filter(({ Spec }) => Spec.Name === 's_web');
+  const keptFor = (web: Services[string]) =>
+    networksNear(cluster, own, [{ stack: 's', ...stackOf({ web }) }])!.map(({ Name }) => Name);
+
+  expect(keptFor(whoami())).toEqual(expect.arrayContaining(['ingress', 's_default']));
+  expect(keptFor(whoami())).not.toContain('far_default');
+  expect(keptFor(whoami({ networks: ['back'] }))).toContain('far_default');
 });

@@ -235,9 +235,11 @@ function withoutOwner(copy: CopyView, task: RunningTask, host: string): Outcome 
 function unresolved(copy: CopyView, task: RunningTask, host: string, owners: readonly Service[]): Outcome {
   const running = owners.find(({ Spec }) => copy.tasksOf(Spec.Name).length > 0);
   if (!running) return stopped(owners[0]!);
-  const [trouble] = traceConnection(task.engine, task.container, host, 0).troubles ?? [];
+  const { outcome, troubles: [trouble] = [] } = traceConnection(task.engine, task.container, host, 0);
   if (trouble) return failsBy(trouble);
   const { Spec, PreviousSpec } = running;
+  // The name may resolve to a former virtual IP, which the nodes still serve (DISC-53).
+  if (outcome !== 'unresolved') return unknownSetup(Spec.Name);
   if (!PreviousSpec || hasAlias(PreviousSpec, host) || !hasAlias(Spec, host)) return unknownSetup(Spec.Name);
   return staleAlias(
     Spec.Name,

@@ -8,6 +8,7 @@ import type { ClusterView } from '../../stack/checks';
 import type { ComposeConfig, ComposeService } from '../../stack/compose/types';
 import { scopedName, stackLabel } from '../../stack/convert/namespace';
 import { joinedNetworks, networkName } from '../../stack/convert/objects';
+import type { NamedStack } from '../../stack/project/together';
 import { Relations } from '../connections/relations';
 import { isFileProxy } from '../connections/roles';
 import type { MountedFiles } from '../copy/mounted-files';
@@ -52,6 +53,36 @@ export function neighbourhood(
   const demand = wanted.reduce((sum, { deploy }) => sum + 1 + 2 * Number(deploy?.replicas ?? nodes.length), 0);
   const crowded = [...networks].filter((id) => freeAddresses(cluster, id) < demand);
   return servicesNear(cluster, isOwn, crowded, future);
+}
+
+/**
+ * Drops the overlay networks that only services outside the copy use. If a stack creates a network, all networks stay,
+ * because their subnets decide which subnet is free.
+ */
+export function networksNear(
+  { networks, services = [] }: ClusterView,
+  copied: readonly Service[],
+  stacks: readonly NamedStack[],
+): ClusterView['networks'] {
+  const joined = new Set(
+    stacks.flatMap(({ stack, loaded: { config } }) =>
+      joinedNetworks(config).map((key) => networkName(stack, key, config.networks[key])),
+    ),
+  );
+  const existing = new Set(networks?.map(({ Name }) => Name));
+  if ([...joined].some((name) => !existing.has(name))) return networks;
+
+  const targetsOf = (users: readonly Service[]) =>
+    new Set(
+      users
+        .flatMap((user) => [...attachmentsOf(user), ...(user.PreviousSpec?.TaskTemplate.Networks ?? [])])
+        .map(({ Target }) => Target),
+    );
+  const used = targetsOf(services);
+  const needed = targetsOf(copied);
+  return networks?.filter(
+    ({ Id, Name, Driver }) => Driver !== 'overlay' || joined.has(Name) || needed.has(Id) || !used.has(Id),
+  );
 }
 
 const hasFiles = ({ configs, secrets, volumes }: ComposeService): boolean =>

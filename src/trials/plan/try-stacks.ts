@@ -32,7 +32,7 @@ import type { Doubt } from './doubts';
 import { hiddenValueDoubts, spellingDoubts } from './doubts';
 import type { Guess } from './guesses';
 import { explainPortRace } from './moved-ports';
-import { neighbourhood } from './neighbourhood';
+import { neighbourhood, networksNear } from './neighbourhood';
 import type { Plan, PlanOptions } from './plan';
 import type { RequestedChange } from './services';
 
@@ -148,7 +148,8 @@ function nearStacks(
   const near = new Set(
     stacks.flatMap(({ loaded, stack }) => neighbourhood(cluster, loaded.config, stack, contents, files).services),
   );
-  return { ...cluster, services: cluster.services?.filter((service) => near.has(service)) };
+  const services = cluster.services?.filter((service) => near.has(service));
+  return { ...cluster, services, networks: networksNear(cluster, services ?? [], stacks) };
 }
 
 /**

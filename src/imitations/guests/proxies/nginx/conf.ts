@@ -105,7 +105,7 @@ function* tokens(text: string): Generator<Token> {
       yield { text: quoted.replace(/\\(["'\\nrt])/g, (_, sign: string) => signs[sign] ?? sign), line, quoted: true };
     else if (comment === undefined && (sign ?? word) !== undefined)
       yield { text: (sign ?? word)!, line, quoted: false };
-    line += all.split('\n').length - 1;
+    if (all.includes('\n')) line += all.split('\n').length - 1;
   }
 }
 

@@ -1,3 +1,4 @@
+import { compareNatural } from '../../../../formats/natural';
 import type { ImageDefinition } from '../../../../simulation/daemon/images/definition';
 import type { Program } from '../../../../simulation/unix';
 
@@ -30,7 +31,7 @@ export function apiRefusal(image: string, minApiVersion: string): string | undef
 }
 
 export const isReleaseFrom = (first: string, image: string): boolean =>
-  releaseOf(image).version.localeCompare(first, 'en', { numeric: true }) >= 0;
+  compareNatural(releaseOf(image).version, first) >= 0;
 
 /** Returns true from release 3.2.2 on, which skips a service that has both `traefik.docker.*` and `traefik.swarm.*`. */
 export const refusesMixedLabels = (image: string): boolean => isReleaseFrom('3.2.2', image);
