@@ -16,8 +16,21 @@ export default async function walk(site, step) {
     },
   );
 
+  await step("the website's map follows a broken connection that the terminal adds and removes", async () => {
+    const arrow = (status) => page.frameLocator('#topology').locator(`.arrow[data-status="${status}"]`).first();
+    await arrow('works').waitFor({ state: 'attached' });
+    assert.equal(await arrow('fails').count(), 0);
+
+    await site.type('docker service create -d --name lost -e URL=http://demo_go-demo:8080 nginx');
+    await arrow('fails').waitFor({ state: 'attached' });
+    await site.shot('broken');
+    await site.type('docker service rm lost');
+    await arrow('fails').waitFor({ state: 'detached' });
+  });
+
   await step('a "+2" button in the topology expands its group, and Show less collapses it', async () => {
     const topology = page.frameLocator('#topology');
+    await topology.locator('[data-view=nodes]').click();
     const more = topology.getByRole('button', { name: /^\+\d/ }).first();
     await more.click();
     await more.waitFor({ state: 'detached' });
