@@ -9,13 +9,13 @@ import { EngineClient } from '../src/client/engine-client';
 import { InProcessTransport } from '../src/client/in-process';
 import { TrialThread } from '../src/extension/thread/trials';
 import { nodeTimers } from '../src/simulation/engine/listeners/host-timers';
-import { connectionMap } from '../src/trials/map/connection-map';
 import { LiveConnections } from '../src/views/connections/live-connections';
 import { ClusterModel } from '../src/views/model/cluster-model';
 import { stackNameOf } from '../src/views/model/rows/stack-rows';
-import { foldMap } from '../src/views/topology/map/fold';
-import { layOutMap } from '../src/views/topology/map/layout';
 import { MapHost } from '../src/views/topology/map/map-host';
+import { MapModel } from '../src/views/topology/map/map-model';
+import { estimateWidth } from '../src/views/topology/map/sizes';
+import type { ShownConnection } from '../src/views/topology/protocol';
 import { Meter } from './host-meter';
 import type { Result } from './result';
 import { deployShops } from './shops';
@@ -31,14 +31,16 @@ async function sendMap(model: ClusterModel, live: LiveConnections) {
     throw new Error(`the shops' connections don't all work. ${note}`);
 
   const services = model.objects.services.values().map((own) => ({ name: own.Spec.Name, stack: stackNameOf(own) }));
+  const shown: ShownConnection[] = [];
   await new Promise<void>((done) => {
     const host = new MapHost((message) => {
       JSON.stringify(message);
+      if (message.kind === 'connections') shown.push(...message.connections);
       if (message.kind === 'map') done();
     });
     host.show({ connections, services });
   });
-  return { connections, services };
+  return { shown, services };
 }
 
 async function openMap(client: EngineClient, meter: Meter, round: number): Promise<number> {
@@ -57,9 +59,10 @@ async function openMap(client: EngineClient, meter: Meter, round: number): Promi
   await meter.watch(`map ${round}`, () => sent);
 
   // The webview does this work, so it can't stall the extension host.
-  const { connections, services } = await sent;
-  const folded = foldMap(connectionMap(connections, services), () => true, String);
-  layOutMap(folded, room);
+  const { shown, services } = await sent;
+  const page = new MapModel(String, estimateWidth);
+  page.update(shown, services);
+  page.arrange(room);
   const time = performance.now() - began;
 
   const { user, system } = process.cpuUsage(usage);

@@ -64,7 +64,7 @@ export default async function walk(workbench, step) {
   });
 
   await step('the notification after a removal names the connection that lost its server', async () => {
-    await workbench.runCommand('Swarmscope: Remove Service', 'shop_api');
+    await workbench.runCommand('Swarmscope: Remove Service…', 'shop_api');
     await workbench.dialog('shop_api', 'Remove');
     await workbench.notification('Broken connections: shop_web → api:80.');
     await workbench.shot('removed');
