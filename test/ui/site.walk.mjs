@@ -31,12 +31,15 @@ export default async function walk(site, step) {
   await step('a "+2" button in the topology expands its group, and Show less collapses it', async () => {
     const topology = page.frameLocator('#topology');
     await topology.locator('[data-view=nodes]').click();
+    // The groups fold only where they lack room.
+    await page.setViewportSize({ ...options.viewport, height: 560 });
     const more = topology.getByRole('button', { name: /^\+\d/ }).first();
     await more.click();
     await more.waitFor({ state: 'detached' });
     await site.shot('unfolded');
     await topology.getByRole('button', { name: 'Show less' }).click();
     await more.waitFor();
+    await page.setViewportSize(options.viewport);
   });
 
   await step("the DNS panel and the topology's trace report a blocked port and its fix", async () => {

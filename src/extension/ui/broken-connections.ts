@@ -1,11 +1,14 @@
 // Tells the user which connections a change has broken.
 import * as vscode from 'vscode';
-import { brokenByChangeText } from '../../views/connections/broken';
+import { brokenByChangeText, unsettledCode } from '../../views/connections/broken';
 import type { ConnectionsState } from '../../views/connections/live-connections';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { showError } from './errors';
 import { notify } from './notify';
+
+/** In wall milliseconds. */
+const settling = { timeout: 15_000, interval: 200 };
 
 /** The connections before the change that is being sent, until its progress takes over the report. */
 const unreported = new WeakMap<App, ConnectionsState>();
@@ -39,7 +42,7 @@ export function takeConnectionsBefore(app: App): ConnectionsState {
 
 /** Waits for a trial, and returns the sentences about a change's broken connections, or '' if it has none. */
 export async function brokenSince(app: App, before: ConnectionsState, ids: readonly string[]): Promise<string> {
-  const after = await app.connections.whenCurrent();
+  const after = await settledConnections(app);
   if (app.model.clock?.present || after.status === 'unknown') return '';
   if (after.status === 'failed') return after.note;
 
@@ -49,8 +52,18 @@ export async function brokenSince(app: App, before: ConnectionsState, ids: reado
     before: before.status === 'current' || before.status === 'outdated' ? before.tried : undefined,
     after: after.tried,
     changed: new Set(services.filter(({ ID }) => changedIDs.has(ID)).map(({ Spec }) => Spec.Name)),
-    existing: new Set(services.map(({ Spec }) => Spec.Name)),
   });
+}
+
+/** Returns the current results. If a failure waits for its services to settle, this waits a little for its decision. */
+async function settledConnections({ connections }: App): Promise<ConnectionsState> {
+  await connections.whenCurrent();
+
+  const end = Date.now() + settling.timeout;
+  while (connections.state.tried.some(({ code }) => code === unsettledCode) && Date.now() < end) {
+    await new Promise((done) => setTimeout(done, settling.interval));
+  }
+  return connections.state;
 }
 
 export async function warnOfConnections(text: string, undo?: () => Promise<unknown>): Promise<void> {

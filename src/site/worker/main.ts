@@ -157,6 +157,7 @@ class Site {
         this.#terminals.command(message.node, message.text, message.enter);
         break;
       case 'try':
+        if (message.what !== 'list') this.#views.showNodes();
         this.#type(demoCommand(message.what, this.#context.model.objects));
         break;
       case 'share':

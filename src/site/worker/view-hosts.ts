@@ -5,7 +5,7 @@ import { TimelineHost } from '../../views/timeline/host';
 import type { FromPage as FromTimeline } from '../../views/timeline/protocol';
 import { readFromPage as readFromTimeline } from '../../views/timeline/protocol';
 import { dropCommands, emptyStateOf, TopologyHost } from '../../views/topology/host';
-import type { FromPage as FromTopology } from '../../views/topology/protocol';
+import type { FromPage as FromTopology, ToPage as ToTopology } from '../../views/topology/protocol';
 import { readFromPage as readFromTopology } from '../../views/topology/protocol';
 import type { ViewContext } from '../../views/view-context';
 import type { FramePort, ViewName } from '../protocol';
@@ -27,6 +27,7 @@ export class ViewHosts {
   readonly #options: ViewHostsOptions;
   readonly dns: DnsHost;
   #dnsPort: FramePort | undefined;
+  #topologyPort: FramePort | undefined;
   #topology: TopologyHost | undefined;
   #timeline: TimelineHost | undefined;
 
@@ -41,6 +42,11 @@ export class ViewHosts {
   changed(path?: string): void {
     this.dns.changed(path);
     this.#timeline?.refreshSoon();
+  }
+
+  /** Switches the topology to its nodes, because the map doesn't show tasks. */
+  showNodes(): void {
+    this.#topologyPort?.postMessage({ kind: 'view', view: 'nodes' } satisfies ToTopology);
   }
 
   /** Connects a view's iframe to its host. */
@@ -96,6 +102,7 @@ export class ViewHosts {
   }
 
   #openTopology(port: FramePort): TopologyHost {
+    this.#topologyPort = port;
     this.#topology?.dispose();
     this.#topology = new TopologyHost(this.#options.shown, {
       visible: true,

@@ -10,6 +10,9 @@ import { escapeMarkdown } from '../model/markdown';
 /** The most connections that one text names. The map shows all of them. */
 const maxNamed = 4;
 
+/** The code of a failure that doesn't count yet, because a service on its way still starts or updates. */
+export const unsettledCode = 'unsettled';
+
 export const isBroken = ({ result }: TriedConnection): boolean => result === 'fails';
 
 /** Returns the names of a connection's client, proxy and servers. */
@@ -64,13 +67,10 @@ export interface ChangedConnections {
   readonly after: readonly TriedConnection[];
   /** The names of the services that the change created or updated. */
   readonly changed: ReadonlySet<string>;
-  /** The names of all services after the change. */
-  readonly existing: ReadonlySet<string>;
 }
 
 /** Names the connections that a change broke, and those of its services that stay broken. */
-export function brokenByChangeText(change: ChangedConnections): string {
-  const { before, after, changed } = change;
+export function brokenByChangeText({ before, after, changed }: ChangedConnections): string {
   const failing = after.filter(isBroken);
   const own = failing.filter((connection) => servicesOn(connection).some((name) => changed.has(name)));
   const named = (connections: readonly TriedConnection[]) => namedList(connections.map(shortTitle));
@@ -78,7 +78,7 @@ export function brokenByChangeText(change: ChangedConnections): string {
 
   const known = new Set(before.filter(isBroken).map(connectionKey));
   const isKnown = (connection: TriedConnection) => known.has(connectionKey(connection));
-  const broken = [...failing.filter((connection) => !isKnown(connection)), ...withRemovedServers(change)];
+  const broken = failing.filter((connection) => !isKnown(connection));
   const still = own.filter(isKnown);
 
   const sentences = [
@@ -86,19 +86,6 @@ export function brokenByChangeText(change: ChangedConnections): string {
     still.length > 0 && t('Already broken before this change: {0}.', named(still)),
   ];
   return sentences.filter(Boolean).join(' ');
-}
-
-/** Returns the connections that worked until their servers were removed. A later trial only sees an unknown name. */
-function withRemovedServers({ before = [], after, changed, existing }: ChangedConnections): TriedConnection[] {
-  const results = new Map(after.map((connection) => [connectionKey(connection), connection]));
-
-  return before.filter((connection) => {
-    const { result, service, leadsTo = [] } = connection;
-    if (result !== 'works' || leadsTo.length === 0 || leadsTo.some((name) => existing.has(name))) return false;
-
-    const now = results.get(connectionKey(connection));
-    return now ? !now.leadsTo?.length : existing.has(service) && !changed.has(service);
-  });
 }
 
 function shortTitle(connection: TriedConnection): string {

@@ -191,13 +191,46 @@ it('a failed trial drops the old results and says why', async () => {
   expect(await pass()).toEqual(withDb('fails'));
 });
 
+it.each(['postgres://db:5432/shop', 'db'])('%s stays broken from the removal of db to its return', async (DB_HOST) => {
+  const { deploy } = await openLiveSwarm();
+  const alone = { web: client({ DB_HOST }) };
+  const whole = { ...alone, db: postgres() };
+  expect(Object.values(await deploy(alone))).not.toContain('fails');
+  await deploy(whole);
+
+  expect(await deploy(alone)).toEqual({ 's_web db': 'fails' });
+  expect(await deploy({ ...alone, other: whoami() })).toEqual({ 's_web db': 'fails' });
+  expect(await deploy(whole)).toEqual({ 's_web db': 'works' });
+  expect(await deploy({ web: client({}) })).toEqual({});
+});
+
+it("a name that a service may never use doesn't fail after its server's removal", async () => {
+  const { deploy } = await openLiveSwarm();
+  const web = client({ VITE_API_URL: 'http://api' });
+  expect(await deploy({ web, api: whoami() })).toEqual({ 's_web api': 'works' });
+  expect(Object.values(await deploy({ web }))).not.toContain('fails');
+});
+
+it.each(['web', 'db'] as const)('a fault that cuts off one replica of %s breaks the connection', async (name) => {
+  const { deploy, pass, client } = await openLiveSwarm();
+  const together = { ...sound, db: { ...sound.db, ...on('swarm-1') } };
+  await deploy({ ...together, [name]: { ...together[name], deploy: { mode: 'global' } } });
+
+  await client.lab.addFault({ kind: 'registry down' });
+  for (const node of ['swarm-2', 'swarm-3']) {
+    const { id } = await client.lab.addFault({ kind: 'cut', node, plane: 'data' });
+    expect(await pass()).toMatchObject({ 's_web db': 'fails' });
+    await client.lab.removeFault(id);
+    expect(await pass()).toEqual(withDb('works'));
+  }
+});
+
 it('the text after a change names the connections that it broke, also by removing their server', async () => {
   const { deploy, connections } = await openLiveSwarm();
   const textAfter = async (services: Partial<typeof sound>, ...changed: string[]) => {
     const before = connections.state.tried;
     await deploy(services);
-    const existing = new Set(Object.keys(services).map((name) => `s_${name}`));
-    return brokenByChangeText({ before, after: connections.state.tried, changed: new Set(changed), existing });
+    return brokenByChangeText({ before, after: connections.state.tried, changed: new Set(changed) });
   };
 
   expect(await textAfter(sound, 's_web')).toBe('');

@@ -1,4 +1,4 @@
-import type { LabFault, Service } from '../../api';
+import type { LabFault } from '../../api';
 import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
 import { withTimeout } from '../../diagnosis/requests';
@@ -12,6 +12,8 @@ import { t } from '../model/l10n';
 import type { TimeTravel } from '../timeline/time-travel';
 import { isBroken, servicesOn } from './broken';
 import type { RunTrial } from './live-trial';
+import type { TriedSwarm } from './removed-servers';
+import { withRemovedServers } from './removed-servers';
 import { SwarmFacts } from './swarm-facts';
 import { TrialInputReader } from './trial-input';
 
@@ -33,13 +35,11 @@ export interface LiveConnectionsOptions {
   readonly runTrial: RunTrial;
 }
 
-interface Results {
-  readonly tried: readonly TriedConnection[];
+interface Results extends TriedSwarm {
   readonly failure?: string | undefined;
-  /** The revision, the moment, the services and the wall time at the start of the trial. */
+  /** The revision, the moment and the wall time at the start of the trial. */
   readonly revision: number;
   readonly moment: string | undefined;
-  readonly services: ReadonlyMap<string, Service>;
   readonly began: number;
 }
 
@@ -77,6 +77,8 @@ export class LiveConnections {
   #reader: TrialInputReader;
   #state: ConnectionsState = { status: 'unknown', tried: noConnections, note: '' };
   #results: Results | undefined;
+  /** The last results of the present, which outlast a visit to the past. */
+  #present: Results | undefined;
   /** Counts the changes that need a new trial. */
   #revision = 0;
   #moment: string | undefined;
@@ -160,6 +162,7 @@ export class LiveConnections {
     this.#running?.abort();
     this.#running = undefined;
     this.#results = undefined;
+    this.#present = undefined;
     this.#followUps = [];
     this.#faults = '';
     this.#restsUntil = 0;
@@ -270,8 +273,7 @@ export class LiveConnections {
 
     // A change may have caused the failure, as leaving a moment cancels its requests. The next trial decides.
     const isOvertaken = basis.revision !== this.#revision || basis.moment !== this.#options.travel?.moment;
-    if (outcome.failure === undefined || !isOvertaken || this.#waiting.size > 0)
-      this.#results = { ...basis, ...outcome };
+    if (outcome.failure === undefined || !isOvertaken || this.#waiting.size > 0) this.#store({ ...basis, ...outcome });
 
     // A swarm that changes all the time gets at most half of a core.
     this.#restsUntil = Date.now() + (Date.now() - basis.began);
@@ -279,7 +281,15 @@ export class LiveConnections {
     this.#stepIn(0);
   }
 
-  async #tryAll(signal: AbortSignal): Promise<Pick<Results, 'tried' | 'failure'>> {
+  #store(results: Results): void {
+    this.#results = results;
+    if (results.moment !== undefined || results.failure !== undefined) return;
+
+    if (this.#present) this.#results = { ...results, tried: withRemovedServers(this.#present, results) };
+    this.#present = this.#results;
+  }
+
+  async #tryAll(signal: AbortSignal): Promise<Pick<Results, 'tried' | 'surelyUsed' | 'failure'>> {
     const { services } = this.#facts;
     if (services.length === 0) return { tried: noConnections };
 
@@ -289,8 +299,8 @@ export class LiveConnections {
     signal.throwIfAborted();
     this.#faults = faultsMark(input.faults);
 
-    const { tried, failure } = await this.#options.runTrial({ ...input, knownFailures, signal });
-    return { tried, failure: failure && t('Not checked: {0}', formatMessage(failure, t)) };
+    const { failure, ...results } = await this.#options.runTrial({ ...input, knownFailures, signal });
+    return { ...results, failure: failure && t('Not checked: {0}', formatMessage(failure, t)) };
   }
 
   #publish(): void {

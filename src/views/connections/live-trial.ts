@@ -4,13 +4,14 @@ import type { Service } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
+import { connectionsInSpec } from '../../trials/connections/collect';
 import type { TriedConnection } from '../../trials/connections/connection';
 import { connectionKey } from '../../trials/connections/connection';
 import { OriginalSwarm } from '../../trials/connections/original';
 import { notChecked } from '../../trials/connections/outcomes';
 import { connectionsIn } from '../../trials/doctor/examine';
 import type { Connections } from '../../trials/doctor/report';
-import { servicesOn } from './broken';
+import { servicesOn, unsettledCode } from './broken';
 import type { SwarmLists, TrialInput } from './trial-input';
 
 export interface LiveTrial extends TrialInput {
@@ -19,9 +20,14 @@ export interface LiveTrial extends TrialInput {
   readonly signal: AbortSignal;
 }
 
-export type RunTrial = (trial: LiveTrial) => Promise<Connections>;
+export interface LiveResults extends Connections {
+  /** The keys of the connections in specs that their services surely use. */
+  readonly surelyUsed: ReadonlySet<string>;
+}
 
-export async function tryLiveConnections(trial: LiveTrial, host: HostTimers): Promise<Connections> {
+export type RunTrial = (trial: LiveTrial) => Promise<LiveResults>;
+
+export async function tryLiveConnections(trial: LiveTrial, host: HostTimers): Promise<LiveResults> {
   const { state, ...cluster } = await receiveLists(trial);
   const isExact = state.length > 0;
   const result = await connectionsIn({ cluster, host, signal: trial.signal, state: isExact ? state : undefined });
@@ -42,14 +48,17 @@ export async function tryLiveConnections(trial: LiveTrial, host: HostTimers): Pr
     if (waiting === undefined || knownFailures.has(connectionKey(connection))) return connection;
     if (specsShareNoNetwork(swarm, services.get(connection.service), connection)) return connection;
 
-    return withdrawn(connection, say('The service {0} is still starting or updating.', waiting));
+    return withdrawn(connection, say('The service {0} is still starting or updating.', waiting), unsettledCode);
   };
 
   const tried = result.tried.map((connection) => {
     if (connection.result === 'works') return confirmSuccess(connection);
     return connection.result === 'fails' ? confirmFailure(connection) : connection;
   });
-  return { ...result, tried };
+
+  const declared = swarm.services.flatMap((service) => connectionsInSpec(service, swarm.names));
+  const surelyUsed = new Set(declared.filter(({ detail }) => !detail?.isDoubtful).map(connectionKey));
+  return { ...result, tried, surelyUsed };
 }
 
 async function receiveLists({ nextPart }: TrialInput): Promise<SwarmLists> {
@@ -71,6 +80,6 @@ function specsShareNoNetwork({ names }: OriginalSwarm, client: Service | undefin
   return code === 'no-shared-network' && client !== undefined && names.near(client, host).length === 0;
 }
 
-function withdrawn(connection: TriedConnection, reason: Message): TriedConnection {
-  return { ...connection, ...notChecked(reason), fix: undefined, isPartial: undefined };
+function withdrawn(connection: TriedConnection, reason: Message, code?: string): TriedConnection {
+  return { ...connection, ...notChecked(reason, code), fix: undefined, isPartial: undefined };
 }
