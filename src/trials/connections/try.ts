@@ -5,6 +5,7 @@ import type { Declared } from './collect';
 import type { Outcome } from './connection';
 import type { CopyView, RunningTask } from './copy-view';
 import { maybeUnused, noTaskOutcome, notChecked, unknownSetup } from './outcomes';
+import { confirmReplicaPaths } from './replica-paths';
 import { outcomeOfTrace, tryName } from './try-name';
 import { tryRoute, tryUpstream } from './try-route';
 
@@ -13,7 +14,7 @@ export function tryConnection(copy: CopyView, connection: Declared): Outcome {
   const [task] = copy.tasksOf(service);
   if (!task) return noTaskOutcome(service);
 
-  const outcome = tryFrom(copy, task, connection);
+  const outcome = confirmReplicaPaths(copy, connection, tryFrom(copy, task, connection));
   if (!detail?.isDoubtful || outcome.result !== 'fails') return outcome;
 
   return { ...outcome, ...maybeUnused(service, host), fix: undefined };
