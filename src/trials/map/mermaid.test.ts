@@ -36,6 +36,7 @@ it.each([
   ['shop_go-demo.local:80', 'shop_go-demo.local:80'],
   ['www.example.com', 'www#46;example.com'],
   ['中😀', '中#128512;'],
+  ['ﬂ°lt¶ß', 'ﬂ#32;#176;lt#182;#32;ß'],
   ['_a_', '#95;a#95;'],
   ['fa:fa-car', 'fa#58;fa-car'],
   ['direction TB', 'direction#32;TB'],

@@ -90,7 +90,11 @@ function arrowText({ label, status, change }: Arrow): string {
  */
 const syntax = /[^\p{L}\d._:-]|(?<![a-z\d])[._-]|[._-](?![a-z\d])|(?<=www)\.|:(?!\d+$)/giu;
 
+/** Mermaid uses these characters to mark its own escapes, and decodes them again in the finished picture. */
+const placeholders = /\uFB02(?=°)|¶(?=ß)/g;
+
 function escaped(name: string): string {
   const short = name.length > maxNameLength ? `${name.slice(0, maxNameLength)}…` : name;
-  return oneLine(short || ' ').replace(syntax, (character) => `#${character.codePointAt(0)};`);
+  const text = oneLine(short || ' ').replace(placeholders, '$& ');
+  return text.replace(syntax, (character) => `#${character.codePointAt(0)};`);
 }
