@@ -103,17 +103,18 @@ async function previewFile(workbench, step, picture) {
     const edit = steps.find(({ file }) => file);
     applyEdit(workbench.folder, edit);
     await workbench.runCommand(named('View: Close All Editors'));
+    await workbench.runCommand(named('View: Toggle Panel Visibility'));
     await workbench.openFile(edit.file);
     await workbench.page.locator(`.editor-actions [aria-label^="${named('Preview Connections')}"]`).click();
-    await workbench.webview(arrow('works', 'notes_cache'));
+    await workbench.webview(arrow('works', 'cache'));
 
     await workbench.goTo(7, '    networks: [front,'.length);
     await workbench.press('Shift+End', 'Shift+ArrowLeft', 'Delete');
-    await workbench.webview(arrow('fails', 'notes_cache'));
+    await workbench.webview(arrow('fails', 'cache'));
     await workbench.editor.locator('.squiggly-error, .squiggly-warning').waitFor();
     await picture('preview');
 
     await workbench.press('Mod+Z');
-    await workbench.webview(arrow('works', 'notes_cache'));
+    await workbench.webview(arrow('works', 'cache'));
   });
 }

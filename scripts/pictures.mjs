@@ -1,0 +1,153 @@
+// Takes all pictures of the README and the manual in the real workbench, and writes them to docs/pictures.
+//   npm run package && node scripts/pictures.mjs [tutorials | repository]
+// It needs pngquant, which reduces the colours, because the pictures are part of the extension's package.
+import { execFileSync, spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { exitOnSignals, installHost } from '../test/host/host.mjs';
+import { applyEdit, tutorialSteps } from '../test/tutorial-steps.mjs';
+import { runWalk } from '../test/ui/run-walk.mjs';
+import followTutorial, { arrow, options } from '../test/ui/tutorial.walk.mjs';
+import { root } from './lib.mjs';
+
+const target = path.join(root, 'docs/pictures');
+const maxKilobytes = 450;
+
+const editors = '.part.editor';
+const lastGroup = '.editor-group-container >> nth=-1';
+
+/** The part of the window that each picture shows. `width` and `height` cut off its empty rest. */
+const crops = {
+  example: { part: '.monaco-workbench' },
+  trees: { part: '.part.sidebar' },
+  'map-arrow': { part: lastGroup },
+  dns: { part: lastGroup },
+  terminal: { part: '.part.panel' },
+  preview: { part: editors },
+  snippets: { part: editors },
+  palette: { part: '.quick-input-widget' },
+  repository: { part: editors },
+  plan: { part: lastGroup },
+  map: { part: editors },
+  doctor: { part: lastGroup },
+};
+
+async function takePicture(workbench, name) {
+  const { page } = workbench;
+  const { part, ...size } = crops[name];
+
+  // Hovers and animations need a moment to end.
+  await page.mouse.move(0, 0);
+  await page.waitForTimeout(1_500);
+
+  const clip = { ...(await page.locator(part).boundingBox()), ...size };
+  const input = await page.screenshot({ clip, style: '.notifications-toasts { display: none !important }' });
+  const reduced = execFileSync('pngquant', ['--nofs', '--strip', '--speed', '1', '128', '-'], { input });
+  fs.writeFileSync(path.join(target, `${name}.png`), reduced);
+  await workbench.shot(name);
+}
+
+async function openAlone(workbench, file) {
+  await workbench.saveAll();
+  await workbench.runCommand('View: Close All Editors');
+  await workbench.openFile(file);
+}
+
+async function tutorials(workbench, step) {
+  await followTutorial(workbench, step, (name) => takePicture(workbench, name));
+
+  await step('the snippets', async () => {
+    await openAlone(workbench, 'notes-stack.yml');
+    await workbench.goTo(3);
+    await workbench.press('End', 'Enter');
+    await workbench.page.keyboard.type('swarm-', { delay: 50 });
+    await workbench.suggested('swarm-use-secret');
+    await takePicture(workbench, 'snippets');
+    await workbench.press('Escape');
+  });
+
+  await step('the palette', async () => {
+    await workbench.press('F1');
+    await workbench.quickInput.fill('>Swarmscope service');
+    await workbench.quickRow(/Create Service/).waitFor();
+    await takePicture(workbench, 'palette');
+    await workbench.press('Escape');
+  });
+
+  await step("the second tutorial's files at its first plan", async () => {
+    const steps = tutorialSteps('repository');
+    const firstPlan = steps.findIndex(({ command }) => command?.startsWith('swarmscope plan'));
+    for (const edit of steps.slice(0, firstPlan).filter(({ file }) => file)) applyEdit(workbench.folder, edit);
+
+    await openAlone(workbench, 'shop/stack.yml');
+    fs.rmSync(path.join(workbench.folder, 'notes-stack.yml'));
+    await workbench.runCommand('View: Toggle Primary Side Bar Visibility');
+    await workbench.runCommand('Swarmscope: Preview Connections');
+    await workbench.webview(arrow('fails', 'traefik'));
+    await takePicture(workbench, 'repository');
+  });
+}
+
+async function repository(workbench, step) {
+  await step('the plan of a change that breaks a connection', async () => {
+    await workbench.openContainer('Swarmscope');
+    await workbench.welcomeButton('Services', 'Run All Stacks');
+    await (await workbench.webview('#stack-list li')).locator('button.primary').click();
+    await workbench.notification('All stacks are deployed');
+
+    applyEdit(workbench.folder, { file: 'shop/stack.yml', before: '[edge, default]', after: '[edge]' });
+    await openAlone(workbench, 'shop/stack.yml');
+    await workbench.runCommand('Swarmscope: Plan Stack');
+    await workbench.pick('Swarm for plans', /The current swarm/);
+    await workbench.webview('figure svg');
+    await takePicture(workbench, 'plan');
+  });
+
+  await step('the map after that change', async () => {
+    await openAlone(workbench, 'shop/stack.yml');
+    await workbench.runCommand('Swarmscope: Deploy Stack');
+    await workbench.notification(/stack shop is deployed/);
+    await workbench.runCommand('View: Close All Editors');
+    await workbench.runCommand('View: Toggle Primary Side Bar Visibility');
+    await workbench.runCommand('Swarmscope: Show Topology');
+    await workbench.page.setViewportSize({ width: 1200, height: 600 });
+    await workbench.webview(arrow('fails', 'cache'));
+    await takePicture(workbench, 'map');
+  });
+
+  await step('its diagnosis', async () => {
+    await workbench.runCommand('View: Close All Editors');
+    await workbench.page.setViewportSize({ width: 900, height: 600 });
+    await workbench.runCommand('Swarmscope: Diagnose This Swarm');
+    await workbench.webview('#report >> text=share no network');
+    await takePicture(workbench, 'doctor');
+  });
+}
+
+if (spawnSync('pngquant', ['--version']).error) {
+  console.error('This script needs pngquant. On Debian, run: apt-get install pngquant');
+  process.exit(1);
+}
+
+exitOnSignals();
+installHost();
+
+const emptyFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'pictures-'));
+const settings = { 'window.commandCenter': false, 'window.title': 'Swarmscope', 'breadcrumbs.enabled': false };
+const series = [
+  { walk: tutorials, folder: emptyFolder, settings },
+  { walk: repository, folder: path.join(root, 'examples/repository'), settings: { ...settings, 'swarmscope.speed': 10 } },
+];
+
+let failures = 0;
+for (const { walk, ...own } of series.filter(({ walk }) => walk.name.includes(process.argv[2] ?? ''))) {
+  const { failed } = await runWalk({ name: `pictures-${walk.name}`, default: walk, options: { ...options, ...own } });
+  failures += failed;
+}
+fs.rmdirSync(emptyFolder);
+
+const sizes = fs.readdirSync(target).map((file) => fs.statSync(path.join(target, file)).size);
+const kilobytes = Math.ceil(sizes.reduce((sum, size) => sum + size, 0) / 1_000);
+console.log(`docs/pictures has ${sizes.length} pictures with ${kilobytes} KB. The limit is ${maxKilobytes} KB.`);
+process.exit(failures > 0 || kilobytes > maxKilobytes ? 1 : 0);
