@@ -91,7 +91,7 @@ function arrowText({ label, status, change }: Arrow): string {
 const syntax = /[^\p{L}\d._:-]|(?<![a-z\d])[._-]|[._-](?![a-z\d])|(?<=www)\.|:(?!\d+$)/giu;
 
 /** Mermaid uses these characters to mark its own escapes, and decodes them again in the finished picture. */
-const placeholders = /\uFB02(?=°)|¶(?=ß)/g;
+const placeholders = /\uFB02(?=\u00B0)|\u00B6(?=\u00DF)/g;
 
 function escaped(name: string): string {
   const short = name.length > maxNameLength ? `${name.slice(0, maxNameLength)}…` : name;
