@@ -17,35 +17,53 @@ const maxKilobytes = 450;
 const editors = '.part.editor';
 const lastGroup = '.editor-group-container >> nth=-1';
 
-/** The part of the window that each picture shows. `width` and `height` cut off its empty rest. */
-const crops = {
+/**
+ * The part of the window that each picture shows. `window` is the window's size for that picture, `wider` and `higher`
+ * drag the part's edge by so many pixels, and `cut` leaves out its empty rest.
+ */
+const frames = {
   example: { part: '.monaco-workbench' },
-  trees: { part: '.part.sidebar' },
-  'map-arrow': { part: lastGroup },
-  dns: { part: lastGroup },
-  terminal: { part: '.part.panel' },
-  preview: { part: editors },
-  snippets: { part: editors },
+  trees: { part: '.part.sidebar', wider: 330, window: { height: 580 } },
+  'map-arrow': { part: lastGroup, window: { width: 1500, height: 900 } },
+  dns: { part: '.part.panel', higher: 60 },
+  terminal: { part: '.part.panel', window: { width: 1500 } },
+  preview: { part: editors, window: { height: 560 } },
+  snippets: { part: editors, cut: { width: 760, height: 390 } },
   palette: { part: '.quick-input-widget' },
-  repository: { part: editors },
-  plan: { part: lastGroup },
-  map: { part: editors },
-  doctor: { part: lastGroup },
+  repository: { part: editors, window: { height: 640 } },
+  plan: { part: lastGroup, window: { width: 1900 }, cut: { height: 660 } },
+  map: { part: editors, window: { width: 1200, height: 560 } },
+  doctor: { part: lastGroup, window: { width: 900 }, cut: { height: 392 } },
 };
 
-async function takePicture(workbench, name) {
-  const { page } = workbench;
-  const { part, ...size } = crops[name];
+/** Moves a part's right edge to the right, or its top edge up. */
+async function dragEdge(page, part, right, up) {
+  if (!right && !up) return;
 
-  // Hovers and animations need a moment to end.
+  const { x, y, width, height } = await page.locator(part).boundingBox();
+  const grip = right ? { x: x + width + 2, y: y + height / 2 } : { x: x + width / 2, y: y - 2 };
+  await page.mouse.move(grip.x, grip.y);
+  await page.mouse.down();
+  await page.mouse.move(grip.x + right, grip.y - up);
+  await page.mouse.up();
+}
+
+async function takePicture({ page }, name) {
+  const { part, window, wider = 0, higher = 0, cut } = frames[name];
+  await dragEdge(page, part, wider, higher);
+  await page.setViewportSize({ ...options.viewport, ...window });
+
+  // Hovers, animations and the new layout need a moment.
   await page.mouse.move(0, 0);
-  await page.waitForTimeout(1_500);
+  await page.waitForTimeout(3_000);
 
-  const clip = { ...(await page.locator(part).boundingBox()), ...size };
+  const clip = { ...(await page.locator(part).boundingBox()), ...cut };
   const input = await page.screenshot({ clip, style: '.notifications-toasts { display: none !important }' });
-  const reduced = execFileSync('pngquant', ['--nofs', '--strip', '--speed', '1', '128', '-'], { input });
+  const reduced = execFileSync('pngquant', ['--nofs', '--strip', '128', '-'], { input });
   fs.writeFileSync(path.join(target, `${name}.png`), reduced);
-  await workbench.shot(name);
+
+  await dragEdge(page, part, -wider, -higher);
+  await page.setViewportSize(options.viewport);
 }
 
 async function openAlone(workbench, file) {
@@ -107,18 +125,16 @@ async function repository(workbench, step) {
   await step('the map after that change', async () => {
     await openAlone(workbench, 'shop/stack.yml');
     await workbench.runCommand('Swarmscope: Deploy Stack');
-    await workbench.notification(/stack shop is deployed/);
+    await workbench.notification('Broken connections');
     await workbench.runCommand('View: Close All Editors');
     await workbench.runCommand('View: Toggle Primary Side Bar Visibility');
     await workbench.runCommand('Swarmscope: Show Topology');
-    await workbench.page.setViewportSize({ width: 1200, height: 600 });
     await workbench.webview(arrow('fails', 'cache'));
     await takePicture(workbench, 'map');
   });
 
   await step('its diagnosis', async () => {
     await workbench.runCommand('View: Close All Editors');
-    await workbench.page.setViewportSize({ width: 900, height: 600 });
     await workbench.runCommand('Swarmscope: Diagnose This Swarm');
     await workbench.webview('#report >> text=share no network');
     await takePicture(workbench, 'doctor');
@@ -133,11 +149,18 @@ if (spawnSync('pngquant', ['--version']).error) {
 exitOnSignals();
 installHost();
 
+// The workbench counts as ready when its Explorer shows a file.
 const emptyFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'pictures-'));
+fs.writeFileSync(path.join(emptyFolder, '.keep'), '');
+
 const settings = { 'window.commandCenter': false, 'window.title': 'Swarmscope', 'breadcrumbs.enabled': false };
 const series = [
   { walk: tutorials, folder: emptyFolder, settings },
-  { walk: repository, folder: path.join(root, 'examples/repository'), settings: { ...settings, 'swarmscope.speed': 10 } },
+  {
+    walk: repository,
+    folder: path.join(root, 'examples/repository'),
+    settings: { ...settings, 'swarmscope.speed': 10 },
+  },
 ];
 
 let failures = 0;
@@ -145,7 +168,7 @@ for (const { walk, ...own } of series.filter(({ walk }) => walk.name.includes(pr
   const { failed } = await runWalk({ name: `pictures-${walk.name}`, default: walk, options: { ...options, ...own } });
   failures += failed;
 }
-fs.rmdirSync(emptyFolder);
+fs.rmSync(emptyFolder, { recursive: true });
 
 const sizes = fs.readdirSync(target).map((file) => fs.statSync(path.join(target, file)).size);
 const kilobytes = Math.ceil(sizes.reduce((sum, size) => sum + size, 0) / 1_000);

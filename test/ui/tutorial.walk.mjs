@@ -43,7 +43,10 @@ async function breakExample(workbench, step, picture) {
     await workbench.clearNotifications();
     await picture('trees');
 
-    await map.locator(`${arrow('fails', 'go-demo-db')} text`).first().click();
+    await map
+      .locator(`${arrow('fails', 'go-demo-db')} text`)
+      .first()
+      .click();
     await map.getByText('share no network').locator('visible=true').first().waitFor();
     await picture('map-arrow');
 
@@ -85,7 +88,7 @@ async function lookUpNames(workbench, step, picture) {
 
   await step("5. the terminal's commands print what the tutorial shows", async () => {
     await workbench.runCommand(named('Swarmscope: Open Swarm Terminal'));
-    await workbench.terminalShows(/\$$/);
+    await workbench.terminalShows(/of the simulated swarm[\s\S]*\$$/);
 
     for (const { command, shown } of steps.filter(({ command }) => command)) {
       await workbench.terminalType(command);
