@@ -223,7 +223,7 @@ describe('the diagnosis of network problems', () => {
     const { id, name } = (await swarm.client.lab.containers()).find(({ node }) => node === 'swarm-2')!;
     await swarm.client.lab.addFault({ kind: 'stale record', container: id });
     await swarm.pass(30);
-    await finds(swarm, new RegExp(`^error stale-name front.*belonged to ${name}`));
+    await finds(swarm, new RegExp(`^error stale-name front.*belonged to the task ${name}`));
   });
 
   it("the diagnosis warns of an overlay subnet that covers the nodes' addresses", async () => {

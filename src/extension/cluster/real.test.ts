@@ -39,9 +39,9 @@ it("read-only mode blocks every write to the real swarm, but not a command's wri
   });
   const real = session.client();
   const config = { Name: 'a', Data: 'YQ==' };
-  await expect(real.configs.create(config)).rejects.toThrow('read only');
-  await expect(real.execs.start('a')).rejects.toThrow('read only');
-  await expect(real.transport.open({ method: 'POST', path: '/build' })).rejects.toThrow('read only');
+  await expect(real.configs.create(config)).rejects.toThrow('read-only');
+  await expect(real.execs.start('a')).rejects.toThrow('read-only');
+  await expect(real.transport.open({ method: 'POST', path: '/build' })).rejects.toThrow('read-only');
   await simulated.configs.create(config);
   expect(await real.configs.list()).toEqual([]);
   access.readOnly = false;
@@ -70,7 +70,7 @@ it('switching to read only ends an open shell before it receives more input', as
   expect(new TextDecoder().decode((await output.next()).value)).toContain('before');
   access.readOnly = true;
   line.write('after\n');
-  await expect(output.next()).rejects.toThrow('read only');
+  await expect(output.next()).rejects.toThrow('read-only');
 });
 
 it('in read-only mode curl can send GET to a real server, but not DELETE', async () => {
@@ -87,7 +87,7 @@ it('in read-only mode curl can send GET to a real server, but not DELETE', async
       { method, path: '/services/web', headers: { host: 'prod' }, body: '' },
       new AbortController(),
     );
-  expect(await send('DELETE')).toMatchObject({ failure: { text: expect.stringContaining('prod is read only') } });
+  expect(await send('DELETE')).toMatchObject({ failure: { text: expect.stringContaining('prod is read-only') } });
   await send('GET');
   access.readOnly = false;
   await send('POST');

@@ -132,7 +132,7 @@ describe('the checks of a stack file', () => {
       ),
     ).toEqual([expect.stringMatching(/"a.env".* 2 more: b, c\.$/)]);
     expect(told(each((name) => `networks: [net-${name}]`))).toEqual([
-      expect.stringMatching(/"net-a"\. Also in 2 more: b \(net-b\), c \(net-c\)\.$/),
+      expect.stringMatching(/"net-a"\. The same applies to 2 more: b \(net-b\), c \(net-c\)\.$/),
     ]);
     expect(told(each((name) => `environment: {${name}: true}`))).toHaveLength(1);
     expect(told(each((name) => (name === 'b' ? 'colour: 1' : 'flavour: 1')))).toEqual([

@@ -260,7 +260,7 @@ describe('completion of keys in a stack file', () => {
     const symbols = symbolsOf(file);
     const said = (text: string) => hover(symbols, file.indexOf(text))?.lines.map(english).join();
     expect(said('x-swarmscope')).toMatch(/Docker ignores/);
-    expect(said('startTime')).toMatch(/answers/);
+    expect(said('startTime')).toMatch(/accepts connections/);
     expect(imageAt(symbols, file.indexOf('acme/db'))?.image).toBe('acme/db');
     expect(imageAt(symbols, file.indexOf('acme/shop'))).toBeUndefined();
   });
@@ -287,7 +287,7 @@ describe('hovers in a stack file', () => {
   it('the hover of a service shows which services can resolve it, and where its tasks would run', () => {
     const web = said(at('web:'), symbolsOf(text, 'shop'))!;
     expect(web.title).toBe('shop_web');
-    expect(web.text).toContain('On back: web, tasks.web resolve from db, api');
+    expect(web.text).toContain('On the network back, the names web, tasks.web resolve from db, api');
     expect(web.text).toContain('Tasks would run on one, three');
   });
 

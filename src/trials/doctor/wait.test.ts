@@ -97,7 +97,7 @@ describe("waiting for a stack's deployment", () => {
     await swarm.update('app', checking('test -e /ready'));
     const { text } = await wait(swarm);
     expect(text).toMatch(
-      /error: .*\[rolled-back\]\n {2}The health check.*Health check: test -e \/ready.*Fix: Read the check's/s,
+      /error: .*\[rolled-back\]\n {2}The health check.*Health check: test -e \/ready.*Fix: Read the health check's/s,
     );
     expect(text).not.toContain('Log:');
   });

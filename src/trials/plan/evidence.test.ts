@@ -108,7 +108,7 @@ describe('how plan judges the settings of a service', () => {
     expect([planSucceeds(proven), isCertain(proven), proven.warnings]).toEqual([true, true, []]);
     const guessed = await plan(web(logging('fluentd')), await swarmWith(web()));
     expect([planSucceeds(guessed), isCertain(guessed)]).toEqual([true, false]);
-    expect(guessed.warnings![0]!.message).toMatch(/127\.0\.0\.1:24224.*guesses/);
+    expect(guessed.warnings![0]!.message).toMatch(/127\.0\.0\.1:24224.*assumes/);
     const wrong = await plan(stack({ ...logging('fluentd'), ulimits: { nofile: -1 } }, {}), cluster);
     expect(wrong.failures![0]!.evidence[0]).toContain('rlimit');
   });

@@ -97,5 +97,5 @@ it('the DNS panel reports when the querying container is gone', async () => {
   await panel.ask('web');
   await panel.client.services.remove('client');
   await panel.settle();
-  await poll(async () => (await panel.send({ kind: 'ready' })).halted).toMatch(/^client\.1 is gone/);
+  await poll(async () => (await panel.send({ kind: 'ready' })).halted).toMatch(/^client\.1 no longer exists/);
 });

@@ -65,7 +65,7 @@ it("the DNS panel compares a real swarm's answer with the predicted one", async 
 it('the DNS panel runs no job on a read-only swarm, and clears its history when the swarm changes', async () => {
   job.mockClear();
   panel.place.readOnly = true;
-  await expect(panel.press('askForReal', 'web')).rejects.toThrow('read only');
+  await expect(panel.press('askForReal', 'web')).rejects.toThrow('read-only');
   expect(job).not.toHaveBeenCalled();
   panel.place.real = undefined;
   expect((await panel.send({ kind: 'ready' })).history).toEqual([]);

@@ -58,7 +58,7 @@ describe("comparing the nodes' network databases", () => {
     ]);
     expect(text).toContain('since 00\\:00\\:01, version 1');
     expect(text).toContain('deleted at 00\\:00\\:09, purged at 00\\:30\\:00');
-    expect(text).toContain('swarm\\-2 considers swarm\\-1 dead since 00\\:00\\:30');
+    expect(text).toContain('swarm\\-2 has considered the node swarm\\-1 dead since 00\\:00\\:30');
     expect(text).toContain('**≠** web\\.4');
     // A non-breaking hyphen keeps the name on one line, and needs no escape.
     expect(text).toContain('| swarm\u20111 |');

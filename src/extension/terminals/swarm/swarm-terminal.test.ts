@@ -443,7 +443,7 @@ it("a real swarm's terminal has its own Docker context, and stays read only in o
   await type('docker context use far; echo "<$(docker context show)>"\r', /<far>\r\n[\s\S]*far.*\$ $/);
   // Another `--config` folder has its own current context.
   await type('echo "<$(docker --config $DOCKER_CONFIG/other context show)>"\r', /<default>[\s\S]*\$ $/);
-  expect(await output('docker rm meant')).toContain('is read only');
+  expect(await output('docker rm meant')).toContain('is read-only');
   await terminal.run('docker context use default');
   expect(fs.readFileSync(`${storage}/docker/config.json`, 'utf8')).toBe('{"currentContext":"stored"}');
 });

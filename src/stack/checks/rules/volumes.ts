@@ -18,7 +18,7 @@ export function checkVolumes(view: StackView, report: Report): void {
       const target = isDrive ? mount.target.slice(2) : mount.target;
       const message = isDrive
         ? say(
-            'Docker reads "{0}:" as a Windows drive, so the volume has no name, and each new task starts with an empty one. Use a name of several letters.',
+            'Docker reads "{0}:" as a Windows drive, so the mount has no valid target, and Linux nodes reject the tasks. Use a volume name of several letters.',
             letter,
           )
         : say('The volume "{0}" has no name, so each new task starts with an empty one. Give it a name.', target);
