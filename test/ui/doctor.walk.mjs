@@ -42,7 +42,7 @@ export default async function walk(workbench, step) {
     await shows(/Diagnosed at .*\d:\d\d/);
     assert.equal(await page.locator('#outage').count(), 0);
     await workbench.rowMenu('Nodes', 'swarm-1', 'Power Node Off');
-    await shows('This report is from before that');
+    await shows('This report was made before that');
     await workbench.activeTab('Diagnosis (outdated)');
     await workbench.shot('outdated');
     await workbench.runCommand('Swarmscope: Start Over…');
@@ -129,7 +129,7 @@ export default async function walk(workbench, step) {
         const panel = await workbench.webview('#name');
         await panel.locator('#summary').waitFor();
         engine.kill();
-        await shows('This report was made before the outage');
+        await shows('This report was made before that');
         await panel.locator('#outage').waitFor();
         await workbench.clearNotifications();
         await workbench.themeOfShots('dark');

@@ -315,7 +315,7 @@ function resultOf(plan: ProbePlan, members: readonly Member[]): ProbeResult {
         say(
           "The routing mesh wasn't tested, because the probe published no port. Choose a free port with --probe-port.",
         ),
-        say('The routing mesh: the probe published no port.'),
+        say('The routing mesh wasn’t tested, because the probe published no port.'),
       ),
     );
   unchecked.push(
@@ -324,7 +324,7 @@ function resultOf(plan: ProbePlan, members: readonly Member[]): ProbeResult {
         "Other networks with their own MTU or encryption weren't tested: probe them with --network. Test the virtual IPs and ports of your own services with curl.",
       ),
       say(
-        'Other networks with their own MTU or encryption (probe again, and choose one of them), and the virtual IPs and ports of your own services (try them with curl).',
+        'Other networks with their own MTU or encryption weren’t tested: probe again, and choose one of them. Test the virtual IPs and ports of your own services with curl.',
       ),
     ),
   );

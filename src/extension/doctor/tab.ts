@@ -212,7 +212,7 @@ export class DoctorTab implements Tab {
     let change = outage?.text;
     if (this.app.model.state === 'running') change ??= this.#results.watch.change();
     if (this.#hasSeenFault) change ??= t('A fault has begun or ended.');
-    return change ? t('Outdated: {0} This report is from before that. Diagnose again.', change) : '';
+    return change ? t('Outdated: {0} This report was made before that. Diagnose again.', change) : '';
   }
 
   get #report(): Report | undefined {

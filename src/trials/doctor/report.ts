@@ -46,11 +46,11 @@ const traffic = orInEditor(
   say(
     "Traffic between nodes wasn't tested. Only a probe (--probe) can find a blocked VXLAN port or an MTU that is too small.",
   ),
-  say('Traffic between nodes. Press "Probe the Network…" to find a blocked VXLAN port or a small MTU.'),
+  say('Traffic between nodes wasn’t tested. Press "Probe the Network…" to find a blocked VXLAN port or a small MTU.'),
 );
 const powerLoss = orInEditor(
   say("The loss of a node wasn't tested. Simulate it on a copy of the swarm with --what-if."),
-  say('The loss of a node. Press "What If a Node Fails?" to try it on a copy of the swarm.'),
+  say('The loss of a node wasn’t tested. Press "What If a Node Fails?" to try it on a copy of the swarm.'),
 );
 
 /** Builds the doctor's report. Throws if the swarm has no such stack. */
@@ -83,7 +83,10 @@ export function reportOf(
     unchecked.push(
       orInEditor(
         say('Risks in the service specs weren\'t checked ({0}). Run "swarmscope check" on the stack files.', reason),
-        say('Risks in the specs ({0}). Open the stack files, where the editor underlines them.', reason),
+        say(
+          'Risks in the service specs weren’t checked ({0}). Open the stack files, where the editor underlines them.',
+          reason,
+        ),
       ),
     );
   }

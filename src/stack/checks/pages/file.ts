@@ -122,7 +122,7 @@ export const filePages = {
   },
   undeclared: {
     title: 'The file uses an object that it does not declare',
-    what: 'docker stack deploy notices this only after it has created networks and other services. The stack is left partly deployed.',
+    what: 'docker stack deploy stops before it creates any service. It doesn’t remove the networks, secrets and configs that it has already created.',
     rule: 'Declare the networks, volumes, secrets and configs of services in the section of that name at the top level of the file.',
     mend: 'Declare the object at the top level of the file, with `external: true` if it exists outside this stack.',
     example: 'networks:\n  front:\n  shared: {external: true}',

@@ -87,7 +87,7 @@ export const swarmPages = {
   'subnet-too-small': {
     stopsTasks: {},
     title: 'The network has too few addresses',
-    what: 'The last tasks or services get no address, and stay in the state "new".',
+    what: 'The last tasks or services get no address, and stay in the state "new". A node that gets no address rejects its tasks.',
     rule: 'Each service, each task, each node with a task and the gateway need one address. Tasks keep their address until they have stopped. A network without a subnet has 253 addresses.',
     mend: 'Choose a larger subnet, such as a /22, or several networks.',
     example: 'networks:\n  big:\n    ipam: {config: [{subnet: 10.200.0.0/22}]}',
@@ -95,7 +95,7 @@ export const swarmPages = {
   'bad-subnet': {
     stopsTasks: {},
     title: 'This is not a valid subnet',
-    what: 'The engine refuses the network.',
+    what: 'Docker refuses the network.',
     rule: 'A subnet is an address and the length of its prefix.',
     mend: 'Write the subnet in CIDR notation, such as `10.20.0.0/24`.',
   },

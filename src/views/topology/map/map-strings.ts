@@ -20,7 +20,7 @@ export function mapStrings(): Record<string, string> {
     arrowLabel: t('From {0} to {1}, {2}: {3}', '{0}', '{1}', '{2}', '{3}'),
     fold: t('Fold the stack {0}', '{0}'),
     folded: t('Folded group of {0}', '{0}'),
-    legend: t('Show only the connections with one result'),
+    legend: t('Filter the connections by their result'),
     result: t('Result'),
     steps: t('Steps'),
     cause: t('Cause'),
