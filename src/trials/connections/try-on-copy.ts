@@ -56,7 +56,10 @@ export async function tryOnCopy(options: CopyTrialOptions): Promise<TriedConnect
     for (const connection of connections)
       if (!found.has(connectionKey(connection))) found.set(connectionKey(connection), withOutcome(connection, missed));
   }
-  return [...found.values()].map((connection) => (state ? connection : swarm.confirm(connection)));
+  // Even an exact copy has a stand-in for a crashing server, so a success always needs the original's confirmation.
+  return [...found.values()].map((connection) =>
+    state && connection.result !== 'works' ? connection : swarm.confirm(connection),
+  );
 }
 
 /** Tries the connections of `clients`, even if some of `copied` crash. It changes the copy for that. */

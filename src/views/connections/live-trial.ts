@@ -40,7 +40,7 @@ export async function tryLiveConnections(trial: LiveTrial, host: HostTimers): Pr
 
   const confirmSuccess = (connection: TriedConnection) =>
     isExact || trial.faults.length === 0
-      ? swarm.confirm(connection)
+      ? connection
       : withdrawn(connection, say('The swarm is too large to be copied with its faults.'));
 
   const confirmFailure = (connection: TriedConnection) => {
