@@ -89,7 +89,7 @@ export default async function walk(workbench, step) {
     await workbench.clearNotifications();
 
     map = await workbench.webview('#map .box[data-name="shop_cache"]');
-    await arrows('works').getByText('blog:80').click();
+    await arrows('works').locator('text', { hasText: 'blog:80' }).click();
     await map.locator('[data-declaration]').click();
     await workbench.statusItem('Ln 8,');
     await workbench.runCommand('View: Close All Editors');

@@ -6,7 +6,7 @@ import type { MapContent } from '../../../views/topology/map/map-host';
 import type { Preview } from './try-preview';
 
 /** In milliseconds: the pause after a keystroke before a trial starts, and the time after which its map counts as old. */
-const typingDelay = 100;
+const typingDelay = 50;
 const patience = 1_000;
 
 const emptyMap = { connections: [], services: [] };
