@@ -8,6 +8,12 @@ export function touchedMap(plans: readonly Pick<Plan, 'compared'>[]): Connection
   const compared = plans.flatMap((plan) => plan.compared ?? []);
   const services = compared.flatMap((part) => part.services);
 
-  const map = changeMap(compared.flatMap(markChanges), services);
+  const map = changeMap(compared.flatMap(markChanges).map(withLostTask), services);
   return map.arrows.length > 0 ? map : undefined;
+}
+
+/** A connection that worked is also lost if one of its ends no longer runs, as when a proxy can't start. */
+function withLostTask(connection: ChangedConnection): ChangedConnection {
+  const { change, before, code } = connection;
+  return !change && before === 'works' && code === 'no-task' ? { ...connection, change: 'lost' } : connection;
 }

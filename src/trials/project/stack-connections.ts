@@ -2,16 +2,12 @@
 import { scopedName } from '../../stack/convert/namespace';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
-import { CopyView } from '../connections/copy-view';
-import { withoutInventedFailure } from '../connections/invented';
-import { noTaskOutcome } from '../connections/outcomes';
-import { tryDespiteCrashes } from '../connections/try-on-copy';
 import type { TrialCluster } from '../copy/trial-cluster';
-import { inventionsOf } from '../inventions/inventions';
 import type { MapService } from '../map/connection-map';
 import type { Plan, PlanFailure, PlanOptions } from '../plan/plan';
 import { planStacks } from '../plan/plan';
 import type { UnreadStack } from './complete-stacks';
+import { connectionsOfCrashed } from './crashed-clients';
 import type { Declaration } from './declaration';
 import { declarationOf } from './declaration';
 
@@ -68,35 +64,4 @@ export async function connectionsOfStacks(stacks: readonly PlanOptions[]): Promi
 function refusalOf({ stack, refusal, isUntried, doubts }: Plan): UnreadStack[] {
   const error = isUntried ? `Not checked: ${doubts.join(' ')}` : refusal?.trim();
   return error === undefined ? [] : [{ stack, error }];
-}
-
-/**
- * Tries the names that crashing services use, because a broken connection is often why they crash. Only a failure
- * counts: a service that doesn't run has no working connection.
- */
-async function connectionsOfCrashed(
-  trial: TrialCluster,
-  owners: ReadonlyMap<string, PlanOptions>,
-): Promise<TriedConnection[]> {
-  const copy = new CopyView(trial);
-  const failed = trial.all('task').filter(({ Status }) => Status.State === 'failed');
-  const names = new Set(
-    failed.map(({ ServiceAnnotations }) => ServiceAnnotations.Name).filter((name) => owners.has(name)),
-  );
-  const crashed = copy.names.services.filter(
-    ({ Spec }) => names.has(Spec.Name) && copy.tasksOf(Spec.Name).length === 0,
-  );
-  if (crashed.length === 0) return [];
-
-  const examplesOf = (service: string) =>
-    inventionsOf(service, {}, owners.get(service) ?? {}).filter((invention) => invention.kind === 'value');
-  const clients = new Set(crashed.map(({ Spec }) => Spec.Name));
-
-  return (await tryDespiteCrashes(trial, crashed, clients))
-    .filter(({ kind, service }) => clients.has(service) && (kind === 'reference' || kind === 'upstream'))
-    .map((tried) =>
-      tried.result === 'fails'
-        ? withoutInventedFailure(tried, examplesOf)
-        : { ...tried, ...noTaskOutcome(tried.service), isPartial: undefined },
-    );
 }

@@ -40,7 +40,10 @@ it('a plan that changes no connection has no map', async () => {
   expect(touchedMap([plan])).toBeUndefined();
 });
 
-it("a line in a proxy's error links to the config's file", async () => {
-  const { page } = await planned({ api: whoami() }, { gate: nginx('\nlocation / { proxy_pass http://apii; }') });
+it("a proxy that can't start loses its arrow, and its error links to the config's file", async () => {
+  const gate = nginx('\nlocation / { proxy_pass http://api; }');
+  const { plan, page } = await planned({ api: whoami(), gate }, { gate: { ...gate, networks: ['back'] } });
+
+  expect(touchedMap([plan])?.arrows).toMatchObject([{ label: 'api:80', change: 'lost' }]);
   expect(page).toContain('<a href="open:/s/0#2"><code>/etc/nginx/conf.d/default.conf:2</code></a>');
 });
