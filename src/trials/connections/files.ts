@@ -23,7 +23,7 @@ function* boundFiles(container: Container): Iterable<TextFile> {
   const paths = container.mounts
     .filter(({ type, source }) => type === 'bind' && !systemFolder.test(source))
     .map(({ target }) => target);
-  const fs = paths.length > 0 && container.serverProcess()?.fs;
+  const fs = paths.length > 0 && (container.serverProcess()?.fs ?? container.files);
   if (!fs) return;
 
   for (const [index, path] of paths.entries()) {
