@@ -70,13 +70,18 @@ export function drawMap(scene: MapScene, pen: Pen): void {
   for (const frame of layout.frames) drawFrame(scene, pen, frame);
 
   // Broken arrows come last, so that no other arrow covers them.
-  for (const arrow of map.arrows.toSorted((a, b) => isBroken(a) - isBroken(b))) {
+  const arrows = map.arrows.toSorted((a, b) => isBroken(a) - isBroken(b));
+  for (const arrow of arrows) {
+    const way = ways.get(arrow.id);
+    if (way) pen.group({ kind: 'line', data: { id: arrow.id } }, () => drawLine(scene, pen, arrow, way));
+  }
+
+  for (const arrow of arrows) {
     const { id, from, to, label, status, change } = arrow;
     const way = ways.get(id);
     if (!way) continue;
 
     const title = say('arrowLabel', names.get(from) ?? '', names.get(to) ?? '', label, say(change ?? status));
-    pen.group({ kind: 'line', data: { id } }, () => drawLine(scene, pen, arrow, way));
     pen.group({ kind: 'arrow', title, data: { id, status, change } }, () => drawLabel(scene, pen, arrow, way));
   }
 
@@ -268,11 +273,22 @@ function drawLine(scene: MapScene, pen: Pen, arrow: Arrow, { before, after }: Pl
 
 const pointText = (point: Point): string => point.map((value) => Math.round(value * 10) / 10).join(' ');
 
+/** Hundreds of longer bends would blur into a bar, so they share a straight trunk. */
+const longestBend = 700;
+
+function trunkBetween([fromX, fromY]: Point, [x, y]: Point): string {
+  const corner = Math.sign(y - fromY) * 30;
+  const onTrunk = (height: number) => pointText([(fromX + x) / 2, height]);
+  return `Q${onTrunk(fromY)} ${onTrunk(fromY + corner)}L${onTrunk(y - corner)}Q${onTrunk(y)} ${pointText([x, y])}`;
+}
+
 /** Returns a path that passes each point in the map's direction. */
 function curveThrough(points: readonly Point[], direction: Direction): string {
   const pieces = points.map(([x, y], index) => {
     const last = points[index - 1];
     if (!last) return `M${pointText([x, y])}`;
+
+    if (direction === 'right' && Math.abs(y - last[1]) > longestBend) return trunkBetween(last, [x, y]);
 
     const handle = ([ownX, ownY]: Point): Point =>
       direction === 'right' ? [(last[0] + x) / 2, ownY] : [ownX, (last[1] + y) / 2];

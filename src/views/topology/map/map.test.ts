@@ -57,6 +57,10 @@ function expectTidy(connections: readonly ShownConnection[], count: number, widt
   expect(JSON.stringify(layout)).not.toContain('null');
   expect(collisions([...layout.boxes, ...layout.arrows])).toEqual([]);
   expect(collisions(layout.frames)).toEqual([]);
+
+  const starts = layout.boxes.map((box) => (layout.direction === 'right' ? box.x : box.y));
+  const entrances = starts.filter((_, index) => layout.boxes[index]?.id.startsWith('entrance'));
+  expect(new Set(entrances).size).toBeLessThan(2);
 }
 
 describe("the map's layout", () => {
@@ -75,13 +79,21 @@ describe("the map's layout", () => {
     fc.assert(property, { numRuns: 25 });
   });
 
+  it("centres a proxy between its entrances, and keeps them before a stack's idle services", () => {
+    const { boxes, frames } = layOutMap(connectionMap([route(1), route(2), route(3)], servicesOf(5)), room);
+    const [, middle, , proxy] = boxes.map(({ y, height }) => y + height / 2);
+
+    expect(proxy).toBe(middle);
+    expect(boxes.filter(({ x }) => frames.some((frame) => x < frame.x))).toHaveLength(3);
+  });
+
   it('places 600 tangled services', () => {
     const calls = range(599).flatMap((index) => [call(index, index + 1), call(index, (index * 37) % 600)]);
     expectTidy([route(5), ...calls], 600, 1_000);
   });
 
-  it('runs from the outside inwards: to the right, or downwards in a narrow editor', () => {
-    const map = connectionMap([route(1), call(1, 2), call(2, 3)], servicesOf(4));
+  it('runs from the outside inwards despite circles: to the right, or downwards in a narrow editor', () => {
+    const map = connectionMap([route(1), call(1, 2), call(2, 3), call(3, 0), call(2, 1)], servicesOf(4));
     const order = (width: number, axis: 'x' | 'y') => [
       ...new Set(layOutMap(map, { ...room, width }).boxes.map((box) => box[axis])),
     ];

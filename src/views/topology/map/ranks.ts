@@ -1,6 +1,6 @@
-// Lets dagre put the boxes of a connected map into ranks, and order each rank so that few arrows cross.
-import type { EdgeLabel, GraphLabel, NodeLabel } from '@dagrejs/dagre';
-import { Graph, layout } from '@dagrejs/dagre';
+// Puts the boxes of a map into ranks. dagre orders and spaces each rank, so that few arrows cross.
+import type { Edge, EdgeLabel, GraphLabel, NodeLabel } from '@dagrejs/dagre';
+import { Graph, graphlib, layout } from '@dagrejs/dagre';
 import { groupBy } from '../../../formats/collections';
 import type { Arrow } from '../../../trials/map/connection-map';
 import type { FoldedBox, FoldedMap } from './fold';
@@ -39,7 +39,7 @@ export function rankMap(map: FoldedMap, breadths: Breadths): RankedMap {
   if (map.boxes.length === 1 || isTangled) return rankPlainly(map, breadths);
 
   try {
-    const ranked = rankWithRows(map, breadths);
+    const ranked = rankInwards(map, breadths);
     const spots = [...ranked.boxes, ...ranked.arrows.flatMap(({ passes }) => passes)];
     if (spots.every(({ rank, across }) => Number.isFinite(rank + across))) return ranked;
   } catch {
@@ -47,6 +47,50 @@ export function rankMap(map: FoldedMap, breadths: Breadths): RankedMap {
   }
 
   return rankPlainly(map, breadths);
+}
+
+/** Ranks a map as if all its arrows led inwards. */
+function rankInwards(map: FoldedMap, breadths: Breadths): RankedMap {
+  const outward = outwardArrows(map);
+  const turned = (arrow: Arrow): Arrow =>
+    outward.has(arrow.id) ? { ...arrow, from: arrow.to, to: arrow.from } : arrow;
+  const { boxes, arrows } = rankWithRows({ ...map, arrows: map.arrows.map(turned) }, breadths);
+
+  return {
+    boxes,
+    arrows: arrows.map((spot) =>
+      outward.has(spot.arrow.id) ? { ...spot, arrow: turned(spot.arrow), passes: spot.passes.toReversed() } : spot,
+    ),
+  };
+}
+
+/** Returns the IDs of the arrows that lead from a service to an outer proxy, or that close a circle. */
+function outwardArrows({ boxes, arrows }: FoldedMap): Set<string> {
+  const kinds = new Map(boxes.map(({ id, kind }) => [id, kind]));
+  const entered = new Set(arrows.filter(({ from }) => kinds.get(from) === 'entrance').map(({ to }) => to));
+  const toProxy = arrows.filter(
+    ({ from, to }) => kinds.get(from) === 'service' && kinds.get(to) === 'proxy' && entered.has(to),
+  );
+  const outward = new Set(toProxy.map(({ id }) => id));
+
+  const outgoing = groupBy(
+    arrows.filter(({ id }) => !outward.has(id)),
+    ({ from }) => from,
+  );
+  const states = new Map<string, 'open' | 'done'>();
+  const visit = (box: string): void => {
+    if (states.has(box)) return;
+
+    states.set(box, 'open');
+    for (const { id, to } of outgoing.get(box) ?? []) {
+      if (states.get(to) === 'open') outward.add(id);
+      visit(to);
+    }
+    states.set(box, 'done');
+  };
+
+  for (const id of [...entered, ...kinds.keys()]) visit(id);
+  return outward;
 }
 
 function rankWithRows(map: FoldedMap, breadths: Breadths): RankedMap {
@@ -104,8 +148,9 @@ function entranceRows(map: FoldedMap): Map<string | undefined, Entrance[]> {
 }
 
 function rankWithDagre(map: FoldedMap, breadths: Breadths, gap: number): RankedMap {
-  const graph = new Graph<GraphLabel, NodeLabel, EdgeLabel>({ compound: true, multigraph: true });
-  graph.setGraph({ nodesep: gap, edgesep: 5, ranksep: 10 });
+  const graph = new Graph<object, NodeLabel, EdgeLabel>({ compound: true, multigraph: true });
+  const ranker = (inner: Graph) => rankByColumns(inner, columnsOf(map));
+  graph.setGraph({ ranker, nodesep: gap, edgesep: 5, ranksep: 10 });
 
   for (const box of map.boxes) {
     graph.setNode(box.id, { width: breadths.box(box), height: 2 });
@@ -115,13 +160,9 @@ function rankWithDagre(map: FoldedMap, breadths: Breadths, gap: number): RankedM
     graph.setParent(box.id, `frame ${box.stack}`);
   }
 
-  const depths = depthsOf(map);
   for (const arrow of map.arrows) {
-    // All entrances stay in the first rank, even those of inner services.
-    const minlen = depths.get(arrow.from) === 0 ? (depths.get(arrow.to) ?? 1) : 1;
-    graph.setEdge(arrow.from, arrow.to, { width: breadths.label(arrow), height: 2, labelpos: 'c', minlen }, arrow.id);
+    graph.setEdge(arrow.from, arrow.to, { width: breadths.label(arrow), height: 2, labelpos: 'c' }, arrow.id);
   }
-  for (const [from, to] of idleRows(map)) graph.setEdge(from, to, {});
 
   layout(graph, {
     customOrder(inner, order) {
@@ -162,15 +203,48 @@ function crossedRanks(map: FoldedMap): number {
 
 const idlePerRow = 3;
 
-/** Returns unseen links that put a stack's services without arrows into rows, instead of one long column. */
-function idleRows({ boxes, arrows }: FoldedMap): [string, string][] {
-  const ends = endsOf(arrows);
-  const idle = boxes.filter(({ id }) => !ends.has(id));
+/** Returns each box's column. Entrances have the first, and a client that nothing calls stands beside its server. */
+function columnsOf(map: FoldedMap): Map<string, number> {
+  const columns = depthsOf(map);
+  const columnOf = (id: string) => columns.get(id) ?? 1;
+  const incoming = groupBy(map.arrows, ({ to }) => to);
 
-  return [...groupBy(idle, ({ stack }) => stack).values()].flatMap((same) =>
-    same.flatMap(({ id }, index): [string, string][] => {
-      const previous = same[index - 1];
-      return previous && index % idlePerRow > 0 ? [[previous.id, id]] : [];
-    }),
-  );
+  for (const [id, arrows] of groupBy(map.arrows, ({ from }) => from)) {
+    // The client's own servers follow it, so only shared servers count.
+    const servers = arrows.filter(({ to }) => incoming.get(to)?.some(({ from }) => from !== id));
+    const isFree = columnOf(id) > 0 && !incoming.has(id) && servers.length > 0;
+    if (isFree) columns.set(id, Math.min(...servers.map(({ to }) => columnOf(to))) - 1);
+  }
+
+  // Services without arrows fill rows in their stack's frame.
+  const ends = endsOf(map.arrows);
+  for (const members of groupBy(map.boxes, ({ stack }) => stack).values()) {
+    const used = members.filter(({ id }) => ends.has(id)).map(({ id }) => columnOf(id));
+    const first = used.length > 0 ? Math.min(...used) : 1;
+    const idle = members.filter(({ id }) => !ends.has(id));
+    for (const [index, { id }] of idle.entries()) columns.set(id, first + (index % idlePerRow));
+  }
+
+  return columns;
+}
+
+/** Ranks dagre's inner graph by columns. Its own rankers may put a service before an entrance. */
+function rankByColumns(graph: Graph<GraphLabel, NodeLabel, EdgeLabel>, columns: ReadonlyMap<string, number>): void {
+  // Labels and the edges of frames have ranks between the columns.
+  const { nodeRankFactor = 1, nestingRoot } = graph.graph();
+  const rankOf = (id: string) => graph.node(id).rank ?? 0;
+  const lengthOf = (edge: Edge) => graph.edge(edge).minlen ?? 1;
+  const ids = graphlib.alg.topsort(graph);
+
+  for (const id of ids) {
+    const column = columns.get(id);
+    const least = column === undefined ? 0 : (2 * column + 1) * nodeRankFactor;
+    graph.node(id).rank = Math.max(least, ...(graph.inEdges(id) ?? []).map((edge) => rankOf(edge.v) + lengthOf(edge)));
+  }
+
+  // A frame starts right before its first box.
+  for (const id of ids.filter((other) => !columns.has(other) && other !== nestingRoot)) {
+    const ranks = (graph.outEdges(id) ?? []).map((edge) => rankOf(edge.w) - lengthOf(edge));
+    if (ranks.length > 0) graph.node(id).rank = Math.min(...ranks);
+  }
 }
