@@ -12,6 +12,8 @@ export default async function walk(workbench, step) {
     await workbench.shot('first-look');
   });
 
+  // Each step brings the topology to the front, so the stack file isn't the active editor.
+  const lens = (text) => workbench.page.locator('.codelens-decoration a', { hasText: text }).first().click();
   let topology;
   const arrow = (ends, status) =>
     topology.locator(`#map .arrow[data-status="${status}"]`).and(topology.getByLabel(ends));
@@ -23,14 +25,14 @@ export default async function walk(workbench, step) {
     topology = await workbench.webview('#map');
     for (const ends of [/\b80\b.*proxy/, /proxy.*go-demo/, toDatabase]) await arrow(ends, 'works').first().waitFor();
     await topology.locator('#counts', { hasText: '13 tasks' }).waitFor();
+    // On a busy machine the tree fills after the notification, so wait for its rows.
     await workbench.row('Services', /^demo\s*\d/);
     await workbench.until(async () => (await workbench.rows('Services').count()) === 6, 'the five services');
     await workbench.shot('started');
   });
 
   await step('one lens breaks the connection to the database, and the map offers the way back', async () => {
-    await workbench.press('Control+1');
-    await workbench.lens('Break a connection');
+    await lens('Break a connection');
     await arrow(toDatabase, 'fails').waitFor();
     await workbench.row('Services', /^go-demo.*reach go-demo-db/);
     await workbench.shot('broken');
@@ -43,14 +45,14 @@ export default async function walk(workbench, step) {
 
   await step('scaling, draining and updating take one click each, and scaling can be undone', async () => {
     await workbench.statusItem('1×'); // Time was sped up only until the example was running.
-    await workbench.press('Control+1');
-    await workbench.lens('Scale go-demo');
+    await lens('Scale go-demo');
     await workbench.notificationButton('has 8 replicas', 'Undo');
     await workbench.row('Services', /^go-demo\s*5\/5/);
-    await workbench.lens('Drain swarm-3');
+    await lens('Drain swarm-3');
     await workbench.row('Nodes', /swarm-3.*drain/i);
+    await topology.locator('[data-view=nodes][aria-pressed=true]').waitFor();
     await workbench.shot('drained');
-    await workbench.lens('Update go-demo');
+    await lens('Update go-demo');
     await workbench.row('Services', /^go-demo.*vfarcic\/go-demo:1\.1/);
     await workbench.shot('updated');
   });
