@@ -3,7 +3,6 @@
 // It needs pngquant, which reduces the colours, because the pictures are part of the extension's package.
 import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { exitOnSignals, installHost } from '../test/host/host.mjs';
 import { applyEdit, tutorialSteps } from '../test/tutorial-steps.mjs';
@@ -23,11 +22,11 @@ const lastGroup = '.editor-group-container >> nth=-1';
  */
 const frames = {
   example: { part: '.monaco-workbench' },
-  trees: { part: '.part.sidebar', wider: 330, window: { height: 580 } },
-  'map-arrow': { part: lastGroup, window: { width: 1500, height: 900 } },
-  dns: { part: '.part.panel', higher: 60 },
-  terminal: { part: '.part.panel', window: { width: 1500 } },
-  preview: { part: editors, window: { height: 560 } },
+  trees: { part: '.part.sidebar', wider: 330, window: { height: 600 } },
+  'map-arrow': { part: lastGroup, window: { width: 2300, height: 700 } },
+  dns: { part: '.part.panel', cut: { height: 216 } },
+  terminal: { part: '.part.panel', higher: 20, window: { width: 1580 } },
+  preview: { part: editors, window: { height: 440 } },
   snippets: { part: editors, cut: { width: 760, height: 390 } },
   palette: { part: '.quick-input-widget' },
   repository: { part: editors, window: { height: 640 } },
@@ -150,10 +149,16 @@ exitOnSignals();
 installHost();
 
 // The workbench counts as ready when its Explorer shows a file.
-const emptyFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'pictures-'));
+const emptyFolder = path.join(root, 'out/tutorial');
+fs.mkdirSync(emptyFolder, { recursive: true });
 fs.writeFileSync(path.join(emptyFolder, '.keep'), '');
 
-const settings = { 'window.commandCenter': false, 'window.title': 'Swarmscope', 'breadcrumbs.enabled': false };
+const settings = {
+  'window.commandCenter': false,
+  'window.title': 'Swarmscope',
+  'breadcrumbs.enabled': false,
+  'editor.occurrencesHighlight': 'off',
+};
 const series = [
   { walk: tutorials, folder: emptyFolder, settings },
   {

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { applyEdit, tutorialSteps, tutorialText } from '../tutorial-steps.mjs';
 
 export const options = { viewport: { width: 1366, height: 768 }, settings: { 'swarmscope.speed': 1 } };
-export const follows = 'journeys';
+export const follows = 'restore';
 
 const steps = tutorialSteps('discovery');
 const goDemoRow = /^go-demo(?!-db)/;
