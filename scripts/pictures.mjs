@@ -23,7 +23,7 @@ const lastGroup = '.editor-group-container >> nth=-1';
 const frames = {
   example: { part: '.monaco-workbench' },
   trees: { part: '.part.sidebar', wider: 330, window: { height: 600 } },
-  'map-arrow': { part: lastGroup, window: { width: 2300, height: 700 } },
+  'map-arrow': { part: lastGroup, window: { width: 2150, height: 800 } },
   dns: { part: '.part.panel', cut: { height: 216 } },
   terminal: { part: '.part.panel', higher: 20, window: { width: 1580 } },
   preview: { part: editors, window: { height: 440 } },
@@ -49,6 +49,7 @@ async function dragEdge(page, part, right, up) {
 
 async function takePicture({ page }, name) {
   const { part, window, wider = 0, higher = 0, cut } = frames[name];
+  await page.locator('.statusbar-item', { hasText: 'Deploying' }).waitFor({ state: 'hidden' });
   await dragEdge(page, part, wider, higher);
   await page.setViewportSize({ ...options.viewport, ...window });
 
