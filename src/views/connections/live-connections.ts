@@ -250,7 +250,7 @@ export class LiveConnections {
   }
 
   #nextStart(): number {
-    if (!this.#burst || !this.#results || this.#waiting.size > 0) return 0;
+    if (!this.#burst || this.#waiting.size > 0) return 0;
 
     const { first, last } = this.#burst;
     return Math.max(this.#restsUntil, Math.min(last + delays.quiet, first + delays.longest));
