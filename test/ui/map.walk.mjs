@@ -134,11 +134,11 @@ async function readSmallMap(workbench, step) {
     await frame.locator('#map .box[data-name=shop_db]').click();
     await workbench.press('ArrowLeft', 'Enter');
     await frame.locator('#details', { hasText: /share no network.*shop_db is on shop_back.*db:5432/s }).waitFor();
+    await workbench.press('Escape');
+    await frame.locator('#map .arrow[data-status=fails]:focus').click();
+
     assert.deepEqual(await workbench.accessibility('body', frame), []);
     await shots('5');
-
-    await workbench.press('Escape');
-    await frame.locator('#map .arrow[data-status=fails]:focus').waitFor();
   });
 
   await step('the filter, the export and the table show the broken arrow, and its link opens its line', async () => {
@@ -162,8 +162,12 @@ async function readSmallMap(workbench, step) {
     await frame.locator('#tables .connections button').click();
     await workbench.shot('table');
     await frame.locator('[data-declaration]').click();
-    await workbench.activeTab('shop.stack.yml');
-    await workbench.statusItem('Ln 14,');
+    await workbench.statusItem(`${'db:5432'.length} selected`);
+    assert.match((await workbench.lines()).join('\n'), /DB_URL.*db:5432/);
+
+    await frame.locator('#find').fill('');
+    await frame.locator('[data-view=connections]').click();
+    await workbench.shot('beside');
     await workbench.runCommand('View: Close All Editors');
   });
 }

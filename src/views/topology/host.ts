@@ -31,7 +31,7 @@ export const dropCommands: Readonly<Record<Drop, string>> = {
   drain: 'drainNode',
 };
 
-/** A note below the map, with a button. */
+/** A note above the map, with a button. */
 export interface MapOffer {
   readonly note: string;
   readonly title: string;

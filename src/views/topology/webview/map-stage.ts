@@ -28,6 +28,9 @@ const zoomKeys: Readonly<Record<string, -1 | 0 | 1>> = { '+': 1, '-': -1, '0': 0
 
 /** The height of the toolbar, the legend and the footer. */
 const barsHeight = 100;
+/** In a window narrower than this, the bars need another row. */
+const narrowWidth = 700;
+const secondRowHeight = 32;
 const scrollbarWidth = 12;
 /** A map is flat if it needs less than this share of the room's height. */
 const flatShare = 0.55;
@@ -69,7 +72,8 @@ export class MapStage {
 
   /** The room depends only on the window, so that neither a note nor the details move a box. */
   get room(): Size {
-    return { width: Math.max(200, innerWidth - scrollbarWidth), height: Math.max(200, innerHeight - barsHeight) };
+    const bars = barsHeight + (innerWidth < narrowWidth ? secondRowHeight : 0);
+    return { width: Math.max(200, innerWidth - scrollbarWidth), height: Math.max(200, innerHeight - bars) };
   }
 
   show(text: string, size: Size): void {

@@ -209,12 +209,14 @@ export class MapView {
     this.#timer = undefined;
     if (this.stage.scroller.hidden || !this.#hasBegun) return;
 
+    const earlier = this.#arranged?.layout;
     const scene = this.#scene();
     const { map, layout, theme } = scene;
     const draw = (pen: Pen) => drawMap(scene, pen);
     this.stage.show(pictureSvg({ ...layout, draw }, '', theme.font), layout);
     this.#bar.showLegend(this.#model, theme);
     element('map-empty').textContent = this.#emptyText(map.boxes.length);
+    if (layout !== earlier) this.stage.goTo(this.#selected, false);
   }
 
   #emptyText(boxes: number): string {
