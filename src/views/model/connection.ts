@@ -73,7 +73,7 @@ export function describeOutage({ cause, error }: Outage): readonly [label: strin
 export interface OutageTexts {
   /** The cause in two words, such as "No quorum". */
   readonly cause: string;
-  /** The data's age, such as "45 s old" or "never read". */
+  /** The data's age, such as "45 s old" or "no data yet". */
   readonly age: string;
   /** The cause and the age in whole sentences. */
   readonly text: string;
