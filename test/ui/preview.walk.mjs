@@ -99,6 +99,7 @@ export default async function walk(workbench, step) {
     await workbench.openFile('shop/stack.yml');
     await removeNetwork();
     await workbench.runCommand('Swarmscope: Plan Stack');
+    await workbench.pick('Swarm for', /The current swarm/);
 
     const plan = await workbench.webview('figure svg');
     assert.match(await plan.locator('figure').textContent(), /cache:6379/);
@@ -112,5 +113,14 @@ export default async function walk(workbench, step) {
     await plan.getByRole('link', { name: 'stack.yml:5' }).click();
     await workbench.statusItem('Ln 5,');
     await workbench.runCommand('File: Revert File');
+  });
+
+  await step('without a project file, the preview finds the other stacks by itself', async () => {
+    await workbench.runCommand('Swarmscope: Preview Connections');
+    map = await workbench.webview('#map .box[data-name="shop_cache"]');
+    fs.rmSync(path.join(workbench.folder, 'swarmscope.yml'));
+
+    await map.locator('#map-note', { hasText: /example values: .*DOMAIN/ }).waitFor();
+    await map.locator('#map .box[data-name="proxy_traefik"]').waitFor();
   });
 }

@@ -9,8 +9,11 @@ import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { inspectUri } from '../documents/inspect';
 import type { StackDocuments } from '../stack-files/documents';
+import { originInProject, projectDiskOf } from '../stack-files/projects';
+import { trials } from '../thread/trials';
 import { chooseStack } from './choose-stack';
-import { fileBeside, loadFile, readerFor } from './files';
+import type { StackOrigin } from './files';
+import { fileBeside, loadFile, pathOfUri, readerFor } from './files';
 
 const kinds: readonly Connection['kind'][] = ['port', 'route', 'upstream', 'reference'];
 const lineNumber = /:\d+$/;
@@ -72,15 +75,25 @@ async function openDeclaration(app: App, documents: StackDocuments, connection: 
   await openLine(uri, inSpec(connection, spec.getText()));
 }
 
-/** Throws if the stack's files are unknown or unreadable. */
+/** Throws if the stack's files are unreadable. */
 async function inStackFiles(documents: StackDocuments, stack: string, connection: Connection) {
-  const chosen = await chooseStack(documents, { stack, isProgram: true });
+  const chosen = await chooseStack(documents, { stack, isProgram: true }).catch(() => inWorkspace(stack));
   if (!chosen) return undefined;
 
   const { env } = await documents.variables.of(chosen);
   const loaded = await loadFile(chosen, env);
   const declaration = await declarationOf(connection, { stack, loaded, read: readerFor(chosen.file) });
   return declaration && { ...declaration, uri: fileBeside(chosen.file, declaration.file) };
+}
+
+/** Finds a stack that wasn't deployed from the editor by its name. */
+async function inWorkspace(stack: string): Promise<StackOrigin | undefined> {
+  for (const { uri } of vscode.workspace.workspaceFolders ?? []) {
+    const project = await trials.run('projectOfFolder', pathOfUri(uri), projectDiskOf(uri));
+    const found = project.stacks.find(({ name }) => name === stack);
+    if (found) return originInProject(project, fileBeside(uri, found.files[0]), stack);
+  }
+  return undefined;
 }
 
 function inSpec(connection: Connection, json: string): LinePart | undefined {

@@ -2,11 +2,11 @@ import { checkStacks, readContents } from '../../stack/checks';
 import { SourceDocument } from '../../stack/yaml/source';
 import { wordsFor } from '../change/result';
 import { newErrors, withFlaws } from '../plan/flaws';
-import type { PlannedLookup } from '../plan/lookups';
-import { plannedLookups } from '../plan/lookups';
-import { withPlaces } from '../plan/places';
 import type { Plan, PlanOptions } from '../plan/plan';
 import { planStack } from '../plan/plan';
+import type { PlannedLookup } from './lookups';
+import { plannedLookups } from './lookups';
+import { withPlaces } from './places';
 
 /** Plans a deployment, and adds the findings of `check`, except those with the codes in `ignore`. */
 export async function planAndCheck(given: PlanOptions, ignore: readonly string[] = []): Promise<Plan> {

@@ -46,7 +46,7 @@ export async function tryPreview(inputs: PreviewInputs): Promise<Preview> {
   const images = project?.images && decodeTextFile(await read(project.images));
   const profile = cluster?.engine === undefined ? undefined : profileFor(cluster.engine);
 
-  const fit = project && !cluster ? await traefikFitter(project, read, disk.exists) : undefined;
+  const fitTraefik = project && !cluster ? await traefikFitter(project, read, disk.exists) : undefined;
   const { stacks, unread } = await completeStacks(sources, async ({ files, env }, exampleValues) => {
     const from = { folder: folderOf(files[0] ?? ''), env, read };
     const stack = await completeStack(files, from, {
@@ -55,7 +55,7 @@ export async function tryPreview(inputs: PreviewInputs): Promise<Preview> {
       readsDotEnv: false,
       exampleValues,
     });
-    return fit?.(stack) ?? stack;
+    return fitTraefik?.(stack) ?? stack;
   });
 
   const isOwn = ({ stack }: { readonly stack: string }) => stack === own;

@@ -1,8 +1,8 @@
 import type { ConnectionQuestion } from '../../../trials/connections/connection';
 import type { BrokenConnection } from '../../../trials/plan/connections';
-import type { PlannedLookup } from '../../../trials/plan/lookups';
 import type { Plan } from '../../../trials/plan/plan';
 import { brokenConnectionsOf, otherConnectionChanges } from '../../../trials/plan/verdict';
+import type { PlannedLookup } from '../../../trials/prepared/lookups';
 import { traceText } from '../../../views/dns/model/trace-text';
 import { t } from '../../../views/model/l10n';
 import { staticMapSvg } from '../../../views/topology/map/static-map';

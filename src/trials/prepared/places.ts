@@ -1,8 +1,8 @@
 // Finds the lines of the user's files to which a plan's page can link.
 import type { Connection } from '../connections/connection';
+import type { BrokenConnection } from '../plan/connections';
+import type { Plan, PlanOptions } from '../plan/plan';
 import { declarationOf } from '../project/declaration';
-import type { BrokenConnection } from './connections';
-import type { Plan, PlanOptions } from './plan';
 
 /** A line of a service's mounted file. `mention` is its path in the container, and `place` its source, as `file:line`. */
 export interface MountedLine {

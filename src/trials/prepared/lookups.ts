@@ -3,7 +3,7 @@ import type { DnsHop } from '../../api';
 import { isAddress } from '../../simulation/daemon';
 import { CopyView } from '../connections/copy-view';
 import type { TrialCluster } from '../copy/trial-cluster';
-import type { Plan } from './plan';
+import type { Plan } from '../plan/plan';
 
 export interface PlannedLookup {
   /** The client's service. */
