@@ -15,7 +15,7 @@ const checkoutPart = /^<!-- checkout -->$[\s\S]*?^<!-- \/checkout -->$/gm;
 const listOfPages = /^## Documentation$[\s\S]*/m;
 const firstSection = /^(?=## )/m;
 const manualHint =
-  'To read the manual with its pictures and tutorials, press F1 and run **Swarmscope: Open the Manual**. It needs no network.';
+  'To read the manual with its pictures and tutorials, press F1 and run **Swarmscope: Open the Manual**. The gear menu of the installed extension has the same command. The manual needs no network.';
 
 /**
  * Returns a function that says whether a .vscodeignore lets a file into the package. As in vsce, a line with `!` wins

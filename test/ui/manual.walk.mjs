@@ -48,4 +48,10 @@ export default async function walk(workbench, step) {
     const dead = details.locator('a:not([href^="https:"], #scroll-to-top), img:not([src^="https:"])');
     assert.equal(await dead.count(), 0);
   });
+
+  await step('the gear menu of the details page opens the manual', async () => {
+    await workbench.page.locator('.extension-editor .extension-action.manage').click();
+    await workbench.menuItem('Open the Manual');
+    await workbench.webview(frontPage);
+  });
 }

@@ -3,7 +3,7 @@ import type { CommandName } from './commands';
 /** The commands' descriptions for the manual's reference, by topic. `npm run reference` fails if one is missing. */
 export const commandDescriptions: Readonly<Record<string, Partial<Record<CommandName, string>>>> = {
   'Getting started': {
-    startExample: 'Deploys an example stack to the simulated swarm, and opens its file.',
+    startExample: 'Deploys an example stack to the simulated swarm, and opens its file and the topology.',
     openManual: 'Opens this manual in the editor. It needs no network.',
     startLesson: 'Opens a lesson, which gets a new simulated swarm.',
     leaveLesson: 'Closes the lesson, and brings your own swarm back.',

@@ -182,6 +182,7 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     { command: 'planStack', when: stackEditor, group: '1_run@2' },
     { command: 'runScript', when: dockerScript, group: '1_run@9' },
   ],
+  'extension/context': [{ command: 'openManual', when: 'extension == swarmscope.swarmscope' }],
   'notebook/toolbar': [
     { command: 'startLesson', when: "notebookType == 'swarmscope.lesson'", group: 'navigation/execute@9' },
     { command: 'leaveLesson', when: "notebookType == 'swarmscope.lesson'", group: 'navigation/execute@10' },

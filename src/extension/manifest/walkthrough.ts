@@ -24,8 +24,8 @@ const steps: Readonly<Record<string, Step>> = {
   start: {
     title: ['Start an example', '启动示例'],
     description: [
-      'Swarmscope simulates a Docker Swarm of three nodes. You don’t need Docker installed. Start a small web app, and watch its tasks spread over the nodes.',
-      'Swarmscope 模拟一个由三个节点组成的 Docker Swarm，无需安装 Docker。启动一个小型 Web 应用，观察任务如何分散到各节点。',
+      'Swarmscope simulates a Docker Swarm of three nodes. You don’t need Docker installed. Start a small web app, and see on a map how its services reach each other.',
+      'Swarmscope 模拟一个由三个节点组成的 Docker Swarm，无需安装 Docker。启动一个小型 Web 应用，在连接图中查看各服务如何互相访问。',
     ],
     button: { label: ['Start with an Example', '从示例开始'], command: 'startExample', with: 'demo' },
     alt: ['Three nodes with tasks of three services on two networks', '三个节点，两个网络中三个服务的任务'],
