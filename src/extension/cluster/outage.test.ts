@@ -191,13 +191,13 @@ describe.each(Object.entries(outages))('the views of a real swarm with %s', (_, 
     expect(labels()).toContain('later');
   });
 
-  it('views that open during an outage show "never read", and recover when it ends', async () => {
+  it('views that open during an outage show "no data yet", and recover when it ends', async () => {
     await begin();
     await pass(30);
     const started = expect(model.start()).rejects.toThrow(/^(?!rpc error)/);
     await pass(29);
     await started;
-    for (const rows of trees()) expect(rows).toMatchObject([{ label: cause, description: 'never read · Diagnose' }]);
+    for (const rows of trees()) expect(rows).toMatchObject([{ label: cause, description: 'no data yet · Diagnose' }]);
     await end();
     await pass(60);
     expect([model.state, model.connection.kind]).toEqual(['running', 'current']);
@@ -241,7 +241,7 @@ it('the model reports no outage while a healthy swarm is idle, or slow to list i
   expect([...kinds]).toEqual(['current']);
 });
 
-it('a simulated swarm without a quorum has its data marked as old, or as "never read" if just opened', async () => {
+it('a simulated swarm without a quorum has its data marked as old, or as "no data yet" if just opened', async () => {
   model = new ClusterModel(near);
   await start();
   await power('off');

@@ -379,7 +379,9 @@ it('a deployment checks all its services before the first write, and names what 
 
   onRequest = ({ method }) => method === 'POST' && rival();
   await eventsOf(deployFile('two', pair('1.28')), accept);
-  expect(editor.notices.join()).toMatch(/meantime: two_b labels.turn.* Sent: two_a\. Not sent: two_b\./);
+  expect(editor.notices.join()).toMatch(
+    /meantime: two_b labels.turn.* Changes sent: two_a\. Changes not sent: two_b\./,
+  );
   expect([await imageOf('two_a'), await imageOf('two_b')]).toEqual(['nginx:1.28', 'nginx:1.27']);
 });
 
