@@ -105,7 +105,7 @@ async function previewFile(workbench, step, picture) {
   await step('6. the preview turns red without the network, and green after Undo', async () => {
     const edit = steps.find(({ file }) => file);
     applyEdit(workbench.folder, edit);
-    await workbench.runCommand(named('View: Close All Editors'));
+    await workbench.runCommand('View: Close All Editors');
     await workbench.runCommand(named('View: Toggle Panel Visibility'));
     await workbench.openFile(edit.file);
     await workbench.page.locator(`.editor-actions [aria-label^="${named('Preview Connections')}"]`).click();

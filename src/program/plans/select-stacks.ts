@@ -81,14 +81,14 @@ export async function readStacks(
     .map((other): Source => ({ ...targetOf(other), stack: other.name, isNeighbour: true }));
 
   const fitsProxy = assume && !surroundings.cluster && project !== undefined;
-  const fit = fitsProxy ? await traefikFitter(project, stackFiles.read, existsSync) : undefined;
+  const fitProxy = fitsProxy ? await traefikFitter(project, stackFiles.read, existsSync) : undefined;
 
   // The neighbours come first, so that a clash with one of them shows in a plan.
   const { stacks, unread } = await completeStacks([...others, ...wanted], async (source, exampleValues) => {
     const filling = source.isNeighbour ? { fillsGaps: true, fillsAll: true } : { fillsAll: assume };
     const known = exampleValues ? undefined : source.known;
     const stack = known ?? (await readTrialStack(source, surroundings, { ...filling, exampleValues }));
-    return fit?.(stack) ?? stack;
+    return fitProxy?.(stack) ?? stack;
   });
 
   const isWanted = ({ stack }: UnreadStack) => wanted.some((source) => source.stack === stack);
