@@ -25,6 +25,8 @@ export default async function walk(workbench, step, picture = (name) => workbenc
 }
 
 async function breakExample(workbench, step, picture) {
+  const lens = workbench.page.locator('.codelens-decoration a', { hasText: named('Break a connection') });
+
   await step('1. the example starts, and all its arrows turn green', async () => {
     await workbench.openContainer(named('Swarmscope'));
     await workbench.row(named('Nodes'), 'swarm-3');
@@ -33,11 +35,12 @@ async function breakExample(workbench, step, picture) {
     const map = await workbench.webview(arrow('works', 'go-demo-db'));
     await map.locator('#map .arrow:not([data-status="works"])').first().waitFor({ state: 'detached' });
     await workbench.row('Services', /^demo.*13\/13/);
+    await lens.waitFor();
     await picture('example');
   });
 
   await step('2. a broken connection shows in its row and on the map, which offers the way back', async () => {
-    await workbench.page.locator('.codelens-decoration a', { hasText: named('Break a connection') }).click();
+    await lens.click();
     const map = await workbench.webview(arrow('fails', 'go-demo-db'));
     await workbench.row('Services', /can.t reach go-demo-db/);
     await workbench.clearNotifications();
