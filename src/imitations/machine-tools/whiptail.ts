@@ -66,7 +66,7 @@ function* ask(process: Process, prompt: string, isSecret: boolean): Run<string |
   }
   if (source && (isSecret || !line.endsWith('\n'))) show('\n');
   if (line !== '') return line.startsWith('\x1b') ? undefined : line.replace(/\r?\n$/, '');
-  const why = source ? 'the input has ended' : 'it has no terminal. swarmscope sh --tty reads answers from its input';
+  const why = source ? 'the input has ended' : 'it has no terminal. With --tty, a script reads answers from its input';
   show(`# ${argv[0]} gets no answer, as ${why}\n`);
   if (terminal?.forgetEnd()) return undefined;
   const count = (unanswered.get(processes) ?? 0) + 1;
