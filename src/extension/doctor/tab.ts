@@ -63,7 +63,7 @@ export class DoctorTab implements Tab {
     private readonly panel: vscode.WebviewPanel,
   ) {
     const stopWatching = app.model.onDidChange(() => {
-      this.#hasSeenOutage ||= app.model.connection.outage !== undefined;
+      this.#hasSeenOutage ||= this.#outage !== undefined;
       if (this.#condition !== this.#drawnCondition) this.#draw();
     });
     const faults = app.onDidChangeLab((path) => {
@@ -97,7 +97,7 @@ export class DoctorTab implements Tab {
   async diagnose(): Promise<Report | undefined> {
     await this.#runExclusive(async (signal) => {
       this.#setResults(undefined);
-      this.#hasSeenOutage = this.app.model.connection.outage !== undefined;
+      this.#hasSeenOutage = this.#outage !== undefined;
       this.#hasSeenFault = false;
       const { client, model, real } = this.app;
       const time = new Date();
@@ -195,6 +195,16 @@ export class DoctorTab implements Tab {
     this.#setStatus(failure || (signal.aborted ? t('Cancelled.') : ''), failure !== '');
   }
 
+  /** Returns why the swarm can't be read. A simulation that has lost its managers still answers through a worker. */
+  get #outage(): string | undefined {
+    const { connection, state, swarm } = this.app.model;
+    if (connection.outage) return outageTexts(connection)?.text;
+
+    return state === 'running' && swarm !== 'active'
+      ? t('No manager answers, and workers can’t list the swarm’s nodes and services.')
+      : undefined;
+  }
+
   /** Returns the facts about the swarm that the page depends on, as a text to compare. */
   get #condition(): string {
     return `${this.app.real} ${this.app.readOnly} ${this.#outdated}`;
@@ -203,13 +213,13 @@ export class DoctorTab implements Tab {
   /** Returns a notice if the swarm has changed since the report was made, or else an empty string. */
   get #outdated(): string {
     if (!this.#results) return '';
-    const outage = outageTexts(this.app.model.connection);
+    const outage = this.#outage;
     if (!this.#results.diagnosis.examined)
       return this.#hasSeenOutage && !outage
         ? t('The swarm is reachable again. This report was made during the outage.')
         : '';
 
-    let change = outage?.text;
+    let change = outage;
     if (this.app.model.state === 'running') change ??= this.#results.watch.change();
     if (this.#hasSeenFault) change ??= t('A fault has begun or ended.');
     return change ? t('Outdated: {0} This report was made before that. Diagnose again.', change) : '';

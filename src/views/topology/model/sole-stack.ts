@@ -20,7 +20,7 @@ export class SoleStack {
     const assigned = new Map(others.map(({ name, colorScheme }) => [name, colorScheme]));
     const taken = new Set(assigned.values());
     for (const { name } of inStacks) {
-      const kept = before && before.#schemes.get(name);
+      const kept = before ? before.#schemes.get(name) : undefined;
       if (kept !== undefined && !taken.has(kept)) assigned.set(name, kept);
     }
 
