@@ -38,8 +38,13 @@ function button({ id, label, hint = '', isOff = false }: Button): HTMLElement {
 }
 
 function card({ severity, badge, message, evidence, fix, command, links }: Card): HTMLElement {
-  return withChildren(Object.assign(make('details', severity), { open: severity !== 'note' }), [
-    withChildren(make('summary'), [make('strong', '', badge), ' ', ...nodesOf(message)]),
+  // A card with a link in its heading doesn't fold, because screen readers skip a link inside a summary.
+  const folds = message.every((part) => typeof part === 'string');
+  const frame = make(folds ? 'details' : 'article', severity);
+  frame.toggleAttribute('open', folds && severity !== 'note');
+
+  return withChildren(frame, [
+    withChildren(make(folds ? 'summary' : 'div'), [make('strong', '', badge), ' ', ...nodesOf(message)]),
     ...(evidence.length > 0 ? [list(evidence)] : []),
     withChildren(make('p'), nodesOf(fix)),
     ...(command ? [make('pre', '', command)] : []),
