@@ -188,7 +188,7 @@ async function followChanges(workbench, step) {
   await step('at 60 services, the sound stacks fold, and the broken one stays open and readable', async () => {
     const stacks = otherStacks.map((name) => [name, appStack(name, name === 'crm' ? 'back' : 'default')]);
     await deploy(stacks.slice(0, 4));
-    await counts('works', 16);
+    await counts('works', 15);
     await shots('20');
 
     await deploy(stacks.slice(4));

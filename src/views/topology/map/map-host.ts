@@ -13,7 +13,7 @@ export interface MapContent extends MapState {
   readonly services: readonly MapService[];
 }
 
-/** Translating and packing this many connections takes two or three milliseconds. */
+/** Small slices keep the extension host from stalling while it translates and packs them. */
 const connectionsPerMessage = 150;
 
 export class MapHost {
