@@ -38,7 +38,7 @@ export interface ConnectionQuestion {
 
 export interface Outcome {
   readonly result: Result;
-  /** The cause's code: a code of `lab trace` or `check`, or one of those in docs/network-troubles.md. */
+  /** The cause's code: a code of `lab trace` or `check`, or one of those in docs/reference/connections.md. */
   readonly code?: string | undefined;
   /** The cause of a failure, the reason for "not checked", or a note about a working connection. */
   readonly cause?: Message;
