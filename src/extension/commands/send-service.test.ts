@@ -2,9 +2,9 @@ import { afterAll, expect, it, vi } from 'vitest';
 import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { noConnections } from '../../views/connections/testing/no-connections';
 import { applyForm } from '../../views/model/forms/service-settings';
 import { emptyService } from '../../views/model/forms/spec';
-import { noConnections } from '../../views/connections/testing/no-connections';
 import type { App } from '../app';
 import { sendService } from './send-service';
 
