@@ -104,7 +104,7 @@ export function stateOf(
     const verifying = { ...counts, kind: 'changing', findings, reason: say('verifying'), isVerifying: true } as const;
     if (!open.every((slot) => hasLasted(slot, view, minUptime))) return verifying;
     if (minUptime > 0 && open.some((slot) => isYoung(slot, view, minUptime))) return { ...verifying, isYoung: true };
-    if (slots.some(isUnclear)) return { ...counts, kind: 'unknown', findings, reason: say('periodic, or unhealthy') };
+    if (slots.some(isUnclear)) return { ...counts, kind: 'unknown', findings, reason: say('exits and restarts') };
     return { ...counts, kind: 'well', findings };
   }
   // Tasks that have a node don't stall here: the rule `slowStart` limits their start, and a job may run for days.

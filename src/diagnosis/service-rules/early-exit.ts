@@ -80,7 +80,7 @@ function unclearEnds({ name, history, slots, swarm }: ServiceView): Symptom | un
   return {
     code: 'exit-loop',
     severity: ends.length > 1 && !suggestsRepeats(last) ? 'warning' : 'note',
-    reason: say('periodic, or unhealthy'),
+    reason: say('exits and restarts'),
     message: say(
       "{0} exits with 0 and starts again. The swarm doesn't show whether it is a periodic job, or whether its image's health check stops it.",
       name,

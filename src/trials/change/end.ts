@@ -2,6 +2,7 @@
 import type { StoredService } from '../../simulation/swarm/objects';
 import { isTaskDirty } from '../../simulation/swarm/orchestrator/dirty';
 import { isLive } from '../../simulation/swarm/orchestrator/slot';
+import { crashesOnDistantName } from '../copy/crashes';
 import { mayComplete } from '../copy/failures';
 import type { RolloutRecorder } from '../copy/rollout';
 import { settle } from '../copy/settled';
@@ -12,6 +13,8 @@ import type { TrialCluster } from '../copy/trial-cluster';
  * program may be waiting for a slow server.
  */
 const crashLoop = { after: 5 * 60_000, tasks: 25 };
+/** After this many tasks in a slot, a crash loop also counts as lasting if its cause can't go away. */
+const tasksOfHopelessLoop = 4;
 /** The simulated milliseconds between two searches for stuck services. */
 const stuckCheckInterval = 15_000;
 /** The time allowed for a change, on top of the delays that its services configure. */
@@ -82,7 +85,12 @@ function stuckServices(
 
   for (const service of services) {
     const { mostTasks, isRejected, isPending, changedAt } = recorder.progressOf(service.ID);
-    if (isRejected || (elapsed > crashLoop.after && mostTasks > crashLoop.tasks)) failing.push(service.Spec.Name);
+    const isLasting = elapsed > crashLoop.after && mostTasks > crashLoop.tasks;
+    // An update may still roll back, and a limit of attempts ends the loop by itself.
+    const isEndless = !service.PreviousSpec && !service.Spec.TaskTemplate.RestartPolicy?.MaxAttempts;
+    const isHopeless = () => isEndless && mostTasks >= tasksOfHopelessLoop && crashesOnDistantName(trial, service);
+
+    if (isRejected || isLasting || isHopeless()) failing.push(service.Spec.Name);
     else if (isPending && elapsed - changedAt > updateTime(service, nodes)) unplaced.push(service.Spec.Name);
   }
 

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import type { ContainerSpec } from '../../api';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import type { ClusterView } from '../../stack/checks';
+import { stackOf } from '../connections/testing/stacks';
 import type { ForecastOptions } from '../forecast/forecast-requests';
 import { forecastRequests } from '../forecast/forecast-requests';
 import { objectionsTo } from '../plan/objections';
@@ -113,4 +114,16 @@ it("the trial waits for a pending task that gets a long job's room", async () =>
   const plan = await planStack({ ...options, cluster: await swarmAfter() });
 
   expect(plan.settledAt).toBeGreaterThan(20 * 60_000);
+});
+
+it('a trial gives up early on a name that can never resolve, but waits for a slow server', async () => {
+  const client = { image: 'alpine', command: ['sh', '-c', 'wget -q http://web && sleep 1d'] };
+  const web = { image: 'nginx', healthcheck: { test: 'true', interval: '90s' } };
+  const planOf = (server: object) => planStack({ stack: 's', host: nodeTimers, ...stackOf({ client, web: server }) });
+
+  expect((await planOf(web)).failures).toEqual([]);
+
+  const { failures, rollouts } = await planOf({ image: 'nginx', networks: ['back'] });
+  expect(failures).toMatchObject([{ service: 's_client', code: 'crash-loop' }]);
+  expect(rollouts[0]!.tasks.length).toBeLessThan(12);
 });

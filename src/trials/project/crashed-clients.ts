@@ -11,6 +11,7 @@ import { isFileProxy } from '../connections/roles';
 import { tryConnection } from '../connections/try';
 import { withOutcome } from '../connections/try-all';
 import { tryDespiteCrashes } from '../connections/try-on-copy';
+import { failedContainer } from '../copy/crashes';
 import type { TrialCluster } from '../copy/trial-cluster';
 import { inventionsOf } from '../inventions/inventions';
 import type { PlanOptions } from '../plan/plan';
@@ -45,14 +46,6 @@ export async function connectionsOfCrashed(
     connection.result === 'fails'
       ? withoutInventedFailure(connection, examplesOf)
       : { ...connection, ...noTaskOutcome(connection.service), isPartial: undefined },
-  );
-}
-
-function failedContainer({ swarm, engines }: TrialCluster, { ID }: Service) {
-  const failed = [...swarm.store.tasksOfService(ID).values()].findLast(({ Status }) => Status.State === 'failed');
-  return (
-    failed &&
-    engines.flatMap(({ daemon }) => [...daemon.containers.list()]).find(({ task }) => task?.taskID === failed.ID)
   );
 }
 

@@ -14,7 +14,7 @@ export interface MapContent extends MapState {
 }
 
 /** Small slices keep the extension host from stalling while it translates and packs them. */
-const connectionsPerMessage = 150;
+const connectionsPerMessage = 50;
 
 export class MapHost {
   readonly #post: (message: ToPage) => void;
