@@ -20,7 +20,7 @@ inputs:
     description: The objections of plan to accept, one CODE or CODE:SERVICE on each line
     default: ""
   cluster:
-    description: A description of the cluster that they are for
+    description: A description of the swarm that they are for
     default: ""
   variables:
     description: A file with variables for the stack files

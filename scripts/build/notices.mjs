@@ -11,7 +11,7 @@ const folderOf = (input) =>
  * packages and their dependencies too.
  */
 // minimatch is part of the older just-bash in format-1.cjs.gz, which is always shipped with the current just-bash.
-const bundledBefore = { 'just-bash': ['re2js', 'file-type', 'minimatch'] };
+const bundledBefore = { 'just-bash': ['re2js', 'file-type', 'minimatch'], '@dagrejs/dagre': ['@dagrejs/graphlib'] };
 
 /** The copyright lines of packages that ship no licence text, copied from their repositories. */
 const holders = {

@@ -141,9 +141,9 @@ const maxConflictLines = 10;
 export function wantsNewForecast({ real }: App, changed: readonly string[]): Promise<boolean> {
   const list = truncate(changed, maxConflictLines).join('\n');
   if (real === undefined)
-    return confirm(t('Nothing was sent, because the swarm has changed in the meantime:'), t('Try Again'), list);
+    return confirm(t('Nothing was sent, because of these changes in the meantime:'), t('Try Again'), list);
 
-  const question = t('Nothing was sent to {0}, because the swarm has changed in the meantime:', real);
+  const question = t('Nothing was sent to {0}, because of these changes in the meantime:', real);
   const offer = t('A new forecast shows what your change would do now.');
   return confirm(question, t('Forecast Again'), `${list}\n\n${offer}`);
 }

@@ -69,8 +69,13 @@ function passedCounts(working: number, partial: number): Message {
 }
 
 /** Returns why a connection isn't fully checked. */
-export const openReason = ({ code, cause, isPartial }: TriedConnection): Message =>
-  cause && (code || !isPartial) ? cause : say('Only name resolution and the shared network were tested, not a port.');
+export function openReason({ kind, code, cause, isPartial, leadsTo }: TriedConnection): Message {
+  if (cause && (code || !isPartial)) return cause;
+  if (kind === 'reference' && !leadsTo)
+    return say('The host is outside the swarm, so Swarmscope didn’t test whether it answers.');
+
+  return say('Only name resolution and the shared network were tested, not a port.');
+}
 
 /** The codes of partial results whose causes name a setting, a port or a route, and so differ in kind. */
 const namingCodes = new Set(['unknown-setting', 'other-port', 'other-protocol', 'wrong-service']);
