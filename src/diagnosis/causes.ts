@@ -378,7 +378,7 @@ const observed = {
   'mutual-wait': entry(
     (services: string) => say('These services wait for each other, and none becomes ready: {0}.', services),
     say(
-      "A service's name resolves only while one of its tasks runs and is healthy. Let one of them start and pass its health check without the other.",
+      "A service's name resolves only while one of its tasks runs and is healthy. Let one of the two services start and pass its health check without the other.",
     ),
     { check: ['health-check-cycle'] },
   ),

@@ -15,7 +15,7 @@ import { stateOf } from './state';
 export function uncheckedMessages(swarm: Observation, services: readonly Service[]): Message[] {
   const open = [...groupBy(swarm.unread ?? [], ({ why }) => english(why)).values()].map((group) =>
     say(
-      'Some API requests failed ({0}). Try them by hand: {1}',
+      'Some API requests failed ({0}). Run these commands yourself: {1}',
       [group[0]!.why],
       shortList(group.map(({ command }) => command)),
     ),

@@ -216,7 +216,7 @@ function stuck(view: ServiceView, symptom: Symptom): Symptom {
         : changeFix(
             view,
             say(
-              'With start-first, the new task needs free capacity on a node while the old one still runs. Stop the old one first.',
+              'With start-first, the new task needs free capacity on a node while the old one still runs. Stop the old task first.',
             ),
             stopFirst('--force'),
           ))),

@@ -63,7 +63,7 @@ async function edit(name: string | undefined): Promise<void> {
     prompt: t('Command that {0} runs. If it contains "$1" or "$@", the alias becomes a shell function.', called),
     placeHolder: 'docker exec -it',
     value: new Map(Object.entries({ ...suggestedAliases(), ...own })).get(called) ?? '',
-    validateInput: (value) => (value.trim() === '' ? t('A command, such as docker exec -it') : undefined),
+    validateInput: (value) => (value.trim() === '' ? t('Enter a command, such as docker exec -it') : undefined),
   });
   const right = text === undefined ? undefined : await confirmAliasText(text.trim());
   if (right !== undefined) await save({ ...userAliases(), [called]: right });

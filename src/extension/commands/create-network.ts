@@ -74,7 +74,11 @@ function questions(app: App): WizardQuestion<NetworkForm>[] {
       prompt: t('Driver that connects the containers'),
       items: () => [
         { label: 'overlay', value: 'overlay', detail: t('Spans all nodes of the swarm; services can use it') },
-        { label: 'bridge', value: 'bridge', detail: t('Exists on one node only; services can’t use it') },
+        {
+          label: 'bridge',
+          value: 'bridge',
+          detail: t('The network exists on one node only, so services can’t use it'),
+        },
       ],
       value: (form) => [form.driver ?? 'overlay'],
       write: ([driver], form) => ({ ...form, driver: driver ?? 'overlay' }),

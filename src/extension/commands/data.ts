@@ -192,7 +192,10 @@ const rotate = (kind: ContentKind) => async (app: App, input: CommandInput) => {
     title: formTitle(app, t('Rotate {0}', old.name)),
     state,
     questions: [
-      nameQuestion<ContentForm>(taken, t('Name of the new version. The path in the containers stays the same.')),
+      nameQuestion<ContentForm>(
+        taken,
+        t('Name of the new version of the secret or config. The path in the containers stays the same.'),
+      ),
       ...contentQuestions(kind),
     ],
     command: (form) =>

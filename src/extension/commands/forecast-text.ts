@@ -161,7 +161,7 @@ function changeLines(changes: readonly Change[]): Section {
 
   const removals =
     removed.length > maxLines
-      ? [t('These are removed: {0}', removed.join(', '))]
+      ? [t('These objects are removed: {0}', removed.join(', '))]
       : removed.map((name) => t('{0} is removed', name));
   return [...removals, ...truncate(others, 4)];
 }

@@ -75,7 +75,7 @@ async function timeActions(app: App): Promise<void> {
           { label: `$(debug-continue) ${t('Back to now')}`, run: run('backToNow') },
           {
             label: `$(repo-forked) ${t('Continue from here')}`,
-            description: t('later events are kept'),
+            description: t('the timeline keeps the later events'),
             run: run('continueFromHere'),
           },
           separator,

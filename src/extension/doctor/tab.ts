@@ -221,8 +221,8 @@ export class DoctorTab implements Tab {
 
     let change = outage;
     if (this.app.model.state === 'running') change ??= this.#results.watch.change();
-    if (this.#hasSeenFault) change ??= t('A fault has begun or ended.');
-    return change ? t('Outdated: {0} This report was made before that. Diagnose again.', change) : '';
+    if (this.#hasSeenFault) change ??= t('A simulated fault has begun or ended.');
+    return change ? t('Outdated: {0} This report was made before that change. Diagnose again.', change) : '';
   }
 
   get #report(): Report | undefined {

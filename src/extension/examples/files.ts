@@ -21,7 +21,7 @@ export function registerExampleFiles(context: vscode.ExtensionContext): vscode.D
   };
   const never = new vscode.EventEmitter<vscode.FileChangeEvent[]>();
   const note = new vscode.MarkdownString(
-    `${t('This example is read-only.')} [${t('Save a copy to change it')}](command:workbench.action.files.saveAs)`,
+    `${t('This example is read-only.')} [${t('Save a copy of the file to edit it')}](command:workbench.action.files.saveAs)`,
   );
   note.isTrusted = { enabledCommands: ['workbench.action.files.saveAs'] };
   const files: vscode.FileSystemProvider = {

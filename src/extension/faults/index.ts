@@ -203,7 +203,7 @@ function promptTitle(id: string): string {
     case 'dropLargePackets':
       return t('Drop large packets (MTU)…');
     case 'breakChecksums':
-      return t('Break a node’s checksum offload…');
+      return t('Break checksum offloading on a node’s network card…');
     case 'removeIpvs':
       return t('Disable IPVS on a node…');
     case 'leaveStaleRecord':

@@ -127,7 +127,8 @@ export class ExperimentsPanel implements vscode.Disposable {
     const { real, model } = this.#app;
     if (real !== undefined)
       return t('{0} is a real swarm. Experiments run on the simulation only: return to it first.', real);
-    if (this.#app.session.guest) return t('Another window controls this swarm. Take it over in this window first.');
+    if (this.#app.session.guest)
+      return t('Another window controls this swarm. Take over the swarm in this window first.');
     return model.clock?.present
       ? t('You can’t cause a fault while you view the past. Choose Back to Now first.')
       : undefined;
@@ -162,7 +163,7 @@ function pageStrings(): Record<string, string> {
     expected: t('Expected result'),
     waits: t('not yet'),
     seen: t('seen after {0}', '{0}'),
-    missed: t('not seen within {0}', '{0}'),
+    missed: t('didn’t happen within {0}', '{0}'),
     ended: t('ended after {0}', '{0}'),
     faster: t('Let Time Run Faster'),
     chaos: t('Run a Chaos Test…'),

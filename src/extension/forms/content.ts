@@ -54,7 +54,7 @@ export function contentQuestions(kind: ContentKind): WizardQuestion<ContentForm>
     {
       kind: 'pick',
       title: t('Content'),
-      prompt: t('Choose the source of the content'),
+      prompt: t('Choose the source of the content for the secret or config'),
       items: () => [
         { label: t('Type one line'), value: 'typed', icon: 'edit' },
         { label: t('Choose a file…'), value: 'file', icon: 'folder-opened' },

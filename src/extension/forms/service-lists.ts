@@ -51,7 +51,7 @@ export function serviceLists(data: DataListing, folder: string) {
     secrets: {
       flag: 'secret',
       title: t('Secrets'),
-      prompt: t('A name, or a long form such as {0}', 'source=db_key,target=key,mode=0400'),
+      prompt: t('A name, or the long syntax with options, such as {0}', 'source=db_key,target=key,mode=0400'),
       choices: choices('secret'),
       read: (spec) => (serviceContainerSpec(spec).Secrets ?? []).map(referenceText),
       write: (entries, spec) =>
@@ -65,7 +65,7 @@ export function serviceLists(data: DataListing, folder: string) {
     configs: {
       flag: 'config',
       title: t('Configs'),
-      prompt: t('A name, or a long form such as {0}', 'source=site,target=/etc/nginx/nginx.conf'),
+      prompt: t('A name, or the long syntax with options, such as {0}', 'source=site,target=/etc/nginx/nginx.conf'),
       choices: choices('config'),
       read: (spec) => (serviceContainerSpec(spec).Configs ?? []).map(referenceText),
       write: (entries, spec) =>

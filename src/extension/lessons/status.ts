@@ -33,7 +33,11 @@ export function registerStatus(activeLesson: ActiveLesson): vscode.Disposable {
       state.accessibilityInformation = { label: t('Not done yet') };
       return [
         state,
-        item(`$(wand) ${t('Do It for Me')}`, t('Run the commands that do this step'), 'doLessonStep'),
+        item(
+          `$(wand) ${t('Do It for Me')}`,
+          t('Run the commands that complete this step of the lesson'),
+          'doLessonStep',
+        ),
         ...(progress.offersHint && progress.lesson.steps[step]?.hint !== undefined
           ? [item(`$(lightbulb) ${t('Show a Hint')}`, t('Show a Hint'), 'showLessonHint')]
           : []),

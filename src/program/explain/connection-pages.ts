@@ -19,7 +19,7 @@ export const connectionPages: Readonly<Record<string, ConnectionPage>> = {
     result: 'fails',
     title: 'No service has the host name',
     what: 'The name doesn’t belong to any service or alias. The connection is "not checked" if a standalone container or a host outside the swarm may have that name.',
-    fix: 'Correct the name, or give it to a service as an alias.',
+    fix: 'Correct the host name, or give it to a service as a network alias.',
   },
   'stale-alias': {
     result: 'fails',

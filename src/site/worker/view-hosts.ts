@@ -188,7 +188,9 @@ export class ViewHosts {
         break;
       }
       case 'tidy':
-        askToForget(t('Remove the old histories from the timeline? You can’t return to them afterwards.'));
+        askToForget(
+          t('Remove the timeline’s other saved versions of this swarm? You can’t return to them afterwards.'),
+        );
         break;
       case 'share':
         share();

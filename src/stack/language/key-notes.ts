@@ -25,10 +25,10 @@ const notes: Readonly<Record<string, Message>> = {
     'Action to take when too many new tasks fail: "pause" stops the update, "rollback" undoes it, and "continue" ignores the failures. A task that finds no node has not failed: the update waits for it.',
   ),
   'deploy.update_config.monitor': say(
-    'How long the swarm watches each new task for a failure; 5 seconds by default. Later failures don’t count.',
+    'How long the swarm watches each new task for a failure; 5 seconds by default. Later failures don’t trigger the failure action.',
   ),
   'deploy.update_config.max_failure_ratio': say(
-    'Fraction of new tasks that may fail. With 0, the first failure counts.',
+    'Fraction of new tasks that may fail. With 0, the first failed task triggers the failure action.',
   ),
   // The notes on placement follow SCHED-12, SCHED-17, SCHED-40 and SCHED-50.
   'deploy.placement.constraints': say(

@@ -124,13 +124,13 @@ function objectSnippets(names: FileNames): StackSnippet[] {
     },
     {
       prefix: 'swarm-secrets',
-      detail: say('A secret that the swarm has already, or one from a file'),
+      detail: say('Use a secret that the swarm already has, or create a secret from a file'),
       under: ['secrets'],
       lines: [`${unusedNameField(names, 'secrets', 'db_password')}:`, '\t${2|external: true,file: ./db_password.txt|}'],
     },
     {
       prefix: 'swarm-configs',
-      detail: say('A config that the swarm has already, or one from a file'),
+      detail: say('Use a config that the swarm already has, or create a config from a file'),
       under: ['configs'],
       lines: [`${unusedNameField(names, 'configs', 'site')}:`, '\t${2|external: true,file: ./site.conf|}'],
     },
@@ -181,7 +181,7 @@ function deploySnippets(): StackSnippet[] {
   return [
     {
       prefix: 'swarm-dnsrr',
-      detail: say('The name resolves to the addresses of all tasks. Ingress ports don’t work with it.'),
+      detail: say('The name resolves to the addresses of all tasks. Ingress ports don’t work in this endpoint mode.'),
       under: deploy,
       lines: ['endpoint_mode: dnsrr'],
       avoidsIngress: true,

@@ -152,7 +152,7 @@ function changeOfWorking(earlier: TriedConnection, tried: TriedConnection, old: 
   if (stranger) {
     const cause = say('{0} of another stack answers in place of {1}.', stranger, former);
     const fix = say(
-      'Keep {0} reachable under this name. If you do want to reach {1}, use its full name.',
+      'Keep {0} reachable under this host name. If you do want to reach {1}, use its full name.',
       former,
       stranger,
     );

@@ -24,6 +24,8 @@ export function withoutInventedFailure(tried: TriedConnection, examplesOf: Examp
     .find(({ value }) => value !== '' && facts.some((fact) => fact.includes(asWords(value))));
   if (!example) return tried;
 
-  const reason = say('The connection fails, but the test used an example in place of the real {0}.', [example.what]);
+  const reason = say('The connection fails, but the test used an example value in place of the real {0}.', [
+    example.what,
+  ]);
   return { ...tried, ...notChecked(reason, 'stand-in'), fix: undefined };
 }

@@ -19,7 +19,10 @@ export function confirmReplicaPaths(copy: CopyView, { kind, service }: Connectio
   let count = 0;
   for (const { client, host, server } of pathsOf(copy, outcome.proxy ?? service, outcome.leadsTo ?? [])) {
     if (++count > maxPaths) {
-      const cause = say('The swarm has faults, and only {0} paths between the replicas were tried.', maxPaths);
+      const cause = say(
+        'The swarm has simulated faults, and Swarmscope tested only {0} of the network paths between the replicas.',
+        maxPaths,
+      );
       return { ...outcome, ...partly('too-many', cause) };
     }
 

@@ -211,7 +211,7 @@ function withoutOwner(copy: CopyView, task: RunningTask, host: string): Outcome 
     const shared = copy.networksOf(owner).find((network) => networks.includes(network))?.Spec.Name;
     if (shared !== undefined && !name.includes('.')) {
       const cause = say('The service {0} lacks the alias {1} on the network {2}.', Name, name, shared);
-      const fix = say('Add that alias to {0}, or use the full name {0}.', Name);
+      const fix = say('Add the missing network alias to {0}, or use the full name {0}.', Name);
       return { ...fails('unknown-name', cause, fix), leadsTo: [Name] };
     }
 

@@ -165,7 +165,7 @@ function droppedOutcome(proxy: string, service: string, dropped: DroppedRoute): 
     case 'not enabled':
       return fails(
         'proxy-error',
-        say("{0} ignores {1}, because it isn't enabled.", proxy, service),
+        say("{0} ignores {1}, because the service isn't enabled for Traefik.", proxy, service),
         say('Add the label traefik.enable=true below "deploy".'),
       );
     case 'no access':

@@ -48,7 +48,7 @@ function sureMessage(service: string, data: StoredData, separation: Separation):
         data.name,
       );
     case 'dropped':
-      return say('{0} starts without the {1}. Its data stays behind there.', service, noun);
+      return say('{0} starts without the {1}. Its data stays behind in that storage.', service, noun);
     case 'exchanged':
       return say(
         '{0} now mounts {1} at {2}, which may be empty. Its data stays behind in the {3}.',

@@ -158,7 +158,7 @@ export function reportOfSnapshot(
     ...(unknown.length > 0
       ? [
           say(
-            'Services that lack tasks, and may have finished or failed: {0}. Take a new snapshot.',
+            'Services that have too few tasks, and may have finished or failed: {0}. Take a new snapshot.',
             shortList(unknown.map(({ subject }) => subject.name)),
           ),
         ]

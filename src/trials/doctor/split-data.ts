@@ -26,7 +26,7 @@ export function splitDatabases(swarm: ExaminedSwarm, services: readonly Service[
       .map((task) => say('Task {0} writes to {1} on {2}.', task.ID.slice(0, 12), data.name, nodeNameOf(swarm, task)));
     if (data.place === 'unknown')
       evidence.push(
-        say('If the nodes share {0}, the servers write to the same files, which corrupts them.', data.name),
+        say('If the nodes share {0}, the database servers write to the same files, which corrupts them.', data.name),
       );
 
     const cause = causeOf('split-data', service.Spec.Name, shortList(nodes));

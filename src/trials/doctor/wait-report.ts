@@ -74,7 +74,7 @@ export function reportOfWait({ stack, verdict, swarm, took, problem, explained, 
         ? []
         : [say('The current state is unknown, because the last request failed: {0}', problem)]),
       ...(outcome === 'failed' && open.length > 0
-        ? [say('The outcome of {0} was still unknown when the waiting ended.', namesOf(open))]
+        ? [say('The outcome of {0} was still unknown when Swarmscope stopped waiting.', namesOf(open))]
         : []),
       ...(guess && outcome !== 'failed' ? [guess] : []),
       ...(outcome === 'well' ? [basisOf(services, swarm)] : []),
@@ -98,7 +98,7 @@ export function oneShotHint(services: readonly WatchedService[]): Message | unde
 
   if (once && permanent)
     return say(
-      'Swarmscope assumes that {0} runs once and that {1} keeps running. Set the label {2} to true or false to tell it which.',
+      'Swarmscope assumes that {0} runs once and that {1} keeps running. Set the label {2} to true on a service that runs once, and to false on a service that keeps running.',
       once,
       permanent,
       oneShotLabel,

@@ -35,7 +35,7 @@ export function withExampleDoubts(plan: Plan, options: PlanOptions): Plan {
     if (!example) return [];
 
     const message = say(
-      'whether a node can run {0} with the real {1}: none can with the plan’s example value',
+      'whether a node can run {0} with the real {1}: no node can run it with the plan’s example value',
       service,
       [example.what],
     );

@@ -85,7 +85,7 @@ export function* doubtsOf(
         'earlier-failure',
         name,
         say(
-          "whether {0} is a periodic job, or its image's health check stops it. Set the label swarmscope.one-shot to say which",
+          "whether {0} is a periodic job, or its image's health check stops it. Set the label swarmscope.one-shot to true for a job, or to false for a server",
           name,
         ),
       );

@@ -98,7 +98,7 @@ function guessForGap(
     const address = /dial tcp (\S+): connect: connection refused/.exec(output)?.[1];
     if (address === undefined) return undefined;
     const warning = say(
-      'The tasks of {0} start only if a log server listens on {1}. No service does, so the plan assumes that a process on the nodes does.',
+      'The tasks of {0} start only if a log server listens on {1}. No service listens there, so the plan assumes that a log server runs directly on the nodes.',
       name,
       address,
     );
@@ -133,7 +133,11 @@ function guessForGap(
     (isUnhealthy && isImitated(container, exitCode, output));
   if (!isGap) return undefined;
   const doubt = isUnhealthy
-    ? say('whether the health check of {0} passes: it doesn’t in the simulation, which only imitates {1}', name, image)
+    ? say(
+        'whether the health check of {0} passes: it doesn’t pass in the simulation, which only imitates {1}',
+        name,
+        image,
+      )
     : file
       ? say('whether {0} finds {1}: in the simulation, its process exits because that file is missing', name, file)
       : say('whether {0} keeps running: its process needs something that the simulation doesn’t have', name);

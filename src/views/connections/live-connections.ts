@@ -266,7 +266,7 @@ export class LiveConnections {
     const outcome = await withTimeout(delays.timeout, (signal) => this.#tryAll(signal), abort.signal).catch(
       (error: unknown) => ({
         tried: noConnections,
-        failure: t("The connections couldn't be tried: {0}", messageOf(error)),
+        failure: t("The connections couldn't be tested: {0}", messageOf(error)),
       }),
     );
     if (abort.signal.aborted) return;
@@ -320,7 +320,7 @@ export class LiveConnections {
       return {
         status: 'failed',
         tried: noConnections,
-        note: t("The connections couldn't be tried: {0}", travel.limit),
+        note: t("The connections couldn't be tested: {0}", travel.limit),
       };
     }
     if (!this.#results) return { status: 'unknown', tried: noConnections, note: '' };
@@ -331,7 +331,7 @@ export class LiveConnections {
     const origin = model.simulated ? '' : originText(began);
     const outdated = (why: string) => ({ status: 'outdated', tried, note: `${why} ${origin}`.trim() }) as const;
     if (model.connection.outage) return outdated(t("Outdated: the swarm can't be read."));
-    if (revision !== this.#revision) return outdated(t('Outdated: trying the connections again…'));
+    if (revision !== this.#revision) return outdated(t('Outdated: testing the connections again…'));
     return { status: 'current', tried, note: origin };
   }
 

@@ -159,7 +159,7 @@ async function fromCache(
     finding: { ...finding, isGood: finding.isGood && !stale, ...(stale && { causes: [] }) },
     text: digText(kept.reply, kept.at, digArguments(question)).trim(),
     trace: [
-      { title: t('The answer comes from the client’s own cache'), detail, outcome: stale ? 'miss' : 'hit', place },
+      { title: t('The answer comes from the client’s own DNS cache'), detail, outcome: stale ? 'miss' : 'hit', place },
       {
         title: t('Answer'),
         detail: [dnsOutcome(kept.reply), ...kept.reply.answers.map(({ data }) => data)].join(', ').replace(', ', ' '),

@@ -116,7 +116,7 @@ function verdictOf(expected: DnsReply, real: Reply, { node }: Asker): Cause {
   if (isFull && real.answers.length > 0 && real.answers.every(({ data }) => known.has(data)))
     return {
       text: t(
-        'The returned addresses are as expected. The others weren’t checked, because long DNS answers are truncated over UDP.',
+        'The returned addresses are as expected. The remaining addresses weren’t checked, because long DNS answers are truncated over UDP.',
       ),
       isNote: true,
     };

@@ -30,7 +30,10 @@ function verdict({ outcome, chosen }: TaskExplanation, isReal: boolean, hostname
     return t('No node passes all of the scheduler’s filters. The task waits until something changes.');
   if (outcome === 'not scheduled') return t('The scheduler has not placed this task.');
   if (outcome === 'confirmed' || chosen?.by === 'preassigned') {
-    return t('This task of a global service belongs to {0}. The scheduler only checked that it fits.', bold);
+    return t(
+      'This task of a global service belongs to {0}. The scheduler only checked that this node can run the task.',
+      bold,
+    );
   }
   switch (chosen?.by) {
     case 'only node':
@@ -47,7 +50,7 @@ function verdict({ outcome, chosen }: TaskExplanation, isReal: boolean, hostname
         bold,
       );
     default:
-      if (isReal) return t('The task is on {0}. A real engine doesn’t keep the reason for its choice.', bold);
+      if (isReal) return t('The task is on {0}. A real engine doesn’t keep the reason why it chose a node.', bold);
       return t('The scheduler chose {0}. Several nodes were equally good.', bold);
   }
 }

@@ -293,7 +293,7 @@ export class TopologyHost {
 export function emptyStateOf({ model, real }: ViewContext): EmptyState | undefined {
   if (model.connection.kind === 'unread' && model.connection.outage) {
     const action = real === undefined ? undefined : { id: 'reconnect', title: t('Reconnect') };
-    return { text: t('Swarmscope retries by itself.'), ...(action && { action }) };
+    return { text: t('Swarmscope keeps trying to reach the swarm.'), ...(action && { action }) };
   }
   if (model.state === 'failed') return { text: t('Can’t show the swarm: {0}', model.failure) };
   if (model.state !== 'running') return { text: t('Opening the swarm…') };

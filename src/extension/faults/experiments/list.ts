@@ -98,7 +98,7 @@ function networkExperiments(): Experiment[] {
     {
       id: 'cable',
       title: t('Pull a cable'),
-      does: t('A node keeps running, but can’t reach the others.'),
+      does: t('A node keeps running, but can’t reach the other nodes.'),
       watch: t(
         'The node’s containers keep running while the swarm starts new ones elsewhere. For a while more replicas run than you asked for.',
       ),
@@ -107,7 +107,7 @@ function networkExperiments(): Experiment[] {
         down(minute),
         elsewhere(2 * minute),
         {
-          text: t('The container on the lost node still runs'),
+          text: t('The container on the disconnected node still runs'),
           within: 2 * minute,
           holds: async (snapshot, target, client) =>
             isReplaced(snapshot, target) &&
@@ -189,7 +189,9 @@ function taskExperiments(): Experiment[] {
       id: 'slow',
       title: t('Slow a node down'),
       does: t('A node takes 20 times as long for everything, and a container crashes there.'),
-      watch: t('The new task stays in the state Starting for a long time. Meanwhile, the service is one task short.'),
+      watch: t(
+        'The new task stays in the state Starting for a long time. Meanwhile, the service runs one task too few.',
+      ),
       breaks: ({ node, task }) => ({
         faults: [
           { kind: 'slow node', node, factor: 20 },

@@ -103,7 +103,7 @@ function violationText(violation: Violation): string {
       return t('The last update of {0} is stuck: {1}', markdownCode(violation.service), violation.state);
     case 'ill':
       return t(
-        '{0} doesn’t run even without a fault: {1}',
+        '{0} doesn’t run, even when no fault is simulated: {1}',
         markdownCode(violation.service),
         escapeMarkdown(violation.why),
       );

@@ -24,11 +24,11 @@ export function planeDetail(plane: LabPlane | undefined): string {
     case 'gossip':
       return t('DNS records become stale, but the swarm still schedules tasks');
     case 'data':
-      return t('Names resolve, connections between nodes fail');
+      return t('Names resolve, but connections between nodes fail');
     case 'esp':
       return t('Only connections on encrypted networks fail');
     default:
-      return t('Like a pulled network cable');
+      return t('No traffic passes, as if the network cable were unplugged');
   }
 }
 
@@ -58,9 +58,15 @@ export function faultText(fault: LabFault, containerName: (id: string) => string
         detail: t('Above {0} bytes', fault.largest),
       };
     case 'checksum offload':
-      return { label: t('{0} has a faulty checksum offload', fault.node), detail: t('Ping works, TCP doesn’t') };
+      return {
+        label: t('{0} has a faulty checksum offload', fault.node),
+        detail: t('Ping works, but TCP connections fail'),
+      };
     case 'no ipvs':
-      return { label: t('{0} has no IPVS', fault.node), detail: t('Names resolve, virtual IPs refuse connections') };
+      return {
+        label: t('{0} has no IPVS', fault.node),
+        detail: t('Names resolve, but virtual IPs refuse connections'),
+      };
     case 'stale record':
       return { label: t('{0} left a stale DNS record', containerName(fault.container)), detail: fault.node ?? '' };
     case 'slow node':

@@ -17,7 +17,11 @@ export function mapPart(laidOut: PlanLayout): string {
   if (!laidOut) return '';
 
   const { map, layout, total } = laidOut;
-  const note = t('The map shows {0} of {1} arrows, the broken and lost ones first.', map.arrows.length, total);
+  const note = t(
+    'The map shows {0} of {1} arrows. Broken and lost connections have priority.',
+    map.arrows.length,
+    total,
+  );
   const caption = total > map.arrows.length ? `<p class="quiet">${htmlText(note)}</p>` : '';
   return `<figure tabindex="0">${staticMapSvg(map, layout)}</figure>${caption}`;
 }

@@ -255,7 +255,8 @@ function verdictOf(plan: Plan): { mood: string; text: string } {
   if (harm) return { mood: 'bad', text: harm.message };
   if (brokenConnectionsOf(plan, false).length > 0)
     return { mood: 'warn', text: t('The tasks would run, but not all connections work.') };
-  if (isPartial(plan)) return { mood: 'warn', text: t('The copy can’t show all effects of this change.') };
+  if (isPartial(plan))
+    return { mood: 'warn', text: t('The simulated copy of the swarm can’t show all effects of this change.') };
 
   if (plan.stack && !hasChanges(plan)) return { mood: 'good', text: t('Nothing would change.') };
   if (rollouts.length === 0) return { mood: 'good', text: t('No task would be replaced.') };

@@ -62,7 +62,7 @@ const strings = () => ({
   variables: t('Variables'),
   aboutVariables: t('The file uses these variables. Swarmscope remembers your values for the simulated swarm.'),
   files: t('Missing files'),
-  aboutFiles: t('These files don’t exist. The services get empty ones.'),
+  aboutFiles: t('These files don’t exist. The simulation gives the services empty files instead.'),
   commands: t('Additions to the simulated swarm'),
   aboutCommands: t(
     'The stack file needs resources that the simulated swarm lacks, so Swarmscope adds them. On a real swarm, you would run these commands.',

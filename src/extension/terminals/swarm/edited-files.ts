@@ -32,7 +32,9 @@ export const editInTab: Edit = async (file, signal) => {
   let listening: vscode.Disposable | undefined;
   try {
     await vscode.window.showTextDocument(uri, { preview: false });
-    file.say(`\x1b[2m${t('The file is open in the editor. Save it, and close its tab to go on.')}\x1b[0m`);
+    file.say(
+      `\x1b[2m${t('The file is open in the editor. Save it, and close its tab to let the command continue.')}\x1b[0m`,
+    );
     await new Promise<void>((resolve) => {
       const check = (): void => {
         if (signal.aborted || tabsOf(uri).length === 0) resolve();

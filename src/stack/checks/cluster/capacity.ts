@@ -69,14 +69,19 @@ function obstacle(demand: Demand, node: Node, name: string): Message | undefined
   const failed = demand.constraints.find((constraint) => !constraintHolds(constraint, asked));
   if (failed) {
     const value = constrainedValue(failed.key, asked) ?? '';
-    return say('{0} doesn’t meet {1}: its value is "{2}"', name, constraintText(failed), value);
+    return say('{0} doesn’t meet {1}: the node’s value is "{2}"', name, constraintText(failed), value);
   }
   const { NanoCPUs = 0, MemoryBytes = 0 } = node.Description?.Resources ?? {};
   if (NanoCPUs > 0 && demand.nanoCpus > NanoCPUs) {
-    return say('{0} has {1} CPUs, not {2}', name, NanoCPUs / 1e9, demand.nanoCpus / 1e9);
+    return say('{0} has {1} CPUs, but a task reserves {2}', name, NanoCPUs / 1e9, demand.nanoCpus / 1e9);
   }
   if (MemoryBytes > 0 && demand.memory > MemoryBytes) {
-    return say('{0} has {1} of memory, not {2}', name, formatSize(MemoryBytes), formatSize(demand.memory));
+    return say(
+      '{0} has {1} of memory, but a task reserves {2}',
+      name,
+      formatSize(MemoryBytes),
+      formatSize(demand.memory),
+    );
   }
   return undefined;
 }

@@ -2,15 +2,15 @@ import type { Page } from './page';
 
 export const dataPages = {
   'local-data': {
-    title: 'The data stays on one machine',
+    title: 'A service’s data doesn’t move with its task to another node',
     what: 'After a crash, an update or a drain, the swarm may start the new task on another node. There the task finds no data or different data. If a mounted folder is missing, the task doesn’t start.',
-    rule: 'Volumes of the driver `local` and mounted folders belong to one node. Nothing copies them. A constraint that allows only one node keeps task and data together. An external volume or a folder such as `/mnt/ssd` may be local or shared, so it only gets a note.',
+    rule: 'Volumes of the driver `local` and mounted folders belong to one node. Nothing copies them. A constraint that allows only one node keeps task and data together. An external volume or a folder such as `/mnt/ssd` may be local or shared, so Swarmscope reports it only as a note.',
     mend: 'Keep the service on the node that has its data, or use storage that all nodes share: a volume driver, or NFS through `driver_opts`.',
     example:
       'services:\n  db:\n    deploy:\n      placement: {constraints: [node.hostname == swarm-2]}\nvolumes:\n  media:\n    driver_opts: {type: nfs, o: "addr=192.0.2.9,rw", device: ":/media"}',
   },
   'local-path': {
-    title: 'Only one machine has this path',
+    title: 'The mounted path exists only on the machine that you deploy from',
     what: 'Other nodes reject the task: "bind source path does not exist".',
     rule: 'docker stack deploy makes a relative path absolute, and copies nothing. Each node looks for that path on its own disk.',
     mend: 'Use a config for a file that the service reads, and a volume for a cache. Or keep the service on the node that has the path.',
@@ -28,7 +28,7 @@ export const dataPages = {
     title: 'The user of the service can’t read this secret or config',
     what: 'The process gets "Permission denied". It exits with an error, or starts without the file.',
     rule: 'The file belongs to root unless `uid` and `gid` name another owner. Its `mode` is 0444 by default. A mode is octal only with a leading zero.',
-    mend: 'Make the user the file’s owner with `uid`, or remove `mode`.',
+    mend: 'Make the container’s user the file’s owner with `uid`, or remove `mode`.',
     example: 'user: "1000"\nsecrets:\n  - {source: key, uid: "1000", mode: 0400}',
   },
   'shared-data': {
@@ -40,13 +40,13 @@ export const dataPages = {
   },
   'split-data': {
     title: 'Each replica of the database has its own data',
-    what: 'Clients reach a different server with each connection, so records seem to come and go.',
+    what: 'Clients reach a different database server with each connection, so records seem to come and go.',
     rule: 'A swarm starts replicas and balances connections among them. It never copies their data.',
     mend: 'Run one replica. To have several servers, make a service for each, and set up the replication of the database.',
   },
   'moved-data': {
     stopsTasks: { keys: ['image', 'volumes'] },
-    title: 'A newer image has its data in another folder',
+    title: 'A newer version of the image stores its data in a different folder',
     what: 'The container exits immediately, and the swarm starts another one again and again.',
     rule: 'PostgreSQL 18 keeps its data below `/var/lib/postgresql`, in a folder for each version, and refuses a mount at the old place. An image without a tag gets the latest version.',
     mend: 'Mount the volume at the new path. If it has data from an older version, keep that version, such as `postgres:17`, until you have migrated the data with `pg_upgrade`.',
@@ -54,14 +54,14 @@ export const dataPages = {
   },
   'needs-manager': {
     title: 'The service works on managers only',
-    what: 'On a worker, the service finds no other services: a proxy has no routes, and a scheduler does nothing.',
+    what: 'On a worker, the service finds no other services: a proxy has no routes, and a job scheduler starts no jobs.',
     rule: 'Only a manager’s engine can list the swarm’s services, nodes and events.',
     mend: 'Constrain the service to manager nodes.',
     example: 'deploy:\n  placement: {constraints: [node.role == manager]}',
   },
   'no-socket': {
     title: 'The service can’t reach the engine',
-    what: 'The process runs and finds no services: a proxy has no routes, and a scheduler does nothing.',
+    what: 'The process runs and finds no services: a proxy has no routes, and a job scheduler starts no jobs.',
     rule: 'A container reaches its node’s engine through the Docker socket, which the service has to mount.',
     mend: 'Mount the Docker socket, or give the process the address of an engine.',
     example: 'volumes: ["/var/run/docker.sock:/var/run/docker.sock"]',
@@ -97,7 +97,7 @@ export const dataPages = {
   'bad-name-server': {
     stopsTasks: {},
     title: 'A DNS server must be given as an IP address',
-    what: 'Engine 28 creates the service and starts none of its tasks. Newer versions of docker leave the entry out without a message.',
+    what: 'Engine 28 creates the service and starts none of its tasks. Newer versions of docker silently drop the invalid entry.',
     rule: '`dns` takes IP addresses: a container can’t look up the name of its own name server.',
     mend: 'Use the IP address of the DNS server.',
     example: 'dns: [192.0.2.53]',
@@ -111,12 +111,12 @@ export const dataPages = {
   },
   'nested-default': {
     title: 'A variable’s default value can’t contain another variable',
-    what: 'If the outer variable isn’t set, the value is the literal text of the inner variable, including its braces.',
+    what: 'If the variable isn’t set, its value is the literal text of the variable that is nested in its default, including its braces.',
     rule: 'docker stack deploy reads a default value up to the next closing brace, and doesn’t expand variables in it. Only docker compose expands them.',
-    mend: 'Use one variable with a plain default, and set it where you deploy.',
+    mend: 'Use a single variable whose default is plain text, and set the variable in the shell that you deploy from.',
   },
   'lost-dollar': {
-    title: 'A dollar sign disappears',
+    title: 'A dollar sign disappears from a value during the deployment',
     what: 'The command gets the text without the dollar sign: `$?` becomes `?`, and a password hash such as `$apr1$…` no longer matches its password.',
     rule: 'A dollar sign that doesn’t start a variable is normally an error. But if a variable follows in the same string, docker stack deploy silently drops the dollar sign. A word right after a dollar sign is read as a variable’s name.',
     mend: 'Write `$$` for a dollar sign that belongs to a password hash, a shell or an application in the container.',
@@ -124,8 +124,8 @@ export const dataPages = {
   },
   'no-volume': {
     title: 'The server saves its data, but no volume keeps it',
-    what: 'The data is gone after each update and each crash.',
+    what: 'The service loses its data after each update and each crash.',
     rule: 'A swarm never restarts a container. Each new task gets a new container with empty folders.',
-    mend: 'Mount a named volume at the folder of the data, and keep the service on its node.',
+    mend: 'Mount a named volume at the folder that holds the data, and constrain the service to one node.',
   },
 } as const satisfies Record<string, Page>;

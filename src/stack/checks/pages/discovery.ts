@@ -9,13 +9,13 @@ export const discoveryPages = {
     example: 'services:\n  app:\n    networks: [front, back]\n  db:\n    networks: [back]',
   },
   'unknown-name': {
-    title: 'No service here has this name',
+    title: 'A host name matches no service',
     what: 'The engine forwards the query to the node’s DNS servers, but they don’t know the name either.',
     rule: 'These names resolve on a network: services, their aliases, and the host names of their containers. With `tasks.` in front, a name resolves to the addresses of all tasks.',
-    mend: 'Use the name of the service as it is in the file.',
+    mend: 'Use the name of the service exactly as the stack file spells it.',
   },
   'ignored-name': {
-    title: 'Only docker compose creates this name',
+    title: 'Only docker compose creates this host name',
     what: 'The name works with `docker compose up`, but it does not resolve in a swarm.',
     rule: 'A swarm ignores `container_name` and `links`, and the names in them.',
     mend: 'Use the name of the service, or give it the old name as an alias.',
@@ -23,7 +23,7 @@ export const discoveryPages = {
   },
   'own-localhost': {
     title: 'localhost is the container itself',
-    what: 'The service looks for a server in its own container, but there is none.',
+    what: 'The service connects to localhost, which is its own container, but the server doesn’t run there.',
     rule: 'Each container has its own `localhost`. To reach another service, use its name.',
     mend: 'Use the name of the service.',
     example: 'environment:\n  REDIS_URL: redis://redis:6379',
@@ -35,8 +35,8 @@ export const discoveryPages = {
     mend: 'Use the container port, which is the number after the colon.',
   },
   'other-password': {
-    title: 'The server has a different password for this user',
-    what: 'The server refuses the login, so the service exits or runs without its database.',
+    title: 'The database server has a different password for this user',
+    what: 'The database server refuses the login, so the service exits or runs without its database.',
     rule: 'A database gets its users and passwords from its own variables when its volume is new. Later changes of the variables have no effect.',
     mend: 'Give both services the password from the same variable or secret.',
     example:
@@ -63,28 +63,28 @@ export const discoveryPages = {
   },
   'missing-port-label': {
     title: 'Traefik does not know the port of the service',
-    what: 'Traefik leaves the service out, and answers "404 page not found".',
-    rule: 'On a single machine, Traefik takes the port from the image. In a swarm it can’t, so a label must name the port. Even the dashboard needs one, with any number.',
+    what: 'Traefik ignores the service, and answers "404 page not found".',
+    rule: 'On a single machine, Traefik takes the port from the image. In a swarm it can’t, so a label must name the port. Even Traefik’s dashboard needs this label, with any port number.',
     mend: 'Add the label with the port on which the container listens.',
     example: 'deploy:\n  labels:\n    - traefik.http.services.shop.loadbalancer.server.port=80',
   },
   'unknown-entry-point': {
     title: 'Traefik doesn’t have this entry point',
-    what: 'Traefik leaves the route out, and answers "404 page not found".',
+    what: 'Traefik ignores the route, and answers "404 page not found".',
     rule: 'Traefik listens only on the entry points that its flags define, as in `--entrypoints.web.address=:80`.',
-    mend: 'Use the name of an entry point that Traefik has, or add a flag for this one.',
+    mend: 'Use the name of an entry point that Traefik has, or define the missing entry point with a Traefik flag.',
     example: 'deploy:\n  labels:\n    - traefik.http.routers.shop.entrypoints=web',
   },
   'misplaced-labels': {
     title: 'The labels are on the container, not on the service',
-    what: 'Proxies in a swarm read the labels of services. They don’t see these labels, so no request arrives.',
+    what: 'Proxies in a swarm read the labels of services. They don’t see the labels of containers, so no request arrives.',
     rule: 'In a stack file, `labels` belongs to the containers, and `deploy.labels` to the service.',
     mend: 'Move the labels to `deploy`.',
     example: 'deploy:\n  labels:\n    - traefik.enable=true',
   },
   'shared-name': {
     title: 'Two services on one network have the same name',
-    what: 'Requests for the name reach one service or the other, at random. This happens when several stacks share a network and each has a `db` or an `app` on it.',
+    what: 'When two services share a name, each request reaches one of them at random. This happens when several stacks share a network and each has a `db` or an `app` on it.',
     rule: 'Each service has its short name on all of its networks, including networks of other stacks. The full name, `STACK_SERVICE`, is unique.',
     mend: 'Use the full name, or add only those services to the shared network that other stacks need. Tomcat and Django refuse a host name with an underscore, so give such a server a unique alias instead.',
     example: 'networks:\n  shared:\n    aliases: [shop-api]',
@@ -98,26 +98,26 @@ export const discoveryPages = {
   },
   'idle-connection': {
     title: 'An idle connection through a virtual IP is dropped',
-    what: 'The first query after 15 idle minutes hangs or fails with "connection reset".',
+    what: 'The first database query after 15 idle minutes hangs or fails with "connection reset".',
     rule: 'The load balancer behind a virtual IP forgets a connection after 900 s without traffic. Linux sends its first keep-alive packet after two hours.',
     mend: 'Use `endpoint_mode: dnsrr` or `tasks.NAME`, or set `net.ipv4.tcp_keepalive_time` to 600 in `sysctls`.',
   },
   'proxy-network': {
     title: 'Traefik may pick a network that it isn’t on',
     what: 'Some requests fail with "Gateway Timeout". After an update, different requests may fail.',
-    rule: 'A task has an address on each of its networks. Without a label or a default, Traefik picks any of them.',
+    rule: 'A task has an address on each of its networks. Unless a label or Traefik’s default names a network, Traefik picks any of these addresses.',
     mend: 'Name the shared network in the label `traefik.swarm.network` (`traefik.docker.network` before Traefik 3.2.2), or start Traefik with `--providers.swarm.network`.',
   },
   'stale-upstream': {
     title: 'nginx keeps the address of a task that no longer exists',
-    what: 'After an update or a crash of the service behind it, nginx answers 502 or 504 until it starts again.',
+    what: 'After an update or a crash of the backend service, nginx answers 502 or 504 until you restart nginx.',
     rule: 'nginx looks up the names in its settings once. `tasks.NAME` and `dnsrr` give addresses of tasks, and each new task has a different address.',
     mend: 'Use the virtual IP of the service, or add `resolver 127.0.0.11 valid=5s` and put the name into a variable in each `proxy_pass` to it.',
   },
   'hidden-client': {
     title: 'The allow list doesn’t see the client’s address',
     what: 'The allow list refuses all clients. If it allows private addresses, it lets the whole internet in.',
-    rule: 'The routing mesh replaces the address of each client with one of the `ingress` network.',
+    rule: 'The routing mesh replaces the address of each client with an address from the `ingress` network.',
     mend: 'Publish the ports of the proxy with `mode: host`, and run it on each node that gets requests.',
   },
   'hidden-address': {
@@ -128,8 +128,8 @@ export const discoveryPages = {
   },
   'search-domain': {
     title: 'Alpine skips the search domains',
-    what: 'A short name that works in a Debian image is unknown in an Alpine image.',
-    rule: 'The engine sets `ndots:0`. Alpine then tries only the name itself, while Debian goes on with the search domains.',
+    what: 'A short host name resolves in a Debian image, but not in an Alpine image.',
+    rule: 'The engine sets `ndots:0`. Alpine then tries only the name itself, while Debian also tries the search domains.',
     mend: 'Use the full name, or an image that isn’t based on Alpine. A stack file can’t set `ndots`.',
   },
 } as const satisfies Record<string, Page>;

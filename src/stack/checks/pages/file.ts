@@ -24,7 +24,7 @@ const throughCompose = {
 export const filePages = {
   'yaml-syntax': {
     title: 'The file is not valid YAML',
-    what: 'Docker deploys no part of the stack. The mistake is often one line before the line in the message.',
+    what: 'Docker deploys no part of the stack. The mistake is often one line before the line that the error message names.',
     rule: 'All entries of a mapping start in the same column. Use spaces, not tabs, for the indentation. Each key appears only once in a mapping. This includes `<<`: write `<<: [*one, *other]`.',
     mend: 'Compare the indentation with the lines around it, and look for a missing quote or colon.',
   },
@@ -32,7 +32,7 @@ export const filePages = {
     title: 'docker stack deploy does not support this file format version',
     what: 'Docker refuses the whole file. Versions 1 and 2 of the format are for docker compose only.',
     rule: 'The version is a string from "3.0" to "3.13". Without a version, or with "3", Docker uses the newest one. All files of a stack need the same version.',
-    mend: 'Remove the line, or write `version: "3.8"`.',
+    mend: 'Remove the `version` line, or write `version: "3.8"`.',
   },
   'refused-key': {
     title: 'docker stack deploy refuses the file because of this key',
@@ -50,7 +50,7 @@ export const filePages = {
     script: throughCompose,
   },
   'newer-key': {
-    title: 'The version of the file is too old for this key',
+    title: 'The file format version is too old for this key',
     what: 'Docker refuses the whole file, although a newer file format version supports the key.',
     rule: 'Docker validates a file against the format version that the file declares. Newer versions only add keys.',
     mend: 'Raise the file’s `version`, or remove it to use the newest one.',
@@ -65,7 +65,7 @@ export const filePages = {
     title: 'docker stack deploy refuses this value',
     what: 'Docker refuses the whole file because of this value, even if docker compose accepts it.',
     rule: 'Numbers of CPUs, and values that can have a unit, are strings and need quotes. Ports, replicas and modes are numbers. `depends_on` is a plain list of names. Environment variables and labels are strings or numbers, so `true` needs quotes.',
-    mend: 'Put quotes around the value, or remove them, as the message says.',
+    mend: 'Put quotes around the value, or remove them, as the error message says.',
   },
   'bad-name': {
     title: 'The engine refuses this name',
@@ -81,7 +81,7 @@ export const filePages = {
     example: 'command: sh -c "echo $$HOSTNAME"',
   },
   'unset-variable': {
-    title: 'A variable has no value here',
+    title: 'A variable in the stack file has no value',
     what: 'docker stack deploy uses an empty string and continues. It is easy to miss an empty tag or password.',
     rule: 'Variables come only from the environment of the command. Unlike docker compose, docker stack deploy does not read a `.env` file.',
     mend: 'Give the variable a default, or mark it as required with `:?`. To use a `.env` file: `set -a; . ./.env; set +a; docker stack deploy ...`.',
@@ -95,7 +95,7 @@ export const filePages = {
     example: 'GREETING="Hello, world"',
   },
   'swallowed-text': {
-    title: 'Text after a variable gets lost',
+    title: 'Docker drops the text that follows a variable',
     what: 'In `app:$TAG-alpine`, docker stack deploy reads `-alpine` as the default of `TAG`. The text disappears when `TAG` is set.',
     rule: 'A dash after a variable’s name starts its default value, with or without braces.',
     mend: 'Put braces around the variable’s name.',
@@ -103,7 +103,7 @@ export const filePages = {
   },
   'ignored-key': {
     title: 'docker stack deploy ignores this key',
-    what: 'Docker deploys the stack without the key. This is often harmless. If the key gave the container privileges or devices, the container lacks them now.',
+    what: 'Docker deploys the stack without the ignored key. This is often harmless. If the key gave the container privileges or devices, the container lacks them now.',
     rule: 'Docker ignores `build`, `cgroup_parent`, `cgroupns_mode`, `container_name`, `depends_on`, `devices`, `domainname`, `expose`, `external_links`, `ipc`, `links`, `mac_address`, `network_mode`, `oom_score_adj`, `pid`, `privileged`, `security_opt`, `shm_size` and `userns_mode`. Of the values of `restart`, only `on-failure` has an effect, although Docker says that it ignores all of them.',
     mend: 'Use the features of a swarm: `deploy.restart_policy` for restarts, `cap_add` for capabilities, and a `tmpfs` mount at `/dev/shm` for shared memory. Instead of a start order, use a health check and let the application retry its connections.',
   },
@@ -111,7 +111,7 @@ export const filePages = {
     title: 'A swarm ignores this address',
     what: 'In a swarm, `127.0.0.1:8080:80` opens port 8080 on all addresses of all nodes, also for the outside world.',
     rule: 'The routing mesh listens on every node. Tasks get their addresses from their networks, and you can’t choose them.',
-    mend: 'Don’t publish ports that only other services need: services on the same network reach all ports. Or close the port in the firewall.',
+    mend: 'Don’t publish ports that only other services need: services on the same network reach all of each other’s ports. Or close the port in the firewall.',
   },
   'old-form': {
     title: 'This syntax is deprecated',
@@ -153,16 +153,16 @@ export const filePages = {
   },
   'gone-image': {
     title: 'The registry no longer has this image',
-    what: 'Nodes that don’t have the image reject the tasks with "No such image". The others keep running them.',
-    rule: 'Since September 2025, `bitnami` on Docker Hub has only the newest images. Those with a version are in `bitnamilegacy`, and get no updates.',
+    what: 'Nodes that don’t have the image reject the tasks with "No such image". Nodes that already have the image keep running the tasks.',
+    rule: 'Since September 2025, `bitnami` on Docker Hub has only the newest images. Images with a version tag are in `bitnamilegacy`, and get no updates.',
     mend: 'Use the image from its new repository, and plan to switch to an image that is still maintained.',
     example: 'image: bitnamilegacy/redis:7.4',
   },
   'local-image': {
-    title: 'Only the node that built the image has it',
-    what: 'Other nodes reject the tasks with "No such image". A global service never runs there, and replicas gather on one node.',
+    title: 'The image exists only on the node that built it',
+    what: 'Other nodes reject the tasks with "No such image". A global service never runs there, and all replicas end up on the node that has the image.',
     rule: 'A swarm doesn’t copy images between nodes. If an image name has no slash, each node looks for it among the official images of Docker Hub.',
-    mend: 'Push the image to a registry, and use its name there. Or load the image on each node, or keep the service on the node that has it.',
+    mend: 'Push the image to a registry, and use the name that it has in that registry. Or load the image on each node, or keep the service on the node that has it.',
     example: 'image: registry.example.com/agent:1.0',
   },
   'refused-service': {

@@ -89,7 +89,7 @@ function checkChange(
     return;
   }
   const message = say(
-    '"{0}" exists already. If its file has changed since, the deployment fails: give it a new name then.',
+    '"{0}" exists already. If its file has changed, the deployment fails unless you use a new name.',
     existing.Name,
   );
   report.add(view, [kind, key], 'information', 'fixed-contents', message, { key: true, isAboutCluster: true });

@@ -81,7 +81,9 @@ const withoutValue = ({ path, message }: LoadProblem): string =>
 const firstLine = (text: string) => text.replace(/^yaml: unmarshal errors:\n\s*/, '').split('\n')[0]!;
 
 function reportVersion(view: StackView, report: Report, { path, message }: LoadProblem): void {
-  const fixes = [fix(view, path, say('Remove the version to use the newest one'), (file) => removalEdits(file, path))];
+  const fixes = [
+    fix(view, path, say('Remove "version" to use the newest file format'), (file) => removalEdits(file, path)),
+  ];
   report.add(view, path, 'error', 'bad-version', say('{0}', message), { fixes });
 }
 

@@ -35,7 +35,7 @@ export function checkWatchers(view: StackView, report: Report, cluster: ClusterV
     );
     if (!mountsSocket || isPlaced || !watchesSwarm(service)) continue;
     const message = say(
-      '"{0}" lists the swarm’s services, which works only on a manager. On a worker it finds none.',
+      '"{0}" lists the swarm’s services, which works only on a manager. On a worker it finds no services.',
       name,
     );
     const [before, entry] = managerEntry(view, name);

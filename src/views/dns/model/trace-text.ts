@@ -70,7 +70,11 @@ function lineOf(hop: DnsHop, node: string, t: Translate): TraceLine {
       return {
         outcome: 'step',
         title: t('Redirected by iptables'),
-        detail: t('from {0} to {1}, where the engine listens inside the namespace', hop.from, hop.to),
+        detail: t(
+          'The DNS query to {0} is redirected to {1}, where Docker’s DNS server listens in the container’s network namespace',
+          hop.from,
+          hop.to,
+        ),
       };
     case 'resolver':
       return {
@@ -84,7 +88,7 @@ function lineOf(hop: DnsHop, node: string, t: Translate): TraceLine {
         title: t('Parsing the name'),
         detail:
           hop.network === undefined
-            ? t('{0} in any of the networks', hop.host)
+            ? t('looks for {0} in any of the container’s networks', hop.host)
             : t('{0} in the network {1}', hop.host, hop.network),
       };
     case 'network':
@@ -159,9 +163,9 @@ function kindText(kind: Extract<DnsHop, { hop: 'record' }>['kind'], t: Translate
     case 'container':
       return t('The container’s own address');
     case 'alias':
-      return t('Found by an alias');
+      return t('The name matches a network alias');
     case 'link':
-      return t('Found by a link of this container');
+      return t('The name matches a link (--link) of this container');
     case 'pointer':
       return t('Reverse lookup of the address');
   }

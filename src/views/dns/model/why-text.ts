@@ -100,12 +100,12 @@ export function keyValueStoreText(hop: Hop<'key-value store'>, node: string, t: 
       ? t('the name is not in the key-value store')
       : waiting.node === node
         ? t(
-            '{0} has known the name since {1}, but couldn’t write it to the key-value store',
+            '{0} has known the DNS name since {1}, but couldn’t write it to the key-value store',
             node,
             formatDateTime(waiting.since),
           )
         : t(
-            '{0} has known the name since {1}, but couldn’t write it to the key-value store, so {2} never got it',
+            '{0} has known the DNS name since {1}, but couldn’t write it to the key-value store, so {2} never got it',
             waiting.node,
             formatDateTime(waiting.since),
             node,

@@ -100,7 +100,7 @@ function memory(key: string, title: () => string, kind: 'Reservations' | 'Limits
     key,
     title,
     group: 'placement',
-    prompt: () => t('Memory, such as 100m or 1g. Leave it empty for none.'),
+    prompt: () => t('Amount of memory, such as 100m or 1g. Leave it empty for none.'),
     read: (spec) => {
       const bytes = spec.TaskTemplate.Resources?.[kind]?.MemoryBytes;
       return bytes ? formatSize(bytes) : '';
@@ -140,7 +140,7 @@ export const mainSettings = {
     key: 'endpointMode',
     title: () => t('Endpoint mode'),
     group: 'network',
-    prompt: () => t('vip: the name resolves to one virtual IP; dnsrr: to the addresses of all tasks'),
+    prompt: () => t('vip: the name resolves to one virtual IP; dnsrr: the name resolves to the addresses of all tasks'),
     choices: ['vip', 'dnsrr'],
     read: (spec) => spec.EndpointSpec?.Mode ?? 'vip',
     check: (text, spec) => checkEndpoint(text, spec.EndpointSpec?.Ports ?? []),
@@ -277,7 +277,7 @@ export const moreSettings: readonly Setting[] = [
     key: 'constraints',
     title: () => t('Placement constraints'),
     group: 'placement',
-    prompt: () => t('Conditions with commas between them, such as node.role==worker, node.labels.disk!=slow'),
+    prompt: () => t('Placement constraints, separated by commas, such as node.role==worker, node.labels.disk!=slow'),
     read: (spec) => (spec.TaskTemplate.Placement?.Constraints ?? []).join(', '),
     check: checkConstraints,
     write: (text, spec) => task(spec, { Placement: { ...spec.TaskTemplate.Placement, Constraints: splitList(text) } }),
@@ -320,7 +320,10 @@ export const moreSettings: readonly Setting[] = [
     key: 'updateOrder',
     title: () => t('Update order'),
     group: 'update',
-    prompt: () => t('stop-first: the old task stops before the new one starts; start-first: after it'),
+    prompt: () =>
+      t(
+        'stop-first: the old task stops before the new one starts; start-first: the new task starts before the old one stops',
+      ),
     choices: ['stop-first', 'start-first'],
     read: (spec) => spec.UpdateConfig?.Order ?? 'stop-first',
     check: () => undefined,
@@ -385,7 +388,7 @@ export const moreSettings: readonly Setting[] = [
     key: 'labels',
     title: () => t('Labels'),
     group: 'service',
-    prompt: () => t('Labels with spaces between them, such as team=web tier=front'),
+    prompt: () => t('Labels, separated by spaces, such as team=web tier=front'),
     read: (spec) => joinWords(Object.entries(spec.Labels ?? {}).map(([key, value]) => `${key}=${value}`)),
     check: checkLabels,
     write: (text, spec) => ({ ...spec, Labels: parsePairs(splitWords(text)) }),

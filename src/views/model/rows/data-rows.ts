@@ -93,7 +93,7 @@ export class DataRows implements RowSource {
     const { id, created, driver } = this.model.data.named(kind).find(({ name }) => name === label) ?? {};
     const note =
       kind === 'volume' &&
-      t('Each node has its own local volumes. This view creates and removes those of {0}.', this.model.nodeName);
+      t('Each node has its own local volumes. This view creates and removes the volumes of {0}.', this.model.nodeName);
     return factsMarkdown(
       label,
       [

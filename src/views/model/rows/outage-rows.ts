@@ -54,6 +54,6 @@ export class OutageRows implements RowSource {
   }
 
   tooltip(row: Row): string {
-    return row.id === outageRowID ? t('Swarmscope retries by itself.') : this.source.tooltip(row);
+    return row.id === outageRowID ? t('Swarmscope keeps trying to reach the swarm.') : this.source.tooltip(row);
   }
 }

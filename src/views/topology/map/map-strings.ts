@@ -16,7 +16,7 @@ export function mapStrings(): Record<string, string> {
     entrance: t('Host or published port'),
     proxy: t('Proxy'),
     service: t('Service'),
-    host: t('Name without a service'),
+    host: t('Host name that no service has'),
     arrowLabel: t('From {0} to {1}, {2}: {3}', '{0}', '{1}', '{2}', '{3}'),
     fold: t('Fold the stack {0}', '{0}'),
     folded: t('Folded group of {0}', '{0}'),
@@ -31,7 +31,7 @@ export function mapStrings(): Record<string, string> {
     needs: t('Needs'),
     neededBy: t('Needed by'),
     noneDeclared: t('No connection is declared.'),
-    moreConnections: t('The table lists {0} more.', '{0}'),
+    moreConnections: t('The table lists {0} more connections.', '{0}'),
     noConnections: t(
       'No service declares a connection. Published ports, routes and host names in variables appear here as arrows.',
     ),
