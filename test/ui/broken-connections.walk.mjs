@@ -70,4 +70,22 @@ export default async function walk(workbench, step) {
     await workbench.shot('removed');
     fs.rmSync(file);
   });
+
+  await step("Update Image corrects a typo, and typing a value finds a form's setting", async () => {
+    await workbench.runCommand('Swarmscope: Update Image (Rolling Update)…', 'shop_web');
+    await workbench.answer('Update image of shop_web', 'ngnix:1.27');
+    await workbench.row('Services', /^web\s*0\/1.*(paused|image)/);
+
+    await workbench.runCommand('Swarmscope: Update Image (Rolling Update)…', 'shop_web');
+    await workbench.question('probably a typo');
+    assert.equal(await workbench.quickInput.inputValue(), 'nginx:1.27');
+    await workbench.shot('typo');
+    await workbench.press('Escape');
+
+    await workbench.runCommand('Swarmscope: Update Settings…', 'shop_web');
+    await workbench.question('Update shop_web');
+    await workbench.quickInput.fill('dnsrr');
+    await workbench.quickRow('Endpoint mode').waitFor();
+    await workbench.press('Escape');
+  });
 }

@@ -55,8 +55,8 @@ it.each([
   ['web nginx --secret none', 'secret not found: none'],
   ['docker run nginx', 'Swarm terminal'],
   ['docker service create --name a', 'Add the image'],
-  ['docker service create -e "A=$B" a', 'can’t evaluate $B'],
-  ['docker service create a && ls', 'can’t evaluate &'],
+  ['docker service create -e "A=$B" a', 'can’t evaluate the shell expression $B'],
+  ['docker service create a && ls', 'can’t evaluate the shell expression &'],
 ])('the new-service form refuses the input "%s", and says why', (text, why) =>
   expect(typed(text)).rejects.toThrow(why),
 );

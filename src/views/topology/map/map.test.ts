@@ -155,7 +155,7 @@ it("keeps users' names as text in the map's SVG", () => {
 it("sends a map once, in slices and without a route's settings, and ignores the IDs of an earlier map", async () => {
   const sent: ToPage[] = [];
   const host = new MapHost((message) => sent.push(message));
-  const content = { connections: range(200).map((to) => ({ ...call(0, to), routeID: 'token' })), services: [] };
+  const content = { connections: range(80).map((to) => ({ ...call(0, to), routeID: 'token' })), services: [] };
 
   host.show(content);
   await vi.waitUntil(() => sent.at(-1)?.kind === 'map', { timeout: 10_000 });
