@@ -119,7 +119,8 @@ it("the trial waits for a pending task that gets a long job's room", async () =>
 it('a trial gives up early on a name that can never resolve, but waits for a slow server', async () => {
   const client = { image: 'alpine', command: ['sh', '-c', 'wget -q http://web && sleep 1d'] };
   const web = { image: 'nginx', healthcheck: { test: 'true', interval: '90s' } };
-  const planOf = (server: object) => planStack({ stack: 's', host: nodeTimers, ...stackOf({ client, web: server }) });
+  const planOf = (server: Record<string, unknown>) =>
+    planStack({ stack: 's', host: nodeTimers, ...stackOf({ client, web: server }) });
 
   expect((await planOf(web)).failures).toEqual([]);
 
