@@ -347,13 +347,13 @@ describe('the extension', function () {
     assert.ok(inDeploy.includes('swarm-update') && !inDeploy.includes('swarm-stack'), String(inDeploy));
     assert.ok(!(await offered('yaml', 'apiVersion: v1\nkind: Pod\nswarm-')).includes('swarm-stack'));
     assert.ok(!(await offered('shellscript', 'make\nd')).some((label) => label.startsWith('docker')));
+    assert.ok((await offered('shellscript', 'docker-')).includes('docker-service-update'));
     const { document } = await vscode.window.showTextDocument(
       await vscode.workspace.openTextDocument({ language: 'yaml' }),
     );
     await vscode.commands.executeCommand('editor.action.insertSnippet', { name: 'Stack file' });
     await until('the snippet that a key binding names', () => document.getText().startsWith('services:'));
     await vscode.commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
-    assert.ok((await offered('shellscript', 'docker-')).includes('docker-service-update'));
   });
 
   it('replaying the journal restores the same cluster, as after a window reload', async () => {
