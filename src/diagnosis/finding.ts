@@ -15,6 +15,8 @@ export interface Subject {
 export interface Finding<Code extends string = string> {
   /** The finding's stable identifier. A code never changes its meaning. */
   readonly code: Code;
+  /** For a broken connection: the codes of its cause in all tools. */
+  readonly otherCodes?: readonly string[];
   readonly severity: Severity;
   readonly subject: Subject;
   /** The cause, as a sentence. */

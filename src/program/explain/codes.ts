@@ -1,11 +1,10 @@
-import { causes } from '../../diagnosis/causes';
-import { pages } from '../../stack/checks/pages';
+import { ignorableCodes } from '../../stack/checks/ignorable-codes';
 import { didYouMean } from '../options/words';
 import { UsageError } from '../usage';
 
 /** Returns the codes that `--ignore` names. Throws UsageError for a word that is no code of a finding. */
 export function readIgnoredCodes(lists: readonly string[] = []): string[] {
-  const known = [...Object.keys(pages), ...causes.flatMap(({ doctor, lab }) => [...doctor, ...lab])];
+  const known = ignorableCodes();
   const codes = lists.flatMap((list) => list.split(',')).map((code) => code.trim());
 
   const unknown = codes.find((code) => !known.includes(code));

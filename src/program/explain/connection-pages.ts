@@ -1,3 +1,4 @@
+import type { ConnectionCode } from '../../diagnosis/connection-codes';
 import type { ShortPage } from './short-page';
 
 export interface ConnectionPage extends ShortPage {
@@ -8,7 +9,7 @@ export interface ConnectionPage extends ShortPage {
 const testYourself = 'Test the connection yourself on the real swarm.';
 
 /** The pages of the codes that explain a connection's result. A connection may also have a code of `lab`. */
-export const connectionPages: Readonly<Record<string, ConnectionPage>> = {
+export const connectionPages: Readonly<Record<ConnectionCode, ConnectionPage>> = {
   'no-shared-network': {
     result: 'fails',
     title: 'The client and the server share no network',

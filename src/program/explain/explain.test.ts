@@ -5,8 +5,10 @@ import { causes } from '../../diagnosis/causes';
 import { pages } from '../../stack/checks';
 import { objectionPages } from '../../trials/plan/objection-pages';
 import { run } from '../testing/run';
+import { readIgnoredCodes } from './codes';
 import { explain } from './command';
 import { connectionPages } from './connection-pages';
+import { doctorPages } from './doctor-pages';
 import { allExplanations } from './explanations';
 import { remarkPages } from './plan-pages';
 
@@ -47,4 +49,10 @@ it('explain prints a page as text, Markdown or JSON, with the other codes of its
 it('explain refuses a word that is no code, and suggests one', async () => {
   await expect(explain(['crashloop'])).rejects.toThrow("Did you mean 'crash-loop'?");
   await expect(explain(['constructor'])).rejects.toThrow("isn't a code\n");
+});
+
+it('--ignore accepts every code of check, doctor and connections, but not one that only a plan has', () => {
+  const codes = Object.keys({ ...pages, ...doctorPages, ...connectionPages });
+  expect(readIgnoredCodes(codes)).toEqual(codes);
+  expect(() => readIgnoredCodes(['refused'])).toThrow("isn't a code");
 });

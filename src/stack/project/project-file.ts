@@ -1,7 +1,6 @@
 // Reads `swarmscope.yml`. It may come from a stranger, so it can't name an engine or a file outside its repository.
-import { causes } from '../../diagnosis/causes';
 import { closestSpelling } from '../../formats/spelling';
-import { pages } from '../checks/pages';
+import { ignorableCodes } from '../checks/ignorable-codes';
 import { strayProblem } from '../checks/stray-characters';
 import { folderOf, toAbsolutePath } from '../compose/paths';
 import type { Place, ReadProblem } from '../yaml/reader';
@@ -126,7 +125,7 @@ function relativePathIn(value: ValueReader): string {
 
 function readCode(value: ValueReader): string {
   const code = value.text().trim();
-  const known = [...Object.keys(pages), ...causes.flatMap(({ lab, doctor }) => [...lab, ...doctor])];
+  const known = ignorableCodes();
   if (known.includes(code)) return code;
 
   const meant = closestSpelling(code, known);

@@ -1,9 +1,9 @@
 // Tries a running swarm's connections on a small copy, which holds only the services that they need.
-import type { ProfileName, Service, Task } from '../../api';
-import { logOf } from '../../diagnosis/requests';
+import type { ProfileName, Service } from '../../api';
 import { say } from '../../formats/message';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import type { ClusterView } from '../../stack/checks';
+import { failedContainer, tasksInCopy } from '../copy/crashes';
 import { TrialCluster } from '../copy/trial-cluster';
 import type { Declared } from './collect';
 import { connectionsInSpec } from './collect';
@@ -71,7 +71,7 @@ export async function tryDespiteCrashes(
 ): Promise<TriedConnection[]> {
   const started = new CopyView(trial);
   const failing = copied.filter((service) => isFailing(started, service));
-  const upstreams = await Promise.all(failing.filter(isFileProxy).map((proxy) => lostUpstreamOf(trial, proxy)));
+  const upstreams = failing.filter(isFileProxy).flatMap((proxy) => lostUpstreamOf(trial, proxy));
 
   // Replace each program that doesn't stay up with a plain server, so that the connections of a crashing client can
   // be tried too.
@@ -80,20 +80,16 @@ export async function tryDespiteCrashes(
   signal?.throwIfAborted();
 
   const copy = await whenListening(trial);
-  const lost = upstreams.flat().map((upstream) => withOutcome(upstream, tryConnection(copy, upstream)));
+  const lost = upstreams.map((upstream) => withOutcome(upstream, tryConnection(copy, upstream)));
   const isLost = ({ service, host }: TriedConnection) =>
     lost.some((one) => one.service === service && one.host === host);
   const others = await tryAll(copy, ({ Spec }) => clients.has(Spec.Name));
   return [...others.filter((connection) => !isLost(connection)), ...lost];
 }
 
-function tasksIn({ swarm: { store } }: TrialCluster, { Spec }: Service): Task[] {
-  return [...store.tasksOfService(store.named('service', Spec.Name)?.ID ?? '').values()];
-}
-
 /** Returns true if none of a service's tasks runs. It asks the containers, because a task's status lags. */
 function isFailing(copy: CopyView, service: Service): boolean {
-  return tasksIn(copy.trial, service).length > 0 && copy.tasksOf(service.Spec.Name).length === 0;
+  return tasksInCopy(copy.trial, service).length > 0 && copy.tasksOf(service.Spec.Name).length === 0;
 }
 
 /** Matches the errors with which nginx and HAProxy refuse to start, and captures the name that doesn't resolve. */
@@ -103,10 +99,8 @@ const lostUpstream = /(?:host not found in upstream "|could not resolve address 
  * Finds the unresolvable upstream that stops a proxy in the copy. The real proxy may still run, because it started
  * earlier.
  */
-async function lostUpstreamOf(trial: TrialCluster, proxy: Service): Promise<Declared[]> {
-  const task = tasksIn(trial, proxy).findLast(({ Status }) => Status.State === 'failed');
-  const lines = task ? await logOf(trial.client, task, 5, new AbortController().signal) : [];
-  const line = lines.find((text) => lostUpstream.test(text));
+function lostUpstreamOf(trial: TrialCluster, proxy: Service): Declared[] {
+  const line = failedContainer(trial, proxy)?.written.find(({ text }) => lostUpstream.test(text))?.text;
   if (!line) return [];
   const declaredAt = /\/[\w./-]+:\d+/.exec(line)?.[0] ?? 'command';
   return [{ kind: 'upstream', service: proxy.Spec.Name, declaredAt, host: lostUpstream.exec(line)![1]! }];

@@ -5,6 +5,7 @@ import { english } from '../../formats/message';
 import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
 import '../../imitations/guests/install';
 import { fullReport, readForReport } from './examine';
+import { withoutIgnored } from './report';
 
 const Labels = { 'com.docker.stack.namespace': 'shop' };
 const client = (network: string, script = 'sleep 1d', url = 'http://db'): ServiceOptions => ({
@@ -34,6 +35,12 @@ describe("broken connections in the doctor's report", () => {
         /^warning broken-connection api: api → db:80 \(DB_URL\) fails.*share no network.*simulated copy/,
       ),
     ]);
+  });
+
+  it('doctor ignores a broken connection by the code of its cause, and not by that of another cause', async () => {
+    const report = await reportOn(await swarmWith({ db, api: client('front') }));
+    const left = (code: string) => withoutIgnored(report, [code]).findings.length;
+    expect(['broken-connection', 'no-shared-network', 'no-route'].map(left)).toEqual([0, 0, 1]);
   });
 
   it('doctor lists a broken connection once, as evidence for the crash of its client', async () => {

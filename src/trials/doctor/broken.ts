@@ -61,6 +61,7 @@ export function withBrokenConnections(
     return {
       ...cause,
       ...editFix(connection.fix ?? cause.fix, stackOf(service)),
+      otherCodes: connectionCodes(connection),
       severity: 'warning',
       subject: aboutService(service),
       evidence: [say('This result comes from a simulated copy. No request was sent to your running services.')],

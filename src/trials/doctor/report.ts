@@ -125,7 +125,8 @@ export function withoutIgnored(report: Report, spellings: readonly string[], { k
     spellings.flatMap((code) => [...causeCodesFor('doctor', code), ...causeCodesFor('check', code)]),
   );
   const findings = report.findings.filter(
-    ({ code, severity }) => !codes.has(code) || (keepsErrors && severity === 'error'),
+    ({ code, otherCodes = [], severity }) =>
+      ![code, ...otherCodes].some((own) => codes.has(own)) || (keepsErrors && severity === 'error'),
   );
 
   const count = report.findings.length - findings.length;

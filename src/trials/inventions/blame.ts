@@ -7,6 +7,7 @@ import type { ImageDefinition } from '../../simulation/daemon/images/definition'
 import type { TaskEnd } from '../copy/waiting-tasks';
 import { unknownHost } from '../fitting/neighbours';
 import type { Invention } from './inventions';
+import { quotesValue } from './quotes';
 
 export interface FailedTask {
   readonly container: ContainerSpec;
@@ -40,21 +41,6 @@ const isValueOf = (invention: Invention, keys: readonly string[]): boolean =>
 const absolutePath = /(?<![\w/.-])\/(?!\/)[^\s"'`:,;()[\]]+/g;
 const pathsIn = (text: string): string[] => text.match(absolutePath) ?? [];
 const namesPath = (text: string, target: string): boolean => pathsIn(text).some((path) => isAtOrBelow(path, target));
-
-/** Matches the keys and levels of a structured log line. */
-const logField = /"level":"\w+"|\blevel=\w+|[{,]"\w+":/g;
-/** Matches the places where errors repeat a value: in quotes, between two colons, and after the last colon. */
-const repeatedValue = /"[^"]*"|(?<!\w)'[^']*'|(?<=: )\S+(?=: |$)/g;
-const wordSeparator = /[^\w-]+/;
-const asWords = (text: string): string => ` ${text.split(wordSeparator).filter(Boolean).join(' ')} `;
-
-/** True if an error repeats an example value. A plain word may also appear in the error's own sentence. */
-function quotesValue(error: string, value: string): boolean {
-  if (wordSeparator.test(value) || value.includes('-')) return error.includes(value);
-
-  const quoted = error.replace(logField, '').match(repeatedValue) ?? [];
-  return value !== '' && quoted.some((text) => !text.includes(' ') && asWords(text).includes(` ${value} `));
-}
 
 /** Matches the errors that the spec's own modes and mounts cause, whatever the file contains. */
 const accessError = /permission denied|read-only file system|invalid mount/i;

@@ -9,13 +9,13 @@ import { inventionsOf } from './inventions';
 import { refusedExamples } from './refusals';
 
 /** Turns a refusal of an example value, and a task that finds no node for one, into a doubt. */
-export function withExampleDoubts(plan: Plan, options: PlanOptions): Plan {
+export async function withExampleDoubts(plan: Plan, options: PlanOptions): Promise<Plan> {
   const variables = options.examples?.variables ?? [];
   if (variables.length === 0 || plan.missing) return plan;
   const words = wordsFor(options);
 
   if (plan.refusal !== undefined) {
-    const refused = refusedExamples(plan.refusal, options);
+    const refused = await refusedExamples(plan.refusal, options);
     if (refused.length > 0) return untried(plan, refused, options);
 
     const note = say(

@@ -9,7 +9,7 @@ import { fittingCluster } from '../fitting/fitting-cluster';
 import { objectionsTo } from '../plan/objections';
 import { planStack } from '../plan/plan';
 import { planText } from '../plan/text';
-import { planSucceeds } from '../plan/verdict';
+import { planFails, planSucceeds } from '../plan/verdict';
 
 const configs = { external: { external: true }, real: { file: 'empty.conf' }, absent: { file: 'absent.conf' } };
 const networks = { shared: { external: true } };
@@ -154,9 +154,12 @@ it.each<[object, string, Record<string, string>?]>([
   [{ oom_score_adj: '${SCORE}' }, 'doubt'],
   [{ deploy: { placement: { constraints: ['node.role ${IS} manager'] } } }, 'doubt'],
   [{ deploy: { mode: 'global', replicas: '${COUNT}' } }, 'failure'],
+  [{ deploy: { resources: { limits: { memory: '${SIZE}k' } } } }, 'doubt'],
+  [{ deploy: { resources: { limits: { memory: '512k', cpus: '${CPUS}' } } } }, 'failure'],
 ])('the refusal of %j is a %s', async (service, level, env) => {
   const found = await plan({ image: 'nginx', ...service }, env);
   expect(objectionsTo(found)[0]?.level).toBe(level);
+  expect([planSucceeds(found), planFails(found)]).toEqual([false, level === 'failure']);
   expect(planText(found).split('\n')[0]).toContain(level === 'doubt' ? 'isn’t checked' : 'would be refused');
 });
 

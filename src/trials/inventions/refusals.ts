@@ -4,19 +4,24 @@ import type { LoadProblem, StackSource } from '../../stack/compose/load';
 import { variablesIn } from '../../stack/compose/template';
 import type { Path } from '../../stack/yaml/values';
 import type { PlanOptions } from '../plan/plan';
+import { refusalAlone } from '../plan/try-stacks';
+import { isFreeText, withExamples } from '../plan/unset-variables';
+import { containsWords, quotedParts, quotesValue } from './quotes';
 
-/** Docker accepts any text below these keys. */
-const freeText: ReadonlySet<unknown> = new Set(['environment', 'labels', 'command', 'entrypoint']);
+/** Returns the variables whose examples Docker refuses: its error has their place, repeats them, or changes with them. */
+export async function refusedExamples(refusal: string, options: PlanOptions): Promise<string[]> {
+  const [problem] = options.loaded.problems;
+  if (problem) return examplesAt(options, (_, path) => isBadValueAt(problem, path));
 
-/** Returns the variables whose example values Docker refuses: its error has their place, or repeats them. */
-export function refusedExamples(refusal: string, { loaded, examples }: PlanOptions): string[] {
-  const [problem] = loaded.problems;
-  const isRefused = (source: StackSource, path: Path) =>
-    problem ? isBadValueAt(problem, path) : isRepeated(refusal, source, path);
+  const repeated = examplesAt(options, (source, path) => isRepeated(refusal, source, path));
+  return repeated.length > 0 ? repeated : refusedNumbers(refusal, options);
+}
 
+/** Returns the variables that have example values at the chosen places, unless Docker accepts any text there. */
+function examplesAt({ loaded, examples }: PlanOptions, isChosen: (source: StackSource, path: Path) => boolean) {
   const names = loaded.sources.flatMap((source) =>
     source.templates
-      .filter(({ path }) => !path.slice(2).some((key) => freeText.has(key)) && isRefused(source, path))
+      .filter(({ path }) => !isFreeText(path) && isChosen(source, path))
       .flatMap(({ text }) => variablesIn(text).map(({ name }) => name)),
   );
   return [...new Set(names)].filter((name) => examples?.variables.includes(name));
@@ -26,18 +31,41 @@ export function refusedExamples(refusal: string, { loaded, examples }: PlanOptio
 const isBadValueAt = ({ path, message }: LoadProblem, place: Path): boolean =>
   path.join('/') === place.join('/') && !message.startsWith('must be a');
 
-const quotedText = /"([^"]+)"|(?<!\w)'([^']+)'/g;
-const plainWord = /^\w*$/;
-const asWords = (text: string): string => ` ${text.split(/\W+/).join(' ').trim()} `;
-
 /** True if an error repeats a part of the value at a path, and the file doesn't spell that part out anywhere. */
 function isRepeated(error: string, { value, document }: StackSource, path: Path): boolean {
   const expanded = String(valueAt(value, path));
-  const parts = [...error.matchAll(quotedText)].map(([, double, single]) => double ?? single ?? '');
+  const parts = quotedParts(error);
 
-  // Without quotes, a plain word may belong to the error's own sentence.
-  const isDistinct = !plainWord.test(expanded) || path.at(-1) === 'name';
-  if (isDistinct && asWords(error).includes(asWords(expanded))) parts.push(expanded);
+  // Docker's errors have the name of an object without quotes.
+  const isWhole = path.at(-1) === 'name' ? containsWords(error, expanded) : quotesValue(error, expanded);
+  if (isWhole) parts.push(expanded);
 
-  return parts.map(asWords).some((part) => asWords(expanded).includes(part) && !asWords(document.text).includes(part));
+  return parts.some((part) => containsWords(expanded, part) && !containsWords(document.text, part));
+}
+
+const anyNumber = /\d[\d.]*/g;
+
+/**
+ * Finds the numbers that Docker converts before it refuses them, as it converts 512k to bytes. If such a number is
+ * doubled, the error goes away or has another number.
+ */
+async function refusedNumbers(refusal: string, options: PlanOptions): Promise<string[]> {
+  const { loaded, env = {} } = options;
+  const numbers = examplesAt(options, () => true).filter((name) => Number(env[name]) > 0);
+  const refusalWithDoubled = (names: readonly string[]) => {
+    const doubled = names.map((name) => ({ name, example: String(2 * Number(env[name])) }));
+    return refusalAlone(options, withExamples(loaded, env, doubled));
+  };
+  if (numbers.length === 0 || (await refusalWithDoubled(numbers)) === refusal) return [];
+
+  // Another stack may cause the refusal, and these trials leave the other stacks out.
+  if ((await refusalWithDoubled([])) !== refusal) return [];
+
+  const refused: string[] = [];
+  for (const name of numbers) {
+    const other = await refusalWithDoubled([name]);
+    const hasOtherNumber = other !== refusal && other?.replace(anyNumber, '') === refusal.replace(anyNumber, '');
+    if (other === undefined || hasOtherNumber) refused.push(name);
+  }
+  return refused;
 }

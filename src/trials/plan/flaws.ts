@@ -122,7 +122,7 @@ export function withFlaws(
   const flawsOf = (isRepeated: boolean) =>
     groupDiagnostics(shown.filter((flaw) => repeated.has(flaw) === isRepeated)).map((flaw): PlanFlaw => {
       const { file, code, fixes } = flaw;
-      const { severity, message } = adjustSeverity(flaw, planSucceeds(plan));
+      const { severity, message } = adjustSeverity(flaw, plan);
       const added = [flaw, ...flaw.repeats].filter((each) => broughtAt.has(placeOf(each)));
       return {
         file,
@@ -160,10 +160,7 @@ function stopsTask({ code }: Diagnostic, name: string, { services = [], rollouts
 }
 
 /** Downgrades uncertain errors of `check`, and errors that the trial disproves, to warnings with an explanation. */
-function adjustSeverity(
-  { code, severity, message }: Diagnostic,
-  works: boolean,
-): Pick<Diagnostic, 'severity' | 'message'> {
+function adjustSeverity({ code, severity, message }: Diagnostic, plan: Plan): Pick<Diagnostic, 'severity' | 'message'> {
   if (code === 'unknown-name')
     return {
       severity: 'warning',
@@ -171,7 +168,8 @@ function adjustSeverity(
         message,
       ]),
     };
-  if (works && isStartError({ severity, code }))
+  if (plan.isUntried && isStartError({ severity, code })) return { severity: 'warning', message };
+  if (planSucceeds(plan) && isStartError({ severity, code }))
     return {
       severity: 'warning',
       message: say('This deployment isn’t affected, but a later one can be: {0}', [message]),

@@ -26,7 +26,7 @@ import type { LostName } from './names';
 import type { RegistryAnswers } from './registry';
 import type { ServicePlan } from './services';
 import type { TriedStack } from './try-stacks';
-import { tryStacks } from './try-stacks';
+import { refusalAlone, tryStacks } from './try-stacks';
 import { lostValues, variablesCausingRefusal } from './unset-variables';
 
 /**
@@ -64,7 +64,7 @@ export interface Plan extends PlannedConnections {
   readonly pending: readonly WaitingTask[];
   /** Names that the stack's containers can resolve before the deployment but not after it. */
   readonly lostNames: readonly LostName[];
-  /** The time at which all services settled; undefined if the deployment fails. */
+  /** The time at which all services settled; undefined if the deployment fails. Only `planSucceeds` tells success. */
   readonly settledAt?: number;
   /**
    * The assumed prerequisites, as commands for a real swarm. Nothing is assumed for a cluster that the caller passed.
@@ -189,7 +189,7 @@ export async function planStacks(stacks: readonly PlanOptions[]): Promise<Plan[]
 
   const plans: Plan[] = [];
   for (const { options, plan } of results)
-    if (!options.isNeighbour) plans.push(await withUnsetVariables(withExampleDoubts(plan, options), options));
+    if (!options.isNeighbour) plans.push(await withUnsetVariables(await withExampleDoubts(plan, options), options));
   return plans;
 }
 
@@ -239,8 +239,7 @@ async function withUnsetVariables(plan: Plan, options: PlanOptions): Promise<Pla
   const lost = cluster ? lostValues(cluster, loaded, stack, env) : [];
   const warnings = lost.map(({ code, services, message }) => ({ code, services, message: words(message) }));
 
-  const refusalOf = async (other: LoadedStack) =>
-    (await tryStacks([{ ...options, loaded: other, afterTrial: undefined }]))[0]?.plan.refusal;
+  const refusalOf = (other: LoadedStack) => refusalAlone(options, other);
   const cause = plan.refusal && (await variablesCausingRefusal(plan.refusal, loaded, env, refusalOf));
 
   return {

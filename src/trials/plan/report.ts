@@ -1,7 +1,7 @@
 import type { Gate } from './objections';
 import { defaultGate, rulingsOn } from './objections';
 import type { Plan } from './plan';
-import { outagesOf, planSucceeds } from './verdict';
+import { outagesOf, planFails, planSucceeds } from './verdict';
 
 /** Removes the fields that only maps and pages need. */
 export function withoutPageData({ compared: _, lookups: __, mountedLines: ___, ...plan }: Plan): Plan {
@@ -10,9 +10,9 @@ export function withoutPageData({ compared: _, lookups: __, mountedLines: ___, .
 
 /** Returns the `verdict` of one plan's JSON, or of a folder's. */
 export function jsonVerdict(plans: readonly Plan[]): 'works' | 'fails' | 'not checked' {
-  if (!plans.every(planSucceeds)) return 'fails';
+  if (plans.some(planFails)) return 'fails';
 
-  return plans.some(({ isUntried }) => isUntried) ? 'not checked' : 'works';
+  return plans.every(planSucceeds) ? 'works' : 'not checked';
 }
 
 /** Returns a plan's JSON form, with the verdict, outages and assumptions first. */

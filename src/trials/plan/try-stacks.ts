@@ -57,6 +57,12 @@ export async function tryStacks(
   return stacks.flatMap((options) => results.get(options) ?? []);
 }
 
+/** Tries another reading of a stack's files without the other stacks, and returns Docker's refusal. */
+export async function refusalAlone(options: PlanOptions, loaded: PlanOptions['loaded']): Promise<string | undefined> {
+  const [tried] = await tryStacks([{ ...options, loaded, afterTrial: undefined }]);
+  return tried?.plan.refusal;
+}
+
 function refusedBeforeTrial({ stack, loaded, missing, showValues }: PlanOptions): Plan | undefined {
   const empty = { stack, objects: [], rollouts: [], pending: [], lostNames: [], doubts: [] };
 

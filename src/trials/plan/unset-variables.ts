@@ -71,6 +71,10 @@ function emptiedVariables({ sources, config }: LoadedStack, env: Environment): U
 
 const isPairs = (path: Path): boolean => path.some((key) => key === 'environment' || key === 'labels');
 
+/** True for the places in a stack file where Docker accepts any text. */
+export const isFreeText = (path: Path): boolean =>
+  isPairs(path.slice(2)) || path[2] === 'command' || path[2] === 'entrypoint';
+
 /** True if a service's changed field comes from the string with the unset variable. */
 function comesFrom(field: FieldChange, service: string, { path, text }: UnsetUse, env: Environment): boolean {
   const [section, key = '', ...rest] = path;
@@ -191,7 +195,11 @@ export const lostValues = (...args: Parameters<typeof defaultedValues>): LostVal
 ];
 
 /** Reloads the files with example values for the given variables. Doesn't read `env_file` files. */
-function withExamples(loaded: LoadedStack, env: Environment, variables: readonly OpenVariable[]): LoadedStack {
+export function withExamples(
+  loaded: LoadedStack,
+  env: Environment,
+  variables: readonly Pick<OpenVariable, 'name' | 'example'>[],
+): LoadedStack {
   return loadStack({
     files: loaded.sources.map(({ name, document }) => ({ name, text: document.text })),
     folder: loaded.folder,
@@ -221,8 +229,6 @@ export async function variablesCausingRefusal(
   if (beforeDeploy(loaded).refusal !== undefined) {
     causes = unset.filter((variable) => refusalWithout(variable) !== remaining);
   } else if (refusalOf) {
-    // The engine accepts any text in these fields.
-    const isFreeText = (path: Path) => isPairs(path) || path[2] === 'command' || path[2] === 'entrypoint';
     const suspects = new Set(emptiedVariables(loaded, env).flatMap(({ name, path }) => (isFreeText(path) ? [] : name)));
     if (suspects.size > 0 && (await refusalOf(filled)) !== refusal)
       causes = unset.filter(({ name }) => suspects.has(name));

@@ -3,11 +3,14 @@ import type { BrokenConnection } from './connections';
 import type { Plan, PlanFlaw, PlanWarning } from './plan';
 
 /**
- * True if the engine accepts the deployment, its updates complete, all its tasks run, and no other stack's service
+ * True if the engine refuses the deployment, an update doesn't complete, a task doesn't run, or another stack's service
  * answers in place of its own.
  */
-export const planSucceeds = ({ refusal, settledAt, connectionChanges = [] }: Plan): boolean =>
-  refusal === undefined && settledAt !== undefined && !connectionChanges.some(({ level }) => level === 'failure');
+export const planFails = ({ refusal, settledAt, connectionChanges = [] }: Plan): boolean =>
+  refusal !== undefined || settledAt === undefined || connectionChanges.some(({ level }) => level === 'failure');
+
+/** True if the deployment was tried and didn't fail. An untried plan neither succeeds nor fails. */
+export const planSucceeds = (plan: Plan): boolean => !plan.isUntried && !planFails(plan);
 
 /** True if the copy can't show what happens to a service, so that outages and lost data may be missing. */
 export const isPartial = ({ notChecked = [], isUntried = false }: Plan): boolean =>

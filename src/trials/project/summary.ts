@@ -7,7 +7,7 @@ import type { Gate } from '../plan/objections';
 import { rulingsOn } from '../plan/objections';
 import type { Plan } from '../plan/plan';
 import { acceptHint, outageText, verdictText } from '../plan/text';
-import { brokenConnectionsOf, flawsOf, outagesOf, planSucceeds } from '../plan/verdict';
+import { brokenConnectionsOf, flawsOf, outagesOf, planFails } from '../plan/verdict';
 
 export interface FolderPlan {
   /** The stacks in the order of their deployment. */
@@ -71,7 +71,7 @@ export function summaryOf(folder: FolderPlan, gate: Gate): Summary {
 }
 
 function overallVerdict(plans: readonly Plan[], troubled: number): string {
-  const failing = plans.filter((plan) => !planSucceeds(plan)).length;
+  const failing = plans.filter(planFails).length;
   const others = troubled - failing;
   const attention = `${others === 1 ? 'needs' : 'need'} attention`;
 
