@@ -153,6 +153,39 @@ it('--assume drops Traefik’s empty flags and puts it on a manager, unless its 
   expect((await planJson(at('blog'), '--assume')).routes).toEqual(['blog_site works']);
 });
 
+it('--assume tries the routes of a custom build of Traefik, but is never sure of them', async () => {
+  const route = async () => {
+    const { report } = await planJson(at('blog'), '--assume');
+    return report.stacks[0].connections.find(({ kind }: { kind: string }) => kind === 'route');
+  };
+  edit('proxy/stack.yml', 'image: traefik', 'image: acme/traefik-plus');
+  expect(await route()).toMatchObject({ result: 'works', isPartial: true });
+
+  edit('proxy/stack.yml', 'node.role==manager', 'node.role==worker');
+  expect(await route()).toMatchObject({ result: 'not checked', cause: expect.stringContaining('proxy_') });
+});
+
+it('blames a removed setting in Traefik’s file, and not the stand-in for a secret', async () => {
+  const stack = fs.readFileSync(at('proxy/stack.yml'), 'utf8');
+  const secret = 'secrets: [key]\n    environment: [KEY_FILE=/run/secrets/key]\n    ';
+  write('proxy/stack.yml', `${stack}\nsecrets: {key: {external: true}}\n`);
+  edit('proxy/stack.yml', 'volumes: [', `${secret}volumes: ["./traefik.yml:/traefik.yml", `);
+  write('proxy/traefik.yml', 'providers: {docker: {swarmMode: true}}\n');
+
+  const { status, out } = await run(plan, at('proxy'));
+  expect(status).toBe(1);
+  expect(out).toContain('has been removed in v3');
+});
+
+it('gives the variables inside a rule examples that Traefik accepts', async () => {
+  const stack = fs.readFileSync(at('blog/stack.yml'), 'utf8');
+  write('blog/stack.yml', stack.replace(/Host\(.*\)/, 'Host($$NAMES) && PathPrefix(`$$BASE`)'));
+  const { routes, report } = await planJson(at('blog'));
+
+  expect(routes).toEqual(['blog_site works']);
+  expect(report.assumed).toContain("export NAMES='`blog-names.example.com`'");
+});
+
 it("keeps the user's text literal in Markdown", async () => {
   edit('blog/stack.yml', 'image:', '<img src=x>:');
   const { out } = await run(plan, '--format', 'markdown', at('blog'));

@@ -81,7 +81,9 @@ export async function readStacks(
     .map((other): Source => ({ ...targetOf(other), stack: other.name, isNeighbour: true }));
 
   const fitsProxy = assume && !surroundings.cluster && project !== undefined;
-  const fitProxy = fitsProxy ? await traefikFitter(project, stackFiles.read, existsSync) : undefined;
+  const fitProxy = fitsProxy
+    ? await traefikFitter(project, stackFiles.read, existsSync, surroundings.images)
+    : undefined;
 
   // The neighbours come first, so that a clash with one of them shows in a plan.
   const { stacks, unread } = await completeStacks([...others, ...wanted], async (source, exampleValues) => {

@@ -10,7 +10,9 @@ import type { YamlValue } from '../yaml/values';
 import { isMap } from '../yaml/values';
 import type { ProjectDisk } from './disk';
 import { baseName } from './disk';
+import { nameFromPath } from './names';
 import { hasServices, isStackFile } from './stack-file';
+import { sharedObjects } from './together';
 import type { LeftOut, ProjectStack } from './types';
 
 /** Files that would make a stack. */
@@ -59,14 +61,26 @@ export async function readCandidates(
     paired.some(({ isForSwarm }) => isForSwarm) ||
     paired.filter(hasSwarmSettings).length > 1;
 
+  const stacks = new Set(paired.filter((one) => one.isForSwarm || (isFolderOfStacks && hasSwarmSettings(one))));
+  const lacking = new Set([...stacks].flatMap((stack) => objectsOf(stack, 'needs')));
+  for (const stack of stacks) for (const object of objectsOf(stack, 'creates')) lacking.delete(object);
+  const isNeeded = (candidate: Candidate) => objectsOf(candidate, 'creates').some((object) => lacking.has(object));
+
   const candidates: Candidate[] = [];
   const reason = say('a Compose file without swarm settings');
   for (const candidate of paired) {
-    if (candidate.isForSwarm || (isFolderOfStacks && hasSwarmSettings(candidate))) candidates.push(candidate);
+    if (stacks.has(candidate) || isNeeded(candidate)) candidates.push(candidate);
     else if (serviceKey.test(textOf(candidate))) leftOut.push({ path: candidate.path, kind: 'compose', reason });
     else leaveOther(candidate.path);
   }
   return { candidates, leftOut };
+}
+
+/** A file that creates a bridge network is meant for Compose, so it gives nothing to a stack. */
+function objectsOf(candidate: Candidate, role: 'needs' | 'creates'): string[] {
+  const { loaded } = candidate;
+  const hasBridge = Object.values(loaded.config.networks).some(({ driver }) => driver === 'bridge');
+  return hasBridge && role === 'creates' ? [] : sharedObjects({ stack: nameFromPath(candidate), loaded }, role);
 }
 
 const imageKey = /\bimage["']?[ \t]*:/;

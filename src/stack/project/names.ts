@@ -39,7 +39,7 @@ export const subjectOf = (file: string): string => tellingParts(file)[0] ?? '';
 const asStackName = (text: string, { loaded }: Candidate): string =>
   guessStackName(`${text}/stack.yml`, Object.keys(loaded.config.services));
 
-function nameFromPath(candidate: Candidate): string {
+export function nameFromPath(candidate: Candidate): string {
   const [file] = candidate.files;
   const isUsual = startsAsUsual(file) && ownWords(baseName(file)).length === 0;
   if (isUsual) return asStackName(pathParts(file).at(-2) ?? '', candidate);

@@ -39,6 +39,16 @@ describe('the search for stacks', () => {
       ['a=a/deploy/stack.yml', 'b=b/deploy/stack.yml'],
     ],
     [
+      'takes a Compose file that creates the external network of a stack, unless that is a bridge',
+      {
+        'a-stack.yml': joined,
+        'b.yml': `${compose}networks: {default: {name: edge}}\n`,
+        'c.yml': `${compose}networks: {default: {name: other}}\n`,
+        'd.yml': `${compose}networks: {default: {name: edge, driver: bridge}}\n`,
+      },
+      ['a=a-stack.yml', 'b=b.yml', 'compose c.yml', 'compose d.yml'],
+    ],
+    [
       'leaves other YAML out',
       { 'ci.yml': 'services:\n- docker:dind\n', 'stack.yaml': 'resolver: lts\n', 'swarm.yml': `nodes: 3\n${compose}` },
       ['other ci.yml', 'other stack.yaml', 'other swarm.yml'],

@@ -14,7 +14,7 @@ import type { LeftOut, Project, ProjectStack } from './types';
 import { projectFileNames } from './types';
 import { findVariants } from './variants';
 
-type Found = Pick<Project, 'stacks' | 'leftOut'>;
+type Found = Pick<Project, 'stacks' | 'leftOut' | 'traefikToml'>;
 
 const maxFileMegabytes = 1;
 
@@ -120,6 +120,7 @@ async function findStacks(scope: SearchScope, disk: ProjectDisk): Promise<Found>
   return {
     stacks: [...names].map(([{ files }, name]) => ({ name, files, variables: [] })),
     leftOut: [...unused, ...leftOut, ...searched.leftOut],
+    traefikToml: searched.traefikToml,
   };
 }
 
@@ -140,7 +141,8 @@ function withSettings(root: string, file: ProjectFile, searched: Found): Project
     .filter((entry) => !used.has(entry.path))
     .map((entry) => ({ ...entry, stack: entry.stack && withVariables(entry.stack) }));
   const variables = present(file.variables);
-  return { root, file: path, stacks, neighbours: [], leftOut, variables, cluster, images, ignore };
+  const { traefikToml } = searched;
+  return { root, file: path, stacks, neighbours: [], leftOut, traefikToml, variables, cluster, images, ignore };
 }
 
 /** A project file that lists stacks has only those. */

@@ -14,6 +14,7 @@ import { projectFileNames } from './types';
 export const searchLimits = { entries: 100_000, yamlFiles: 5_000 };
 
 export const yamlEnding = /\.ya?ml$/i;
+const traefikTomlName = /traefik.*\.toml$/i;
 
 export interface SearchScope {
   readonly root: string;
@@ -27,8 +28,9 @@ const isProjectFile = ({ name }: FolderEntry): boolean => projectFileNames.some(
 export async function searchYamlFiles(
   { root, folder: start, exclude }: SearchScope,
   disk: ProjectDisk,
-): Promise<{ readonly files: string[]; readonly leftOut: LeftOut[] }> {
+): Promise<{ readonly files: string[]; readonly traefikToml: string[]; readonly leftOut: LeftOut[] }> {
   const files: string[] = [];
+  const traefikToml: string[] = [];
   const leftOut: LeftOut[] = [];
   const excluded = [ignoreRules(start, exclude)];
   let seen = 0;
@@ -54,6 +56,9 @@ export async function searchYamlFiles(
   }
 
   async function visitEntry(path: string, entry: FolderEntry, rules: readonly IgnoreRules[]): Promise<void> {
+    const isToml = entry.kind === 'file' && traefikTomlName.test(entry.name);
+    if (isToml && !isIgnoredBy(rules, path, false) && !isIgnoredBy(excluded, path, false)) traefikToml.push(path);
+
     const isLink = entry.kind === 'link';
     const kind = isLink ? (await disk.stat(path))?.kind : entry.kind;
     const isFolder = kind === 'folder';
@@ -73,7 +78,7 @@ export async function searchYamlFiles(
   // A user who names an ignored folder wants it searched.
   const above = await gitRulesAbove(root, start, disk);
   await visitFolder(start, isIgnoredBy(above, start, true) ? [] : above);
-  return { files, leftOut };
+  return { files, traefikToml, leftOut };
 }
 
 const tooMany = (folder: string, limit: number, what: string): Error =>

@@ -18,7 +18,7 @@ function fullName({ stack, loaded }: NamedStack, section: Section, key: string):
 }
 
 /** Returns the objects that a stack needs or creates, as `networks edge`. Docker creates no unused network. */
-function sharedObjects(named: NamedStack, role: 'needs' | 'creates'): string[] {
+export function sharedObjects(named: NamedStack, role: 'needs' | 'creates'): string[] {
   const { config } = named.loaded;
   return (['networks', 'secrets', 'configs'] as const).flatMap((section) =>
     (section === 'networks' ? joinedNetworks(config) : Object.keys(config[section]))

@@ -30,6 +30,8 @@ export interface Project {
   /** The project file's stacks outside that folder. */
   readonly neighbours: readonly ProjectStack[];
   readonly leftOut: readonly LeftOut[];
+  /** The TOML files that are named after Traefik, and may have its settings. */
+  readonly traefikToml?: readonly string[] | undefined;
   /** The files with the variables of all stacks. */
   readonly variables: readonly string[];
   readonly cluster?: string;

@@ -40,12 +40,13 @@ function givenTexts(container: Container): string[] {
 }
 
 /** Returns the paths in a container whose real contents the copy doesn't have. */
-function unknownPaths({ mounts, task }: Container): string[] {
+function unknownPaths({ mounts, task, definition }: Container): string[] {
+  const inImage = Object.entries(definition.files ?? {}).filter(([, content]) => content === assumedText);
   const files = [...(task?.files ?? [])].filter(([, { content }]) => content.trim() === assumedText);
   const folders = mounts.filter(
     ({ assumed, isMade, volume, anonymous }) => assumed || isMade || (volume && !anonymous),
   );
-  return [...files.map(([path]) => path), ...folders.map(({ target }) => target)].filter(
+  return [...[...inImage, ...files].map(([path]) => path), ...folders.map(({ target }) => target)].filter(
     (path) => !inertPlace.test(path),
   );
 }

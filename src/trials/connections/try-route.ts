@@ -8,7 +8,7 @@ import type { Backend, DroppedRoute } from '../../simulation/daemon/proxy-routes
 import { stackLabel } from '../../stack/convert/namespace';
 import type { Connection, Outcome } from './connection';
 import type { CopyView, ListedRoute, RunningTask } from './copy-view';
-import { bestOf, fails, notChecked, unknownSettings, unknownSetup, works, worstOf } from './outcomes';
+import { bestOf, fails, noTaskOutcome, notChecked, unknownSettings, unknownSetup, works, worstOf } from './outcomes';
 import { hasUnknownSetup } from './ports';
 import { mayBeTraefik } from './roles';
 import { tryRequests } from './try-request';
@@ -69,11 +69,21 @@ export function tryRoute(copy: CopyView, { service, router }: Connection): Outco
     return isForOther ? [] : [{ ...outcome, proxy: proxy.service }];
   });
 
-  const none = notChecked(
-    say('None of the proxies whose configuration Swarmscope knows serves this route.'),
-    'no-proxy',
-  );
-  return { leadsTo: [service], ...(bestOf(outcomes) ?? none) };
+  return { leadsTo: [service], ...(bestOf(outcomes) ?? withoutProxy(copy, service)) };
+}
+
+/** Says why no proxy serves a route. It names the Traefik on the service's networks, if that is down or unknown. */
+function withoutProxy(copy: CopyView, service: string): Outcome {
+  const networks = copy.networksOf(copy.service(service));
+  const isNear = (other: Service) => copy.networksOf(other).some((network) => networks.includes(network));
+
+  for (const { Spec } of copy.names.services.filter((other) => mayBeTraefik(other) && isNear(other))) {
+    const [task] = copy.tasksOf(Spec.Name);
+    if (!task) return { ...noTaskOutcome(Spec.Name), code: 'no-proxy' };
+    if (hasUnknownSetup(task.container)) return { ...unknownSetup(Spec.Name), code: 'no-proxy' };
+  }
+
+  return notChecked(say('None of the proxies whose configuration Swarmscope knows serves this route.'), 'no-proxy');
 }
 
 const isConstrained = ({ route }: ListedRoute): boolean => route.dropped?.reason === 'constraints';

@@ -1,5 +1,6 @@
 import { assumedText } from '../../api';
 import { decodeTextFile } from '../../formats/text';
+import { quoteIfNeeded } from '../../formats/words';
 import { parseDotEnv } from '../../stack/compose/dotenv';
 import type { LoadedStack } from '../../stack/compose/load';
 import { folderOf, toAbsolutePath } from '../../stack/compose/paths';
@@ -94,7 +95,7 @@ export async function completeStack(
   }));
   const filled = open.filter(({ isRequired }) => (isRequired ? fillsAll : fillsGaps));
   env = { ...env, ...Object.fromEntries(filled.map(({ name, example }) => [name, example])) };
-  for (const { name, example } of filled) assumed.push(`export ${name}=${example}`);
+  for (const { name, example } of filled) assumed.push(`export ${name}=${example && quoteIfNeeded(example)}`);
   const absent = new Set<string>();
   /** Example contents for missing files, by path. */
   const examples = new Map<string, string>();

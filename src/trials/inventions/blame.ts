@@ -91,11 +91,13 @@ function isRead(invention: Invention, task: FailedTask): boolean {
 }
 
 const placeholderOrLineEnd = /\{\{.*?\}\}|\n/;
+/** Matches the fields before the message of a JSON log line. They differ between a flag and a file. */
+const leadingFields = /^\{".*?"message":"/;
 
 /** True if the error is one of the catalogue's refusals, each of which has its cause in the spec. */
 const isRefusedSetting = ({ image, end }: FailedTask): boolean =>
   (image?.refuses ?? [])
-    .flatMap(({ log }) => log.split(placeholderOrLineEnd))
+    .flatMap(({ log }) => log.replace(leadingFields, '').split(placeholderOrLineEnd))
     .some((part) => part.trim().length > 12 && end.output.includes(part.trim()));
 
 const missingProgram = /([^\s:"]+)"?: (?:(?:command )?not found$|executable file not found|stat .*no such file)/;

@@ -3,6 +3,7 @@ import { inDeploymentOrder } from '../../stack/project/together';
 import type { CompleteStack, CompletionOptions } from '../fitting/complete-stack';
 import { distinctExamples } from './examples';
 import { proxyExamples, proxyNamesIn } from './proxy-examples';
+import { traefikServicesOf } from './traefik-services';
 
 export interface UnreadStack {
   readonly stack: string;
@@ -13,7 +14,10 @@ export interface UnreadStack {
  * Reads stacks that are meant for one swarm, and sorts them into an order in which they can be deployed. `complete`
  * reads one stack. If it throws, that stack is listed in `unread`, and the others go on.
  */
-export async function completeStacks<Source extends { readonly stack: string }, Complete extends CompleteStack>(
+export async function completeStacks<
+  Source extends { readonly stack: string; readonly isNeighbour?: boolean },
+  Complete extends CompleteStack,
+>(
   sources: readonly Source[],
   complete: (source: Source, exampleValues?: CompletionOptions['exampleValues']) => Promise<Complete>,
 ): Promise<{ readonly stacks: (Source & Complete)[]; readonly unread: UnreadStack[] }> {
@@ -33,5 +37,11 @@ export async function completeStacks<Source extends { readonly stack: string }, 
     const values = new Map([...(distinct.get(stack) ?? []), ...(proxy ? proxyExamples(stack, proxy) : [])]);
     if (values.size > 0) read.set(source, { ...source, ...(await complete(source, values)) });
   }
-  return { stacks: inDeploymentOrder([...read.values()]), unread };
+
+  // A proxy that loses its port to another stack would hide all routes, so it follows only the neighbours.
+  const hasProxy = ({ loaded }: Complete) => traefikServicesOf(loaded).length > 0;
+  const sorted = [...read.values()].sort(
+    (a, b) => Number(!a.isNeighbour) - Number(!b.isNeighbour) || Number(hasProxy(b)) - Number(hasProxy(a)),
+  );
+  return { stacks: inDeploymentOrder(sorted), unread };
 }

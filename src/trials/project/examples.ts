@@ -2,6 +2,7 @@
 import { valueAt } from '../../stack/checks/stack-view';
 import type { LoadedStack } from '../../stack/compose/load';
 import { variablesIn } from '../../stack/compose/template';
+import type { Path } from '../../stack/yaml/values';
 import type { CompleteStack } from '../fitting/complete-stack';
 
 /** Something that only one service of a swarm can have, and that an example value decides. */
@@ -50,8 +51,16 @@ function publishedPorts({ config }: LoadedStack): string[] {
   return [...new Set(ports.flatMap(({ published }) => published?.toString() ?? []))];
 }
 
+export interface ExampleUse {
+  readonly variable: string;
+  readonly path: Path;
+  readonly expanded: string;
+  readonly before: string;
+  readonly after: string;
+}
+
 /** Yields each use of an example value with the text around it. A mapping's entry reads `key=value`, as in a list. */
-export function* exampleUses({ loaded, examples }: CompleteStack) {
+export function* exampleUses({ loaded, examples }: CompleteStack): Generator<ExampleUse> {
   for (const source of loaded.sources) {
     for (const { path, text } of source.templates) {
       const key = typeof path.at(-1) === 'string' ? `${path.at(-1)}=` : '';

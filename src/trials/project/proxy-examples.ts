@@ -1,20 +1,16 @@
 // Fills the gaps around a repository's Traefik from the repository itself, so that its routes can be tried.
-import type { LoadedStack } from '../../stack/compose/load';
-import { folderOf } from '../../stack/compose/paths';
+import { assumedText } from '../../api';
 import type { ComposeService } from '../../stack/compose/types';
 import { networkName, networksOf } from '../../stack/convert/objects';
 import type { NamedStack } from '../../stack/project/together';
+import { imageDefinitionOf } from '../fitting/assumed-images';
 import type { CompleteStack } from '../fitting/complete-stack';
+import type { ExampleUse } from './examples';
 import { exampleUses } from './examples';
+import { traefikServicesOf, traefikVersionFor } from './traefik-services';
 
-const traefikImage = /(?:^|\/)traefik(?:[:@]|$)/;
 const entryPointFlag = /^--entrypoints\.([^.]+)\.address=.*:(?:80|443)$/i;
 const networkFlag = /^--providers\.\w+\.network=(.+)/i;
-const settingsTarget = /(?:^|\/)traefik\.ya?ml$/;
-const settingsFolder = /^\/etc\/traefik\/?$/;
-
-const proxiesOf = ({ config }: LoadedStack): [string, ComposeService][] =>
-  Object.entries(config.services).filter(([, { image = '' }]) => traefikImage.test(image));
 
 /** What other stacks have to know about a Traefik. */
 export interface ProxyNames {
@@ -25,7 +21,7 @@ export interface ProxyNames {
 
 export function proxyNamesIn(stacks: readonly NamedStack[]): ProxyNames | undefined {
   for (const { stack, loaded } of stacks) {
-    const [, proxy] = proxiesOf(loaded)[0] ?? [];
+    const [, proxy] = traefikServicesOf(loaded)[0] ?? [];
     if (!proxy) continue;
 
     const flagValue = (flag: RegExp) => proxy.command?.flatMap((word) => flag.exec(word)?.[1] ?? []).at(-1);
@@ -36,7 +32,7 @@ export function proxyNamesIn(stacks: readonly NamedStack[]): ProxyNames | undefi
   return undefined;
 }
 
-/** Returns example values that Traefik accepts, for the variables that are the whole value of one of its settings. */
+/** Returns example values that Traefik accepts, for the variables in its image and its settings. */
 export function proxyExamples(named: NamedStack & CompleteStack, proxy: ProxyNames): Map<string, string> {
   const bySetting: readonly (readonly [RegExp, string | undefined])[] = [
     [/^traefik\.(?:enable|.*\.tls)=$/i, 'true'],
@@ -50,7 +46,15 @@ export function proxyExamples(named: NamedStack & CompleteStack, proxy: ProxyNam
   const onlyShared = external.length === 1 && named.stack !== proxy.stack ? external[0]?.[0] : undefined;
 
   const values = new Map<string, string>();
-  for (const { variable, path, before, after } of exampleUses(named)) {
+  const uses = [...exampleUses(named)];
+  const published = new Set(uses.filter(({ path }) => path[2] === 'ports').map(({ variable }) => variable));
+  for (const use of uses) {
+    const { variable, path, before, after } = use;
+    const service = named.loaded.config.services[path[1] ?? ''];
+    const own = service && exampleIn(service, use, named.stack);
+    // A published port keeps its example, which clashes with no other port.
+    if (own && !published.has(variable)) values.set(variable, own);
+
     const namesNetwork = path[0] === 'networks' && path[1] === onlyShared && before === 'name=';
     const isForProxy = namesNetwork && Object.values(named.loaded.config.services).some(hasRoute);
     const value = isForProxy ? proxy.network : bySetting.find(([setting]) => setting.test(before))?.[1];
@@ -64,56 +68,55 @@ export function proxyExamples(named: NamedStack & CompleteStack, proxy: ProxyNam
 const hasRoute = ({ deploy }: ComposeService): boolean =>
   Object.keys(deploy?.labels ?? {}).some((label) => label.startsWith('traefik.'));
 
-export const isTraefikSettings = (text: string): boolean => /^entrypoints:/im.test(text) && /^providers:/im.test(text);
+const imageTag = /^image=.*traefik:v?$/;
+const serverPort = /^traefik\.(?:.*\.server\.)?port=$/i;
+const ruleLabel = /^traefik\.http\..*\.rule=/i;
+const bareHost = /\bHost\($/;
+const quotedPath = /\bPath(?:Prefix)?\([`"]$/;
 
-/**
- * Gives Traefik a file of settings from the repository, where the stack expects them on the nodes or in an external
- * config. `exists` tells whether this machine has a mounted path.
- */
-export function withTraefikSettings<Stack extends CompleteStack>(
-  stack: Stack,
-  file: string,
-  exists: (path: string) => boolean,
-): Stack {
-  const { loaded } = stack;
-  const services = { ...loaded.config.services };
-  const configs = { ...loaded.config.configs };
-  const assumed = [...stack.assumed];
+/** Returns an example for a variable in Traefik's image, in a route's port, or inside a rule. */
+function exampleIn(
+  service: ComposeService,
+  { variable, before, after }: ExampleUse,
+  stack: string,
+): string | undefined {
+  const version = traefikVersionFor(service);
+  if (version && imageTag.test(before)) return version;
+  if (version && before === 'image=' && after === '') return `traefik:${version}`;
+  if (serverPort.test(before)) return imageDefinitionOf(service.image ?? '')?.behaviour.listens?.[0]?.toString();
+  if (!ruleLabel.test(before)) return undefined;
 
-  for (const [name, proxy] of proxiesOf(loaded)) {
-    const volumes = proxy.volumes?.map((mount) => {
-      const { type, source = '', target = '' } = mount;
-      const isFolder = settingsFolder.test(target) && settingsTarget.test(file.replaceAll('\\', '/'));
-      if (type !== 'bind' || exists(source) || !(isFolder || settingsTarget.test(target))) return mount;
-
-      const own = isFolder ? folderOf(file) : file;
-      assumed.unshift(`# ${source} on the nodes is a copy of ${own}`);
-      return { ...mount, source: own };
-    });
-    services[name] = { ...proxy, volumes };
-
-    for (const { source = '', target = source } of proxy.configs ?? []) {
-      const config = configs[source];
-      if (!config?.external || !settingsTarget.test(target)) continue;
-
-      configs[source] = { name: config.name, file };
-      assumed.unshift(`# the config ${config.name} is a copy of ${file}`);
-    }
-  }
-  return { ...stack, assumed, loaded: { ...loaded, config: { ...loaded.config, services, configs } } };
+  const word = `${stack}-${variable}`.toLowerCase().replaceAll('_', '-');
+  if (bareHost.test(before)) return `\`${word}.example.com\``;
+  return quotedPath.test(before) ? `/${word}` : undefined;
 }
 
 /**
- * Removes two obstacles that come from what a plan doesn't know. The real swarm may have no workers, unlike an invented
- * one. And Traefik reads no flag after an empty word, which an unset variable leaves.
+ * Describes an unknown image that gets Traefik's flags. The image may have a file that replaces these flags, so the
+ * description has a stand-in for that file, with which a route is at best partly checked and never fails.
  */
-export function withWorkingTraefik<Stack extends CompleteStack>(stack: Stack): Stack {
+function describeOwnBuild(proxy: ComposeService, images: string | undefined) {
+  const { image = '', extras, entrypoint, healthcheck } = proxy;
+  const version = traefikVersionFor(proxy);
+  const definition = imageDefinitionOf(image, images);
+  const isDescribed = extras?.['x-swarmscope'] !== undefined || (definition && !definition.unknown);
+  // An entry point or a health check may need programs that the official image lacks.
+  if (!version || isDescribed || entrypoint || healthcheck) return undefined;
+
+  return { like: `traefik:${version}`, files: { '/root/.config/traefik.yml': assumedText } };
+}
+
+/**
+ * Removes the obstacles that come from what a plan doesn't know. The real swarm may have no workers, unlike an invented
+ * one. Traefik reads no flag after an empty word, which an unset variable leaves. And its image may be a custom build.
+ */
+export function withWorkingTraefik<Stack extends CompleteStack>(stack: Stack, images?: string): Stack {
   const { loaded } = stack;
   const services = { ...loaded.config.services };
   const assumed = [...stack.assumed];
 
-  for (const [name, proxy] of proxiesOf(loaded)) {
-    let { command, deploy } = proxy;
+  for (const [name, proxy] of traefikServicesOf(loaded)) {
+    let { command, deploy, extras } = proxy;
     if (command?.includes('')) {
       command = command.filter((word) => word !== '');
       assumed.unshift(`# variables fill the empty words in the command of ${name}`);
@@ -125,7 +128,13 @@ export function withWorkingTraefik<Stack extends CompleteStack>(stack: Stack): S
       deploy = { ...deploy, placement: { ...deploy?.placement, constraints: [...constraints, 'node.role==manager'] } };
       assumed.unshift(`# the service ${name} runs only on managers, although no constraint says so`);
     }
-    services[name] = { ...proxy, command, deploy };
+
+    const description = describeOwnBuild(proxy, images);
+    if (description) {
+      extras = { ...extras, 'x-swarmscope': description };
+      assumed.unshift(`# the image ${proxy.image} is built from ${description.like}`);
+    }
+    services[name] = { ...proxy, command, deploy, extras };
   }
   return { ...stack, assumed, loaded: { ...loaded, config: { ...loaded.config, services } } };
 }

@@ -26,7 +26,7 @@ export interface PreviewInputs extends Pick<PlanOptions, 'host' | 'read' | 'sign
   /** The name of the stack whose file is previewed. */
   readonly own: string;
   readonly sources: readonly PreviewSource[];
-  readonly project?: Pick<Project, 'leftOut' | 'cluster' | 'images'> | undefined;
+  readonly project?: Pick<Project, 'leftOut' | 'traefikToml' | 'cluster' | 'images'> | undefined;
   /** The unsaved texts by path. If this is absent, the trial reads no bind mounts from this machine. */
   readonly unsaved?: ReadonlyMap<string, string> | undefined;
 }
@@ -46,7 +46,7 @@ export async function tryPreview(inputs: PreviewInputs): Promise<Preview> {
   const images = project?.images && decodeTextFile(await read(project.images));
   const profile = cluster?.engine === undefined ? undefined : profileFor(cluster.engine);
 
-  const fitTraefik = project && !cluster ? await traefikFitter(project, read, disk.exists) : undefined;
+  const fitTraefik = project && !cluster ? await traefikFitter(project, read, disk.exists, images) : undefined;
   const { stacks, unread } = await completeStacks(sources, async ({ files, env }, exampleValues) => {
     const from = { folder: folderOf(files[0] ?? ''), env, read };
     const stack = await completeStack(files, from, {
